@@ -8,6 +8,7 @@ mod checkstyle;
 mod closing;
 pub mod compose;
 mod concise;
+pub(crate) mod diff;
 mod full;
 mod github;
 mod gitlab;
