@@ -44,7 +44,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let (mut fixed, mut left_out) = (0, 0);
     if args.diff {
         let mended = mend(input.lint().0, &input, args.unsafe_fixes);
-        write::stdout(fix::diff(mended.texts()).as_bytes())?;
+        let patch = output::diff::Patch::new(mended.texts(), &report.sources);
+        write::stdout(patch.text.as_bytes())?;
+        patch.note().into_iter().filter(|_| !args.quiet).for_each(note);
         left_out = mended.left_out;
     } else if args.fix {
         let mended = mend(report, &input, args.unsafe_fixes);

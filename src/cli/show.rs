@@ -78,6 +78,7 @@ fn show_compose(args: &Show, input: &Input) -> Result<Outcome, Failure> {
         note(&output::plain(&format!("kraftlint: no compose file in {at} or above it")));
         return Ok(Outcome::NothingFound);
     };
+    engine::rules::hide_secrets_of(&resolved.project, &mut sources);
     let (mut text, path_base) = (Vec::new(), &input.settings.path_base);
     match args.format {
         ShowFormat::Properties => return Err(Failure("--compose prints text or json".to_owned())),

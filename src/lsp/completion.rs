@@ -9,7 +9,7 @@ use super::cursor::Cursor;
 use super::editor::Editor;
 use crate::output::key;
 use engine::cluster::{DocumentKind, Model, Node};
-use engine::diagnostic::mask;
+use engine::diagnostic::{Secrets, mask};
 use engine::image::{Family, variable};
 use engine::kafka::catalog::{self, Def, Scope, Type};
 use engine::kafka::history;
@@ -55,9 +55,10 @@ fn variables(cursor: &Cursor<'_>) -> Option<(usize, Vec<Choice>)> {
     if !before.ends_with(b"$") && !before.ends_with(b"${") {
         return None;
     }
+    let secrets = Secrets::new(cursor.sources());
     let choice = |(name, value): &(reading::text::Text, reading::text::Text)| Choice {
         text: name.as_str().to_owned(),
-        about: mask::value(name.as_str(), value.as_str()).into_owned(),
+        about: secrets.value(name.as_str(), value.as_str(), &value.slice().spans()).into_owned(),
         is_deprecated: false,
     };
     Some((start, cursor.variables().iter().map(choice).collect()))
@@ -193,7 +194,7 @@ impl Place<'_> {
         if !mask::is_secret_key(key) && !matches!(key, "node.id" | "broker.id") {
             for node in &self.others {
                 let value = node.settings.get(key).and_then(|setting| setting.value.known());
-                add(value.unwrap_or("").trim(), &node.name);
+                add(value.filter(|value| mask::value(key, value) == *value).unwrap_or("").trim(), &node.name);
             }
         }
         values.into_iter().map(|(text, about)| Choice { text, about, is_deprecated: false }).collect()

@@ -6,7 +6,7 @@ use super::cursor::Cursor;
 use crate::key_names::one_key;
 use crate::output::{key, plain};
 use engine::cluster::Node;
-use engine::diagnostic::mask;
+use engine::diagnostic::Secrets;
 use engine::kafka::version::VersionSet;
 use reading::source::Span;
 
@@ -28,7 +28,8 @@ fn variable(cursor: &Cursor<'_>) -> Option<(Span, String)> {
     let text = match variables.iter().rev().find(|(known, _)| known.as_str() == name) {
         Some((_, value)) => {
             let place = place(cursor, value.place());
-            format!("{}\n\nSet in {place}", code(&format!("{name}={}", mask::value(&name, value.as_str()))))
+            let shown = Secrets::new(cursor.sources()).value(&name, value.as_str(), &value.slice().spans());
+            format!("{}\n\nSet in {place}", code(&format!("{name}={shown}")))
         }
         None => format!("{}\n\nNo `.env` file sets this variable.", code(&name)),
     };

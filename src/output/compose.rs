@@ -153,14 +153,8 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     }
     for (key, words) in [("entrypoint", &s.entrypoint), ("command", &s.command)] {
         if let Some(words) = words {
-            // `--password`, followed by the password as a separate word.
             let before = std::iter::once("").chain(words.words.iter().map(Text::as_str));
-            let option = |word: &&str| word.starts_with('-') && !word.contains('=');
-            let word = |(word, before): (&Text, &str)| {
-                views
-                    .value(Some(before).filter(option).unwrap_or(""), word.as_str(), Some(word.span()))
-                    .into()
-            };
+            let word = |(word, before): (&Text, &str)| argument(word, before, views).into();
             let values: Vec<Value> = words.words.iter().zip(before).map(word).collect();
             add(key, values.into(), words.words.iter().map(|w| Some(w.span())).collect());
         }
@@ -170,7 +164,7 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
         let mut all: Vec<_> = s.environment.iter().collect();
         all.sort_by(|a, b| a.name.as_str().cmp(b.name.as_str()));
         let value = |v: &reading::compose::Variable| match &v.value {
-            Some(text) => views.value(v.name.as_str(), text.as_str(), Some(text.span())).into(),
+            Some(text) => views.secrets.value(v.name.as_str(), text.as_str(), &text.slice().spans()).into(),
             None => Value::Null,
         };
         let map: Map<String, Value> = all.iter().map(|v| (v.name.as_str().to_owned(), value(v))).collect();
@@ -229,6 +223,15 @@ fn dependencies(s: &Service) -> BTreeMap<String, (Value, Span)> {
         all.entry(name.to_owned()).or_insert((value, span));
     }
     all
+}
+
+/// A word of a command. The word `before` it may be an option that makes it a secret: `--password hush`, `-u ann:hush`.
+fn argument(word: &Text, before: &str, views: &Views<'_>) -> String {
+    let is_value =
+        before.starts_with('-') && !before.contains(['=', ' ']) && !word.as_str().starts_with("--");
+    let option = if is_value { before } else { "" };
+    let shown = views.secrets.value(option, word.as_str(), &word.slice().spans());
+    mask::mask_lines(&format!("{option} {shown}")).chars().skip(option.chars().count() + 1).collect()
 }
 
 fn shown(text: &Text) -> Value {

@@ -26,6 +26,7 @@ mod rdjson;
 pub mod rules;
 mod sarif;
 pub mod show;
+mod shown;
 mod statistics;
 mod summary;
 pub mod text;
@@ -205,14 +206,7 @@ impl<'r> Views<'r> {
 
     /// The `value` of `key`, which stands at `span` if a file says it, as it may be shown.
     fn value<'a>(&self, key: &str, value: &'a str, span: Option<Span>) -> Cow<'a, str> {
-        let is_hidden = |s: Span| {
-            let secrets = self.secrets.touching(s.file, s.range());
-            secrets.iter().any(|r| r.start <= s.range().start && s.range().end <= r.end)
-        };
-        if !value.is_empty() && span.is_some_and(|s| !s.is_empty() && is_hidden(s)) {
-            return mask::HIDDEN.into();
-        }
-        mask::value(key, value)
+        self.secrets.value(key, value, span.as_slice())
     }
 
     /// By what GitHub knows a finding at `span`.
@@ -220,6 +214,15 @@ impl<'r> Views<'r> {
         let view = self.get(span.file)?;
         let hashes = view.hashes.get_or_init(|| LineHashes::new(view.id, view.file, &self.secrets));
         hashes.get(view.position(span.start).0)
+    }
+
+    /// Does `text` have a word that `diagnostic` hides at `span`?
+    fn repeats_hidden(&self, text: &str, span: Span, diagnostic: &Diagnostic) -> bool {
+        self.get(span.file).is_some_and(|view| {
+            view.hidden(span.range(), diagnostic)
+                .into_iter()
+                .any(|word| text.contains(&*view.file.text(word)))
+        })
     }
 
     /// Can a program be told of `fix`? A replacement with stars in it would destroy the secret when it is applied: such a fix is
@@ -231,6 +234,10 @@ impl<'r> Views<'r> {
             self.secrets.touching(edit.span.file, edit.span.range()).is_empty()
                 && !diagnostic.keys.iter().any(|key| mask::is_secret_key(key))
                 && near.allows(&edit.replacement)
+                && !fix
+                    .edits
+                    .iter()
+                    .any(|source| self.repeats_hidden(&edit.replacement, source.span, diagnostic))
         })
     }
 }
@@ -240,6 +247,7 @@ struct View<'r> {
     id: FileId,
     file: &'r File,
     secrets: Rc<Secrets<'r>>,
+    unknown: OnceCell<Vec<Range<usize>>>,
     hashes: OnceCell<LineHashes>,
     /// How many characters begin before each block of [`BLOCK`] bytes; empty when every byte is a character.
     blocks: Vec<u32>,
@@ -264,7 +272,7 @@ impl<'r> View<'r> {
             }
             blocks.push(sum);
         }
-        View { id, file, secrets, hashes: OnceCell::new(), blocks }
+        View { id, file, secrets, unknown: OnceCell::new(), hashes: OnceCell::new(), blocks }
     }
 
     fn characters_before(&self, offset: usize) -> usize {
@@ -300,11 +308,6 @@ impl<'r> View<'r> {
             end -= 1;
         }
         start..end
-    }
-
-    /// The secrets that share a byte with `range`.
-    fn hidden(&self, range: Range<usize>) -> &[Range<usize>] {
-        self.secrets.touching(self.id, range)
     }
 }
 

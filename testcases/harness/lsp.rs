@@ -33,6 +33,30 @@ pub(super) fn trials() -> Vec<Trial> {
     tests.map(|(name, test)| trial(format!("lsp::{name}"), *test)).collect()
 }
 
+/// The findings in these files, and the hover and completions near both ends of each line.
+pub(super) fn everything_about(folder: &Path, names: &[&str]) -> String {
+    let mut session = Session::new(folder);
+    for name in names {
+        let text = fs::read_to_string(folder.join(name)).unwrap();
+        session.open(name, &text);
+        for (line, text) in text.lines().enumerate() {
+            for character in [text.len() - text.trim_start().len() + 3, text.len().saturating_sub(2)] {
+                let position = json!({ "line": line, "character": character });
+                let params = json!({ "textDocument": { "uri": session.uri(name) }, "position": position });
+                session.ask("textDocument/hover", params.clone());
+                session.ask("textDocument/completion", params);
+            }
+        }
+    }
+    let talk = session.end();
+    talk.answers
+        .values()
+        .chain(talk.shown.values().flatten())
+        .map(Value::to_string)
+        .collect::<Vec<_>>()
+        .join("\n")
+}
+
 const HOST3: &str = "host3/compose.yml";
 
 /// What an editor writes.

@@ -17,6 +17,7 @@ mod hostile;
 mod images;
 mod invariants;
 mod lsp;
+mod markers;
 mod order;
 mod page;
 mod pages;
@@ -54,6 +55,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(formats::trials());
     trials.extend(transformations::trials());
     trials.extend(secrets::trials());
+    trials.extend(markers::trials());
     trials.extend(harmless::trials());
     trials.extend(writing::trials());
     trials.extend(cli::trials());

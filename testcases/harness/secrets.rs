@@ -303,7 +303,7 @@ const SERVER: &str = "node.id=1\nprocess.roles=broker,controller\nlisteners=PLAI
 
 const HEAD: &str = "services:\n  kafka:\n    image: apache/kafka:3.9.1\n";
 
-const WAYS: &[&[&str]] = &[
+pub(super) const WAYS: &[&[&str]] = &[
     &["--format", "full", "--color", "never"],
     &["--format", "full", "--color", "always"],
     &["--format", "concise"],
@@ -330,7 +330,7 @@ const WAYS: &[&[&str]] = &[
 ];
 
 /// Commands that may end with any exit code.
-const ODD_WAYS: &[&[&str]] =
+pub(super) const ODD_WAYS: &[&[&str]] =
     &[&["show", "--compose"], &["show", "--compose", "--format", "json"], &["baseline", "create"], &["init"]];
 
 pub(super) fn trials() -> Vec<Trial> {

@@ -44,6 +44,27 @@ impl<'s> Secrets<'s> {
         mask::touching(all.map_or(&[], Vec::as_slice), range)
     }
 
+    /// The `value` of `key` as it may be shown. It was put together from the bytes at `spans`, of which some may be secret.
+    #[must_use]
+    pub fn value<'a>(&self, key: &str, value: &'a str, spans: &[Span]) -> Cow<'a, str> {
+        let is_secret = |span: &&Span| {
+            let range = span.range();
+            !range.is_empty()
+                && self
+                    .touching(span.file, span.range())
+                    .iter()
+                    .any(|s| s.start <= range.start && range.end <= s.end)
+        };
+        let secrets: Vec<_> = spans.iter().filter(is_secret).collect();
+        if !value.is_empty() && !spans.is_empty() && secrets.len() == spans.len() || secrets.len() > MOST {
+            return mask::HIDDEN.into();
+        }
+        let texts = secrets.into_iter().map(|span| self.sources.text(*span));
+        // An escape or a line end between two parts says nothing.
+        let texts = texts.filter(|text| text.len() > 2 && text.contains(char::is_alphanumeric));
+        texts.fold(mask::value(key, value), |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
+    }
+
     /// The secrets that a text about these places may quote.
     #[must_use]
     pub fn near(&self, places: impl IntoIterator<Item = Span>) -> Near {

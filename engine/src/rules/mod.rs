@@ -41,6 +41,7 @@ mod tolerance;
 mod voter_lists;
 
 pub(crate) use context::{Context, OneCluster, OneFile, OneNode, OneProject, WholeRun};
+pub use passed_secrets::hide_secrets_of;
 pub use refusal::refusal;
 pub(crate) use refusal::refusal_of_client;
 
@@ -50,7 +51,7 @@ use crate::cluster::{Loaded, Model};
 use crate::diagnostic::code::{self, Code};
 use crate::diagnostic::{self, Diagnostic, Severity, Suppressions};
 use crate::report::{Report, Suppressed};
-use crate::settings::Settings;
+use crate::settings::{Detail, Settings};
 use ::reading::source::Sources;
 
 /// Where rules put their findings.
@@ -112,7 +113,7 @@ pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
     let mut found = check::search(&CHECKS, &loaded, settings);
     let clusters = report::clusters(&loaded, &found, settings.detail);
     let Loaded { mut sources, notes, model, .. } = loaded;
-    if !found.is_empty() {
+    if !found.is_empty() || settings.detail >= Detail::Settings {
         passed_secrets::hide(&model, &mut sources);
     }
     refusal::settle(&mut found, &model);

@@ -62,8 +62,8 @@ impl<'v, 'r> Pen<'v, 'r> {
         let start = span.start.clamp(line.start, line.end);
         let range = start..span.end.clamp(start, line.end);
         let mut out = String::new();
-        draw(view, range.clone(), &[], LONGEST_VALUE, self.gap, &mut out);
-        Some(out).filter(|_| !range.is_empty() && view.hidden(range).is_empty())
+        draw(view, d, range.clone(), &[], LONGEST_VALUE, self.gap, &mut out);
+        Some(out).filter(|_| !range.is_empty() && view.hidden(range, d).is_empty())
     }
 }
 
@@ -131,7 +131,7 @@ impl Snippet {
         let mut base = 0;
         for (id, marks) in files {
             if let Some(view) = views.get(id) {
-                let part = snippet.part(base, view, marks, width, gap);
+                let part = snippet.part(base, view, d, marks, width, gap);
                 base += part.text.len() + 1;
                 snippet.parts.push(part);
             }
@@ -143,6 +143,7 @@ impl Snippet {
         &mut self,
         base: usize,
         view: &View<'_>,
+        d: &Diagnostic,
         mut marks: BTreeMap<usize, Vec<Mark>>,
         width: usize,
         gap: &str,
@@ -161,7 +162,7 @@ impl Snippet {
         for line in labelled {
             for context in [line.checked_sub(1), Some(line + 1)].into_iter().flatten() {
                 // Text after the last line end only counts as a line if it has a label.
-                if context < count && !view.line_range(context).is_empty() {
+                if context < count && !view.line_range(context).is_empty() && view.is_context(context) {
                     marks.entry(context).or_default();
                 }
             }
@@ -170,7 +171,7 @@ impl Snippet {
             marks.sort_by_key(|m| (m.range.start, m.range.end));
             let start = part.text.len();
             part.lines.push(Line { start, number });
-            let places = draw(view, view.line_range(number), &marks, room, gap, &mut part.text);
+            let places = draw(view, d, view.line_range(number), &marks, room, gap, &mut part.text);
             let mut end = part.text.len();
             for (mark, place) in marks.iter().zip(places) {
                 let mut place = place;
@@ -207,6 +208,7 @@ impl Snippet {
 /// Appends a line as it is shown, and returns where each of `marks` (sorted) is in `out`.
 fn draw(
     view: &View<'_>,
+    d: &Diagnostic,
     line: Range<usize>,
     marks: &[Mark],
     room: usize,
@@ -214,13 +216,12 @@ fn draw(
     out: &mut String,
 ) -> Vec<Range<usize>> {
     let pieces = pieces(view, line.clone(), marks, room);
-    let hidden = view.hidden(line.clone());
     // Where each byte that begins a shown character stands in `out`.
     let mut map: Vec<(usize, usize)> = Vec::new();
     let mut column = 0;
     let mut next = line.start;
-    let mut secret = hidden.iter().peekable();
     for piece in pieces {
+        let mut secret = view.hidden(piece.clone(), d).into_iter().peekable();
         if piece.start > next {
             out.push_str(gap);
             column += gap.chars().count();
@@ -449,6 +450,7 @@ mod tests {
     fn a_long_line_is_cut_around_its_labels() {
         let mut text = vec![b'x'; 10_000_000];
         text.splice(5_000_000..5_000_006, *b"needle");
+        text.splice(..9, *b"log.dirs=");
         let started = std::time::Instant::now();
         let out = one(&text, "needle", "here");
         let (width, took) = (out.lines().map(str::len).max(), started.elapsed());

@@ -180,6 +180,7 @@ impl Page<'_> {
         writeln!(out, "<table id=\"{id}\">\n<tr><th>Setting</th><th>Value</th><th>From</th></tr>")?;
         for setting in node.settings.iter().filter(|s| s.origin != "default") {
             let value = self.views.value(&setting.key, &setting.value, setting.span);
+            let value = engine::diagnostic::mask::only_harmless(&setting.key, &value);
             let place = setting.span.map(|span| show::place(&self.views, span)).unwrap_or_default();
             let origin = format!("{} {place}", setting.origin.replace('_', " "));
             writeln!(

@@ -22,7 +22,7 @@ pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) 
         writeln!(
             out,
             "<figure>\n<figcaption><code>{place}</code>{what}</figcaption>\n<pre>{}</pre>\n</figure>",
-            lines(view, label, is_first)
+            lines(view, d, label, is_first)
         )?;
     }
     match d.related.len().saturating_sub(MOST - 1) {
@@ -31,12 +31,12 @@ pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) 
     }
 }
 
-fn lines(view: &View<'_>, label: &Label, with_context: bool) -> String {
+fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> String {
     let line = view.file.line_of(label.span.start);
     let around = usize::from(with_context);
     let last = (line + around).min(view.file.lines().len().saturating_sub(1));
     let mut out = String::new();
-    for number in line.saturating_sub(around)..=last {
+    for number in (line.saturating_sub(around)..=last).filter(|n| *n == line || view.is_context(*n)) {
         let range = view.line_range(number);
         out.push_str(&format!("<i>{:>4}</i> ", number + 1));
         if number == line {
@@ -47,12 +47,12 @@ fn lines(view: &View<'_>, label: &Label, with_context: bool) -> String {
             let marked = start..end.min(start + LONGEST);
             out.push_str(&format!(
                 "{}<mark>{}</mark>{}",
-                shown(view, before..start),
-                shown(view, marked),
-                shown(view, end..after)
+                shown(view, d, before..start),
+                shown(view, d, marked),
+                shown(view, d, end..after)
             ));
         } else {
-            out.push_str(&shown(view, range.start..range.end.min(range.start + 2 * LONGEST)));
+            out.push_str(&shown(view, d, range.start..range.end.min(range.start + 2 * LONGEST)));
         }
         out.push('\n');
     }
@@ -60,9 +60,9 @@ fn lines(view: &View<'_>, label: &Label, with_context: bool) -> String {
 }
 
 /// Bytes of one line without the secrets in them.
-fn shown(view: &View<'_>, range: Range<usize>) -> String {
+fn shown(view: &View<'_>, d: &Diagnostic, range: Range<usize>) -> String {
     let (mut out, mut at) = (String::new(), range.start);
-    for secret in view.hidden(range.clone()) {
+    for secret in view.hidden(range.clone(), d) {
         out.push_str(&text(&view.file.text(at..secret.start.max(at))));
         out.push_str(mask::HIDDEN);
         at = secret.end.min(range.end);

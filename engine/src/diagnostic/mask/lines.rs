@@ -1,11 +1,12 @@
 //! Finds the secrets of a text line by line: a secret may continue on the lines below its key.
 
+use std::borrow::Cow;
 use std::ops::Range;
 
 use reading::source::File;
 
+use super::harmless::{Trust, trust};
 use super::phrases::{announces_block, inside, is_key_char};
-use crate::kafka::catalog::{self, Scope};
 use crate::secret::{LONGEST_KEY, PARTS, is_reference, is_secret_key};
 
 /// False for a text in which [`inside`] and [`leading`] find no secret; a URL may still have one.
@@ -22,7 +23,7 @@ fn may_show_url(line: &str) -> bool {
 
 /// What the previous lines mean for this one.
 #[derive(Default)]
-struct State<'a> {
+struct State {
     /// The previous line belongs to a secret and ends in a backslash.
     continued: bool,
     /// The key of a property that continues on this line before its separator.
@@ -34,31 +35,30 @@ struct State<'a> {
     quote: Option<char>,
     /// The PEM block of a private key continues.
     pem: bool,
-    /// The previous line announced a secret whose value is on this one (`- --password`, `name: X_PASSWORD`).
-    announced: Option<&'a str>,
+    /// The previous line announced a secret whose value is on this one (`- --password`).
+    announced: bool,
 }
 
-impl State<'_> {
+impl State {
     /// True if the previous lines do not affect this one.
     fn is_idle(&self) -> bool {
         let open = self.continued || self.pem || self.block.is_some() || self.quote.is_some();
-        !open && self.key.is_empty() && self.announced.is_none()
+        !open && self.key.is_empty() && !self.announced
     }
 }
 
 /// The byte ranges of `file` that must be hidden, as returned by [`secrets`].
 #[must_use]
 pub fn of_file(file: &File) -> Vec<Range<usize>> {
-    let mut found = match std::str::from_utf8(file.bytes()) {
-        Ok(text) => secrets(text),
-        // One character per byte, so that the ranges match the bytes.
-        Err(_) => {
-            let ascii = |b: &u8| if b.is_ascii() { char::from(*b) } else { '?' };
-            secrets(&file.bytes().iter().map(ascii).collect::<String>())
-        }
-    };
+    let mut found = secrets(&text_of(file));
     found.extend_from_slice(file.hidden());
     merge(found)
+}
+
+/// The text of `file`, in which each character is at the place of its bytes.
+pub(super) fn text_of(file: &File) -> Cow<'_, str> {
+    let ascii = |b: &u8| if b.is_ascii() { char::from(*b) } else { 'x' };
+    std::str::from_utf8(file.bytes()).map_or_else(|_| file.bytes().iter().map(ascii).collect(), Cow::Borrowed)
 }
 
 /// Those of `secrets` that overlap `range`. They are sorted and do not overlap each other.
@@ -106,7 +106,9 @@ fn urls(text: &str, found: &mut Vec<Range<usize>>) {
     }
 }
 
-pub(super) fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
+/// The same bytes in sorted ranges that do not overlap.
+#[must_use]
+pub fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.retain(|r| r.start < r.end);
     ranges.sort_by_key(|r| (r.start, r.end));
     let mut out: Vec<Range<usize>> = Vec::with_capacity(ranges.len());
@@ -119,11 +121,11 @@ pub(super) fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     out
 }
 
-fn line<'a>(
-    line: &'a str,
+fn line(
+    line: &str,
     at: usize,
     last_quotes: &[(char, usize)],
-    state: &mut State<'a>,
+    state: &mut State,
     out: &mut Vec<Range<usize>>,
 ) {
     // Excludes nearly all lines at once.
@@ -138,7 +140,7 @@ fn line<'a>(
     }
     let whole = at + indent..at + line.trim_end().len();
     let goes_on = ends_in_backslash(line);
-    let announced = state.announced.take();
+    let announced = std::mem::take(&mut state.announced);
 
     if state.pem {
         state.pem = !line.contains("-----END");
@@ -173,17 +175,11 @@ fn line<'a>(
         }
         state.block = None;
     }
-    if let Some(names) = announced {
-        let value = body.trim_start_matches("- ").trim_start();
-        if names.is_empty() && body.starts_with('-')
-            || value.starts_with("value")
-            || value.starts_with("\"value")
-        {
-            let skip = if names.is_empty() { 0 } else { value.find([':', '=']).map_or(0, |i| i + 1) };
-            let hidden = value.get(skip..).unwrap_or("").trim_start();
-            out.push(at + line.len() - hidden.len()..whole.end);
-            return;
-        }
+    let item = body.trim_start_matches("- ").trim_start();
+    let word = item.trim_end().trim_matches(['"', '\'', ',']);
+    if announced && body.starts_with('-') && !word.starts_with("--") {
+        out.push(at + line.len() - item.len()..whole.end);
+        return;
     }
     if let Some(begin) =
         line.find("-----BEGIN").filter(|i| line.get(*i..).unwrap_or("").contains("PRIVATE KEY"))
@@ -194,26 +190,13 @@ fn line<'a>(
     // Everything after a secret key is hidden up to the end of the line, so there is nothing more to find.
     let open = leading(line, at, last_quotes, state, out).unwrap_or(line.len());
     inside(line.get(..open).unwrap_or(""), at, false, out);
-
-    let named = body.trim_start_matches("- ").trim_start();
-    if let Some(name) = named.strip_prefix("name:").map(|n| n.trim().trim_matches(['"', '\'']))
-        && is_secret_key(name)
-    {
-        state.announced = Some("value");
-    }
-    let word = named.trim_end().trim_matches(['"', '\'', ',']);
-    if word.starts_with("--") && !word.contains([' ', '=']) && is_secret_key(word) {
-        state.announced = Some("");
-    }
+    state.announced = word.starts_with("--") && !word.contains([' ', '=']) && is_secret_key(word);
 }
 
 /// Does the line have the variable for a setting of Kafka that is no secret? Compose files share them under any name, such as `x-creds: &creds`.
 fn is_plain_variable(body: &str) -> bool {
     let name = body.strip_prefix("KAFKA_").and_then(|rest| rest.split_once(": "));
-    name.is_some_and(|(name, _)| {
-        !is_secret_key(name)
-            && !catalog::defs(Scope::Server, &name.to_ascii_lowercase().replace('_', ".")).is_empty()
-    })
+    name.is_some_and(|(name, _)| trust(name) == Trust::Everything)
 }
 
 fn ends_in_backslash(line: &str) -> bool {
@@ -226,7 +209,7 @@ fn leading(
     line: &str,
     at: usize,
     last_quotes: &[(char, usize)],
-    state: &mut State<'_>,
+    state: &mut State,
     out: &mut Vec<Range<usize>>,
 ) -> Option<usize> {
     let mut rest = line.trim_start();

@@ -1,34 +1,46 @@
 //! Secrets: hides them in files, values and messages.
 //!
-//! Only keys and the form of the text decide, so this works even for files that could not be parsed. If in
-//! doubt, text is hidden: one star too many means that someone has to open the file, one too few reveals a
-//! password. For secrets that findings quote, see `secrets`.
+//! Text is shown only if it is known to be harmless (`harmless`, `unknown`), or if a finding is about it or the user asks for it. Even
+//! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`). Only keys and the form of the text decide, so this works
+//! for files that could not be parsed. For secrets that findings quote, see `secrets`.
 
+mod harmless;
 mod lines;
 mod manifests;
 mod phrases;
+mod unknown;
 
 use std::borrow::Cow;
 use std::ops::Range;
 
 pub use crate::secret::is_secret_key;
-pub use lines::{of_file, secrets, touching};
+pub use harmless::is_ordinary;
+pub use lines::{merge, of_file, secrets, touching};
+pub use unknown::{is_configuration, unknown};
 
 use crate::secret::is_reference;
-use lines::merge;
+use harmless::Trust;
 use phrases::inside;
 
 /// Replaces a secret where the width of the text does not matter, so that even its length remains unknown.
 pub const HIDDEN: &str = "********";
 
-/// `value` of `key`, with secrets hidden.
+/// `value` of `key`, with secrets hidden, and words that are not ordinary unless the key is known to be harmless.
 #[must_use]
 pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     // `user_alice="…"`: an option of a JAAS entry that has become a separate setting.
     if !is_secret_key(key) && !key.starts_with("user_") {
-        return mask_lines(value);
+        let mut hidden = secrets(value);
+        hidden.extend(unknown::in_value(key, value, Trust::Ordinary));
+        return star(value, &merge(hidden));
     }
     if value.is_empty() || is_reference(value) { value.into() } else { HIDDEN.into() }
+}
+
+/// What is known to be harmless of a [`value`], for a report that lists it unasked.
+#[must_use]
+pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
+    star(value, &unknown::in_value(key, value, Trust::Nothing))
 }
 
 /// The text of a file or of a part of it, with `*` for every character of a secret. Lines and columns stay the
@@ -78,7 +90,7 @@ mod tests {
             "curl -uann:x -H 'X-Api-Key: tulip42' -b session=tulip42 --oauth2-bearer tulip42",
             "curl -H \"Authorization: Bearer tulip42\" x",
             r#"["curl", "-fu", "ann:tulip42"]"#,
-            "- {name: A_PASSWORD, value: tulip42}",
+            "Authorization: Bearer tulip42",
             "Environment=\"A_PASSWORD=a tulip42\"",
             "servers: ann:tulip42@bus:9092",
             "docker run -e 'A_PASSWORD=a tulip42' x",
@@ -92,7 +104,7 @@ mod tests {
             "{\"authorization\": {\"type\": \"simple\"}}",
             "image: a/b:4.0@sha256:12",
             "voters=1@a:90932@b:9093",
-            "[{name: A_PASSWORD}, {name: B, value: 7}]",
+            "command: [--accept-license, --quiet]",
         ] {
             assert_eq!(mask_lines(line), line);
         }
@@ -143,7 +155,6 @@ mod tests {
             ("command: [\"--password\", \"hush\", \"x\"]", "command: [\"--password\", \"****\", \"x\"]"),
             ("  - --password\n  - hush\n  - x", "  - --password\n  - ****\n  - x"),
             ("command: [--password, 'hu''sh', x]", "command: [--password, '******', x]"),
-            ("- name: DB_PASSWORD\n  value: hush\n", "- name: DB_PASSWORD\n  value: ****\n"),
             ("{A_PASSWORD: hush, B: 1}", "{A_PASSWORD: ***********"),
             (
                 "-----BEGIN PRIVATE KEY-----\nabc\n-----END PRIVATE KEY-----\na=1",

@@ -22,7 +22,6 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
     // Nothing is read twice: a key starts no earlier than where the previous one ended.
     let mut floor = 0;
     let mut bracket: Option<usize> = None;
-    let mut is_announced = false;
     out.extend(piped(text).filter(|_| !prose).map(|password| at + password.start..at + password.end));
     let mut i = 0;
     while i < bytes.len() {
@@ -67,16 +66,14 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
                 let user =
                     b == b'=' && (key.starts_with("user_") && key.len() > 5 || key == "session" && !prose);
                 floor = i + 1;
-                // `{name: ADMIN_PASSWORD, value: …}`
-                if key == "name" {
-                    let name = text.get(i + 1..).unwrap_or("").trim_start_matches([' ', '"', '\'']);
-                    is_announced = is_secret_key(name.split(|c| !is_key_char(c)).next().unwrap_or(""));
-                }
                 // `-H "Authorization: Bearer …"`
                 let is_header = b == b':' && is_secret_header(text, key, i);
-                if apart && (user || is_header || is_secret_key(key) || is_announced && key == "value") {
+                if is_header && !prose || apart && (user || is_secret_key(key)) {
                     let start = i + 1 + blanks(text, i + 1);
                     let mut value = extent(text, start, bracket.is_some());
+                    if is_header && byte(value.end) == b' ' {
+                        value.end = extent(text, value.end + 1, false).end;
+                    }
                     // `Environment="A_PASSWORD=a b"`
                     let head = text
                         .get(..i.saturating_sub(key.len()))
@@ -122,7 +119,13 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
                     // The opening quote belongs to the value, because it determines where the value ends.
                     let opened = skip > 0 && matches!(byte(behind + skip - 1), b'"' | b'\'');
                     let value = extent(text, behind + skip - usize::from(opened), false);
-                    if !prose && !is_reference(text.get(value.clone()).unwrap_or("")) {
+                    let word = text.get(value.clone()).unwrap_or("");
+                    // `--accept-license --quiet`
+                    if word.starts_with("--") {
+                        i = behind;
+                        continue;
+                    }
+                    if !prose && !is_reference(word) {
                         out.push(at + value.start..at + value.end);
                     }
                     i = value.end.max(behind);
@@ -203,7 +206,7 @@ fn blanks(text: &str, from: usize) -> usize {
 fn key_before(text: &str, floor: usize, end: usize) -> (&str, bool) {
     let head = text.get(floor..end).unwrap_or("");
     let bare = head.trim_end_matches([' ', '\t']);
-    let open = bare.trim_end_matches(['"', '\'', '\\']);
+    let open = bare.trim_end_matches(['"', '\'', '\\', ']']);
     let quoted = open.len() < bare.len();
     let from = open.len() - open.bytes().rev().take_while(|b| is_key_char(char::from(*b))).count();
     let key = open.get(from..).unwrap_or("").trim_start_matches('-');
