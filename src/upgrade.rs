@@ -6,9 +6,10 @@
 
 use reading::hash::{HashMap, HashSet};
 
-use engine::cluster::{self, Lookup, Model};
-use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
+use engine::cluster::{self, IdSource, IdValue, Lookup, Model};
+use engine::diagnostic::{self, Code, Diagnostic, Effect, Severity};
 use engine::kafka::catalog::{self, ChangeKind, DefaultValue, KeyChange, Scope};
+use engine::kafka::cluster_id;
 use engine::kafka::version::{Parts, VersionSet};
 use engine::lint;
 use engine::report::{Report, Suppressed};
@@ -44,10 +45,10 @@ impl Upgrade {
         self.findings.iter().filter(|(k, _)| *k == kind).count()
     }
 
-    /// True if a node would be rejected, or a setting would be lost.
+    /// True if a node would be rejected, a setting would be lost, or the step is too large.
     #[must_use]
     pub fn fails(&self) -> bool {
-        self.count(Kind::Refused) + self.count(Kind::Lost) > 0
+        self.count(Kind::Refused) + self.count(Kind::Lost) > 0 || is_too_far(&self.nodes, self.to)
     }
 
     /// True if it is certainly not an upgrade, because every node runs something newer.
@@ -108,6 +109,14 @@ pub fn compare(files: &dyn Files, roots: &[String], settings: &Settings, to: Ver
         lint(files, roots, &Settings { kafka_version: Some(to), ..settings.clone() });
     let nodes = nodes((&before, &model), &after, settings, to);
     let defaults = defaults(&model, &new_model, &nodes);
+    let refusals = stored_ids(&model, &new_model, settings);
+    if !refusals.is_empty() {
+        // Without the current release, the rule only has a hint about the same id.
+        let places: HashSet<_> = refusals.iter().map(|d| (d.code, d.primary.span)).collect();
+        after.diagnostics.retain(|d| !places.contains(&(d.code, d.primary.span)));
+        after.diagnostics.extend(refusals);
+        diagnostic::finish(&mut after.diagnostics, &after.sources, &settings.path_base);
+    }
     let findings = findings(&before, &after, &nodes);
     let mended = mended(&before, &after, &findings, &nodes);
     before.diagnostics.clear();
@@ -140,6 +149,32 @@ fn nodes(
         }
     })
     .collect()
+}
+
+/// The nodes whose disks would be refused: up to 3.6, Kafka stores a hand-made cluster id with another last letter.
+fn stored_ids(before: &Model, after: &Model, settings: &Settings) -> Vec<Diagnostic> {
+    let old = cluster_id::checking_releases();
+    let keeps_data = |node: &cluster::Node| {
+        node.service.and_then(|at| before.service(at)).is_none_or(|s| !s.mounts.is_empty())
+    };
+    let formatted =
+        before.nodes.iter().filter(|node| node.is_kraft() && node.versions.within(old) && keeps_data(node));
+    let formatted: HashSet<&str> = formatted.map(|node| node.name.as_str()).collect();
+    let refusal = |node: &cluster::Node| {
+        // A container formats at each start. Elsewhere, the server runs on with the id on its disk.
+        let id = node.cluster_ids.iter().find(|id| id.source != IdSource::Meta && node.service.is_some())?;
+        let IdValue::Known(text) = &id.value else { return None };
+        let written = text.known()?.trim();
+        let stored = cluster_id::canonical(written).ok().filter(|stored| stored != written)?;
+        let message = format!("Kafka 3.6 and earlier have stored the cluster id `{written}` as `{stored}`");
+        let finding = Diagnostic::at(Code::KL132, text.slice().trim(), message)
+            .label("not the id on the disk")
+            .help(format!("Later releases compare the two, and stop with \"Invalid cluster.id\". Before you upgrade, set the id to {stored}."));
+        Some(finding.severity(Severity::Error).node(&node.name).key("cluster.id"))
+    };
+    let upgraded =
+        after.nodes.iter().filter(|node| formatted.contains(node.name.as_str()) && !node.versions.meets(old));
+    upgraded.filter(|_| settings.wants(Code::KL132)).filter_map(refusal).collect()
 }
 
 /// Findings of two runs are the same if their place in the files and their subject are equal. Their severity
@@ -293,6 +328,11 @@ fn why(key: &str, from: VersionSet, to: VersionSet) -> impl Iterator<Item = &'st
 /// The first KRaft level that Kafka 4 can read (upgrade notes of 4.0).
 const OLDEST_FOR_4: Parts = (3, 3, 0);
 
+fn is_too_far(nodes: &[Node], to: VersionSet) -> bool {
+    let is_too_old = |node: &Node| node.is_told && node.from.within(VersionSet::before(OLDEST_FOR_4));
+    to.within(VersionSet::since((4, 0, 0))) && nodes.iter().any(is_too_old)
+}
+
 fn notes(nodes: &[Node], to: VersionSet) -> Vec<String> {
     let mut notes = Vec::new();
     let untold: Vec<&str> = nodes.iter().filter(|n| !n.is_told).map(|n| n.name.as_str()).collect();
@@ -306,9 +346,7 @@ fn notes(nodes: &[Node], to: VersionSet) -> Vec<String> {
     if !newer.is_empty() {
         notes.push(format!("Not compared, because already newer: {}.", engine::rules::join_names(&newer)));
     }
-    let old = VersionSet::before(OLDEST_FOR_4);
-    let too_old = nodes.iter().any(|n| n.is_told && !n.from.is_empty() && n.from.within(old));
-    if too_old && to.within(VersionSet::since((4, 0, 0))) {
+    if is_too_far(nodes, to) {
         notes.push(
             "You can only upgrade to Kafka 4 from a cluster whose software and metadata.version are 3.3 or later: upgrade to 3.9 first, and raise \
              metadata.version there."

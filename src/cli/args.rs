@@ -231,7 +231,7 @@ pub(super) struct Explain {
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Upgrade {
-    /// Kafka release to upgrade to: 4.0, 4.0.1
+    /// Kafka release to upgrade to: 4.0, 4.0.1, latest, or Confluent's 8.0
     #[arg(long, value_name = "V")]
     pub(super) to: String,
     #[command(flatten)]

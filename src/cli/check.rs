@@ -41,29 +41,29 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     }
     let (mut report, model) = input.lint();
     drop(progress);
-    let (mut fixed, mut left_out) = (0, 0);
+    let (mut fixed, mut notes) = (0, Vec::new());
     if args.diff {
-        let mended = mend(input.lint().0, &input, args.unsafe_fixes);
+        let mended = mend(&input, args.unsafe_fixes);
         let patch = output::diff::Patch::new(mended.texts(), &report.sources);
         write::stdout(patch.text.as_bytes())?;
         patch.note().into_iter().filter(|_| !args.quiet).for_each(note);
-        left_out = mended.left_out;
+        notes = mended.notes((&model, &report.sources));
     } else if args.fix {
-        let mended = mend(report, &input, args.unsafe_fixes);
+        let mended = mend(&input, args.unsafe_fixes);
         match &input.stdin {
             Some(stdin) => write::stdout(mended.texts().next().map_or(&stdin.text, |(_, _, new)| new))?,
             None => write::files(&mended.changes())?,
         }
-        (report, fixed, left_out) = (mended.report, mended.fixed, mended.left_out);
+        notes = mended.notes((&model, &report.sources));
+        (report, fixed) = (mended.report, mended.fixed);
     } else if let Some(reason) = &args.add_ignore {
         report = add_ignore::run(report, &input, reason)?;
     }
     if !args.diff {
         write_findings(args, &input, &report)?;
     }
-    if left_out > 0 && !args.quiet {
-        let (fixes, they) = if left_out == 1 { ("fix", "it") } else { ("fixes", "each") };
-        note(&format!("Left out {left_out} {fixes}, because {they} would bring a new error"));
+    if !args.quiet {
+        notes.iter().for_each(|line| note(line));
     }
     if args.show_files {
         for file in &report.files {

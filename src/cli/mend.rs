@@ -1,16 +1,21 @@
 //! `--fix` and `--diff`: applies fixes in memory until none is left, and checks the files again after each step.
 //!
-//! A fix that brings a new error is left out. To find it among many that are applied together, they are halved.
+//! A fix that makes things worse is left out. To find it among many that are applied together, they are halved.
 
 use std::collections::BTreeMap;
 
 use super::write::{self, Change};
 use crate::fix::{self, Plan};
 use crate::input::Input;
+use crate::output;
+use engine::cluster::Model;
 use engine::diagnostic::{Diagnostic, Severity};
+use engine::effective;
+use engine::fixes::{self, Harm};
 use engine::report::Report;
+use engine::rules::Health;
 use reading::hash::{HashMap, HashSet};
-use reading::source::Overlay;
+use reading::source::{Overlay, Sources};
 
 /// Fixes may uncover more findings with fixes. No real file needs more rounds.
 const ROUNDS: usize = 8;
@@ -21,8 +26,10 @@ pub(super) struct Mended {
     pub(super) report: Report,
     /// The number of findings that are fixed.
     pub(super) fixed: usize,
-    /// The number of findings whose fix would bring a new error.
-    pub(super) left_out: usize,
+    model: Model,
+    health: Health,
+    /// For each fix that would make things worse, a sentence that says how.
+    left_out: Vec<String>,
     /// The contents of the changed files, before and after, by name.
     texts: BTreeMap<String, (Vec<u8>, Vec<u8>)>,
 }
@@ -33,24 +40,44 @@ impl Mended {
         self.texts.iter().map(|(name, (old, new))| (name.as_str(), old.as_slice(), new.as_slice()))
     }
 
-    /// The same, to be written.
+    /// Which effective values differ from those `before` the fixes, and which fixes are left out.
+    pub(super) fn notes(&self, before: (&Model, &Sources)) -> Vec<String> {
+        let after = (&self.model, &self.report.sources);
+        let changes =
+            (self.fixed > 0).then(|| output::changes(&effective::changes(before, after), before.1, after.1));
+        changes
+            .into_iter()
+            .flatten()
+            .chain(self.left_out.iter().map(|line| output::plain(line).into_owned()))
+            .collect()
+    }
+
+    /// The changed files, to be written.
     pub(super) fn changes(&self) -> Vec<Change<'_>> {
         self.texts().map(|(path, old, new)| Change { path, old: Some(old), new }).collect()
     }
 }
 
-/// Applies the fixes of `report`, safe ones first: then only what unsafe ones do is blamed on them.
-pub(super) fn mend(report: Report, input: &Input, allow_unsafe: bool) -> Mended {
-    let mended = Mended { report, fixed: 0, left_out: 0, texts: BTreeMap::new() };
-    let mut mender = Mender { input, mended, refused: HashSet::default() };
+/// Applies the fixes, safe ones first: then only what unsafe ones do is blamed on them.
+pub(super) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
+    let (report, model, health) = input.lint_for_fixes(&input.disk());
+    let mended = Mended { report, model, health, fixed: 0, left_out: Vec::new(), texts: BTreeMap::new() };
+    let mut mender = Mender { input, mended, refused: HashMap::default() };
     mender.run(false);
     if allow_unsafe {
         mender.run(true);
     }
     let Mender { mut mended, refused, .. } = mender;
-    for d in mended.report.diagnostics.iter_mut().filter(|d| refused.contains(&d.fingerprint)) {
+    for d in &mut mended.report.diagnostics {
+        let Some(harm) = refused.get(&d.fingerprint) else { continue };
         d.fixes.clear();
-        mended.left_out += 1;
+        let file = mended.report.sources.file(d.primary.span.file);
+        let (line, _) = file.position(d.primary.span.start);
+        mended.left_out.push(format!(
+            "Left out the fix for {} at {}:{line}, because it would {harm}",
+            d.code.id(),
+            file.name()
+        ));
     }
     mended
 }
@@ -58,26 +85,33 @@ pub(super) fn mend(report: Report, input: &Input, allow_unsafe: bool) -> Mended 
 struct Mender<'i> {
     input: &'i Input,
     mended: Mended,
-    /// The fingerprints of findings whose fix brings a new error.
-    refused: HashSet<u64>,
+    /// The findings whose fix makes things worse, by fingerprint.
+    refused: HashMap<u64, Harm>,
 }
 
 impl Mender<'_> {
     fn run(&mut self, allow_unsafe: bool) {
         for _ in 0..ROUNDS {
-            let findings = self.mended.report.diagnostics.iter().filter(|d| !d.fixes.is_empty());
-            let open = findings.map(|d| d.fingerprint).filter(|d| !self.refused.contains(d));
-            let open: Vec<u64> = open.collect();
             let before = self.mended.fixed;
-            self.accept(&open, allow_unsafe);
+            for severity in [Severity::Error, Severity::Warning, Severity::Info] {
+                let findings = self
+                    .mended
+                    .report
+                    .diagnostics
+                    .iter()
+                    .filter(|d| d.severity == severity && !d.fixes.is_empty());
+                let open: Vec<u64> =
+                    findings.map(|d| d.fingerprint).filter(|d| !self.refused.contains_key(d)).collect();
+                self.accept(&open, severity, allow_unsafe);
+            }
             if self.mended.fixed == before {
                 break;
             }
         }
     }
 
-    /// Applies the fixes of those of these findings that bring no new error.
-    fn accept(&mut self, findings: &[u64], allow_unsafe: bool) {
+    /// Applies the harmless fixes of these findings, which all have this `severity`.
+    fn accept(&mut self, findings: &[u64], severity: Severity, allow_unsafe: bool) {
         let wanted: HashSet<u64> = findings.iter().copied().collect();
         let is_wanted = |d: &Diagnostic| wanted.contains(&d.fingerprint) && self.may_change(d);
         let plan = fix::plan_for(&self.mended.report, allow_unsafe, is_wanted);
@@ -85,14 +119,18 @@ impl Mender<'_> {
             return;
         }
         let next = self.after(&plan);
-        if !is_worse(&self.mended.report, &next.report, allow_unsafe) {
-            self.mended = next;
-        } else if let [one] = findings {
-            self.refused.insert(*one);
-        } else {
-            let (first, second) = findings.split_at(findings.len() / 2);
-            self.accept(first, allow_unsafe);
-            self.accept(second, allow_unsafe);
+        let harm =
+            || fixes::harm((&self.mended.model, &self.mended.health), (&next.model, &next.health), severity);
+        // Safe fixes have been tried already. What they uncover was wrong before.
+        match (allow_unsafe.then(harm).flatten(), findings) {
+            (None, _) => self.mended = next,
+            (Some(harm), [one]) => drop(self.refused.insert(*one, harm)),
+            (Some(_), _) => {
+                drop(next);
+                let (first, second) = findings.split_at(findings.len() / 2);
+                self.accept(first, severity, allow_unsafe);
+                self.accept(second, severity, allow_unsafe);
+            }
         }
     }
 
@@ -122,29 +160,11 @@ impl Mender<'_> {
         texts.retain(|_, (old, new)| old != new);
         let changed: HashMap<String, Vec<u8>> =
             texts.iter().map(|(name, (_, new))| (name.clone(), new.clone())).collect();
-        let (report, _) = self.input.lint_files(&Overlay::new(&self.input.disk(), changed));
-        Mended { report, fixed: self.mended.fixed + plan.applied, left_out: 0, texts }
+        let (report, model, health) = self.input.lint_for_fixes(&Overlay::new(&self.input.disk(), changed));
+        Mended { report, model, health, fixed: self.mended.fixed + plan.applied, left_out: Vec::new(), texts }
     }
 }
 
 fn identity(name: &str) -> String {
     write::identity(name).unwrap_or_else(|| name.to_owned())
-}
-
-/// Is there an error that was not there before? A safe fix may uncover one, such as a key that was hidden by a character; so then only files
-/// that can no longer be read count.
-fn is_worse(before: &Report, after: &Report, any: bool) -> bool {
-    let errors = |report: &Report| {
-        let mut errors: BTreeMap<(&'static str, String), usize> = BTreeMap::new();
-        for d in report.diagnostics.iter().filter(|d| d.severity == Severity::Error) {
-            let is_unread = matches!(d.code.id(), "KL001" | "KL002" | "KL003" | "KL007" | "KL010");
-            if any || is_unread {
-                let file = report.sources.name(d.primary.span.file).to_owned();
-                *errors.entry((d.code.id(), file)).or_default() += 1;
-            }
-        }
-        errors
-    };
-    let old = errors(before);
-    errors(after).iter().any(|(error, count)| old.get(error).is_none_or(|old| count > old))
 }

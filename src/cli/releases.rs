@@ -2,7 +2,7 @@
 
 use super::Failure;
 use crate::output;
-use engine::kafka::version::{Release, VersionSet};
+use engine::kafka::version::{Named, Release, VersionSet};
 
 /// The releases that `text` names. `place` says where it was written.
 pub(super) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
@@ -24,4 +24,12 @@ pub(super) fn versions(place: &str, text: &str) -> Result<VersionSet, Failure> {
         )));
     }
     Ok(set)
+}
+
+/// The releases that `--to` names: also `latest`, or a version of Confluent Platform.
+pub(super) fn target(text: &str) -> Result<VersionSet, Failure> {
+    let newest = VersionSet::all().newest().filter(|_| text == "latest");
+    versions("--to", newest.map_or(text, |release| release.name())).or_else(|failure| {
+        Named::parse_confluent(text).filter(|named| !named.early).map(|named| named.versions).ok_or(failure)
+    })
 }

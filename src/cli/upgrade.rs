@@ -9,7 +9,7 @@ use engine::kafka::version::VersionSet;
 use engine::settings::Detail;
 
 pub(super) fn run(args: &Upgrade) -> Result<Outcome, Failure> {
-    let to = releases::versions("--to", &args.to)?;
+    let to = releases::target(&args.to)?;
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.settings.detail = Detail::Verdicts;
     let upgrade = compare(&input.disk(), &input.roots, &input.settings, to);

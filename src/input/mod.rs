@@ -10,6 +10,7 @@ use engine::cluster::Model;
 use engine::diagnostic::Baseline;
 use engine::lint;
 use engine::report::Report;
+use engine::rules::Health;
 use engine::settings::Settings;
 use reading::hash::HashSet;
 use reading::source::{DiskFiles, Excluded, Files, GitFiles, path};
@@ -50,7 +51,13 @@ impl Input {
 
     /// The same for other files.
     pub(crate) fn lint_files(&self, files: &dyn Files) -> (Report, Model) {
-        let (mut report, model) = lint(files, &self.roots, &self.settings);
+        let (report, model, _) = self.lint_for_fixes(files);
+        (report, model)
+    }
+
+    /// The same, with what it takes to tell whether a fix makes things worse.
+    pub(crate) fn lint_for_fixes(&self, files: &dyn Files) -> (Report, Model, Health) {
+        let (mut report, model, health) = engine::lint_for_fixes(files, &self.roots, &self.settings);
         let Known { baseline, old } = &self.known;
         let left_out = &mut report.suppressed;
         report.diagnostics.retain(|d| {
@@ -60,7 +67,7 @@ impl Input {
             left_out.not_new += usize::from(is_old);
             !in_baseline && !is_old
         });
-        (report, model)
+        (report, model, health)
     }
 
     /// What this run may read: the disk, and standard input in place of one file.

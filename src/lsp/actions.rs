@@ -15,20 +15,27 @@ use reading::source::{FileId, Overlay, Span};
 /// The kind of the action that applies all safe fixes; a part of `source.fixAll`.
 pub(super) const FIX_ALL: &str = "source.fixAll.kraftlint";
 
+/// Each unsafe fix takes a check of its own, so a large selection only gets the first few.
+const MOST_TRIALS: usize = 8;
+
 /// The actions that `params` ask for.
 pub(super) fn find(editor: &Editor, folder: &Folder, params: &CodeActionParams) -> Vec<CodeAction> {
     let sources = &folder.report.sources;
     let name = editor.name(&params.text_document.uri);
     let Some(file) = name.and_then(|name| sources.find(&name)) else { return Vec::new() };
-    let mut actions = for_findings(editor, folder, file, params.range);
-    actions.extend(fix_all(editor, folder, file));
     let is_wanted = |kind: &str| {
         let is_part = |wanted: &str| {
             kind.strip_prefix(wanted).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
         };
         params.context.only.as_ref().is_none_or(|all| all.iter().any(|wanted| is_part(wanted.as_str())))
     };
-    actions.retain(|action| action.kind.as_ref().is_some_and(|kind| is_wanted(kind.as_str())));
+    let mut actions = Vec::new();
+    if is_wanted(CodeActionKind::QuickFix.as_str()) {
+        actions = for_findings(editor, folder, file, params.range);
+    }
+    if is_wanted(FIX_ALL) {
+        actions.extend(fix_all(editor, folder, file));
+    }
     actions
 }
 
@@ -42,9 +49,13 @@ fn for_findings(editor: &Editor, folder: &Folder, file: FileId, range: Range) ->
     let here = |d: &&Diagnostic| d.labels().any(|(label, _)| touches(label.span));
     let mut actions = Vec::new();
     let findings: Vec<&Diagnostic> = folder.report.diagnostics.iter().filter(here).collect();
+    let mut trials = 0..MOST_TRIALS;
     for d in &findings {
         for fix in &d.fixes {
             let is_safe = fix.safety == Safety::Safe;
+            if !is_safe && (trials.next().is_none() || folder.is_harmed_by(editor, d)) {
+                continue;
+            }
             let risk = if is_safe { "" } else { " (may change how the cluster behaves)" };
             actions.push(CodeAction {
                 title: format!("{}{risk}", capital(&plain(&fix.message))),

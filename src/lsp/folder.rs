@@ -3,7 +3,10 @@
 use super::editor::Editor;
 use crate::input::Input;
 use engine::cluster::Model;
+use engine::diagnostic::Diagnostic;
+use engine::fixes;
 use engine::report::Report;
+use engine::rules::Health;
 use reading::hash::HashMap;
 use reading::source::{Files as _, Overlay, path};
 
@@ -15,11 +18,18 @@ pub(super) struct Folder {
     pub(super) input: Input,
     pub(super) report: Report,
     pub(super) model: Model,
+    health: Health,
 }
 
 impl Folder {
     pub(super) fn new(root: &str, input: Input) -> Folder {
-        Folder { root: root.to_owned(), input, report: Report::default(), model: Model::default() }
+        Folder {
+            root: root.to_owned(),
+            input,
+            report: Report::default(),
+            model: Model::default(),
+            health: Health::default(),
+        }
     }
 
     /// Is the file called `name` in it?
@@ -31,7 +41,18 @@ impl Folder {
 
     /// Checks the files, with those that are open in the editor as they are there.
     pub(super) fn check(&mut self, editor: &Editor) {
-        (self.report, self.model) = self.lint(editor.texts());
+        (self.report, self.model, self.health) =
+            self.input.lint_for_fixes(&Overlay::new(&self.input.disk(), editor.texts()));
+    }
+
+    /// Would the fix of `finding` make things worse?
+    pub(super) fn is_harmed_by(&self, editor: &Editor, finding: &Diagnostic) -> bool {
+        let mut texts = editor.texts();
+        texts.extend(
+            fixes::plan_for(&self.report, true, |d| std::ptr::eq(d, finding)).texts(&self.report.sources),
+        );
+        let (_, model, health) = self.input.lint_for_fixes(&Overlay::new(&self.input.disk(), texts));
+        fixes::harm((&self.model, &self.health), (&model, &health), finding.severity).is_some()
     }
 
     /// The same with other `texts` for some files.

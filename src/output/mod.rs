@@ -4,6 +4,7 @@
 //! [`plain`], every output as a whole [`text::tame`]. Findings hold no secrets; those in source lines are masked here. Only
 //! `full` names the library that draws.
 
+mod changes;
 mod checkstyle;
 mod closing;
 pub mod compose;
@@ -47,6 +48,7 @@ use line_hash::LineHashes;
 use reading::source::{File, FileId, Sources, Span};
 use text::is_control;
 
+pub(crate) use changes::changes;
 pub use closing::closing;
 pub use json::show as show_json;
 pub use json::upgrade as upgrade_json;

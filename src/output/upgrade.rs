@@ -37,7 +37,7 @@ pub fn write(upgrade: &Upgrade, options: &Options, out: &mut dyn io::Write) -> i
     set.defaults(&mut text, &upgrade.defaults, upgrade.nodes.len());
     let mended: Vec<&Diagnostic> = upgrade.mended.iter().collect();
     set.findings(&mut text, "Would be fixed", &mended, &before, false);
-    if upgrade.findings.is_empty() && upgrade.defaults.is_empty() && mended.is_empty() {
+    if upgrade.findings.is_empty() && upgrade.defaults.is_empty() && mended.is_empty() && !upgrade.fails() {
         text.push_str("\nNothing in these files would change.\n");
     }
     for note in &upgrade.notes {

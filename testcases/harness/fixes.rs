@@ -1,9 +1,11 @@
-//! Every fix corrects its finding, breaks nothing, and changes nothing the second time.
+//! Every fix corrects its finding, breaks nothing, and changes nothing the second time. A safe one changes no value of a program that starts.
 
 use std::collections::BTreeMap;
 
-use engine::diagnostic::{Diagnostic, Severity};
+use engine::diagnostic::{Diagnostic, Safety, Severity};
+use engine::effective;
 use engine::report::Report;
+use engine::settings::{Detail, Settings};
 use kraftlint::fix;
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
@@ -70,6 +72,7 @@ fn one_by_one(subject: &Subject, mut report: Report, complaints: &mut Complaints
             }
             let files = applied(&subject.files, &report, &plan);
             let after = subject.lint_files(&files);
+            keeps_data(subject, &files, mend.safety, &what, complaints);
             let own = identity(&report, d);
             let (left, had) = (count(&after), before.get(&own).map_or(0, |c| c.0));
             let has = left.get(&own).map_or(0, |c| c.0);
@@ -88,6 +91,37 @@ fn one_by_one(subject: &Subject, mut report: Report, complaints: &mut Complaints
                 complaints.check(!same, || format!("{what}: it asks for the same again: {edit:?}"));
             }
         }
+    }
+}
+
+/// Compares two whole runs, and goes by the verdicts of the report, which the engine's own trial does not use.
+fn keeps_data(
+    subject: &Subject,
+    fixed: &MemoryFiles,
+    safety: Safety,
+    what: &str,
+    complaints: &mut Complaints,
+) {
+    let settings = Settings { detail: Detail::Verdicts, ..subject.settings.clone() };
+    let [(report, model), (new_report, new_model)] =
+        [&*subject.files, fixed].map(|files| engine::lint(files, &subject.roots, &settings));
+    let nodes = report.clusters.iter().flat_map(|c| &c.nodes).map(|n| (&n.name, n.starts));
+    let clients = report.clusters.iter().flat_map(|c| &c.clients).map(|c| (&c.name, c.starts));
+    let starts: BTreeMap<_, _> = nodes.chain(clients).collect();
+    for change in effective::changes((&model, &report.sources), (&new_model, &new_report.sources)) {
+        let is_about_data = ["log.dir", "log.retention", "node.id", "cluster.id", "voters"]
+            .iter()
+            .any(|key| change.key.contains(key));
+        let may_change = starts.get(&change.program) == Some(&Some(false)) && !is_about_data;
+        complaints.check(safety == Safety::Unsafe || may_change, || format!("{what}: safe, but {change:?}"));
+    }
+    for (old, new) in model.nodes.iter().zip(&new_model.nodes) {
+        let voters = |node: &engine::cluster::Node| {
+            let (_, voters) = node.voters().filter(|(_, voters)| voters.faults().next().is_none())?;
+            voters.iter().map(|voter| voter.id).collect::<Option<std::collections::BTreeSet<_>>>()
+        };
+        let is_kept = !old.is_controller() || voters(old).is_none() || voters(old) == voters(new);
+        complaints.check(is_kept, || format!("{what}: changes the voters of {}", old.name));
     }
 }
 

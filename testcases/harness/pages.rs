@@ -56,6 +56,8 @@ fn form(page: &Page, folders: &BTreeMap<String, bool>, complaints: &mut Complain
         let found = headings.any(|(_, h)| h == section || open && h.starts_with(section));
         complaints.check(found, || format!("`{section}` is missing, or not in its place"));
     }
+    let has_fix = META.iter().any(|meta| meta.id == page.code() && meta.fix.is_some());
+    complaints.equal("has `## Fix safety`", &has_fix, &page.headings.iter().any(|h| h == "## Fix safety"));
     for (heading, following) in page.headings.iter().zip(page.headings.iter().skip(1)) {
         complaints.check(heading != following, || format!("`{heading}` twice"));
     }

@@ -26,7 +26,7 @@ pub(super) fn trials() -> Vec<Trial> {
 
 const SERVER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@a:9093\n\
     controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://:9092,CONTROLLER://:9093\n\
-    advertised.listeners=PLAINTEXT://a:9092\nlog.dirs=/var/lib/kafka\nNum.Partitions=3\n";
+    advertised.listeners=PLAINTEXT://a:9092\nlog.dirs=/var/lib/kafka\nNum.Partitions=1\n";
 
 fn left(folder: &Path) -> Vec<String> {
     let mut names: Vec<String> = fs::read_dir(folder)
@@ -61,7 +61,7 @@ fn one_of_three(c: &mut Complaints) {
     locked(false);
     let ran = run::run(&folder, &["--fix", "--unsafe-fixes"]);
     c.check(ran.err.contains("Fixed 3 findings"), || ran.err.clone());
-    c.check(read().iter().all(|text| text.contains("\nnum.partitions=3\n")), || format!("{:?}", read()));
+    c.check(read().iter().all(|text| text.contains("\nnum.partitions=1\n")), || format!("{:?}", read()));
 }
 
 #[cfg(not(unix))]
@@ -145,7 +145,7 @@ fn left_out(c: &mut Complaints) {
                  transaction.state.log.min.isr=1\ndefault.replication.facto=3\n";
     fs::write(&path, format!("{SERVER}{alone}")).unwrap();
     let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--one-cluster"]);
-    c.check(ran.err.contains("Left out 1 fix, because it would bring a new error"), || ran.err.clone());
+    c.check(ran.err.contains("because it would bring a new finding, KL310"), || ran.err.clone());
     c.check(!ran.err.contains("corrects"), || ran.err.clone());
     let expected = format!("{SERVER}{alone}").replace("Num.P", "num.p");
     c.equal("the file", &expected, &fs::read_to_string(&path).unwrap());
@@ -155,7 +155,7 @@ fn diff_line_ends(c: &mut Complaints) {
     let folder = empty("writing-diff");
     fs::write(folder.join("server.properties"), SERVER.replace('\n', "\r\n")).unwrap();
     let ran = run::run(&folder, &["--diff"]);
-    c.check(ran.out.contains("\n+num.partitions=3\n") && !ran.out.contains('\r'), || {
+    c.check(ran.out.contains("\n+num.partitions=1\n") && !ran.out.contains('\r'), || {
         format!("{:?}", ran.out)
     });
 }

@@ -352,6 +352,16 @@ impl Node {
         Some((setting, read.over(&setting.value)))
     }
 
+    /// The ids in the static voter list, sorted, if all of them are known.
+    pub(crate) fn voter_ids(&self) -> Option<Vec<i32>> {
+        let (_, voters) =
+            self.voters().filter(|(_, voters)| !voters.incomplete && voters.faults().next().is_none())?;
+        let mut ids: Vec<i32> = voters.iter().map(|voter| voter.id).collect::<Option<_>>()?;
+        ids.sort_unstable();
+        ids.dedup();
+        Some(ids).filter(|ids| !ids.is_empty())
+    }
+
     /// `listeners`, if they are set.
     #[must_use]
     pub fn listeners(&self) -> Option<(&Setting, Listeners<'_>)> {

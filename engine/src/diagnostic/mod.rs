@@ -14,7 +14,7 @@ use std::borrow::Cow;
 use crate::cluster::ClusterRef;
 use crate::kafka::version::VersionSet;
 use crate::path_base::PathBase;
-use reading::source::{Sources, Span, path};
+use reading::source::{FileId, Sources, Span, path};
 use reading::text::{Slice, Text};
 
 pub use baseline::Baseline;
@@ -90,6 +90,8 @@ pub struct Diagnostic {
     pub fingerprint: u64,
     /// Its fingerprint in baselines of version 0.1, if that depended on part of a secret.
     pub former_fingerprint: Option<u64>,
+    /// The file under which baselines know it, if that may not be the file of its primary label.
+    pub fingerprint_file: Option<FileId>,
 }
 
 impl Diagnostic {
@@ -116,6 +118,7 @@ impl Diagnostic {
             fixes: Vec::new(),
             fingerprint: 0,
             former_fingerprint: None,
+            fingerprint_file: None,
         }
     }
 
@@ -282,7 +285,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
         mix(base, &(*ordinal - 1).to_le_bytes())
     };
     for d in diagnostics {
-        let path = path_base.path(sources.name(d.primary.span.file));
+        let path = path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)));
         let former = secrets::clean(d, &secrets);
         d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, &d.nodes, &[key])));
         d.fingerprint = number(fingerprint(d.rule(), &path, &d.nodes, &d.keys));

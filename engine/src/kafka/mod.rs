@@ -7,6 +7,7 @@ pub mod address;
 pub mod catalog;
 pub mod class;
 pub mod cluster_id;
+pub(crate) mod data_keys;
 pub mod duration;
 pub mod history;
 pub mod hosted;

@@ -13,7 +13,9 @@ mod clients;
 mod consequences;
 mod containers;
 mod context;
+mod existing_data;
 mod filled_in;
+mod health;
 mod identity;
 mod image;
 mod key_spelling;
@@ -41,6 +43,7 @@ mod tolerance;
 mod voter_lists;
 
 pub(crate) use context::{Context, OneCluster, OneFile, OneNode, OneProject, WholeRun};
+pub use health::Health;
 pub use passed_secrets::hide_secrets_of;
 pub use refusal::refusal;
 pub(crate) use refusal::refusal_of_client;
@@ -107,9 +110,21 @@ const _: () = {
     }
 };
 
-/// Runs every rule on what was loaded. Gives the report, and the model behind it.
+/// Runs every rule on what was loaded. Gives the report, and the model behind it. No fix is safe here: only [`crate::lint`] has the files
+/// to try them on.
 #[must_use]
 pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
+    let (mut report, model, _) = examine(loaded, settings);
+    report
+        .diagnostics
+        .iter_mut()
+        .flat_map(|d| &mut d.fixes)
+        .for_each(|fix| fix.safety = diagnostic::Safety::Unsafe);
+    (report, model)
+}
+
+/// The same with the fixes as the rules propose them.
+pub(crate) fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
     let mut found = check::search(&CHECKS, &loaded, settings);
     let clusters = report::clusters(&loaded, &found, settings.detail);
     let Loaded { mut sources, notes, model, .. } = loaded;
@@ -118,8 +133,11 @@ pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
     }
     refusal::settle(&mut found, &model);
     found.retain(|d| !d.quiet);
+    let health = Health::of(&found, &model, &sources);
     consequences::silence(&mut found, &sources);
     filled_in::silence(&mut found, &model, &sources);
+    let health = health.with_causes(&found, &sources);
+    existing_data::warn(&mut found);
     samples::explain(&mut found, &model);
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
@@ -146,7 +164,7 @@ pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
         suppressed: Suppressed { by_comments: suppressed.len(), ..Suppressed::default() },
         files: notes,
     };
-    (report, model)
+    (report, model, health)
 }
 
 /// Do the settings ignore this finding for one of its files or nodes?

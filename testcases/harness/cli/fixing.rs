@@ -2,13 +2,16 @@
 
 use std::fs;
 
-use super::{Test, cluster, json, mendable, refused};
+use super::{Test, cluster, empty, json, mendable, refused};
 use crate::harness::{Complaints, case, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("--fix", fixing),
     ("--fix keeps what is not its business", fixing_little),
     ("--diff changes nothing", diff),
+    ("fixes are only safe if values stay", safety),
+    ("fixes follow disks and controllers", identities),
+    ("fixes say what they change", changed_values),
 ];
 
 fn fixing(c: &mut Complaints) {
@@ -56,4 +59,129 @@ fn diff(c: &mut Complaints) {
     c.check(!ran.out.contains("Pa55w0rdOfNobody"), || "a secret is in the diff".to_owned());
     c.equal("the file", &old, &fs::read_to_string(folder.join("server.properties")).unwrap());
     refused(&run::run(&folder, &["--diff", "--fix"]), "cannot be used with", c);
+}
+
+const SERVER: &str = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@a:9093\ncontroller.listener.names=C\n\
+    listeners=PLAINTEXT://a:9092,C://a:9093\noffsets.topic.replication.factor=1\n";
+
+/// A service with `more` variables. Those up to id 3 are controllers, too.
+fn service(id: u8, voters: &[u8], more: &str) -> String {
+    let voters: Vec<String> = voters.iter().map(|id| format!("{id}@k{id}:9093")).collect();
+    let (role, listener) = if id <= 3 { (",controller", ",C://:9093") } else { ("", "") };
+    let variables = format!(
+        "KAFKA_NODE_ID={id} KAFKA_PROCESS_ROLES=broker{role} KAFKA_CONTROLLER_QUORUM_VOTERS={} KAFKA_CONTROLLER_LISTENER_NAMES=C \
+         KAFKA_LISTENERS=PLAINTEXT://:9092{listener} KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://k{id}:9092 {more}",
+        voters.join(",")
+    );
+    let variables = variables.split_whitespace().collect::<Vec<_>>().join("\n      - ");
+    format!(
+        "  k{id}:\n    image: confluentinc/cp-kafka:7.8.0\n    volumes: ['./d{id}:/var/lib/kafka/data']\n    environment:\n      - {variables}\n"
+    )
+}
+
+/// The fixes for these files, as `safety: message`.
+fn offered(files: &[(&str, &str)]) -> Vec<String> {
+    let mut memory = reading::source::MemoryFiles::default();
+    for (name, text) in files {
+        memory.insert(name, *text);
+    }
+    let (report, _) = engine::lint(&memory, &[".".to_owned()], &engine::settings::Settings::new());
+    report
+        .diagnostics
+        .iter()
+        .flat_map(|d| &d.fixes)
+        .map(|fix| format!("{:?}: {}", fix.safety, fix.message))
+        .collect()
+}
+
+fn safety(c: &mut Complaints) {
+    let server = |lines: &str| ("b/server.properties", format!("{SERVER}{lines}\n"));
+    let listener = |name: &str, lines: &str| {
+        (
+            "b/server.properties",
+            SERVER.replace(",C:", &format!(",{name}://a:9094,C:"))
+                + "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,C:PLAINTEXT\n"
+                + lines,
+        )
+    };
+    let compose = |more: &str| ("b/compose.yml", format!("services:\n{}", service(1, &[1], more)));
+    let client = |lines: &str| ("b/consumer.properties", format!("bootstrap.servers=a:9092\n{lines}\n"));
+    for ((name, text), expected) in [
+        (server("Num.Partitions=1"), "Safe"),
+        (server("Log.Retention.Hours=5\nNum.Partitions=1\nLog.Dirs=/srv/k"), "Unsafe Safe Unsafe"),
+        (server("log.dirs=/srv/k\u{200b}"), "Unsafe"),
+        (server("\u{200b}log.retention.hours=5"), "Unsafe"),
+        (server("\u{200b}log.retention.hours=168"), "Safe"),
+        (server("log.retention.hours=900\n\u{200b}log.retention.hours=168"), "Unsafe"),
+        (
+            server("advertised.listeners=\"PLAINTEXT://a:9092\"\nAuto.Create.Topics.Enable=false"),
+            "Safe Unsafe",
+        ),
+        (server("log.retention.hours=5\u{200b}"), "Unsafe"),
+        (server("broker.rack=\"north\""), "Unsafe"),
+        (server("inter.broker.listener.name=PLAINTEXT\nSecurity.Inter.Broker.Protocol=PLAINTEXT"), "Unsafe"),
+        (("b/server.properties", format!("\u{feff}{SERVER}")), "Safe"),
+        (
+            server(
+                "log.retention.secs=90\nlog.retention.mbytes=9\nlog.retention.m=5\nreplica.lag.time.max=30",
+            ),
+            "",
+        ),
+        (server("ssl.enabled.mechanisms=PLAIN"), ""),
+        (listener("PUBLIC", ""), ""),
+        (listener("SSL_PUBLIC", ""), "Unsafe"),
+        (listener("SSL_PUBLIC", "listener.name.ssl_public.sasl.enabled.mechanisms=PLAIN"), ""),
+        (compose("KAFKA_LOG_RETENTION_HOURS\u{200b}=5"), "Unsafe"),
+        (compose("KAFKA_LOG_RETENTION_HOURS\u{200b}=168"), "Safe"),
+        (compose("CLUSTER_ID=billing\u{200b}"), "Unsafe"),
+        (compose("CLUSTER\u{200b}_ID=billing"), "Unsafe"),
+        (compose("KAFKA_CFG_NUM_PARTITIONS=${KAFKA_CFG_NUM_PARTITIONS:-4}"), "Unsafe"),
+        (compose("KAFKA_CFG_NUM_PARTITIONS=4 COPY=$$KAFKA_CFG_NUM_PARTITIONS"), ""),
+        (client("Group.Id=billing"), "Unsafe"),
+        (client("group.id=billing\nMax.Poll.Records=500"), "Safe"),
+    ] {
+        // The other cluster is not read again for the trial.
+        let fixes = offered(&[("a/server.properties", &SERVER.replace("a:", "other:")), (name, &text)]);
+        let safeties: Vec<&str> = fixes.iter().filter_map(|fix| fix.split(':').next()).collect();
+        c.equal(&text, &expected, &safeties.join(" ").as_str());
+    }
+}
+
+fn identities(c: &mut Complaints) {
+    let (old, new, all) = ("CLUSTER_ID=old", "CLUSTER_ID=new", &[1, 2, 3][..]);
+    let one = &[1][..];
+    for (nodes, has_disk, expected) in [
+        ([(1, one, old), (2, all, old), (3, all, old)], false, ""),
+        ([(1, one, old), (2, all, new), (3, all, new)], false, ""),
+        ([(1, &[1, 2], old), (2, &[1, 2], old), (4, one, old)], false, "Unsafe: use the voter list of k1"),
+        ([(1, one, old), (4, one, new), (5, one, new)], false, "Unsafe: use the cluster id old everywhere"),
+        ([(1, all, old), (2, all, new), (3, all, new)], true, "Unsafe: use the cluster id old everywhere"),
+        ([(1, one, ""), (4, one, new), (5, one, new)], false, ""),
+        ([(1, one, old), (4, one, old), (5, one, "")], false, "Unsafe: set the cluster id old"),
+    ] {
+        let text =
+            format!("services:\n{}", nodes.map(|(id, voters, more)| service(id, voters, more)).concat());
+        let mut files = vec![("compose.yml", text.as_str())];
+        files.extend(has_disk.then_some(("d1/meta.properties", "version=1\nnode.id=1\ncluster.id=old\n")));
+        c.equal(&format!("{nodes:?}"), &expected, &offered(&files).join("; ").as_str());
+    }
+}
+
+fn changed_values(c: &mut Complaints) {
+    let folder = empty("fix-changed-values");
+    let more = "log.dirs=/srv/k\nlog.retention.mins=4320\nNum.Partitions=2\nSsl.Key.Password=Pa55w0rdOfNobody\nlog.rol.ms=5\n";
+    fs::write(folder.join("server.properties"), format!("{SERVER}{more}")).unwrap();
+    for mode in ["--diff", "--fix"] {
+        let ran = run::run(&folder, &[mode, "--unsafe-fixes", "--select", "KL501"]);
+        for line in [
+            "  server: log.retention.minutes: not set -> 4320\n",
+            "  server: num.partitions: 1 (default) -> 2\n",
+            "  server: ssl.key.password: changed\n",
+            "because it would bring a new finding, KL321",
+        ] {
+            c.check(ran.err.contains(line) && !ran.out.contains(line), || {
+                format!("{mode}: {line:?} is not in\n{}", ran.err)
+            });
+        }
+    }
 }

@@ -11,6 +11,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("upgrade", upgrade),
     ("upgrade --format json", upgrade_json),
     ("upgrade rejects a downgrade", no_upgrade),
+    ("upgrade of a node with data", with_data),
 ];
 
 /// A node on 3.9 with a setting for each part of the output of `upgrade --to 4.2`.
@@ -96,7 +97,7 @@ fn no_upgrade(c: &mut Complaints) {
     let folder = old_node("no-upgrade");
     for (to, from, why) in [
         ("9.9", "3.9", "`9.9` names no Kafka release"),
-        ("latest", "3.9", "`latest` names no Kafka release"),
+        ("5.0", "3.9", "`5.0` names no Kafka release"),
         ("4.1..3.9", "3.9", "upside down, write 3.9..4.1"),
         ("4.0", "4.1..4.0", "upside down, write 4.0..4.1"),
         ("3.8", "3.9", "older than what runs here (3.9)"),
@@ -104,4 +105,30 @@ fn no_upgrade(c: &mut Complaints) {
         refused(&run::run(&folder, &["upgrade", "--to", to, "--kafka-version", from]), why, c);
     }
     refused(&run::run(&folder, &["upgrade"]), "--to", c);
+}
+
+fn with_data(c: &mut Complaints) {
+    let folder = empty("upgrade-with-data");
+    let kraft = "KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: 'broker,controller', KAFKA_CONTROLLER_QUORUM_VOTERS: '1@k:9093', \
+                 KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_LISTENERS: 'PLAINTEXT://:9092,C://:9093', CLUSTER_ID: BillingClusterNumber0";
+    let (hand_made, stored) = (format!("{kraft}7"), format!("{kraft}w"));
+    let zookeeper = "KAFKA_BROKER_ID: 1, KAFKA_ZOOKEEPER_CONNECT: 'zk.example.org:2181'";
+    for (settings, args, code, part) in [
+        (hand_made.as_str(), "--to 3.9", 1, "as `BillingClusterNumber0w`"),
+        (&hand_made, "--to 3.9 --kafka-version 3.7", 0, "from 3.7"),
+        (&stored, "--to 3.9", 0, "from 3.6"),
+        (&stored, "--to 8.0", 0, "Upgrade to Kafka 4.0"),
+        (&stored, "--to latest", 0, "Upgrade to Kafka 4."),
+        (&stored, "--to 4.1 --kafka-version 3.1", 1, "upgrade to 3.9 first"),
+        (zookeeper, "--to 4.1", 1, "has data, migrate it"),
+    ] {
+        let text = format!(
+            "services:\n  k:\n    image: confluentinc/cp-kafka:7.6.1\n    volumes: ['data:/var/lib/kafka/data']\n    \
+             environment: {{KAFKA_ADVERTISED_LISTENERS: 'PLAINTEXT://k:9092', {settings}}}\nvolumes:\n  data:\n"
+        );
+        fs::write(folder.join("compose.yml"), text).unwrap();
+        let ran = run::run(&folder, &["upgrade"].into_iter().chain(args.split(' ')).collect::<Vec<_>>());
+        let out = ran.out.split_whitespace().collect::<Vec<_>>().join(" ");
+        c.check(ran.code == code && out.contains(part), || format!("{args}: {} {out}{}", ran.code, ran.err));
+    }
 }

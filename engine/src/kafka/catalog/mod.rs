@@ -14,6 +14,7 @@ mod extra;
 mod key_changes;
 mod letter_bag;
 mod nearest;
+pub(crate) mod units;
 
 pub use extra::{is_extra, is_of_mechanism, strip_listener_prefix, why_extra};
 pub use key_changes::{ChangeKind, KeyChange, deprecated_in, key_changes, unchanged_in};

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use super::letter_bag::letter_bag;
-use super::{EXTRA_SUFFIXES, NAMES, Scope, TableStr, all_releases, defs, is_of_mechanism};
+use super::{EXTRA_SUFFIXES, NAMES, Scope, TableStr, all_releases, defs, is_of_mechanism, units};
 
 /// A key, prepared for the search for similar ones.
 pub(super) struct Name {
@@ -42,7 +42,8 @@ const MOST_TOKENS: usize = 16;
 /// The key that `name` is probably a misspelling of, among those of `scopes` in `releases`; the first matching
 /// scope counts. It recognises three kinds of mistakes: letter case, a few wrong letters, and one word (between
 /// dots) that is missing, extra or in the wrong place. `None` if one of the scopes knows `name` in any release,
-/// if no key is close enough, or if several are equally close: a key of another program is not a misspelling.
+/// if no key is close enough, or if several are equally close: a key of another program is not a misspelling. Nor is
+/// a key with another unit.
 pub fn nearest(scopes: &[Scope], name: &str, releases: u64) -> Option<Nearest> {
     if name.is_empty()
         || name.len() > LONGEST_NAME
@@ -62,9 +63,11 @@ pub fn nearest(scopes: &[Scope], name: &str, releases: u64) -> Option<Nearest> {
     if lower.starts_with("cfg.") {
         return None;
     }
-    let typed = lower.replace(['_', '-'], ".");
+    let typed = units::spelt_out(lower.replace(['_', '-'], "."));
     let bag = letter_bag(typed.as_bytes());
-    by_letters(scopes, &typed, bag, releases).or_else(|| by_words(scopes, &typed, bag, releases))
+    by_letters(scopes, &typed, bag, releases)
+        .or_else(|| by_words(scopes, &typed, bag, releases))
+        .filter(|near| !units::differ(&typed, near.key))
 }
 
 /// Up to `most` keys, of any kind of program, that look like `name`, most similar first: those that [`nearest`]
@@ -279,6 +282,8 @@ mod tests {
             ("advertised_listeners", "advertised.listeners"),
             ("advertized.listeners", "advertised.listeners"),
             ("log.retention.hour", "log.retention.hours"),
+            ("log.retention.mins", "log.retention.minutes"),
+            ("log.retention.millis", "log.retention.ms"),
             ("retention.hours", "log.retention.hours"),
             ("num.partition", "num.partitions"),
             ("min.insync", "min.insync.replicas"),
@@ -347,6 +352,9 @@ mod tests {
             "controller.quorum.heartbeat.timeout.ms",
             "log.retention",
             "log.retention.mb",
+            "log.retention.mbytes",
+            "log.retention.s",
+            "log.roll.mins",
             "log.flush.interval",
             "broker.ip",
             "node.ip",

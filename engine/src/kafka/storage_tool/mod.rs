@@ -461,7 +461,7 @@ impl<'a> Command<'a> {
                 Some(first.word.slice()),
                 "the command sets up a dynamic quorum, but controller.quorum.voters sets up a static one",
                 "For a dynamic quorum, replace controller.quorum.voters with controller.quorum.bootstrap.servers; for a static one, format \
-                 without --standalone and --initial-controllers. If a directory is already formatted, empty it first.",
+                 without --standalone and --initial-controllers. If a directory is already formatted and holds no data, empty it first.",
             )),
             (None, Some(false))
                 if self.is((3, 9, 0)) && controller == Some(true) && self.has(&NO_INITIAL).is_none() =>
@@ -472,7 +472,7 @@ impl<'a> Command<'a> {
                     "the first voters of the quorum are missing: controller.quorum.voters is not set, and the format command has \
                      none of --standalone, --initial-controllers and --no-initial-controllers",
                     "Format the first controller with --standalone, or the first few with the same --initial-controllers, and later \
-                     ones with --no-initial-controllers. If a directory is already formatted, empty it first.",
+                     ones with --no-initial-controllers. If a directory is already formatted and holds no data, empty it first.",
                 ));
             }
             _ => {}

@@ -24,7 +24,8 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let help = match format.cluster_id {
         Some(ClusterId::Random(_)) => {
             "kafka-storage stops with \"already formatted\", and Kafka does not start. Run kafka-storage random-uuid once, write its \
-             result into this command as a fixed id, and add --ignore-formatted."
+             result into this command as a fixed id, and add --ignore-formatted. \
+             If the node has data, use the cluster.id in its meta.properties instead."
         }
         _ if node.service.is_none() => {
             "kafka-storage stops with \"already formatted\", and Kafka does not start. Add --ignore-formatted."

@@ -381,7 +381,7 @@ fn ephemeral(pool: &Pool) -> Option<Diagnostic> {
         Diagnostic::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")
             .severity(Severity::Info)
-            .help("That is fine for tests. Otherwise write type: persistent-claim, with a size.")
+            .help("That is fine for tests. Otherwise write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
             .key("storage"),
     )
 }

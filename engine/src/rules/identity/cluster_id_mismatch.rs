@@ -6,6 +6,7 @@ use super::cluster_ids::{comparable, effective, source};
 use crate::cluster::{ClusterId, IdSource, IdValue, Node};
 use crate::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
 use crate::kafka::version::VersionSet;
+use crate::rules::voter_lists::agreed_voters;
 use crate::rules::{OneCluster, Sink, join_names};
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -23,8 +24,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if by_id.len() < 2 {
         return;
     }
-    // The most common id is probably the intended one.
-    let Some(meant) = by_id.iter().max_by_key(|(_, v)| v.len()).map(|(id, _)| id.clone()) else {
+    // The id on a disk counts most, then that of the controllers, then the most common one.
+    let Some(meant) = by_id.iter().max_by_key(|(_, v)| weight(v.iter())).map(|(id, _)| id.clone()) else {
         return;
     };
     let odd: Vec<&(Option<&Node>, &ClusterId)> =
@@ -46,9 +47,9 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut finding = at(id, message)
         .label(format!("the id of {}", who(node, id)))
         .help(
-            "The other nodes permanently reject a node with a different cluster id (INCONSISTENT_CLUSTER_ID). Format every node \
-             with the same id. If a directory already has a different one, use that id on every node, or empty the directory \
-             if it holds no data.",
+            "The other nodes permanently reject a node with a different cluster id (INCONSISTENT_CLUSTER_ID). Give every node \
+             the same id. If the cluster has data, that is the cluster.id in the meta.properties of its controllers; only empty a \
+             directory that holds no data.",
         )
         .key("cluster.id");
     for (node, id) in odd.iter().skip(1).copied().chain(by_id.get(&meant).into_iter().flatten()) {
@@ -63,20 +64,44 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             finding = finding.node(&node.name);
         }
     }
-    out.push(match same_id(by_id.get(&meant).map_or(&[], Vec::as_slice), &odd) {
+    // Baselines know it by the first id that is not the most common one.
+    let common = by_id.iter().max_by_key(|(_, all)| all.len()).map(|(id, _)| id);
+    let rare = by_id.iter().find(|(id, _)| Some(*id) != common).and_then(|(_, all)| all.first());
+    finding.fingerprint_file = rare.map(|(_, id)| at(id, String::new()).primary.span.file);
+    out.push(match same_id(cx, by_id.get(&meant).map_or(&[], Vec::as_slice), &odd) {
         Some(fix) => finding.fix(fix),
         None => finding,
     });
 }
 
-/// Gives the nodes with another id that of the majority, if their ids are in files that can be changed.
-fn same_id(most: &[(Option<&Node>, &ClusterId)], odd: &[&(Option<&Node>, &ClusterId)]) -> Option<Fix> {
+/// An id, and the node that has it. A format command may not name one.
+type Given<'m> = (Option<&'m Node>, &'m ClusterId);
+
+/// How many of them are on the disk of a controller, on any disk, given to a controller, and given at all.
+fn weight<'m>(given: impl Iterator<Item = &'m Given<'m>>) -> [usize; 4] {
+    given.fold([0; 4], |[both, disks, controllers, all], (node, id)| {
+        let disk = usize::from(id.source == IdSource::Meta);
+        let controller = usize::from(node.and_then(Node::roles).is_none_or(|roles| roles.controller));
+        [both + disk * controller, disks + disk, controllers + controller, all + 1]
+    })
+}
+
+/// Gives the `odd` nodes the id of the others, if that is the id of the quorum and no disk has another one.
+fn same_id(cx: &OneCluster<'_>, most: &[Given<'_>], odd: &[&Given<'_>]) -> Option<Fix> {
+    let [formatted, disks, controllers, _] = weight(most.iter());
+    let [_, odd_disks, odd_controllers, _] = weight(odd.iter().copied());
+    // With other voters, the odd controller may be the old cluster, and the majority new.
+    let is_outvoted =
+        || controllers > odd_controllers && agreed_voters(cx).is_some_and(|ids| 2 * controllers > ids.len());
+    let is_settled = formatted > 0 || odd_controllers == 0 && disks + controllers > 0 || is_outvoted();
+    if odd_disks > 0 || !is_settled {
+        return None;
+    }
     let text = |id: &ClusterId| match &id.value {
-        // A directory has its id for good.
-        IdValue::Known(text) if id.source != IdSource::Meta => Some(text.clone()),
+        IdValue::Known(text) => Some(text.clone()),
         _ => None,
     };
-    let meant = most.iter().find_map(|(_, id)| text(id)).filter(|_| most.len() > odd.len())?;
+    let meant = text(most.iter().min_by_key(|(_, id)| id.source != IdSource::Meta)?.1)?;
     let meant = meant.known()?.trim();
     let mut edits: Vec<Edit> = Vec::new();
     for (_, id) in odd {

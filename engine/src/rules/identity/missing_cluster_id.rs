@@ -31,7 +31,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     };
     let id = OnceCell::new();
     let set = |nodes: &[&Node], finding: Diagnostic| {
-        let id = id.get_or_init(|| id_for(cx));
+        let Some(id) = id.get_or_init(|| id_for(cx)) else { return finding };
         let mut edits: Vec<Edit> = Vec::new();
         for node in nodes {
             let Some(edit) = new_lines::variable(cx, node, variable(node), id) else { return finding };
@@ -85,8 +85,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     .label(format!("{variable} is not set"))
     .help(format!(
         "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID). Set {variable} to the same id on every node; \
-         kafka-storage.sh random-uuid generates one. Nodes that have already started keep their random id until their volumes are \
-         emptied."
+         kafka-storage.sh random-uuid generates one. Nodes that have already started keep their random id."
     ))
     .key("cluster.id");
     // An unknown list of voters may have only this node.
@@ -146,15 +145,27 @@ fn with_misnamed(node: &Node, finding: Diagnostic) -> Diagnostic {
     })
 }
 
-/// The id that another node has, or else one made from the files: always the same for them, and another one for other files.
-fn id_for(cx: &OneCluster<'_>) -> String {
-    let known = |node| match &effective(node)?.value {
-        IdValue::Known(text) => text.known().map(|id| id.trim().to_owned()).filter(|id| !id.is_empty()),
+/// The id that all other nodes have, or else one made from the files: always the same for them, and another one for other files. `None` if
+/// the cluster may have an id that the files do not show.
+fn id_for(cx: &OneCluster<'_>) -> Option<String> {
+    let nodes = || cx.nodes(cx.cluster);
+    let is_settled = nodes()
+        .any(|node| effective(node).is_some_and(|id| node.is_controller() || id.source == IdSource::Meta));
+    let may_have_data = |node: &Node| cx.service_of(node).is_none_or(|service| !service.mounts.is_empty());
+    let is_hidden =
+        !cx.cluster.complete || nodes().any(|node| effective(node).is_none() && may_have_data(node));
+    if is_hidden && !is_settled {
+        return None;
+    }
+    let mut ids = nodes().filter_map(effective).chain(&cx.cluster.ids).map(|id| match &id.value {
+        IdValue::Known(text) => text.known().map(str::trim).filter(|id| !id.is_empty()),
         _ => None,
+    });
+    let Some(first) = ids.next() else {
+        let files = nodes().flat_map(|node| &node.files);
+        return Some(cluster_id::made_from(files.map(|file| cx.sources.file(*file).bytes())));
     };
-    let files = cx.nodes(cx.cluster).flat_map(|node| &node.files);
-    let texts = files.map(|file| cx.sources.file(*file).bytes());
-    cx.nodes(cx.cluster).find_map(known).unwrap_or_else(|| cluster_id::made_from(texts))
+    first.filter(|_| ids.all(|id| id == first)).map(str::to_owned)
 }
 
 fn variable(node: &Node) -> &'static str {

@@ -41,8 +41,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .label("a new id each time")
         .help(
             "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage random-uuid once, and give \
-             its result to every node as the cluster id. A directory that is already formatted keeps its id until it is \
-             emptied.",
+             its result to every node as the cluster id. If a node has data, use the cluster.id in its meta.properties instead.",
         )
         .key("cluster.id");
         for (node, span) in &random {

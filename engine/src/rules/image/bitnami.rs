@@ -54,7 +54,7 @@ fn both_modes(node: &Node) -> Option<Diagnostic> {
             .label("only for ZooKeeper mode")
             .related_value(roles.place(), "turns on KRaft mode")
             .help(format!(
-                "The script stops with \"Both KRaft mode and Zookeeper modes are configured\". Remove {name}."
+                "The script stops with \"Both KRaft mode and Zookeeper modes are configured\". Remove {name}. If the broker has data from ZooKeeper mode, keep that mode until you have migrated it."
             ))
             .key(zookeeper.key())
     })

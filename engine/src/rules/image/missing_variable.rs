@@ -201,13 +201,13 @@ fn choose_mode(node: &Node) -> String {
 /// For a ZooKeeper-mode broker on an image that only has KRaft mode.
 fn no_zookeeper(family: Family) -> String {
     if family == Family::Bitnami {
-        "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, such as bitnamilegacy/kafka:3.9.0. Or replace \
-         KAFKA_CFG_ZOOKEEPER_CONNECT with the settings of KRaft mode: KAFKA_CFG_PROCESS_ROLES, KAFKA_CFG_NODE_ID, \
+        "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, such as bitnamilegacy/kafka:3.9.0. If the broker has data, migrate it to KRaft with \
+             that image before you upgrade. Otherwise you can replace KAFKA_CFG_ZOOKEEPER_CONNECT with the settings of KRaft mode: KAFKA_CFG_PROCESS_ROLES, KAFKA_CFG_NODE_ID, \
          KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES and KAFKA_CFG_LISTENERS.".to_owned()
     } else {
         format!(
-            "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, up to 7.9. Or replace \
-             KAFKA_ZOOKEEPER_CONNECT with the settings of KRaft mode: {KRAFT}."
+            "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, up to 7.9. If the broker has data, migrate it to KRaft with \
+             7.9 before you upgrade. Otherwise you can replace KAFKA_ZOOKEEPER_CONNECT with the settings of KRaft mode: {KRAFT}."
         )
     }
 }

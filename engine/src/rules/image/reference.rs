@@ -119,7 +119,8 @@ fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'
                 format!("{} can no longer be pulled: Bitnami removed its free Kafka images in 2025", text.as_str()),
                 format!(
                     "The old images are still available as bitnamilegacy/kafka:{last}, but get no more fixes. To get updates, move to \
-                     apache/kafka or confluentinc/cp-kafka, where the prefix of the variables is KAFKA_, not KAFKA_CFG_."
+                     apache/kafka or confluentinc/cp-kafka, where the prefix of the variables is KAFKA_, not KAFKA_CFG_. \
+             There, set KAFKA_LOG_DIRS to a folder on a volume. If the node has data, first follow the steps in `kraftlint explain KL606`."
                 ),
             )
         }

@@ -3,6 +3,7 @@
 use super::owner::Owner;
 use crate::diagnostic::Diagnostic;
 use crate::image::{Family, variable};
+use crate::kafka::catalog;
 use reading::text::Edit;
 
 /// A finding about a setting's key.
@@ -26,7 +27,12 @@ pub(super) fn shown(setting: &crate::cluster::Setting) -> String {
 pub(super) fn rename(owner: &Owner<'_>, setting: &crate::cluster::Setting, key: &str) -> Option<Edit> {
     // It would not be read either.
     let is_overruled = key == "log.dir" && owner.settings.get("log.dirs").is_some();
-    if owner.settings.get(key).is_some() || is_overruled {
+    // One letter apart, but either may be meant.
+    let swaps =
+        |from: &str, to: &str| setting.key().split('.').zip(key.split('.')).any(|words| words == (from, to));
+    let is_guess =
+        swaps("ssl", "sasl") || swaps("sasl", "ssl") || !catalog::units::is_stated(setting.key(), key);
+    if owner.settings.get(key).is_some() || is_overruled || is_guess {
         return None;
     }
     let name = &setting.name;

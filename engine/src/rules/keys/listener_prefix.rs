@@ -49,7 +49,7 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> {
     );
     if let Some(edit) = rename(owner, setting, &right) {
         let message = format!("change it to {right}");
-        finding = finding.fix(Fix { safety: Safety::Safe, message, edits: vec![edit] });
+        finding = finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] });
     }
     Some(finding)
 }

@@ -31,7 +31,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 .label(format!("cannot read metadata of {new}"))
                 .related(place(controller), format!("{} runs {new}", controller.name))
                 .help(format!(
-                    "In a new cluster, the older node cannot join (No MetadataVersion with feature level). Use the same release everywhere. During an \
+                    "In a new cluster, the older node cannot join (No MetadataVersion with feature level). Upgrade it: a node with data may not start on an older release. During an \
                      upgrade this is fine, as long as the metadata version is still {old}."
                 ))
                 .node(&node.name)

@@ -72,6 +72,12 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> 
         if others || is_shared || !is_own_space(key) || owner.node.is_none() {
             return None;
         }
+        let help = match catalog::units::convertible(key, owner.versions.bits()) {
+            Some((real, unit)) => format!(
+                "Kafka silently ignores unknown keys. Convert the value to {unit}, and set {real} instead."
+            ),
+            None => help.to_owned(),
+        };
         let message = format!("Kafka 3.0 and later have no {} setting {}", owner.what, shown(setting));
         return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
     };

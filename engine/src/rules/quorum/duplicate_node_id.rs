@@ -108,6 +108,10 @@ fn new_id(cx: &OneCluster<'_>, node: &Node, rivals: &[&Node]) -> Option<Fix> {
     let (_, voters) = node.voters().filter(|_| node.is_controller())?;
     let mut free = voters.iter().filter(|v| v.id.is_some_and(|id| !used.contains(&id)) && is_its(v));
     let id = free.next().filter(|_| free.next().is_none())?.id?;
+    let mut stored = node.metas.iter().filter_map(|meta| meta.node_id.as_ref().or(meta.broker_id.as_ref()));
+    if stored.any(|stored| stored.as_str().trim().parse() != Ok(id)) {
+        return None;
+    }
     let settings = ["node.id", "broker.id"].into_iter().filter_map(|key| node.settings.get(key));
     let mut edits = Vec::new();
     for setting in settings {

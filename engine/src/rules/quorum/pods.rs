@@ -49,7 +49,7 @@ fn number(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) 
             Code::KL115,
             "belongs to a controller".to_owned(),
             format!("has the voter {id}"),
-            "Add a number to the ids of the brokers: $((${HOSTNAME##*-} + 100)).".to_owned(),
+            "Add a number to the ids of the brokers: $((${HOSTNAME##*-} + 100)). A node that has data must keep its id.".to_owned(),
         ),
     };
     Some(

@@ -89,7 +89,8 @@ fn never_formatted(node: &Node) -> Option<Diagnostic> {
         .help(
             "The entrypoint runs kafka-storage format without --standalone, --initial-controllers or --no-initial-controllers, and \
              the tool refuses to format a controller that way. Replace this setting with controller.quorum.voters on every node, \
-             or start the container with your own command that formats with one of these options.",
+             or start the container with your own command that formats with one of these options. \
+             If the cluster has data, keep the kind of quorum that it was formatted with.",
         )
         .key(servers.key());
     refusal(node, dynamic_releases(), RefusedBy::Format, finding)

@@ -7,7 +7,7 @@ use crate::diagnostic::{Code, Diagnostic, Effect, Fix, Safety, Severity};
 use crate::kafka::address::is_loopback;
 use crate::kafka::listener::Listener;
 use crate::kafka::voter::Voter;
-use crate::rules::voter_lists::{Listed, leads_to};
+use crate::rules::voter_lists::{Listed, agreed_voters, leads_to};
 use crate::rules::{Context, OneCluster, Sink, join_names};
 use reading::text::Same;
 
@@ -42,6 +42,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_alike =
         |l: &&&Listed<'_>| l.setting.value.as_str() == text || differences(l, reference).is_empty();
     let alike: Vec<String> = lists.iter().filter(is_alike).map(|l| l.node.name.clone()).collect();
+    let is_agreed = agreed_voters(cx).is_some_and(|ids| Some(ids) == reference.node.voter_ids());
     for list in &lists {
         if list.setting.value.as_str() == reference.setting.value.as_str() {
             continue;
@@ -49,9 +50,17 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let mut differences = differences(list, reference);
         differences.retain(|d| !matches!(d, Difference::Host(mine, theirs) if is_itself(cx, (list, mine), (reference, theirs))));
         if let Some(finding) = finding(cx, list, (reference, &alike), &lists, &differences) {
-            out.push(finding);
+            let has_other_voters =
+                differences.iter().any(|d| matches!(d, Difference::Extra(_) | Difference::Missing(_)));
+            out.push(if has_other_voters && !is_agreed { with_warning(finding) } else { finding });
         }
     }
+}
+
+/// Only the user knows which controllers have the data, so nothing adds or removes a voter for them.
+fn with_warning(finding: Diagnostic) -> Diagnostic {
+    let help = format!("{} {}", finding.help, crate::rules::existing_data::KEEP_VOTERS);
+    Diagnostic { fixes: Vec::new(), ..finding }.help(help)
 }
 
 /// Does one list have `localhost` for its own node, and the other a name that leads there?

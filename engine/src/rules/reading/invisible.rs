@@ -129,9 +129,6 @@ fn finding(all: &[Unseen<'_>], by: RefusedBy) -> Option<Diagnostic> {
             "To Kafka this is a different value. Delete the invisible character, and type a normal space if one is needed."
         }
     };
-    // In a password it may be intentional.
-    let is_secret =
-        |u: &Unseen<'_>| u.part == Part::Value && u.name.to_ascii_lowercase().contains("password");
     let edit = |u: &Unseen<'_>| Edit {
         span: u.span,
         replacement: if u.part == Part::Key { "" } else { invisible::replacement(u.character) }.to_owned(),
@@ -141,7 +138,7 @@ fn finding(all: &[Unseen<'_>], by: RefusedBy) -> Option<Diagnostic> {
         .help(help)
         .key(first.name)
         .fix(Fix {
-            safety: if all.iter().any(is_secret) { Safety::Unsafe } else { Safety::Safe },
+            safety: Safety::Safe,
             message: "remove the invisible characters".to_owned(),
             edits: all.iter().map(edit).collect(),
         });

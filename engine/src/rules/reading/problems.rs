@@ -6,8 +6,6 @@ use std::collections::BTreeMap;
 use super::{properties, unset_variable};
 use crate::cluster::{ClusterRef, ProjectRef, Table};
 use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::image::{Family, variable};
-use crate::kafka::version::VersionSet;
 use crate::neighbour::Parser;
 use crate::rules::containers::jvm;
 use crate::rules::{Sink, WholeRun};
@@ -269,8 +267,7 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
                     .label("the container gets the quotes too")
                     .help("In list form (- NAME=value), YAML does not remove these quotes. Remove them, or quote the whole entry: - 'NAME=value'.")
                     .key(name.clone());
-            let key = variable::property(Family::Apache, name, VersionSet::all()).unwrap_or_default();
-            let finding = properties::without_quotes(finding, value.slice(), &key);
+            let finding = properties::without_quotes(finding, value.slice());
             let is_option = jvm::VARIABLES.contains(&name.as_str())
                 && value.as_str().trim_start_matches(['"', '\'']).starts_with('-');
             out.push(if is_label {

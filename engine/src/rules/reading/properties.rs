@@ -7,7 +7,7 @@ use reading::hash::HashMap;
 use super::known_keys::{is_known, refuses, scopes};
 use crate::cluster::{ClientKind, Document, DocumentKind};
 use crate::diagnostic::{Code, Diagnostic, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::kafka::catalog::{self, Scope, Type};
+use crate::kafka::catalog::{self, Type};
 use crate::kafka::version::VersionSet;
 use crate::rules::{Context, OneFile, Sink};
 use reading::properties::Property;
@@ -183,20 +183,15 @@ fn quoted(document: &Document, property: &Property, out: &mut Sink) {
         .label("Kafka sees the quotes too")
         .help("Quotes have no special meaning in a properties file. Remove them.")
         .key(key);
-    out.push(without_quotes(finding, value, key));
+    out.push(without_quotes(finding, value));
 }
 
 /// Adds the fix that removes the first and the last character of `value`.
-pub(super) fn without_quotes(finding: Diagnostic, value: Slice<'_>, key: &str) -> Diagnostic {
+pub(super) fn without_quotes(finding: Diagnostic, value: Slice<'_>) -> Diagnostic {
     let text = value.as_str();
     let inner = text.get(1..text.len().saturating_sub(1)).unwrap_or("");
     let Some(edit) = value.text().edit(value.bounds(), inner).filter(|_| !inner.is_empty()) else {
         return finding;
     };
-    // With quotes, a folder or a name is another one, which may be in use by now. Kafka refuses any other value.
-    let mut defs = Scope::ALL.iter().flat_map(|scope| catalog::defs(*scope, key)).peekable();
-    let is_text = |def: &catalog::Def| matches!(def.ty, Type::String | Type::Password);
-    let is_safe = defs.peek().is_some() && !defs.any(is_text);
-    let safety = if is_safe { Safety::Safe } else { Safety::Unsafe };
-    finding.fix(Fix { safety, message: "remove the quotes".to_owned(), edits: vec![edit] })
+    finding.fix(Fix { safety: Safety::Safe, message: "remove the quotes".to_owned(), edits: vec![edit] })
 }

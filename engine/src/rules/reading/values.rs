@@ -92,7 +92,7 @@ fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Diagnostic> {
     .label("the container gets the quotes too")
     .help("Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes.")
     .key(setting.key());
-    let finding = without_quotes(finding, value, setting.key());
+    let finding = without_quotes(finding, value);
     Some(match FORMED.contains(&setting.key()) {
         true => finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config)),
         false => finding,

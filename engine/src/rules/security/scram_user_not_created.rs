@@ -98,7 +98,7 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Diagnostic> {
             format.span,
             "only creates other users",
             format!(
-                "Add --add-scram '{mechanism}=[name={user},password=…]' with its password to the format commands."
+                "Add --add-scram '{mechanism}=[name={user},password=…]' with its password to the format commands. Formatted storage ignores it: there, create the user with kafka-configs."
             ),
         ),
     };

@@ -82,14 +82,18 @@ fn with_map(finding: Diagnostic, node: &Node) -> Diagnostic {
 /// KL205.
 pub(super) fn unmapped(node: &Node, key: &str, listener: &Listener<'_>) -> Diagnostic {
     let message = format!("the listener {} has no security protocol", listener.name);
-    let protocol = protocols::in_name(listener.name).unwrap_or("PLAINTEXT");
+    let entry = match protocols::evident(node, listener.name) {
+        Some(protocol) => format!("{}:{protocol}, or the protocol that it should use,", listener.name),
+        None => format!(
+            "{}:PROTOCOL, with the protocol that its clients use (PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL),",
+            listener.name
+        ),
+    };
     let finding = Diagnostic::at(Code::KL205, listener.entry, message)
         .label("not in listener.security.protocol.map")
         .help(format!(
-            "Kafka refuses to start if it does not know the protocol of a listener. Add {}:{protocol}, or the protocol that it should \
-             use, to listener.security.protocol.map. The map must contain every listener, including those of the \
-             controllers.",
-            listener.name
+            "Kafka refuses to start if it does not know the protocol of a listener. Add {entry} to listener.security.protocol.map. \
+             The map must contain every listener, including those of the controllers."
         ))
         .key(key)
         .key(MAP);

@@ -2,11 +2,11 @@
 
 use crate::cluster::{InterBroker, Node};
 use crate::diagnostic::{Fix, Safety};
-use crate::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
+use crate::kafka::listener::{Listeners, PROTOCOLS};
 use crate::rules::{OneNode, new_lines};
 use reading::text::{HOLE, Slice};
 
-/// Adds an entry for each listener that `node` names. A listener that is not called like a protocol gets the one that all others have.
+/// Adds an entry for each listener that `node` names, if the protocols of all of them are [`evident`].
 pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {
     let key = "listener.security.protocol.map";
     let map = node.protocols().map(|(_, map)| map);
@@ -31,11 +31,8 @@ pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {
     if names.is_empty() || names.iter().any(|name| name.is_empty() || name.contains([HOLE, ' ', ':'])) {
         return None;
     }
-    let common = common(map.as_ref())?;
-    // `PLAINTEXT_HOST` is such a common name that it says little about the protocol.
-    let protocol =
-        |name: &str| in_name(name).filter(|own| *own != "PLAINTEXT" || *own == name).unwrap_or(&common);
-    let entries: Vec<String> = names.iter().map(|name| format!("{name}:{}", protocol(name))).collect();
+    let entries: Vec<String> =
+        names.iter().map(|name| Some(format!("{name}:{}", evident(node, name)?))).collect::<Option<_>>()?;
     let entries = entries.join(",");
     let edit = match map.and_then(|map| map.iter().last()) {
         Some(last) => {
@@ -49,7 +46,7 @@ pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {
 }
 
 /// The protocol with which the name of a listener begins: `SASL_SSL` for `SASL_SSL_HOST`.
-pub(super) fn in_name(name: &str) -> Option<&'static str> {
+fn in_name(name: &str) -> Option<&'static str> {
     let name = name.to_ascii_uppercase();
     let is_start = |protocol: &&str| {
         name.strip_prefix(protocol).is_some_and(|rest| rest.is_empty() || rest.starts_with(['_', '-']))
@@ -57,10 +54,28 @@ pub(super) fn in_name(name: &str) -> Option<&'static str> {
     PROTOCOLS.into_iter().find(is_start)
 }
 
-/// The protocol of all listeners in the map; without a map, that of a listener that Kafka does not encrypt.
-fn common(map: Option<&ProtocolMap<'_>>) -> Option<String> {
-    let Some(map) = map else { return Some("PLAINTEXT".to_owned()) };
-    let mut protocols = map.iter().map(|m| m.protocol.as_str().to_uppercase());
-    let first = protocols.next()?;
-    protocols.all(|protocol| protocol == first).then_some(first)
+/// The protocol of the listener `name`, if its name says it and no setting speaks against it.
+pub(super) fn evident(node: &Node, name: &str) -> Option<&'static str> {
+    let prefix = format!("listener.name.{}.", name.to_ascii_lowercase().replace(['_', '-'], "."));
+    let keys = || node.settings.iter().map(|s| s.key().to_ascii_lowercase().replace(['_', '-'], "."));
+    let has_own =
+        |word: &str| keys().any(|key| key.strip_prefix(&prefix).is_some_and(|own| own.contains(word)));
+    let is_plain = || {
+        node.incomplete.is_none()
+            && node.is_plaintext()
+            && !keys().any(|key| key.contains("ssl.") || key.contains("sasl."))
+    };
+    let is_for_quorum = node
+        .controller_names()
+        .is_some_and(|(_, names)| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(name)));
+    let protocol = match in_name(name) {
+        // `PLAINTEXT_HOST` is such a common name that it says little about the protocol.
+        Some("PLAINTEXT") if name != "PLAINTEXT" && !is_plain() => return None,
+        Some(protocol) => protocol,
+        // Kafka's own default, where no map is set.
+        None if is_for_quorum && is_plain() => "PLAINTEXT",
+        None => return None,
+    };
+    let fits = |word: &str, part: &str| protocol.contains(part) || !has_own(word);
+    (fits("ssl.", "SSL") && fits("sasl.", "SASL")).then_some(protocol)
 }

@@ -97,8 +97,7 @@ fn several(node: &Node) -> Option<Diagnostic> {
         .label("only one is allowed")
         .related_value(flag.place(), "turns on tiered storage")
         .help(
-            "Up to Kafka 3.7, a node with tiered storage and several log directories refuses to start. Upgrade to 3.8 or later, or \
-             use a single directory.",
+            "Up to Kafka 3.7, a node with tiered storage and several log directories refuses to start. Upgrade to 3.8 or later, or reassign all partitions to one directory and drop the others.",
         )
         .key(setting.key())
         .key(KEY);

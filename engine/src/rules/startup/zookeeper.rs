@@ -113,8 +113,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
         let finding = Diagnostic::at(Code::KL850, names.place(), message)
             .label("only for KRaft mode or a migration")
             .help(
-                "Kafka refuses to start a ZooKeeper-mode broker with controller.listener.names, unless it migrates. If this node runs in \
-                 KRaft mode, set process.roles. If it migrates, set zookeeper.metadata.migration.enable=true on every broker.",
+                "Kafka refuses to start a ZooKeeper-mode broker with controller.listener.names, unless it migrates. If this node has no data from ZooKeeper mode, set process.roles. If it migrates, set zookeeper.metadata.migration.enable=true on every broker.",
             )
             .key(NAMES)
             .key("process.roles");

@@ -52,8 +52,8 @@ const VALUES: [Harmful; 8] = [
         key: "log.cleanup.policy",
         is_harmful: |value, _| value.split(',').any(|policy| policy.trim() == "compact"),
         severity: Severity::Warning,
-        help: "This is the default of all topics. They reject messages without a key (InvalidRecordException). Set cleanup.policy only on the \
-               topics that need compaction.",
+        help: "This is the default of all topics. They reject messages without a key (InvalidRecordException). First set cleanup.policy on the \
+               topics that need compaction, or Kafka deletes their old messages; then remove this setting.",
     },
     Harmful {
         key: "offsets.retention.minutes",

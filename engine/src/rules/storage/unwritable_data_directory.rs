@@ -293,6 +293,9 @@ fn advice(fault: &Fault<'_>, target: &str, source: &str) -> String {
         (Kind::Volume, _) => format!(
             "Change its owner first, for example with a service that has `user: root`, mounts the volume and runs `chown {user} {target}`."
         ),
-        _ => "Use a directory that this user can write to.".to_owned(),
+        _ => {
+            "Use a directory that this user can write to; if the old one has data, change its owner instead."
+                .to_owned()
+        }
     }
 }

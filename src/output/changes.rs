@@ -1,0 +1,42 @@
+//! The effective values that fixes change, one line each.
+
+use super::{Views, plain};
+use engine::diagnostic::mask;
+use engine::effective::{Change, Value};
+use engine::kafka::catalog::{self, Scope, Type};
+use reading::source::Sources;
+use reading::text::HOLE;
+
+/// The lines for `changes` between the files `before` and `after`. Of a value that may be a secret, they only say that it changed.
+pub(crate) fn changes(changes: &[Change], before: &Sources, after: &Sources) -> Vec<String> {
+    if changes.is_empty() {
+        return vec!["The fixes change no effective value".to_owned()];
+    }
+    let (before, after) = (Views::new(before), Views::new(after));
+    let lines = changes.iter().map(|Change { program, key, before: old, after: new, .. }| {
+        let values = shown(key, old, &before).zip(shown(key, new, &after)).filter(|_| is_public(key));
+        let what = values.map_or_else(|| "changed".to_owned(), |(old, new)| format!("{old} -> {new}"));
+        format!("  {}", plain(&format!("{program}: {key}: {what}").replace(HOLE, "${…}")))
+    });
+    std::iter::once("The fixes change these effective values:".to_owned()).chain(lines).collect()
+}
+
+/// Only keys that Kafka knows are known not to hold a secret.
+fn is_public(key: &str) -> bool {
+    let own = catalog::strip_listener_prefix(key).map_or(key, |(_, own)| own);
+    let mut defs = Scope::ALL.iter().flat_map(|scope| catalog::defs(*scope, own)).peekable();
+    let is_known = defs.peek().is_some() || matches!(key, "cluster.id" | "ports");
+    is_known && !mask::is_secret_key(key) && defs.all(|def| def.ty != Type::Password)
+}
+
+/// `None` if there is a secret in it.
+fn shown(key: &str, value: &Value, views: &Views<'_>) -> Option<String> {
+    let filled = |text: &str| if text.is_empty() { "empty" } else { text }.to_owned();
+    Some(match value {
+        Value::Set(text, span) if views.value(key, text, Some(*span)) != text.as_str() => return None,
+        Value::Set(text, _) => filled(text),
+        Value::Default(text) => format!("{} (default)", filled(text)),
+        Value::Unset => "not set".to_owned(),
+        Value::Unknown => "unknown".to_owned(),
+    })
+}
