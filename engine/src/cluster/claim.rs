@@ -135,6 +135,12 @@ pub(super) fn claims(model: &Model) -> Table<NodeRef, Claim> {
     let mut reader = Reader { model, numbers: Numbers::default(), asked: HashMap::default() };
     reader.numbers.0.reserve(4 * model.nodes.len());
     let mut claims: Table<_, _> = model.nodes.iter().map(|node| reader.claim(node)).collect();
+    for (broker, node) in super::migrations::left_out(model) {
+        let key = reader.numbers.of(Common::ZooKeeper(format!("of node {node}")));
+        for at in [broker, node] {
+            claims.get_mut(at).into_iter().for_each(|claim| claim.keys.push(key));
+        }
+    }
     for (host, ports) in &reader.asked {
         reader.answer(host, ports, &mut claims);
     }
@@ -323,7 +329,7 @@ fn may_join_quorum(node: &Node) -> bool {
 }
 
 /// Is the node migrating from ZooKeeper to KRaft?
-fn migrates(node: &Node) -> bool {
+pub(super) fn migrates(node: &Node) -> bool {
     let flag = node.settings.get("zookeeper.metadata.migration.enable");
     flag.is_some_and(|s| s.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true")))
 }

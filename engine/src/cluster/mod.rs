@@ -46,6 +46,7 @@ mod lookalikes;
 mod manifests;
 mod members;
 mod mentions;
+mod migrations;
 mod misread;
 mod mounted_settings;
 mod neighbour;

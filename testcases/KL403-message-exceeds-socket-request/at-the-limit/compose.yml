@@ -1,6 +1,6 @@
 services:
   kafka:
-    image: apache/kafka:4.0.0
+    image: apache/kafka:4.0.1
     environment:
       KAFKA_NODE_ID: 1
       KAFKA_PROCESS_ROLES: broker,controller

@@ -6,6 +6,7 @@ mod class_not_in_image;
 mod command_without_shell;
 mod connect_healthcheck;
 mod connector_without_worker;
+mod coordinator_buffers;
 pub(super) mod copied_scripts;
 mod dependency_deadlock;
 mod download_not_from_archive;
@@ -68,6 +69,7 @@ pub(super) const CHECKS: &[Check] = &[
     run(removed_tool_option::in_scripts, &[KL622]),
     run(java_too_old::check, &[KL623]),
     node(format_at_each_start::check, &[KL624]),
+    cluster(coordinator_buffers::check, &[KL613]),
     node(heap_too_small::check, &[KL625]),
     project(tool_not_in_image::check, &[KL626]),
     node(tool_not_in_image::in_dockerfile, &[KL626]),

@@ -2,12 +2,13 @@
 //!
 //! Source: real migrations on 3.6.2 and 3.9.2.
 
-use crate::cluster::Node;
+use crate::cluster::{InterBroker, Node};
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::kafka::setting::Setting;
 use crate::kafka::version::VersionSet;
 use crate::rules::{OneCluster, Sink};
 use reading::hash::HashSet;
+use reading::text::HOLE;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 
@@ -28,6 +29,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in nodes().filter(|n| n.is_controller()) {
         if node.is_complete() && node.settings.get(FLAG).is_none_or(|s| is(s, "false")) {
             out.push(without_flag(node, broker, flag));
+        } else if node.is_complete() && !node.is_broker() {
+            out.extend(nodes().filter(old).find_map(|broker| out_of_reach(node, broker)));
         }
     }
     let Some((controller, theirs)) =
@@ -99,6 +102,47 @@ fn left_behind(node: &Node, controller: &Node, flag: &Setting) -> Diagnostic {
              controller.quorum.voters and controller.listener.names on this broker too.",
         )
         .node(&controller.name)
+}
+
+/// The controller sends metadata to ZooKeeper-mode brokers as one of them would: on the listener, and with the protocol, that its own
+/// settings name (`MigrationPropagator`, `ControllerChannelManager`).
+fn out_of_reach(controller: &Node, broker: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "inter.broker.listener.name";
+    let (own, theirs) = (controller.inter_broker()?, broker.inter_broker()?);
+    let (setting, listeners) = broker.advertised().or_else(|| broker.listeners())?;
+    if flag(broker).is_none() || listeners.incomplete || listeners.names().any(|name| name.contains(HOLE)) {
+        return None;
+    }
+    let name = own.name();
+    let fault = if listeners.names().any(|theirs| theirs == name) {
+        let (speaks, expected) = (controller.protocol_of(name)?, broker.protocol_of(name)?);
+        (speaks != expected).then(|| format!("with {speaks}, but {} expects {expected}", broker.name))?
+    } else {
+        format!("on the brokers, but {} has no such listener", broker.name)
+    };
+    let message =
+        format!("during the migration, {} connects to the listener {name} {fault}", controller.title());
+    let finding = match &own {
+        InterBroker::Named(set, _) | InterBroker::ByProtocol(set, _) => {
+            Diagnostic::at(Code::KL850, set.place(), message).label("the controller uses this listener")
+        }
+        InterBroker::Default => {
+            Diagnostic::new(Code::KL850, controller.anchor, message).label(format!("{KEY} is not set"))
+        }
+    };
+    let instead = if matches!(own, InterBroker::ByProtocol(..)) {
+        " instead of security.inter.broker.protocol"
+    } else {
+        ""
+    };
+    let help = format!(
+        "The controller cannot tell the brokers about new leaders and topics. On the controllers, set {KEY}={}{instead}, and use the \
+         brokers' listener.security.protocol.map.",
+        theirs.name()
+    );
+    let finding =
+        finding.related_value(setting.place(), format!("the listeners of {}", broker.name)).help(help);
+    Some(finding.effect(Effect::CannotJoin, None).node(&controller.name).node(&broker.name).key(KEY))
 }
 
 fn same_id(node: &Node, broker: &Node) -> Diagnostic {
