@@ -68,6 +68,10 @@ pub(super) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
         mender.run(true);
     }
     let Mender { mut mended, refused, .. } = mender;
+    // A check without findings does not mark them, but the changed values are printed.
+    for project in &mended.model.projects {
+        engine::rules::hide_secrets_of(project, &mut mended.report.sources);
+    }
     for d in &mut mended.report.diagnostics {
         let Some(harm) = refused.get(&d.fingerprint) else { continue };
         d.fixes.clear();

@@ -49,6 +49,13 @@ pub(crate) fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Progra
             |s: &'m Setting| setting(s, in_variables.get(&(node.at, s.name.as_str())).or(in_file(&s.name)));
         let entries = node.settings.iter().chain(&node.provided).map(read).chain(cluster_id(node));
         let mut program = new(node.name.as_str().into(), node.anchor.file, entries.collect());
+        if node.settings.get("node.id").is_none() {
+            program
+                .entries
+                .iter_mut()
+                .filter(|entry| entry.key == "broker.id")
+                .for_each(|entry| entry.key = "node.id");
+        }
         program.files.extend(&node.files);
         program.files.extend(node.evidence.iter().filter_map(|evidence| Some(evidence.span?.file)));
         containers.extend(node.service.map(|at| (at, all.len())));

@@ -12,6 +12,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("fixes are only safe if values stay", safety),
     ("fixes follow disks and controllers", identities),
     ("fixes say what they change", changed_values),
+    ("fixes that endanger data are left out", left_out),
 ];
 
 fn fixing(c: &mut Complaints) {
@@ -183,5 +184,23 @@ fn changed_values(c: &mut Complaints) {
                 format!("{mode}: {line:?} is not in\n{}", ran.err)
             });
         }
+    }
+}
+
+fn left_out(c: &mut Complaints) {
+    let folder = empty("fix-left-out");
+    let with_zookeeper = service(1, &[1], "KAFKA_ZOOKEEPER_CONNECT=zk.example.org:2181 KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=PLAINTEXT:PLAINTEXT,C:PLAINTEXT")
+        .replace("KAFKA_PROCESS", "KAFKA_CFG_PROCESS");
+    for (service, why) in [
+        (service(1, &[1], "CLUSTER_ID='billing'"), "change the cluster id of k1"),
+        (
+            service(1, &[1], "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS=1@k1:9093,2@k2:9093"),
+            "change the voters of k1",
+        ),
+        (with_zookeeper, "switch k1 from ZooKeeper to KRaft"),
+    ] {
+        fs::write(folder.join("compose.yml"), format!("services:\n{service}")).unwrap();
+        let ran = run::run(&folder, &["--diff", "--unsafe-fixes"]);
+        c.check(ran.out.is_empty() && ran.err.contains(why), || format!("{why}: {}{}", ran.out, ran.err));
     }
 }

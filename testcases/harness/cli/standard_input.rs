@@ -81,9 +81,11 @@ fn stdin_fix(c: &mut Complaints) {
         c.check(ran.err.contains("Fixed 1 finding"), || ran.err.clone());
     }
     // What no fix corrects is reported where the text is not.
-    let broken = old.replace("=1@a", "=2@a");
+    let alone = "offsets.topic.replication.factor=1\r\ntransaction.state.log.replication.factor=1\r\ntransaction.state.log.min.isr=1\r\n";
+    let spoil = |text: &str| format!("{alone}{}", text.replace("=1@a", "=2@a"));
+    let broken = spoil(&old);
     let ran = piped(&folder, &["-", "--fix", "--unsafe-fixes", "--format", "concise"], &broken);
-    c.equal("a text that stays broken", &new.replace("=1@a", "=2@a"), &ran.out);
+    c.equal("a text that stays broken", &spoil(&new), &ran.out);
     c.check(ran.err.contains("KL114") && ran.code == 1, || ran.err.clone());
     let diff = piped(&folder, &["-", "--diff", "--unsafe-fixes"], &old);
     c.check(diff.out.contains("+advertised.listeners="), || diff.out.clone());
