@@ -133,6 +133,15 @@ spec:
       KAFKA_OPTS: -Djavax.net.ssl.keyStorePassword=SECRET -Dx=y
       KAFKA_ADVERTISED_LISTNERS: PLAINTEXT://a:9092
 ")]),
+    ("an option of a value that a finding quotes", &[("compose.yml", "    environment:
+      KAFKA_HEAP_OPTS: -Dsalt=SECRET -Xmx512
+")]),
+    ("a header in a command", &[("compose.yml", "    environment:
+      KAFKA_LISTNERS: a
+  ping:
+    image: curlimages/curl
+    command: curl -H 'Authorization:Bearer ${ACCESS}' https://SECRET@shop/
+"), (".env", "ACCESS=SECRET\n")]),
     ("URL", &[("compose.yml", "    environment:
       KAFKA_NODE_ID: 1
       KAFKA_LISTNERS: SASL_PLAINTEXT://:9092

@@ -87,6 +87,12 @@ impl<'s> Secrets<'s> {
                 // The user `admin` of a login is no secret, although the password may be `admin-secret`.
                 users.extend(user_names(&text).filter(|user| !parts.contains(user)).map(str::to_owned));
             }
+            // A text may quote a whole value, although it is about one of its options.
+            let line = file.text(from..to);
+            for token in mask::tokens(&line).into_iter().take(MOST) {
+                let is_subject = (from + token.start..from + token.end).contains(&range.start);
+                near.whole.extend(line.get(token).filter(|_| !is_subject).map(str::to_owned));
+            }
             if !is_inside {
                 outside.push((span.file, from.max(range.start)..range.end.min(to)));
             }

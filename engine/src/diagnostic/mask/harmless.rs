@@ -176,6 +176,7 @@ pub(super) fn speaks_for_itself(word: &str) -> bool {
     }
     word.chars().filter(|c| c.is_alphanumeric()).nth(1).is_none()
         || word
+            .trim_start_matches(['v', '^'])
             .trim_end_matches(['k', 'm', 'g', 's', 'K', 'M', 'G', 'i'])
             .split(['.', ':', '-'])
             .all(is_number)

@@ -43,6 +43,14 @@ pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     star(value, &unknown::in_value(key, value, Trust::Nothing))
 }
 
+/// What `line` assigns to unknown keys and is not ordinary: `-Dsalt=x7Kq2mPz`.
+pub(super) fn tokens(line: &str) -> Vec<Range<usize>> {
+    let mut words =
+        if line.contains('=') { unknown::in_value("", line, Trust::Ordinary) } else { Vec::new() };
+    words.retain(|word| line.get(..word.start).is_some_and(|before| before.ends_with('=')));
+    words
+}
+
 /// The text of a file or of a part of it, with `*` for every character of a secret. Lines and columns stay the
 /// same.
 #[must_use]

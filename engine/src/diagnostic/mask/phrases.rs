@@ -2,6 +2,7 @@
 
 use std::ops::Range;
 
+use super::harmless::is_ordinary;
 use crate::secret::{LONGEST_KEY, is_reference, is_secret_key};
 
 /// `|`, `>-`: syntax; the value is on the indented lines below.
@@ -264,7 +265,7 @@ fn closing(inner: &str, open: &str) -> usize {
     inner.len()
 }
 
-/// `user:password@` after `://`. Returns where to continue the search.
+/// `user:password@` or `token@` after `://`. Returns where to continue the search.
 fn credentials(text: &str, from: usize, at: usize, out: &mut Vec<Range<usize>>) -> usize {
     const LONGEST_PASSWORD: usize = 128;
     let rest = text.get(from..).unwrap_or("");
@@ -278,10 +279,10 @@ fn credentials(text: &str, from: usize, at: usize, out: &mut Vec<Range<usize>>) 
     }
     let authority = rest.get(..end).unwrap_or("");
     if let Some((user, _)) = authority.rsplit_once('@')
-        && let Some(colon) = user.find(':')
-        && !is_reference(user.get(colon + 1..).unwrap_or(""))
+        && let Some(start) = user.find(':').map(|colon| colon + 1).or((!is_ordinary(user)).then_some(0))
+        && !is_reference(user.get(start..).unwrap_or(""))
     {
-        out.push(at + from + colon + 1..at + from + user.len());
+        out.push(at + from + start..at + from + user.len());
         return from + user.len();
     }
     from
