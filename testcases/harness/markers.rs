@@ -128,7 +128,7 @@ const FORMS: &[Form] = &[
     },
     Form {
         file: "Dockerfile",
-        frame: "FROM apache/kafka:4.1.0\nENV KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=broker\nENV KAFKA_LISTENERS=PLAINTEXT://:9092 KAFKA_CONTROLLER_QUORUM_VOTERS=2@a:9093\nENV KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://a:9092 KAFKA_CONTROLLER_LISTENER_NAMES=C\n…\n",
+        frame: "FROM apache/kafka:4.1.0\nENV KAFKA_NODE_ID=1 KAFKA_PROCESS_ROLES=broker\n…\n",
         faults: &["ENV KAFKA_NUM_PARTITONS=3", "ENV ¤=§ KAFKA_NUM_IO_THREADS=x ¤=\"§\""],
         others: &["ARG ¤=§", "ENV ¤ §", "RUN echo ann:§ | chpasswd"],
         beside: &[],
@@ -207,6 +207,8 @@ fn stays_hidden(form: &Form, seed: u8, complaints: &mut Complaints) {
         let is_first = Cell::new(true);
         let result = runner.run(&inputs, |(lines, marker, name)| {
             let folder = cli::empty(&format!("marker-{seed}"));
+            // In a repository of its own, the ignore files above it do not count.
+            fs::create_dir(folder.join(".git")).unwrap();
             let text = text(form, &lines, &marker, &name);
             for (path, text) in form.beside.iter().chain([&(form.file, text.as_str())]) {
                 fs::create_dir_all(folder.join(path).parent().unwrap()).unwrap();

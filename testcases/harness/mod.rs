@@ -30,6 +30,7 @@ mod storage;
 mod storage_tool;
 mod subject;
 mod transformations;
+mod verdicts;
 mod view;
 mod writing;
 
@@ -45,6 +46,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(clients::trials());
     trials.extend(clusters::trials());
     trials.extend(servers::trials());
+    trials.extend(verdicts::trials());
     trials.extend(images::trials());
     trials.extend(storage::trials());
     trials.extend(invariants::trials());

@@ -264,6 +264,7 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
             .then_with(|| place(a).cmp(&place(b)))
             .then_with(|| a.code.cmp(&b.code))
             .then_with(|| a.message.cmp(&b.message))
+            .then_with(|| b.severity.cmp(&a.severity))
     });
     // Nodes that share a value (through an anchor or a variable) share the finding about it.
     diagnostics.dedup_by(|a, b| {

@@ -14,6 +14,16 @@ const UNMADE: [&str; 3] = ["ClientTelemetryReporter", "HttpJwtRetriever", "Scram
 const KAFKA: [&str; 2] = ["org.apache.kafka.clients.", "org.apache.kafka.common."];
 const JAVA: [&str; 2] = ["java.", "javax."];
 
+/// Classes of every Java that people write where any class will do.
+const FILLERS: [&str; 6] = [
+    "java.lang.Object",
+    "java.lang.String",
+    "java.lang.Integer",
+    "java.lang.Void",
+    "java.util.ArrayList",
+    "java.util.HashMap",
+];
+
 /// What is known of a class.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Found {
@@ -42,6 +52,8 @@ pub fn find(name: &str, kind: &str, release: Release) -> Found {
     }
     if own.is_some() {
         Found::Not
+    } else if FILLERS.contains(&name) {
+        Found::Other
     } else if !is_name(name) {
         Found::NoName
     } else if KAFKA.iter().chain(&JAVA).any(|package| name.starts_with(package)) || meant(name).is_some() {

@@ -25,6 +25,7 @@ mod mounts;
 mod neighbours;
 mod new_lines;
 mod numbers;
+mod outside;
 mod passed_secrets;
 mod quorum;
 mod reading;

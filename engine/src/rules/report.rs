@@ -5,15 +5,13 @@
 use reading::hash::HashMap;
 
 use super::clients::constructor;
+use super::outside::depends_on_more;
 use super::routes::Routes;
 use super::tolerance;
-use crate::cluster::{
-    Client, Cluster, ClusterRef, Evidence, IdValue, Loaded, Lookup, Node, Setting, Stack, Table,
-};
+use crate::cluster::{Client, Cluster, ClusterRef, Evidence, IdValue, Loaded, Lookup, Node, Stack, Table};
 use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::kafka::catalog::{self, Scope};
 use crate::kafka::list;
-use crate::kafka::listener::PROTOCOLS;
 use crate::kafka::version::{Release, VersionSet};
 use crate::report::{self, Config, Verdict};
 use crate::rules::startup::values::undecided;
@@ -223,23 +221,6 @@ fn host(node: &Node) -> Option<String> {
         _ => Some(path::parent(&node.name))
             .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
     }
-}
-
-/// Does the start depend on something that is not in the configuration files: the content of key stores, a plugin, a SASL login?
-fn depends_on_more(node: &Node) -> bool {
-    let secure = |text: &str| PROTOCOLS.iter().any(|p| *p != "PLAINTEXT" && text.eq_ignore_ascii_case(p));
-    let listeners = [node.listeners(), node.advertised()];
-    let named = listeners.iter().flatten().any(|(_, l)| l.names().any(secure));
-    let mapped = node.protocols().is_some_and(|(_, map)| {
-        map.iter().any(|m| secure(m.protocol.as_str()) && !PROTOCOLS.contains(&m.name))
-    });
-    let plugin = |s: &Setting| {
-        let key = s.key();
-        let is_class = key.ends_with(".class") || key.ends_with(".class.name") || key.ends_with(".reporters");
-        let known = |name: Slice<'_>| catalog::class(name.as_str()).is_some();
-        is_class && !list::filled(s.value.slice()).all(known)
-    };
-    named || mapped || node.settings.iter().any(plugin)
 }
 
 fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {

@@ -1,6 +1,6 @@
 services:
   kafka:
-    image: apache/kafka:4.1.0
+    image: apache/kafka:4.1.2
     environment:
       CLUSTER_ID: MkU3OEVBNTcwNTJENDM2Qg
       KAFKA_NODE_ID: 1

@@ -21,6 +21,10 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     {
         return;
     }
+    // Then one of these listeners is meant for the quorum, and must not be advertised to clients.
+    if node.is_controller() && node.controller_listeners().is_none_or(|of_quorum| of_quorum.is_empty()) {
+        return;
+    }
     let between = node.inter_broker();
     for listener in listeners {
         let is_known = advertised.iter().any(|a| a.name == listener.name);

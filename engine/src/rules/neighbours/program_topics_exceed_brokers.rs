@@ -24,11 +24,9 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .collect();
         // A value that is written is the better place for the finding.
         too_high.sort_by_key(|(_, factor, setting)| (setting.is_none(), Reverse(*factor)));
-        out.extend(finding(
-            neighbour,
-            (brokers, is_mirror(&neighbour).then_some(&cx.cluster.name)),
-            &too_high,
-        ));
+        // Clusters that mirror each other lack the same topics, so without their names they share one finding.
+        let is_named = is_mirror(&neighbour) && !(is_source(cx, neighbour) && is_target(cx, neighbour));
+        out.extend(finding(neighbour, (brokers, is_named.then_some(&cx.cluster.name)), &too_high));
     }
 }
 
@@ -91,8 +89,8 @@ pub(super) fn factor<'n>(
         Created::With(key) => {
             neighbour.get(key).is_some_and(|s| !s.value.as_str().trim().eq_ignore_ascii_case("false"))
         }
-        Created::AtSource => mirrors(cx, neighbour, |flow, alias| flow.starts_with(&format!("{alias}->"))),
-        Created::AtTarget => mirrors(cx, neighbour, |flow, alias| flow.ends_with(&format!("->{alias}"))),
+        Created::AtSource => is_source(cx, neighbour),
+        Created::AtTarget => is_target(cx, neighbour),
     };
     // A single cluster or flow may have a value of its own. `heartbeats.topic.replication.factor` is another topic's.
     let is_other = |key: &str| {
@@ -115,6 +113,14 @@ pub(super) fn factor<'n>(
             None,
         )),
     }
+}
+
+fn is_source(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
+    mirrors(cx, neighbour, |flow, alias| flow.starts_with(&format!("{alias}->")))
+}
+
+fn is_target(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
+    mirrors(cx, neighbour, |flow, alias| flow.ends_with(&format!("->{alias}")))
 }
 
 /// Is this cluster, under its alias, part of a flow `a->b` that is enabled?

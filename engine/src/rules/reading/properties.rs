@@ -34,7 +34,7 @@ pub(in crate::rules) fn check(cx: &OneFile<'_>, out: &mut Sink) {
         stray(document, property, out);
         note(cx, document, property, out);
         quoted(document, property, out);
-        out.extend(joined(document, property));
+        out.extend(joined(document, property).or_else(|| split(cx, document, property)));
     }
 }
 
@@ -83,6 +83,31 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
         .label("read as a key without a value")
         .help("Kafka ignores it. If it continues the line above, end that line with a backslash. Otherwise remove it, or put a # before it."),
     );
+}
+
+/// `log.retention hours=1`: a space ends the key.
+fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<Diagnostic> {
+    let (key, (rest, _)) = (property.key.as_str(), property.value.as_str().split_once('=')?);
+    if cx.sources.text(property.separator).contains(['=', ':']) {
+        return None;
+    }
+    let is_name =
+        |name: &str| name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || ".->".contains(c));
+    let whole = format!("{}.{}", key.trim_end_matches('.'), rest.trim_end().trim_start_matches('.'));
+    // The catalog does not have the keys of other programs.
+    let is_key = is_known(document.kind, &whole) || key.contains('.');
+    (is_key && is_name(&whole) && !is_known(document.kind, key)).then(|| {
+        Diagnostic::at(
+            Code::KL012,
+            property.key.slice(),
+            format!("a space ends the key {key}, so this line does not set {whole}"),
+        )
+        .label("read as the whole key")
+        .help(format!(
+            "The rest of the line becomes the value of an unknown key, which is ignored. Write {whole}."
+        ))
+        .key(key)
+    })
 }
 
 /// `a=1,b=2` or `a=1 b=2`: only a line end begins a new setting.

@@ -23,25 +23,9 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
     for entry in principal::entries(&setting.value).filter(|entry| !entry.has_hole()) {
         let text = entry.as_str();
-        // Names of certificates contain commas too.
-        let joined = text.match_indices(',').any(|(at, _)| {
-            let rest = text.get(at + 1..).unwrap_or_default().trim_start();
-            rest.get(..5).is_some_and(|start| start.eq_ignore_ascii_case("User:"))
-        });
         let kind = text.split_once(':').map(|(kind, _)| kind);
-        if joined {
-            out.push(
-                finding(
-                    entry,
-                    format!("super.users of {} separates users with commas, so it names a single one", node.name),
-                    "one long name to Kafka",
-                )
-                .help(
-                    "None of them is a super user, and the nodes themselves may be locked out. Separate the entries with semicolons: \
-                     User:admin;User:broker.",
-                )
-                ,
-            );
+        if joined_users(text).nth(1).is_some() {
+            out.push(commas(node, entry));
         } else if text.starts_with("User:") && text.contains(", ") && text.contains('=') {
             let message =
                 format!("super.users of {} has a name with blanks, which matches no certificate", node.name);
@@ -74,6 +58,24 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             out.push(finding);
         }
     }
+}
+
+/// The users that `entry` was meant to name: `User:a,User:b`. Names of certificates contain commas too.
+pub(super) fn joined_users(entry: &str) -> impl Iterator<Item = &str> {
+    entry.split(',').map(str::trim).enumerate().filter_map(|(i, part)| match part.split_at_checked(5) {
+        Some((kind, name)) if kind.eq_ignore_ascii_case("User:") => Some(name),
+        _ => (i == 0).then_some(part),
+    })
+}
+
+/// The finding for an `entry` with several users.
+pub(super) fn commas(node: &Node, entry: Slice<'_>) -> Diagnostic {
+    let message =
+        format!("super.users of {} separates users with commas, so it names a single one", node.name);
+    Diagnostic::at(Code::KL705, entry, message).label("one long name to Kafka").key("super.users").help(
+        "None of them is a super user, and the nodes themselves may be locked out. Separate the entries with semicolons: \
+         User:admin;User:broker.",
+    )
 }
 
 /// The rules that give the user of this entry another name, and that name, unless it is among `all` entries, too.

@@ -40,7 +40,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(default_password::check, &[KL709]),
     cluster(scram_user_not_created::check, &[KL710]),
     cluster(scram_user_not_created::differently, &[KL710]),
-    cluster(node_not_authorized::check, &[KL711]),
+    cluster(node_not_authorized::check, &[KL705, KL711]),
     cluster(node_login_refused::check, &[KL232, KL233, KL712]),
     node(metadata_client_without_login::check, &[KL713]),
     node(oauth_url_not_allowed::check, &[KL714]),

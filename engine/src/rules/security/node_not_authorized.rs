@@ -3,6 +3,7 @@
 //! Source: `ControllerApis`, `KafkaApis`, `StandardAuthorizer`, `DefaultKafkaPrincipalBuilder`, and booted clusters of 3.6.2 and 4.3.1.
 
 use super::authorizer::standard_authorizer;
+use super::invalid_super_users::{commas, joined_users};
 use super::majority::by_count;
 use crate::cluster::{Lookup, Node};
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
@@ -43,6 +44,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 });
             if let Some((call, user)) = found {
                 let found = finding(call, server, &guard, &user);
+                let found = cause(&found, server.node, &guard, &user).unwrap_or(found);
                 out.push(if server.node.is_complete() { found } else { found.severity(Severity::Warning) });
                 reported.push(user);
             }
@@ -132,6 +134,17 @@ pub(super) fn user_of(call: &Call<'_>, server: &Node) -> Option<String> {
         }
         _ => call.login().map(|login| login.user),
     }
+}
+
+/// KL705 with the weight of `refused`, if only a comma keeps `user` from being a super user.
+fn cause(refused: &Diagnostic, server: &Node, guard: &Guard<'_>, user: &str) -> Option<Diagnostic> {
+    let has_user =
+        |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
+    let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
+    Some(commas(server, entry).node(&server.name).severity(refused.severity).effect(refused.effect, None).help(format!(
+        "None of them is a super user, so the nodes themselves, which connect as User:{user}, are locked out. Separate the entries with \
+         semicolons on every node: User:admin;User:broker."
+    )))
 }
 
 fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) -> Diagnostic {

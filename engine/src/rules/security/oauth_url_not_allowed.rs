@@ -1,14 +1,17 @@
 //! KL714: an OAuth address that Kafka 4 does not ask, because a system property does not allow it.
 //!
 //! Source: `ConfigurationUtils.throwIfURLIsNotAllowed` (4.0 and later); in 3.9 every address is allowed unless the property is set.
+//! `DefaultJwtValidator.configure` (4.1.0 to 4.1.2).
 
-use crate::diagnostic::{Code, Diagnostic};
+use crate::cluster::Setting;
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::image;
 use crate::kafka::version::VersionSet;
 use crate::rules::containers::jvm;
-use crate::rules::{OneNode, Sink, WholeRun};
+use crate::rules::{OneNode, Sink, WholeRun, refusal};
 
 const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+const VALIDATOR: &str = "sasl.oauthbearer.jwt.validator.class";
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -44,6 +47,12 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     {
         return;
     }
+    let is_chosen =
+        |s: &Setting| s.key().ends_with(VALIDATOR) && !s.value.as_str().contains(".DefaultJwtValidator");
+    let careless = match node.settings.iter().any(is_chosen) {
+        true => VersionSet::NONE,
+        false => VersionSet::minor(4, 1).and(VersionSet::before((4, 1, 2))),
+    };
     let finding = Diagnostic::at(
         Code::KL714,
         setting.place(),
@@ -54,10 +63,19 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         "From 4.0 on, Kafka only asks the addresses in this system property, and does not start without it. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"
     ))
     .key(setting.key());
-    out.push(match set {
+    let mut finding = match set {
         Some((value, _)) => finding.related_text(value, "allows other addresses"),
         None => finding,
-    });
+    };
+    if !node.versions.within(careless) {
+        return out.extend(refusal(node, node.versions.without(careless), RefusedBy::Broker, finding));
+    }
+    finding.message =
+        format!("{} starts, but never asks {address} for keys, so it accepts forged tokens", node.title());
+    out.push(finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(format!(
+        "Kafka 4.1.0 and 4.1.1 do not check the signatures of tokens by default, so upgrade to 4.1.2 or later. Those only start if the \
+         address is allowed. Add it to KAFKA_OPTS first: -D{PROPERTY}={address}"
+    )));
 }
 
 /// A tool in an image of Kafka 4 that asks for a token.

@@ -88,7 +88,11 @@ fn of_client(index: usize, client: &Client, scope: Scope, settings: &KafkaSettin
 /// The releases for which we cannot know whether `KafkaConfig` accepts the node's settings: a setting is unseen, a variable has no
 /// value, or a class belongs to a plugin.
 pub(in crate::rules) fn undecided(node: &Node) -> VersionSet {
-    if !node.is_complete() {
+    // If a command starts Kafka with a file, the image does not matter.
+    let has_own_file = node.incomplete.is_none()
+        && node.entry.is_none()
+        && node.settings.iter().any(|s| s.origin == crate::cluster::Origin::File);
+    if !node.is_complete() && !has_own_file {
         return VersionSet::all();
     }
     let providers = node.settings.get("config.providers").is_some();
