@@ -165,10 +165,8 @@ error[KL101] duplicate-node-id: kafka-1 and kafka-2 both have node.id 1
  4 |       KAFKA_NODE_ID: 1
    :                      ^
    :                      `-- kafka-1
- 5 |       KAFKA_SASL_PASSWORD: ******
    `----
    --[host2/server.properties:2:9]
- 1 | # second
  2 | node.id=1
    :         ^
    :         `-- kafka-2
@@ -183,7 +181,6 @@ error[KL101] duplicate-node-id: kafka-1 and kafka-2 both have node.id 1
         let expected = "\
 error[KL101] duplicate-node-id: an error
    --[host3/server.properties:2:9]
- 1 | # host3/kafka
  2 | node.id=3
    :         ^
  3 | log.dirs=/tmp/data3

@@ -62,7 +62,7 @@ CASES = [
         "acl-commas",
         "super users with commas between them are a single user",
         pair({**SASL, **users("User:node,User:ANONYMOUS")}, CONTROLLER, LOGIN_B),
-        f"KL711 {A}",
+        f"KL705 {A}",
     ),
     Case(
         "acl-capital",

@@ -206,7 +206,7 @@ impl<'t> Word<'t> {
         after.starts_with('=') && !after.starts_with("==")
             || after.starts_with(':')
             || self.text.ends_with(':')
-            || is_option(self.text)
+            || is_option(self.text) && !self.before.ends_with(':')
             || is_setting(self.text)
             || self.text == "FROM"
             || self.text.starts_with("ignore") && self.after.starts_with('[')
