@@ -25,6 +25,7 @@ mod projects;
 mod run;
 mod schemas;
 mod secrets;
+mod seeded_faults;
 mod servers;
 mod storage;
 mod storage_tool;
@@ -45,6 +46,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(pages::trials(&pages, &cases));
     trials.extend(clients::trials());
     trials.extend(clusters::trials());
+    trials.extend(seeded_faults::trials());
     trials.extend(servers::trials());
     trials.extend(verdicts::trials());
     trials.extend(images::trials());

@@ -5,6 +5,9 @@
 
 use reading::source::path;
 
+/// Words for a machine, or for the node on it.
+pub(super) const MACHINES: [&str; 7] = ["host", "node", "server", "broker", "controller", "vm", "machine"];
+
 /// Are these the paths of the same file on two hosts? They are if they only differ in one folder or file name,
 /// and both names look like hosts.
 pub(super) fn for_two_hosts(a: &str, b: &str) -> bool {
@@ -38,7 +41,6 @@ pub(super) fn patterns(path: &str) -> impl Iterator<Item = String> {
 /// Does a folder or file have the name of a host: an IP address, or a word for a machine and a number or letter?
 #[must_use]
 pub fn names_host(name: &str) -> bool {
-    const MACHINES: [&str; 7] = ["host", "node", "server", "broker", "controller", "vm", "machine"];
     if name.parse::<std::net::IpAddr>().is_ok() {
         return true;
     }

@@ -2,7 +2,8 @@
 //!
 //! A cluster is complete at the smallest scope (project or file, folder, parent folder …) in which each voter
 //! or bootstrap server has a node. Nodes that do not form a complete cluster anywhere join those with which
-//! they share an entry. Complete clusters are never merged: ten examples in one folder are ten clusters.
+//! they share an entry, or else those beside them (`strays`).
+//! Complete clusters are never merged: ten examples in one folder are ten clusters.
 
 use reading::hash::{HashMap, HashSet};
 use std::borrow::Cow;
@@ -13,7 +14,7 @@ use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
 use super::node::Node;
 use super::scopes::{Scope, Scopes};
 use super::table::{NodeRef, Table};
-use super::{Cluster, Clusters, Model, names_host};
+use super::{Cluster, Clusters, Model, names_host, strays};
 use crate::kafka::{address, list};
 use crate::settings::Settings;
 use reading::source::{Sources, path};
@@ -46,11 +47,12 @@ pub(super) fn group(model: &Model, sources: &Sources, settings: &Settings, root_
     let mut grouper = Grouper::new(&model.nodes, &claims);
     let samples = samples(&model.nodes, &free);
     let (apart, own): (Vec<NodeRef>, Vec<NodeRef>) = free.iter().copied().partition(|n| samples.contains(n));
-    for stage in stages(&model.nodes, own) {
+    for stage in stages(&model.nodes, own).chain([apart]) {
         grouper.run(&stage);
+        let mut found = grouper.finish(&stage);
+        strays::bring_home(&mut found, model, sources);
+        clusters.extend(found);
     }
-    grouper.run(&apart);
-    clusters.extend(grouper.finish(&free));
     for cluster in &mut clusters {
         let mut members = BTreeSet::new();
         members.extend(&cluster.nodes);
@@ -84,6 +86,7 @@ fn samples(nodes: &Table<NodeRef, Node>, free: &[NodeRef]) -> HashSet<NodeRef> {
     let is_sample = |node: &&Node| {
         let ids = made.get(node.folder.as_str());
         STOCK.contains(&path::file_name(&node.name))
+            && (path::file_name(&node.name) != "controller" || node.is_controller())
             && node.id().is_some()
             && ids.is_some_and(|ids| ids.contains(&node.id()))
     };
@@ -173,7 +176,7 @@ impl<'m> Grouper<'m> {
         let mut out = Vec::new();
         for (root, nodes) in roots {
             let why = self.evidence.remove(&root).unwrap_or_else(|| "no other node shares its quorum".into());
-            out.push(cluster(nodes, why, false));
+            out.push(Cluster { complete: self.closed.contains(&root), ..cluster(nodes, why, false) });
         }
         out
     }

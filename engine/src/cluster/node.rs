@@ -11,7 +11,7 @@ use crate::image::dockerfile::Built;
 use crate::image::{Image, MissingId};
 use crate::kafka::address;
 use crate::kafka::catalog::{self, Scope};
-use crate::kafka::cluster_id::ClusterId;
+use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use crate::kafka::list;
 use crate::kafka::listener::{Listener, Listeners, PROTOCOLS, ProtocolMap, ReadListeners, ReadProtocolMap};
 use crate::kafka::role::Roles;
@@ -298,6 +298,14 @@ impl Node {
     #[must_use]
     pub fn id(&self) -> Option<i32> {
         *self.known.id.get_or_init(|| self.id_setting()?.value.known()?.trim().parse().ok())
+    }
+
+    /// The cluster id that the files give it, if that is known. An image's default says nothing about where a node belongs.
+    pub(crate) fn written_cluster_id(&self) -> Option<&str> {
+        self.cluster_ids.iter().find_map(|id| match &id.value {
+            IdValue::Known(text) if id.source != IdSource::Image => text.known().map(str::trim),
+            _ => None,
+        })
     }
 
     /// True if the node may run in KRaft mode: `process.roles` is set and not empty, or may be and nothing names ZooKeeper.

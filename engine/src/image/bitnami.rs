@@ -90,7 +90,8 @@ fn configure(s: &mut Start<'_>) {
     // Older revisions (until August 2023) have default listeners, roles, ids and voters. A tag does not show the revision, but that of 3.5.1
     // was moved to later ones.
     let may_be_old = versions.meets(VersionSet::before((3, 5, 1)));
-    let lacks_defaults = ["listeners", "node.id", "controller.quorum.voters"].into_iter().any(lacks);
+    let lacks_defaults =
+        lacks("listeners") || lacks("controller.quorum.voters") || lacks("node.id") && lacks("broker.id");
     if lacks("zookeeper.connect") && (lacks("process.roles") || may_be_old && lacks_defaults) {
         s.out.is_server = true;
         s.note_gap(s.anchor, "the defaults of this image depend on its revision");

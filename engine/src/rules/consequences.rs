@@ -9,18 +9,14 @@ use reading::source::{FileId, Sources};
 
 /// Drops the findings that only follow from others.
 pub(super) fn silence(found: &mut Sink, sources: &Sources) {
-    // A hint only hides other hints, because most users do not see it.
-    let is_hint = |d: &Diagnostic| d.severity == Severity::Info;
-    hide(found, sources, is_hint, is_hint);
-    hide(found, sources, |d| !is_hint(d), |_| true);
+    // A finding never hides a more severe one: that would turn a failing check into a passing one.
+    for severity in [Severity::Info, Severity::Warning, Severity::Error] {
+        hide(found, sources, severity);
+    }
 }
 
-fn hide(
-    found: &mut Sink,
-    sources: &Sources,
-    may_hide: impl Fn(&Diagnostic) -> bool,
-    may_go: impl Fn(&Diagnostic) -> bool,
-) {
+/// Drops the findings of this severity that follow from one that is at least as severe.
+fn hide(found: &mut Sink, sources: &Sources, severity: Severity) {
     let mut clusters: HashSet<(Code, ClusterRef)> = HashSet::default();
     let mut nodes: HashSet<(Code, String)> = HashSet::default();
     let mut keys: HashSet<(Code, String, String)> = HashSet::default();
@@ -30,9 +26,13 @@ fn hide(
         (span.file, sources.file(span.file).line_of(span.start))
     };
     // Only the findings that can hide another one matter.
-    let causes: HashSet<Code> =
-        found.iter().flat_map(|d| d.code.meta().hidden_by).map(|cause| cause.code).collect();
-    for d in found.iter().filter(|d| causes.contains(&d.code) && may_hide(d)) {
+    let causes: HashSet<Code> = found
+        .iter()
+        .filter(|d| d.severity == severity)
+        .flat_map(|d| d.code.meta().hidden_by)
+        .map(|cause| cause.code)
+        .collect();
+    for d in found.iter().filter(|d| causes.contains(&d.code) && d.severity >= severity) {
         let (file, line) = line(d);
         lines.insert((d.code, file, line));
         clusters.extend(d.cluster.map(|c| (d.code, c)));
@@ -42,7 +42,7 @@ fn hide(
         }
     }
     found.retain(|d| {
-        !may_go(d)
+        d.severity != severity
             || !d.code.meta().hidden_by.iter().any(|Cause { code, near, .. }| match near {
                 Near::Line => {
                     let (file, line) = line(d);

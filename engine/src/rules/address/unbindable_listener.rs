@@ -47,7 +47,10 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 // Its DNS only has its own names for it, so any other name leads elsewhere or nowhere.
                 Resolved::Outside(name) if !address::is_ip(&name) && is_private(project, service) => {
                     let label = "not a name of this container";
-                    Some(finding(node, &listener, label).severity(Severity::Warning))
+                    // A name with a dot may be one of those that public DNS resolves to loopback.
+                    let severity =
+                        if cx.model.is_unknown_to(at, host) { Severity::Error } else { Severity::Warning };
+                    Some(finding(node, &listener, label).severity(severity))
                 }
                 _ => None,
             },

@@ -9,6 +9,7 @@ mod ignored_variable;
 mod image_without_kraft;
 mod missing_variable;
 mod node_settings;
+mod overwritten_variable;
 mod reference;
 mod refused_variable;
 mod service_link;
@@ -20,6 +21,7 @@ use super::check::*;
 pub(super) const CHECKS: &[Check] = &[
     node(advertised_on_controller::check, &[KL222]),
     node(wrong_variable_prefix::check, &[KL601]),
+    node(overwritten_variable::check, &[KL602]),
     node(ignored_variable::check, &[KL602]),
     node(missing_variable::check, &[KL603]),
     node(discarded_defaults::check, &[KL604]),

@@ -13,9 +13,7 @@ const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_kraft()).collect();
-    let formats = nodes.iter().flat_map(|n| &n.formats).chain(&cx.cluster.formats);
-    // Directories that were formatted for a dynamic quorum count more than a leftover list.
-    let is_dynamic = formats.into_iter().any(names_voters);
+    let is_dynamic = is_formatted_as_dynamic(cx, &nodes);
     let servers =
         |n: &Node| -> bool { has_static_voters(n) == Some(false) && n.settings.get(SERVERS).is_some() };
     let listed =
@@ -42,11 +40,15 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
-/// Does the command create a dynamic quorum, or prepare a node for one?
-fn names_voters(format: &Format) -> bool {
-    format.standalone.is_some()
-        || format.initial_controllers.is_some()
-        || format.no_initial_controllers.is_some()
+/// Directories that were formatted for a dynamic quorum count more than a leftover list.
+fn is_formatted_as_dynamic(cx: &OneCluster<'_>, nodes: &[&Node]) -> bool {
+    let formats = || nodes.iter().flat_map(|n| &n.formats).chain(&cx.cluster.formats);
+    let founds = |format: &Format| format.standalone.is_some() || format.initial_controllers.is_some();
+    let joins = |format: &Format| format.no_initial_controllers.is_some();
+    // A node that waits to join only suggests a dynamic quorum. The commands of the listed voters know better.
+    let is_static =
+        |n: &&Node| n.is_controller() && has_static_voters(n) == Some(true) && !n.formats.iter().all(joins);
+    formats().any(founds) || formats().any(joins) && !nodes.iter().any(is_static)
 }
 
 type Own<'n> = (&'n Node, &'n Setting);

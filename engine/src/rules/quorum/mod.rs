@@ -47,7 +47,6 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_directory_id::check, &[KL135]),
     run(unformatted_storage::check, &[KL137]),
     run(split_cluster::check, &[KL140]),
-    project(split_cluster::numbered, &[KL140]),
     run(controller_tool_asks_broker::check, &[KL150, KL802]),
     cluster(migration::check, &[KL850, KL851]),
 ];

@@ -23,9 +23,14 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     out.extend(by_debezium(&controllers));
     let dynamic: Vec<&Node> =
-        controllers.into_iter().filter(|n| has_static_voters(n) == Some(false)).collect();
+        controllers.iter().copied().filter(|n| has_static_voters(n) == Some(false)).collect();
     out.extend(separate(&dynamic));
-    out.extend(no_voter(cluster, &dynamic));
+    // Beside controllers that are formatted with static voters, a first voter would start a second quorum: see KL122.
+    if controllers.iter().all(|n| {
+        has_static_voters(n) == Some(false) || n.formats.iter().all(|f| f.no_initial_controllers.is_some())
+    }) {
+        out.extend(no_voter(cluster, &dynamic));
+    }
 }
 
 /// KL128: from 3.2 on, debezium/kafka formats each container with --standalone (debezium/container-images `kafka/3.2`).

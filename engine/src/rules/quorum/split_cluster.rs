@@ -1,13 +1,15 @@
-//! KL140: nodes that belong together, but each form their own healthy cluster: unedited copies on several hosts, and brokers that a
-//! client takes for one cluster.
+//! KL140: nodes that belong together, but each form their own healthy cluster: unedited copies on several hosts, brokers that a
+//! client takes for one cluster, and nodes whose names and settings show that they are meant as one.
 
 use std::collections::BTreeMap;
 
-use crate::cluster::{Client, IdSource, IdValue, Node, Resolved, names_host};
+use crate::cluster::naming::Naming;
+use crate::cluster::{Client, IdValue, Node, Resolved, names_host};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::kafka::voter;
-use crate::rules::{Context, OneProject, Sink, WholeRun, count, join_names};
+use crate::rules::{Context, Sink, WholeRun, count, join_names};
 use reading::hash::HashSet;
+use reading::source::path;
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -15,9 +17,6 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     copies(cx, out);
     if cx.model.nodes.iter().filter(|node| is_own_quorum(node)).nth(1).is_none() {
         return;
-    }
-    if out.len() == start {
-        on_machines(cx, out);
     }
     for client in &cx.model.clients {
         for (key, servers) in &client.bootstrap {
@@ -28,68 +27,113 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         }
     }
+    let reported: HashSet<&String> = out.iter().skip(start).flat_map(|finding| &finding.nodes).collect();
+    let single = cx.clusters().filter(|(_, cluster)| !cluster.declared && cluster.nodes.len() == 1);
+    let alone = single
+        .flat_map(|(_, cluster)| cx.nodes(cluster))
+        .filter(|n| is_own_quorum(n) && !reported.contains(&n.name))
+        .collect();
+    siblings(cx, alone, out);
 }
 
-/// Three or more numbered services with one cluster id and an id each, of which each is its own only voter.
-pub(in crate::rules) fn numbered(cx: &OneProject<'_>, out: &mut Sink) {
-    let nodes: Vec<&Node> = cx.model.nodes_of(cx.at).collect();
-    let [first, _, _, ..] = nodes.as_slice() else { return };
-    let mut ids = HashSet::default();
-    let is_one_more =
-        |node: &&Node| is_own_quorum(node) && ids.insert(node.id()) && kind(node) == kind(first);
-    // A client that names several of them says more about what is meant.
-    let has_clients = || {
-        cx.model.clients.iter().any(|c| {
-            c.service.is_some_and(|at| at.project == cx.at)
-                && (c.bootstrap.len() > 1
-                    || c.bootstrap.iter().any(|(_, servers)| servers.as_str().contains(',')))
+/// What the names of some nodes have in common, from the most to the least.
+#[derive(Clone, Copy)]
+enum Kinship {
+    /// They are numbered as nodes: `kafka-1`, `host2/server`.
+    Nodes,
+    /// They differ only in numbers, which may also be those of lessons or sites.
+    Numbers,
+    /// They are in one project or folder.
+    Place,
+    /// They are in folders next to each other.
+    Folders,
+}
+
+impl Kinship {
+    /// What such nodes share.
+    fn key(self, cx: &Context<'_>, node: &Node) -> Option<String> {
+        let file = cx.sources.name(node.anchor.file);
+        match self {
+            Kinship::Nodes => {
+                let (name, file) = (Naming::of(&node.name), Naming::of(file));
+                (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
+            }
+            Kinship::Numbers => Some([file, &node.name].concat().replace(|c: char| c.is_ascii_digit(), "")),
+            Kinship::Place => Some(if node.service.is_some() { file } else { &node.folder }.to_owned()),
+            Kinship::Folders => {
+                let is_own = |folder: &&str| !matches!(path::file_name(folder), "config" | "conf" | "kraft");
+                Some(
+                    [path::parent(path::upwards(&node.folder).find(is_own)?), path::file_name(file)]
+                        .join("/"),
+                )
+            }
+        }
+    }
+}
+
+/// Nodes with an id and an address each, of which each is its own only voter. The less their names say, the more their settings must.
+fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
+    // A program with several lists of brokers, such as MirrorMaker, expects several clusters.
+    let with_lists = cx.model.clients.iter().filter(|client| client.bootstrap.len() > 1);
+    let mirrored: HashSet<_> = with_lists.filter_map(|client| Some(client.service?.project)).collect();
+    for kinship in [Kinship::Nodes, Kinship::Numbers, Kinship::Place, Kinship::Folders] {
+        let mut alike: BTreeMap<String, Vec<&Node>> = BTreeMap::new();
+        for (key, node) in alone.iter().filter_map(|node| Some((kinship.key(cx, node)?, *node))) {
+            alike.entry(key).or_default().push(node);
+        }
+        let mut reported = HashSet::default();
+        for nodes in alike.into_values().filter(|nodes| could_be_one(cx, nodes)) {
+            let has_one_id = nodes.iter().all(|node| node.written_cluster_id().is_some());
+            let need_peers = nodes.iter().all(|node| needs_peers(node));
+            let is_mirrored =
+                nodes.iter().filter_map(|node| node.service).any(|at| mirrored.contains(&at.project));
+            let are_many = nodes.len() > 2;
+            let is_meant = match kinship {
+                Kinship::Nodes if is_mirrored => are_many && need_peers,
+                _ if is_mirrored => false,
+                Kinship::Nodes => are_many || has_one_id,
+                Kinship::Numbers => are_many && (has_one_id || need_peers),
+                Kinship::Place | Kinship::Folders => are_many && need_peers,
+            };
+            if is_meant {
+                reported.extend(nodes.iter().map(|node| node.at));
+                out.extend(meant_as_one(&nodes, has_one_id));
+            }
+        }
+        alone.retain(|node| !reported.contains(&node.at));
+    }
+}
+
+/// Would these nodes form a cluster if they listed each other? Lessons and variants repeat an id or an address.
+fn could_be_one(cx: &Context<'_>, nodes: &[&Node]) -> bool {
+    let [first, _, ..] = nodes else { return false };
+    let cluster_ids: HashSet<&str> = nodes.iter().filter_map(|node| node.written_cluster_id()).collect();
+    let (mut ids, mut addresses) = (HashSet::default(), HashSet::default());
+    cluster_ids.len() < 2
+        && nodes.iter().all(|node| {
+            let voter =
+                node.voters().and_then(|(_, voters)| voters.iter().next()).map(|v| (v.host(), v.port()));
+            let advertised = node.advertised().map(|(setting, _)| setting.value.as_str());
+            ids.insert(node.id()) && addresses.insert((voter, advertised)) && cx.model.together(first, node)
         })
+}
+
+/// Is the node of no use alone, because it is not a broker or asks for several replicas?
+fn needs_peers(node: &Node) -> bool {
+    let is_several = |key| {
+        node.lookup(key).known().and_then(|value| value.parse::<i32>().ok()).is_some_and(|factor| factor > 1)
     };
-    if kind(first).is_none() || !nodes.iter().all(is_one_more) || has_clients() {
-        return;
-    }
-    out.extend(with_one_id(&nodes));
+    !node.is_broker()
+        || ["offsets.topic.replication.factor", "default.replication.factor"].into_iter().any(is_several)
 }
 
-/// The same for nodes in numbered folders, which stand for machines.
-fn on_machines<'m>(cx: &WholeRun<'m>, out: &mut Sink) {
-    let mut alike: BTreeMap<(String, String), Vec<&Node>> = BTreeMap::new();
-    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.declared && cluster.nodes.len() == 1) {
-        let has_name =
-            |node: &&Node| node.says_where_it_is() && node.folder.ends_with(|c: char| c.is_ascii_digit());
-        let Some(node) = cx.nodes(cluster).find(has_name).filter(|node| is_own_quorum(node)) else {
-            continue;
-        };
-        if let Some(kind) = kind(node) {
-            alike.entry(kind).or_default().push(node);
-        }
-    }
-    for nodes in alike.into_values().filter(|nodes| nodes.len() > 2) {
-        let mut ids = HashSet::default();
-        let mut folders = HashSet::default();
-        // Lessons that each have their own folder advertise the same address.
-        let mut addresses = HashSet::default();
-        let mut is_apart =
-            |node: &&'m Node| addresses.insert(node.advertised().map(|(setting, _)| setting.value.as_str()));
-        if nodes.iter().all(|node| ids.insert(node.id()) && folders.insert(&node.folder) && is_apart(node)) {
-            out.extend(with_one_id(&nodes));
-        }
-    }
-}
-
-/// The name of a node without numbers, and its cluster id.
-fn kind(node: &Node) -> Option<(String, String)> {
-    let id = node.cluster_ids.iter().find(|id| id.source == IdSource::Variable || node.service.is_none())?;
-    let IdValue::Known(id) = &id.value else { return None };
-    Some((node.name.replace(|c: char| c.is_ascii_digit(), ""), id.as_str().to_owned()))
-}
-
-fn with_one_id(nodes: &[&Node]) -> Option<Diagnostic> {
+fn meant_as_one(nodes: &[&Node], has_one_id: bool) -> Option<Diagnostic> {
     let (setting, _) = nodes.first()?.voters()?;
     let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
     let message = format!(
-        "{} have one cluster id, but are separate clusters, because each lists only itself in {}",
+        "{} {}, but are separate clusters, because each lists only itself in {}",
         join_names(&names),
+        if has_one_id { "have one cluster id" } else { "look like nodes of one cluster" },
         setting.key()
     );
     Some(each_alone(Diagnostic::at(Code::KL140, setting.place(), message), nodes))
@@ -234,8 +278,8 @@ fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
     Some(format!("{} {service} {voters}", pattern.join("/")))
 }
 
-/// Is this a broker that lists only itself as a voter?
+/// Is this a controller that lists only itself as a voter?
 fn is_own_quorum(node: &Node) -> bool {
     let Some(((_, voters), own)) = node.voters().zip(node.id()) else { return false };
-    node.is_broker() && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
+    node.is_controller() && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
 }

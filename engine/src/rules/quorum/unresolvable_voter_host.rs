@@ -109,7 +109,7 @@ fn unresolvable(
     if !inside
         || list.node.stack != Stack::Container
         || owner.stack != Stack::Container
-        || cx.model.on_shared_network(list.node)
+        || cx.model.on_shared_network(list.node) && may_have_other_names(cx, owner)
     {
         return None;
     }
@@ -119,6 +119,15 @@ fn unresolvable(
     let plain = !host.contains('.') && !host.contains(':');
     let unknown = plain && !published && cx.model.is_nobodys(project, &host);
     (unknown || is_apart(cx, list, &host)).then(|| host.into_owned())
+}
+
+/// Can something outside the project give the node a name? Another project on its network cannot, but a file that includes this one can,
+/// and so can the DNS of Kubernetes or of the machine's own network.
+fn may_have_other_names(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(at) = node.service else { return true };
+    cx.model.pod(node).is_some()
+        || cx.model.maps_ports(at) == Some(false)
+        || cx.model.projects.get(at.project).is_none_or(|project| project.fragment)
 }
 
 /// Whether the name exists, but only on networks that the node is not on.
@@ -151,6 +160,8 @@ fn finding(
         voter.id_text.as_str(),
         service.name.as_str()
     );
+    // On a shared network, a proxy of another project may have the name.
+    let is_certain = !cx.model.on_shared_network(list.node);
     let advice = if is_apart {
         "Put both services on a network where this name is defined.".to_owned()
     } else {
@@ -159,7 +170,7 @@ fn finding(
     let mut finding = Diagnostic::at(Code::KL119, voter.address.host, message)
         .label("containers cannot resolve this host")
         .related(service.name.span(), format!("node {} is here", voter.id_text.as_str()))
-        .severity(if stopped { Severity::Error } else { Severity::Warning })
+        .severity(if stopped && is_certain { Severity::Error } else { Severity::Warning })
         .help(format!(
             "The name cannot be resolved (UnknownHostException), so {} {advice}",
             if stopped {

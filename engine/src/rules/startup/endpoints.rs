@@ -9,7 +9,7 @@
 use std::net::{Ipv4Addr, Ipv6Addr};
 
 use super::listeners::Found;
-use super::{listeners as say, protocols};
+use super::{listeners as say, partly_known, protocols};
 use crate::cluster::{InterBroker, Node};
 use crate::diagnostic::{Code, Diagnostic, RefusedBy};
 use crate::kafka::list;
@@ -46,12 +46,18 @@ static ERAS: LazyLock<Vec<(Parts, VersionSet)>> = LazyLock::new(|| {
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let mut found: Found = Vec::new();
-    if let Some(written) = Written::of(node) {
+    let written = Written::of(node);
+    if let Some(written) = &written {
         for (since, releases) in ERAS.iter() {
             let releases = releases.and(node.versions);
             if !releases.is_empty() {
-                ask(&written, *since, releases, &mut found);
+                ask(written, *since, releases, &mut found);
             }
+        }
+    }
+    if written.is_none_or(|written| written.advertised.is_none()) {
+        for (releases, finding) in partly_known::faults(node) {
+            add(&mut found, releases, finding);
         }
     }
     written_wrong(node, &mut found);
@@ -91,7 +97,7 @@ struct Written<'n> {
 impl<'n> Written<'n> {
     /// `None` if the listeners or the names of the controller listeners are unknown or invalid.
     fn of(node: &'n Node) -> Option<Written<'n>> {
-        let roles = node.roles()?;
+        let roles = partly_known::roles(node)?;
         let complete = node.is_complete();
         // If some settings are unseen, an absent one is neither missing nor at its default.
         let listeners = node.listeners();

@@ -6,6 +6,7 @@ mod endpoints;
 mod identity;
 mod listeners;
 mod logins;
+mod partly_known;
 mod plugins;
 mod protocols;
 mod relations;

@@ -1,0 +1,10 @@
+services:
+  bus:
+    image: apache/kafka:4.0.0
+    environment:
+      KAFKA_NODE_ID: "1"
+      KAFKA_PROCESS_ROLES: "broker"
+      KAFKA_CONTROLLER_QUORUM_VOTERS: "8@10.8.0.8:6000"
+      KAFKA_CONTROLLER_LISTENER_NAMES: "CONTROLLER"
+      KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://bus:6001"
+      KAFKA_LISTENERS: "PLAINTEXT://stream:6001"
