@@ -1,4 +1,5 @@
-//! What is certain about the result of a Jinja template, whatever its variables are. Terraform's templates only differ in their tags.
+//! What is certain about the result of a Jinja template, whatever its variables are. The templates of Helm and Terraform only differ in
+//! their tags.
 
 use crate::source::Span;
 use crate::text::{Slice, Text};
@@ -15,7 +16,8 @@ pub struct Rendered<'t> {
 }
 
 /// Statements that go on until `{% end… %}`.
-const BLOCKS: [&str; 8] = ["if", "for", "macro", "call", "filter", "block", "raw", "with"];
+const BLOCKS: [&str; 10] =
+    ["if", "for", "range", "define", "macro", "call", "filter", "block", "raw", "with"];
 
 /// Does the name of a file say that it is a template?
 #[must_use]
@@ -33,32 +35,74 @@ pub fn is_for_terraform(name: &str) -> bool {
 /// How a template marks what is filled in.
 #[derive(Debug, Clone, Copy)]
 pub enum Syntax {
-    /// `{{ … }}` and `{% … %}`.
+    /// `{{ … }}` and `{% … %}`, and Helm's `{{ if … }}`.
     Jinja,
     /// `${…}` and `%{…}`.
     Terraform,
 }
 
+/// A value with a hole for all that Jinja or Helm fills in.
+#[must_use]
+pub fn with_holes(value: &Text) -> Text {
+    if has_tags(value.as_str()) { render(value.slice(), Syntax::Jinja).text } else { value.clone() }
+}
+
+/// Does Jinja or Helm fill in a part of this text?
+#[must_use]
+pub fn has_tags(text: &str) -> bool {
+    text.contains("{{") || text.contains("{%") && text.contains("%}")
+}
+
+/// What opens and closes an expression, a statement and a comment.
+type Marks<'t> = [(&'t str, &'t str); 3];
+
+/// The marks of a template, and its text. For Ansible, a first line such as `#jinja2:variable_start_string:'[%'` chooses others.
+fn marks(template: Slice<'_>) -> (Marks<'_>, Slice<'_>) {
+    let header = template
+        .split_once(b'\n')
+        .and_then(|(line, rest)| Some((line.as_str().strip_prefix("#jinja2:")?, rest)));
+    let (header, text) = header.unwrap_or(("", template));
+    let chosen = |kind: &str, end: &str| {
+        let mut options = header.split(',').filter_map(|option| option.split_once(':'));
+        let (_, mark) = options.find(|(name, _)| name.trim().strip_prefix(kind) == Some(end))?;
+        Some(mark.trim().trim_matches(['"', '\''])).filter(|mark| !mark.is_empty())
+    };
+    let usual = [("variable", "{{", "}}"), ("block", "{%", "%}"), ("comment", "{#", "#}")];
+    let mut marks = usual.map(|(kind, open, close)| {
+        (chosen(kind, "_start_string").unwrap_or(open), chosen(kind, "_end_string").unwrap_or(close))
+    });
+    // Statements without an end mark are not followed: the whole text is one tag that does not end.
+    if header.contains("_prefix") {
+        marks = [("", "\0"); 3];
+    }
+    (marks, text)
+}
+
 /// Reads a template. After a tag that does not end, everything is unknown.
 #[must_use]
 pub fn render(template: Slice<'_>, syntax: Syntax) -> Rendered<'_> {
-    let (next_tag, opens_statement): (fn(_) -> _, _) = match syntax {
-        Syntax::Jinja => (next_of_jinja, "{%"),
-        Syntax::Terraform => (next_of_terraform, "%{"),
+    let (marks, mut rest) = marks(template);
+    let [_, (opens_statement, _), (opens_comment, closes_comment)] = marks;
+    let next_tag = |rest| match syntax {
+        Syntax::Jinja => next_of_jinja(rest, marks),
+        Syntax::Terraform => next_of_terraform(rest),
     };
     let mut out = Rendered { text: Text::at(template.span()), uncertain: Vec::new(), blocks: Vec::new() };
-    let (mut rest, mut depth) = (template, 0_usize);
+    let mut depth = 0_usize;
     while let Some((before, tag, after)) = next_tag(rest) {
         rest = after;
+        let text = tag.as_str();
         if depth > 0 {
             out.uncertain.push(before);
         } else {
             out.text.push_slice(before, |encoding| encoding);
-            if !tag.as_str().starts_with("{#") {
+            if !(text.starts_with(opens_comment) && text.ends_with(closes_comment)) {
                 out.text.push_hole(tag.span());
             }
         }
-        let Some(statement) = tag.as_str().strip_prefix(opens_statement) else { continue };
+        let statement =
+            text.strip_prefix(opens_statement).or(text.strip_prefix("%{")).or_else(|| of_helm(text));
+        let Some(statement) = statement else { continue };
         let word = statement.split(|c: char| !c.is_alphabetic()).find(|word| !word.is_empty()).unwrap_or("");
         if BLOCKS.contains(&word) || word == "set" && !statement.contains('=') {
             out.blocks.push(tag.span());
@@ -75,21 +119,32 @@ pub fn render(template: Slice<'_>, syntax: Syntax) -> Rendered<'_> {
     out
 }
 
+/// The statement in a tag of Helm, which has the same braces as an expression.
+fn of_helm(tag: &str) -> Option<&str> {
+    let inside = tag.strip_prefix("{{")?.strip_suffix("}}")?.trim_matches('-').trim();
+    let opens =
+        ["if ", "range ", "with ", "define \"", "block \""].iter().any(|word| inside.starts_with(word));
+    (opens || inside == "end").then_some(inside)
+}
+
 /// The text before the first tag, the tag, and the text after it.
-fn next_of_jinja(text: Slice<'_>) -> Option<(Slice<'_>, Slice<'_>, Slice<'_>)> {
+fn next_of_jinja<'t>(text: Slice<'t>, marks: Marks<'_>) -> Option<(Slice<'t>, Slice<'t>, Slice<'t>)> {
     let all = text.as_str();
-    let (start, close) = all.match_indices('{').find_map(|(at, _)| match all.as_bytes().get(at + 1)? {
-        b'{' => Some((at, "}}")),
-        b'%' => Some((at, "%}")),
-        b'#' => Some((at, "#}")),
-        _ => None,
+    let (start, inside, close) = all.char_indices().find_map(|(at, _)| {
+        let found =
+            marks.iter().filter_map(|(open, close)| Some((at, all.get(at..)?.strip_prefix(open)?, *close)));
+        found.min_by_key(|(_, inside, _)| inside.len())
     })?;
-    let inside = all.get(start + 2..)?;
-    let end = inside.find(close).map_or(all.len(), |at| start + at + 4);
+    let end = inside.split_once(close).map_or(all.len(), |(_, after)| all.len() - after.len());
+    let [.., (_, closes_comment)] = marks;
     // A minus removes the white space before the tag, so the tag continues the line above.
     let kept = if inside.starts_with('-') { all.get(..start)?.trim_end().len() } else { start };
     let is_joined = all.get(start..end)?.trim_end_matches(close).ends_with('-');
-    let next = if is_joined && close == "#}" { all.len() - all.get(end..)?.trim_start().len() } else { end };
+    let next = if is_joined && close == closes_comment {
+        all.len() - all.get(end..)?.trim_start().len()
+    } else {
+        end
+    };
     Some((text.range(0..kept), text.range(start..end), text.range(next..all.len())))
 }
 
@@ -131,6 +186,9 @@ mod tests {
             ("a=1\n{%- if tls %},2{% endif %}\n", "a=1?\n"),
             ("{% set n = 1 %}\n{% set m %}x=1{% endset %}\n{# c=3\n#}b=2", "?\n?\nb=2"),
             ("a=1,{# why -#}\n  2", "a=1,2"),
+            ("a={{ range $i := until 3 }}{{ $i }}@k:1,{{- end }}\nb={{ range(2) }}:1", "a=?\nb=?:1"),
+            ("#jinja2:variable_start_string:'[[', variable_end_string:']]'\na=[[ x ]]{{y}}", "a=?{{y}}"),
+            ("#jinja2:line_statement_prefix:'%'\n% if x\na=1\n% endif", "?"),
             ("a=1\nb={{ ä\nc=3", "a=1\nb=?"),
         ] {
             let text = Text::decoded(template, Span::new(FileId(0), 0..template.len()));

@@ -3,10 +3,10 @@
 
 use super::docker_run;
 use super::reader::{Notes, Reader};
-use super::references::without_references;
 use super::yaml_fields::at;
 use crate::script::{DockerRun, Edit};
 use reading::compose::Project;
+use reading::jinja;
 use reading::source::{Candidate, Content, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{Kind, NodeId, Tree};
@@ -170,7 +170,7 @@ impl Task<'_> {
                 if !text.as_str().contains("{%")
                     && self.tree.tag(node).is_none_or(|(tag, _)| tag != "!vault") =>
             {
-                without_references(&text, "{{", "}}")
+                jinja::with_holes(&text)
             }
             _ => Text::hole(self.tree.span(node)),
         }

@@ -79,6 +79,8 @@ pub struct Client {
     pub service: Option<ServiceRef>,
     /// The releases that its client library may have; none if it is a service, which does not say.
     pub versions: VersionSet,
+    /// The profile that somebody has to choose for these settings to count.
+    pub profile: Option<String>,
 }
 
 impl Client {
@@ -104,6 +106,7 @@ impl Client {
             incomplete: None,
             service: Some(at),
             versions: VersionSet::NONE,
+            profile: None,
         }
     }
 

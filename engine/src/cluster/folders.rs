@@ -57,6 +57,14 @@ pub(super) fn by_folder(a: &str, b: &str) -> Ordering {
     a.starts_with('/').cmp(&b.starts_with('/')).then_with(|| a.bytes().map(rank).cmp(b.bytes().map(rank)))
 }
 
+/// Does a folder on this path hold tests?
+pub(super) fn is_for_tests(path: &str) -> bool {
+    const NAMES: [&str; 9] =
+        ["test", "tests", "__tests__", "testing", "testdata", "testFixtures", "fixtures", "it", "e2e"];
+    const ENDS: [&str; 6] = ["-tests", "_tests", "Tests", "integration-test", "integrationTest", "intTest"];
+    path.split('/').any(|name| NAMES.contains(&name) || ENDS.iter().any(|end| name.ends_with(end)))
+}
+
 /// The folder of the application that the files in `folder` belong to, skipping folders that only describe
 /// their contents.
 pub(super) fn home(folder: &str) -> &str {

@@ -4,21 +4,26 @@
 //! A file may have several documents, and a document may be for one profile only: it then overrides those for
 //! all profiles. In the same way, `application-prod.yml` overrides `application.yml` next to it.
 
-use super::Model;
+use super::addresses::is_local;
 use super::program::{self, Entry, Inside};
-use super::reader::Reader;
-use crate::neighbour::{self, Parser, Program};
-use reading::hash::HashMap;
+use super::reader::{Names, Reader};
+use super::{Model, binding};
+use crate::neighbour::variables::names_servers;
+use crate::neighbour::{self, Parser, Program, application};
+use reading::hash::{HashMap, HashSet};
 use reading::properties::Properties;
 use reading::source::{Candidate, Content, FileId, Role, Sources, Span, path};
 use reading::text::Text;
 use reading::yaml::{Kind, NodeId, Tree};
+use std::collections::BTreeMap;
 
-/// The configuration file of an application.
+/// What the configuration file of an application sets for one profile, or for all.
 pub(super) struct Application {
     pub(super) file: FileId,
     pub(super) program: &'static Program,
-    documents: Vec<Vec<Entry>>,
+    pub(super) entries: Vec<Entry>,
+    /// The profile that its documents name.
+    profile: Option<String>,
 }
 
 impl Application {
@@ -28,7 +33,7 @@ impl Application {
         program: &'static Program,
         properties: &Properties,
         sources: &Sources,
-    ) -> Application {
+    ) -> Vec<Application> {
         let is_border = |comment: &&Span| matches!(sources.text(**comment).trim_end(), "#---" | "!---");
         let mut borders = properties.comments.iter().filter(is_border).map(|c| c.start).peekable();
         let mut documents = vec![Vec::new()];
@@ -40,39 +45,59 @@ impl Application {
                 document.push(Entry { key: property.key.clone(), value: property.value.clone() });
             }
         }
-        Application { file, program, documents }
-    }
-
-    /// All of its settings, whatever their profile.
-    pub(super) fn entries(&self) -> Vec<Entry> {
-        self.documents.iter().flatten().cloned().collect()
+        Application::by_profile(file, program, documents)
     }
 
     /// From a YAML file, if it configures an application.
-    pub(super) fn of_yaml(tree: &Tree) -> Option<Application> {
-        let mut documents = Vec::new();
-        for root in tree.documents() {
-            let mut entries = Vec::new();
-            flatten(tree, *root, "", false, &mut entries);
-            documents.push(entries);
-        }
-        let keys: Vec<&str> = documents.iter().flatten().map(|entry| entry.key.as_str()).collect();
+    fn of_yaml(tree: &Tree) -> Option<Vec<Application>> {
+        let read = |form: Form| -> Vec<_> { documents(tree, form).collect() };
+        let written = read(Form::Written);
+        let keys: Vec<&str> = written.iter().flatten().map(|entry| entry.key.as_str()).collect();
         let program = neighbour::of_keys(&keys).filter(|program| program.parser == Parser::Framework)?;
-        Some(Application { file: tree.file(), program, documents })
+        let documents = if program.name == application::QUARKUS.name { written } else { read(Form::Typed) };
+        Some(Application::by_profile(tree.file(), program, documents))
     }
+
+    fn by_profile(file: FileId, program: &'static Program, documents: Vec<Vec<Entry>>) -> Vec<Application> {
+        let mut all: BTreeMap<Option<String>, Vec<Entry>> = BTreeMap::new();
+        for document in documents.into_iter().map(binding::keys) {
+            let named = document
+                .iter()
+                .find(|entry| names_profile(entry))
+                .map(|entry| entry.value.as_str().to_owned());
+            for entry in document {
+                let profile = profile_of_address(&entry).map(str::to_owned).or_else(|| named.clone());
+                all.entry(profile).or_default().push(entry);
+            }
+        }
+        all.into_iter().map(|(profile, entries)| Application { file, program, entries, profile }).collect()
+    }
+
+    /// Its name, for display.
+    pub(super) fn name(&self, sources: &Sources, names: &Names) -> String {
+        let file = names.of_file(sources.name(self.file));
+        self.profile.as_ref().map_or_else(|| file.clone(), |profile| format!("{file}:{profile}"))
+    }
+
+    /// What the files of one application have in common, `folder/application`, and the profile that this is for.
+    fn place<'a>(&'a self, sources: &'a Sources) -> (String, Option<&'a str>) {
+        let name = sources.name(self.file);
+        let stem = path::file_name(name).split('.').next().unwrap_or("");
+        let parts = stem.split_once('-').filter(|(stem, _)| matches!(*stem, "application" | "bootstrap"));
+        let (stem, of_file) = parts.map_or((stem, None), |(stem, profile)| (stem, Some(profile)));
+        (path::join(path::parent(name), stem), self.profile.as_deref().or(of_file))
+    }
+}
+
+/// Quarkus puts the profile before a key. On `localhost`, another profile than `dev` has a broker of its own.
+fn profile_of_address(entry: &Entry) -> Option<&str> {
+    let (profile, key) = entry.key.as_str().strip_prefix('%')?.split_once('.')?;
+    (profile != "dev" && names_servers(key) && is_local(&entry.value)).then_some(profile)
 }
 
 /// The settings in a YAML or JSON file that hold for all profiles.
 pub(super) fn common(tree: &Tree) -> Vec<Entry> {
-    let mut all = Vec::new();
-    for root in tree.documents() {
-        let mut entries = Vec::new();
-        flatten(tree, *root, "", false, &mut entries);
-        if !is_for_profile(&entries) {
-            all.append(&mut entries);
-        }
-    }
-    all
+    documents(tree, Form::Written).filter(|entries| !entries.iter().any(names_profile)).flatten().collect()
 }
 
 /// Adds the applications that YAML files configure. Files of Compose projects are excluded.
@@ -90,54 +115,77 @@ pub(super) fn read_yaml(
             continue;
         }
         let tree = reader.yaml(*file);
-        if let Some(application) = Application::of_yaml(&tree) {
+        if let Some(found) = Application::of_yaml(&tree) {
             reader.comments.extend(tree.comments());
-            applications.push(application);
+            applications.extend(found);
         }
     }
 }
 
-/// The clients in each application; `None` if it has none.
-pub(super) fn clients(applications: &[Application], sources: &Sources) -> Vec<Option<Inside>> {
+/// The clients in each application, if it has any, and the profile that somebody has to choose for it.
+pub(super) fn clients(
+    applications: &[Application],
+    sources: &Sources,
+) -> Vec<(Option<Inside>, Option<String>)> {
     let mut common: HashMap<String, Vec<Entry>> = HashMap::default();
+    let mut with_address: HashSet<(String, &str)> = HashSet::default();
     for application in applications {
-        let (home, profile) = place(sources.name(application.file));
-        if !profile {
-            let entries = application.documents.iter().filter(|d| !is_for_profile(d)).flatten().cloned();
-            common.entry(home).or_default().extend(entries);
+        match application.place(sources) {
+            (home, None) => common.entry(home).or_default().extend(application.entries.iter().cloned()),
+            (_, Some(_)) if program::bootstrap(&application.entries).is_empty() => {}
+            (home, Some(profile)) => _ = with_address.insert((home, profile)),
         }
     }
     let inside = |application: &Application| {
-        let bootstrap = program::bootstrap(application.documents.iter().flatten());
-        let (home, profile) = place(sources.name(application.file));
+        let Application { program, entries, .. } = application;
+        // A later document overrides an earlier one.
+        let mut keys = HashSet::default();
+        let mut bootstrap =
+            program::bootstrap(entries.iter().rev().filter(|entry| keys.insert(entry.key.as_str())));
+        bootstrap.reverse();
+        let (home, profile) = application.place(sources);
         let below: &[Entry] = common.get(&home).map_or(&[], Vec::as_slice);
-        let mut parts = if profile { Vec::new() } else { program::parts(application.program, below) };
-        for document in application.documents.iter().filter(|d| profile || is_for_profile(d)) {
-            let own = program::parts(application.program, document);
-            if !own.is_empty() {
-                let whole: Vec<Entry> = below.iter().chain(document).cloned().collect();
-                parts.extend(program::parts(application.program, &whole));
+        let parts = match profile {
+            None => program::parts(program, below),
+            Some(_) if program::parts(program, entries).is_empty() => Vec::new(),
+            Some(_) => program::parts(program, &[below, entries].concat()),
+        };
+        let inside = Inside { bootstrap, parts };
+        let active = active(below);
+        let to_choose = match profile {
+            Some(profile) => (!is_on(profile, &active)).then(|| profile.to_owned()),
+            // Its address only counts without the profile that replaces it.
+            None => {
+                let replaces = |name: &&&str| {
+                    !inside.bootstrap.is_empty() && with_address.contains(&(home.clone(), **name))
+                };
+                active.iter().find(replaces).map(|name| format!("!{name}"))
             }
-        }
-        Inside { bootstrap, parts }.filled()
+        };
+        (inside.filled(), to_choose)
     };
     applications.iter().map(inside).collect()
 }
 
-/// What the files of one application have in common, `folder/application`, and whether this file is for a
-/// profile.
-fn place(name: &str) -> (String, bool) {
-    let stem = path::file_name(name).split('.').next().unwrap_or("");
-    let (stem, profile) = stem.split_once('-').map_or((stem, false), |(stem, _)| (stem, true));
-    (path::join(path::parent(name), stem), profile)
+/// The profiles that these settings turn on, also as the default of a variable.
+fn active(entries: &[Entry]) -> Vec<&str> {
+    const KEYS: [&str; 3] = ["spring.profiles.active", "spring.profiles.default", "spring.profiles.include"];
+    let values = entries.iter().filter(|entry| KEYS.contains(&entry.key.as_str()));
+    let lists = values.filter_map(|entry| entry.value.as_str().trim_end_matches('}').rsplit(':').next());
+    lists.flat_map(|list| list.split(',')).map(str::trim).collect()
 }
 
-fn is_for_profile(document: &[Entry]) -> bool {
-    document.iter().any(names_profile)
+/// Does a list such as `dev, !cloud` apply? Longer expressions count as off.
+fn is_on(profiles: &str, active: &[&str]) -> bool {
+    profiles.split([',', '|']).map(str::trim).any(|name| match name.strip_prefix('!') {
+        Some(name) => is_one_profile(name) && !active.contains(&name),
+        None => active.contains(&name),
+    })
 }
 
 fn names_profile(entry: &Entry) -> bool {
-    matches!(entry.key.as_str(), "spring.config.activate.on-profile" | "spring.profiles")
+    let key = entry.key.as_str();
+    key == "spring.profiles" || key.starts_with("spring.config.activate.")
 }
 
 /// Not a list, and not an expression such as `!test`.
@@ -148,9 +196,7 @@ pub(super) fn is_one_profile(text: &str) -> bool {
 /// The entries of the documents for this profile; `None` if it is unclear which these are.
 pub(super) fn for_profile(tree: &Tree, profile: &str) -> Option<Vec<Entry>> {
     let mut all = Vec::new();
-    for root in tree.documents() {
-        let mut entries = Vec::new();
-        flatten(tree, *root, "", false, &mut entries);
+    for mut entries in documents(tree, Form::Written) {
         let Some(named) = entries.iter().position(names_profile).map(|at| entries.remove(at).value) else {
             continue;
         };
@@ -163,14 +209,30 @@ pub(super) fn for_profile(tree: &Tree, profile: &str) -> Option<Vec<Entry>> {
 
 /// All settings of a YAML file. In a list of mappings, the number of an item is a part of its keys: `kafka.clusters.0.name`.
 pub(super) fn settings(tree: &Tree) -> Vec<Entry> {
-    let mut entries = Vec::new();
-    tree.documents().iter().for_each(|root| flatten(tree, *root, "", true, &mut entries));
-    entries
+    documents(tree, Form::WithLists).flatten().collect()
 }
 
-/// Keys joined by dots, as Spring and Quarkus read YAML. A list of plain values becomes a single value with
-/// commas. Lists of mappings are skipped unless `with_lists` is set, because applications have no client settings in them.
-fn flatten(tree: &Tree, node: NodeId, above: &str, with_lists: bool, out: &mut Vec<Entry>) {
+/// How YAML becomes settings.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    /// Values as they are written. Lists of mappings are skipped, because applications have no client settings in them.
+    Written,
+    /// Values as Spring reads them.
+    Typed,
+    /// With lists of mappings.
+    WithLists,
+}
+
+fn documents(tree: &Tree, form: Form) -> impl Iterator<Item = Vec<Entry>> {
+    tree.documents().iter().map(move |root| {
+        let mut entries = Vec::new();
+        flatten(tree, *root, "", form, &mut entries);
+        entries
+    })
+}
+
+/// Keys joined by dots, as Spring and Quarkus read YAML. A list of plain values becomes a single value with commas.
+fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Entry>) {
     for entry in tree.entries(node) {
         let Some(name) = tree.str(entry.key) else { continue };
         // `"[a.b]"` is a key that contains a dot.
@@ -178,12 +240,14 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, with_lists: bool, out: &mut V
         let key = if above.is_empty() { name.to_owned() } else { format!("{above}.{name}") };
         let value = match tree.resolve(entry.value).map(|id| tree.kind(id)) {
             Some(Kind::Mapping(_)) => {
-                flatten(tree, entry.value, &key, with_lists, out);
+                flatten(tree, entry.value, &key, form, out);
                 continue;
             }
-            Some(Kind::Sequence(items)) if with_lists && items.iter().any(|item| tree.is_mapping(*item)) => {
+            Some(Kind::Sequence(items))
+                if form == Form::WithLists && items.iter().any(|item| tree.is_mapping(*item)) =>
+            {
                 for (i, item) in items.iter().enumerate() {
-                    flatten(tree, *item, &format!("{key}.{i}"), with_lists, out);
+                    flatten(tree, *item, &format!("{key}.{i}"), form, out);
                 }
                 continue;
             }
@@ -197,6 +261,7 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, with_lists: bool, out: &mut V
                 }
                 Some(list)
             }
+            _ if form == Form::Typed => binding::value(tree, entry.value),
             _ => tree.text(entry.value),
         };
         let Some(value) = value else { continue };

@@ -162,7 +162,7 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
     let root_name = path::file_name(&names.root);
     let root_name = if matches!(root_name, "" | "." | "..") { "cluster" } else { root_name };
     let mut clusters = grouping::group(&model, &reader.sources, settings, root_name);
-    assign::assign(&mut model, &mut clusters, &reader.sources, &scripts);
+    assign::assign(&mut model, &mut clusters, files, &reader.sources, &scripts);
     evidence::share(&mut model.nodes, &clusters);
     Loaded { sources: reader.sources, notes: notes.finish(), model, clusters }
 }

@@ -19,6 +19,7 @@ use reading::compose::{
     Attachment, Gap, Mount, MountKind, MountSource, Network, Project, Service, Variable, Words,
 };
 use reading::hash::{HashMap, HashSet};
+use reading::jinja;
 use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
@@ -144,7 +145,8 @@ impl<'t> Manifest<'t> {
     }
 
     fn words(&self, from: NodeId, key: &str) -> Option<Words> {
-        words(self.tree, from, &[key])
+        let written = words(self.tree, from, &[key])?;
+        Some(Words { words: written.words.iter().map(jinja::with_holes).collect(), ..written })
     }
 }
 
@@ -599,7 +601,11 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
                             target.span(),
                         ),
                     };
-                    let source = MountSource::Content(content);
+                    let source = MountSource::Content(if file.ends_with(".sh") {
+                        jinja::with_holes(&content)
+                    } else {
+                        content
+                    });
                     out.push(Mount { target, source, kind: MountKind::Config, read_only: true });
                 }
                 continue;
@@ -647,6 +653,6 @@ fn mounts_files(service: &Service) -> bool {
 
 /// A value without what a template or the program itself replaces.
 fn plain(value: &Text, is_kafka: bool) -> Text {
-    let value = without_references(value, "{{", "}}");
+    let value = jinja::with_holes(value);
     if is_kafka { value } else { without_references(&value, "${", "}") }
 }

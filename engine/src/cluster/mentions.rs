@@ -50,6 +50,32 @@ const KNOCKING: [&str; 17] = [
     "wait4ports",
 ];
 
+/// Programs that only work on files, whatever addresses these have.
+const PREPARING: [&str; 22] = [
+    "[",
+    "cat",
+    "cd",
+    "chmod",
+    "chown",
+    "cp",
+    "echo",
+    "envsubst",
+    "exit",
+    "grep",
+    "kafka-storage",
+    "keytool",
+    "ls",
+    "mkdir",
+    "mv",
+    "printf",
+    "rm",
+    "sed",
+    "set",
+    "tee",
+    "test",
+    "touch",
+];
+
 /// Parts of the names of settings with an address that others are given.
 const FOR_OTHERS: [&str; 5] = ["ADVERTISE", "EXTERNAL", "PUBLIC", "OUTSIDE", "ORIGIN"];
 
@@ -68,7 +94,9 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Serv
     let tools: HashSet<ServiceRef> = model.topics.iter().filter_map(|t| t.service).collect();
     for (at, name) in others.iter().filter(|(at, _)| !tools.contains(at)) {
         let at = *at;
-        let Some(service) = model.service(at).filter(|s| !passes_on(reader, s)) else { continue };
+        let Some(service) = model.service(at).filter(|s| !passes_on(reader, s) && !only_prepares(s)) else {
+            continue;
+        };
         let Some(project) = model.projects.get(at.project) else { continue };
         // Such a program reads no other setting, whatever a variable is called.
         let is_deaf = model.neighbour_of(at).is_some_and(|n| n.is_complete && n.program.takes_options);
@@ -148,6 +176,16 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Serv
     code::find(reader, model, &others);
 }
 
+/// Does its command only prepare files for another container?
+fn only_prepares(service: &Service) -> bool {
+    let script = script::parse_argv(&service.words().cloned().collect::<Vec<_>>());
+    let mut programs =
+        script.commands.iter().filter(|c| !c.delegates).filter_map(|c| c.words.first()).peekable();
+    programs.peek().is_some()
+        && programs
+            .all(|word| PREPARING.contains(&path::file_name(word.text.as_str()).trim_end_matches(".sh")))
+}
+
 /// Without a broker to recognise an address by, only the settings of known programs count.
 fn known(model: &Model, at: ServiceRef, name: String) -> Option<Client> {
     let links = model
@@ -191,7 +229,7 @@ fn among(named: &[(Text, Text)], fits: impl Fn(&Text) -> bool) -> Vec<(Text, Tex
 /// Is this the name of a setting with Kafka's address, and not with one that others are given?
 fn speaks_of_kafka(name: &str) -> bool {
     let name = name.to_ascii_uppercase();
-    (name.contains("KAFKA") || name.contains("BROKER"))
+    (name.contains("KAFKA") || name.contains("BROKER") || is_only_for_brokers(&name))
         && !FOR_OTHERS.iter().any(|other| name.contains(other))
 }
 
@@ -364,6 +402,10 @@ fn is_for_brokers(name: &str) -> bool {
 pub(super) fn is_only_for_brokers(name: &str) -> bool {
     const ENDS: [&str; 9] =
         ["addr", "address", "bootstrap", "bootstrapserver", "broker", "brokerurl", "host", "server", "url"];
+    // Kpow has `BOOTSTRAP`, and `BOOTSTRAP_2` for a second cluster.
+    if name.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_') == "BOOTSTRAP" {
+        return true;
+    }
     let name = bare(name.split('=').next().unwrap_or(name));
     let end = name.rsplit_once("kafka").map_or("", |(_, end)| end);
     ENDS.contains(&end) || end.strip_suffix('s').is_some_and(|end| ENDS.contains(&end))

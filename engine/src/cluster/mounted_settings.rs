@@ -50,7 +50,7 @@ pub(super) fn in_files(
         service.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_"));
     for mount in service.mounts.iter().filter(|_| !is_for_others) {
         let text = match &mount.source {
-            MountSource::Content(text) => {
+            MountSource::Content(text) if !is_of_server(text.as_str()) => {
                 out.extend(addresses(text.slice(), true).map(|a| (mount.target.clone(), a.to_text())));
                 continue;
             }
@@ -170,11 +170,18 @@ fn has_settings(target: &str) -> bool {
         || ["/etc/", "conf", "setting", "pipeline"].iter().any(|part| target.contains(part))
 }
 
+/// The addresses in a server's own file are those at which it answers.
+fn is_of_server(content: &str) -> bool {
+    content
+        .lines()
+        .any(|line| ["process.roles", "advertised.listeners"].iter().any(|key| line.starts_with(key)))
+}
+
 /// The addresses in a file that is also about Kafka.
 fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Text)> {
     let Ok(file) = reader.open(name) else { return Vec::new() };
     let Content::Text(content) = reader.sources.file(file).content() else { return Vec::new() };
-    if content.len() > LARGEST || !content.contains(':') {
+    if content.len() > LARGEST || !content.contains(':') || is_of_server(content) {
         return Vec::new();
     }
     let place = Span::new(file, 0..content.len());

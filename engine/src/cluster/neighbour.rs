@@ -40,6 +40,8 @@ pub struct Neighbour {
     pub login_file: Option<Text>,
     /// The commands of each `RUN` in its Dockerfile.
     pub build_steps: Vec<Text>,
+    /// The profile that somebody has to choose for these settings to count.
+    pub profile: Option<String>,
 }
 
 /// One of its connections to Kafka.
@@ -196,6 +198,7 @@ pub(super) fn of_file(
         login_file: None,
         build_steps: Vec::new(),
         syntax_error: None,
+        profile: None,
     }
 }
 

@@ -7,9 +7,10 @@ use std::sync::Arc;
 
 use super::client::{Client, ClientKind};
 use super::connectors::Connector;
+use super::folders::is_for_tests;
 use super::framework::{self, Application};
 use super::host_mounts::HostMounts;
-use super::neighbour;
+use super::neighbour::{self, Neighbour};
 use super::node::{Meta, Node};
 use super::owner::{self, Owner};
 use super::program::{self, Inside};
@@ -92,6 +93,9 @@ pub(super) fn property_files(
             Owner::Server => {
                 if !is_mounted {
                     let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+                    // A build or a test fills in the placeholders of its resources.
+                    let place = names.below_root(&name);
+                    let is_alone = is_alone && !place.contains("/resources/") && !is_for_tests(place);
                     let mut made = standalone::node(file, &shown, &folder, &parsed, versions, is_alone);
                     if on_hosts.may_have(names.below_root(&name)) {
                         let why = "a container may get it from its host, and add settings from variables";
@@ -108,7 +112,7 @@ pub(super) fn property_files(
                 ("client properties".to_owned(), Some(DocumentKind::Client(kind)))
             }
             Owner::Program(program) if program.parser == Parser::Framework => {
-                applications.push(Application::of_properties(file, program, &parsed, &reader.sources));
+                applications.extend(Application::of_properties(file, program, &parsed, &reader.sources));
                 continue;
             }
             Owner::Program(program) => {
@@ -147,28 +151,34 @@ pub(super) fn property_files(
         }));
     }
     framework::read_yaml(reader, model, candidates, &mut applications);
-    for (application, inside) in applications.iter().zip(framework::clients(&applications, &reader.sources)) {
+    // The note of a profile with clients replaces this one.
+    for Application { file, program, .. } in &applications {
+        notes.add(
+            reader.sources.name(*file),
+            false,
+            format!("{}, without Kafka's clients", program::title(program)),
+        );
+    }
+    for (application, (inside, profile)) in
+        applications.iter().zip(framework::clients(&applications, &reader.sources))
+    {
         let name = reader.sources.name(application.file).to_owned();
+        let (shown, folder) = (application.name(&reader.sources, names), path::parent(&name));
         if !application.program.connections.is_empty() {
-            let (shown, folder) = (names.of_file(&name), path::parent(&name));
-            let entries = application.entries();
+            let entries = application.entries.clone();
             let program = neighbour::of_file(application.program, application.file, &shown, folder, entries);
-            model.neighbours.push(program);
+            model.neighbours.push(Neighbour { profile: profile.clone(), ..program });
         }
-        let Some(inside) = inside else {
-            notes.add(
-                &name,
-                false,
-                format!("{}, without Kafka's clients", program::title(application.program)),
-            );
-            continue;
-        };
+        let Some(inside) = inside else { continue };
         notes.add(&name, true, program::title(application.program));
-        let client =
-            standalone::program(application.file, &names.of_file(&name), path::parent(&name), inside);
+        let client = standalone::program(application.file, &shown, folder, inside);
         let has_settings = application.program.name == SPRING && !client.parts.is_empty();
         let of_build = has_settings.then(|| libraries::of_spring_boot(reader, &client.folder)).flatten();
-        add_client(reader, model, Client { versions: of_build.unwrap_or(client.versions), ..client });
+        add_client(
+            reader,
+            model,
+            Client { versions: of_build.unwrap_or(client.versions), profile, ..client },
+        );
     }
     let owners: Vec<Option<NodeRef>> = match metas.is_empty() {
         true => Vec::new(),

@@ -30,12 +30,15 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut found = Vec::new();
     for (i, file) in model.neighbours.iter().enumerate().filter(|(_, n)| is_file(n)) {
         let in_folder = by_folder.get(file.folder.as_str()).into_iter().flatten().copied();
-        let mut beside = in_folder.filter(|n| n.anchor.file != file.anchor.file);
-        // A profile with an address of its own is an alternative.
-        let adds_to_it =
-            |other: &Neighbour| !path::file_name(&other.name).contains('-') || other.links().next().is_none();
-        let in_files =
-            beside.any(|other| adds_to_it(other) && other.settings.iter().any(|s| is_for_login(s.key())));
+        let mut beside = in_folder.filter(|n| n.anchor != file.anchor);
+        let has_login = |n: &Neighbour| n.settings.iter().any(|s| is_for_login(s.key()));
+        // A profile with another address is an alternative. With the same one, it may be the one that the broker is for.
+        let adds_to_it = |other: &Neighbour| {
+            !path::file_name(&other.name).contains(['-', ':'])
+                || address(other).is_none()
+                || address(other) == address(file) && !has_login(file)
+        };
+        let in_files = beside.any(|other| has_login(other) && adds_to_it(other));
         // `spring.kafka.jaas.…` becomes the login of the whole JVM.
         let for_jvm = file
             .settings
@@ -61,6 +64,10 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     for i in found {
         model.neighbours.get_mut(i).into_iter().for_each(|file| file.has_other_login = true);
     }
+}
+
+fn address(file: &Neighbour) -> Option<&str> {
+    file.links().next().map(|link| link.servers.value.as_str())
 }
 
 /// The folders whose applications may get a part of a login from their container.

@@ -2,6 +2,9 @@
 
 use reading::text::{Text, Use};
 
+/// Values that refer to each other could grow without end.
+const LONGEST: usize = 1024;
+
 /// Without the references that another program replaces, from `open` to `close`.
 pub(super) fn without_references(value: &Text, open: &str, close: &str) -> Text {
     replaced(value, open, close, |_| None)
@@ -9,9 +12,32 @@ pub(super) fn without_references(value: &Text, open: &str, close: &str) -> Text 
 
 /// With the values of `earlier` variables in place of `$(NAME)`.
 pub(super) fn expanded<'v>(value: &Text, earlier: impl Fn(&str) -> Option<&'v Text>) -> Text {
-    // Values that refer to each other could grow without end.
-    const LONGEST: usize = 1024;
     replaced(value, "$(", ")", |name| earlier(name).filter(|known| known.as_str().len() <= LONGEST))
+}
+
+/// With the `known` values in place of `$NAME` and `${NAME}`, and `$` for `$$`.
+pub(super) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    let mut out = Text::at(value.span());
+    let mut rest = value.slice();
+    while let Some((before, after)) = rest.split_once(b'$') {
+        out.push_slice(before, |encoding| encoding);
+        let (text, start) = (after.as_str(), before.as_str().len());
+        let length = match text.as_bytes().first() {
+            Some(b'$') => 1,
+            Some(b'{') => text.find('}').map_or(text.len(), |close| close + 1),
+            _ => text.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count(),
+        };
+        let span = rest.range(start..start + 1 + length).span();
+        let name = after.range(0..length).as_str().trim_matches(['{', '}']);
+        match known(name).filter(|found| found.as_str().len() <= LONGEST) {
+            Some(found) => out.push_use(found.slice(), Use { span, name: name.into() }),
+            None if matches!(name, "" | "$") => out.push_decoded("$", span),
+            None => out.push_hole(span),
+        }
+        rest = after.range(length..text.len());
+    }
+    out.push_slice(rest, |encoding| encoding);
+    out
 }
 
 fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> Option<&'v Text>) -> Text {

@@ -20,7 +20,8 @@ pub struct TopicMaker {
 
 pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let springs = model.neighbours.iter().filter(|n| n.program.name == SPRING && n.service.is_none());
-    let springs: Vec<FileId> = springs.map(|n| n.anchor.file).collect();
+    let mut springs: Vec<FileId> = springs.map(|n| n.anchor.file).collect();
+    springs.dedup();
     if springs.is_empty() {
         return;
     }

@@ -153,6 +153,7 @@ pub(super) fn program(file: FileId, name: &str, folder: &str, inside: Inside) ->
         incomplete: None,
         service: None,
         versions: VersionSet::all(),
+        profile: None,
     }
 }
 

@@ -1,11 +1,11 @@
 //! Clusters that the operator Strimzi runs: the resource `Kafka`, and its node pools, topics and users, in Kubernetes manifests.
 
 use super::reader::{Names, Notes, Reader};
-use super::references::without_references;
 use super::yaml_fields::{at, items};
 use super::{Model, NodeRef, Stack, gap, standalone, strimzi_connect};
 use crate::kafka::setting::{Origin, Setting};
 use crate::kafka::version::VersionSet;
+use reading::jinja;
 use reading::properties::Properties;
 use reading::source::{Candidate, Content, FileId, Role, path};
 use reading::text::Text;
@@ -199,7 +199,7 @@ fn cluster(
     let mut config: Vec<(Text, Text)> =
         entries.iter().filter_map(|e| Some((tree.text(e.key)?, tree.text(e.value)?))).collect();
     // Helm fills these in.
-    config.iter_mut().for_each(|(_, value)| *value = without_references(value, "{{", "}}"));
+    config.iter_mut().for_each(|(_, value)| *value = jinja::with_holes(value));
     let release = text(&["spec", "kafka", "version"]).map(|version| VersionSet::parse(version.as_str()));
     let release = release.filter(|versions| !versions.is_empty()).unwrap_or_else(VersionSet::all);
     let versions = reader.kafka_version.unwrap_or(release);

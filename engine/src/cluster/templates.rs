@@ -104,6 +104,7 @@ pub(super) fn certain(template: &Text, syntax: Syntax) -> (Properties, bool) {
     let again: HashSet<String> = again.map(|property| property.key.as_str().to_owned()).collect();
     let mut parsed = properties::parse_text(rendered.text.slice());
     let has_all_keys = !["{%", "%{"].iter().any(|statement| template.as_str().contains(statement))
+        && rendered.blocks.is_empty()
         && parsed.properties.iter().all(|p| p.key.known().is_some());
     parsed.properties.retain(|property| property.key.known().is_some());
     // A block may add entries to a list.

@@ -1,16 +1,15 @@
 //! Service containers in the workflows of GitHub and GitLab. Each job with one for Kafka is read like a Compose project.
 
 use super::docker_run::add_options;
-use super::gap;
+use super::gitlab;
 use super::reader::{Notes, Reader};
 use super::references::without_references;
-use super::yaml_fields::{at, items, words};
+use super::yaml_fields::{at, items};
 use super::{Model, Node};
 use crate::image;
 use crate::neighbour::variables::names_servers;
 use crate::script;
 use reading::compose::{self, Attachment, Network, Project, Service, Variable};
-use reading::hash::HashSet;
 use reading::source::{Candidate, Content, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
@@ -53,7 +52,7 @@ pub(super) fn projects(
         let tree = reader.yaml(*file);
         let Some(root) = tree.documents().first() else { continue };
         let workflow = Workflow { reader, tree: &tree, file: *file, path: &candidate.path };
-        let found = if is_gitlab { workflow.of_gitlab(*root) } else { workflow.of_github(*root) };
+        let found = if is_gitlab { workflow.of_gitlab() } else { workflow.of_github(*root) };
         if !found.is_empty() {
             notes.add(&candidate.path, true, "services of a workflow");
             reader.comments.extend(tree.comments());
@@ -151,93 +150,19 @@ impl Workflow<'_, '_> {
         Some(service)
     }
 
-    /// `services` of a job, or of all jobs. Where a job runs depends on the runner, so only the services themselves are read.
-    fn of_gitlab(&self, root: NodeId) -> Vec<Project> {
-        let (jobs, completed) = (self.tree.entries(root), self.completed_elsewhere(root));
-        let jobs = jobs.iter().filter_map(|e| Some((self.tree.str(e.key)?, e.value)));
-        let places = jobs.filter(|(_, job)| self.tree.is_mapping(*job)).chain([("", root)]);
-        let found = places.filter_map(|(name, place)| {
-            let services = items(self.tree, at(self.tree, place, &["services"]));
-            let variables: Vec<Variable> = self
-                .extended(root, place)
-                .into_iter()
-                .chain([root])
-                .flat_map(|from| self.variables(from, "variables"))
-                .collect();
-            // A job from another file, or one that extends this one, may have more variables.
-            let unseen = at(self.tree, place, &["extends"]).and(at(self.tree, root, &["include"]));
-            let unseen =
-                unseen.or_else(|| (name.starts_with('.') && completed.contains(&place)).then_some(place));
-            let services = services.into_iter().filter_map(|entry| {
-                let environment_incomplete =
-                    unseen.map(|node| gap(self.tree.span(node), "another job may add variables"));
-                Some(Service { environment_incomplete, ..self.gitlab_service(entry, &variables)? })
-            });
-            self.project(name, services.collect())
-        });
-        found.collect()
-    }
-
-    /// A job and those that it `extends`, the one whose values win first.
-    fn extended(&self, root: NodeId, job: NodeId) -> Vec<NodeId> {
-        const MOST: usize = 32;
-        let (mut found, mut next) = (Vec::new(), vec![job]);
-        while let Some(job) = next.pop().filter(|_| found.len() < MOST) {
-            found.push(job);
-            let names = at(self.tree, job, &["extends"]);
-            let names = names.iter().flat_map(|names| self.tree.listed(names));
-            next.extend(names.filter_map(|name| at(self.tree, root, &[self.tree.str(*name)?])));
-        }
-        found
-    }
-
-    /// The jobs that are extended by one with variables for Kafka.
-    fn completed_elsewhere(&self, root: NodeId) -> HashSet<NodeId> {
-        let jobs = self.tree.entries(root).into_iter().map(|entry| entry.value);
-        let is_for_kafka =
-            |v: &Variable| v.name.as_str().starts_with("KAFKA_") && !names_servers(v.name.as_str());
-        jobs.filter(|job| self.variables(*job, "variables").iter().any(is_for_kafka))
-            .flat_map(|job| self.extended(root, job).into_iter().skip(1))
+    fn of_gitlab(&self) -> Vec<Project> {
+        gitlab::jobs(self.tree)
+            .into_iter()
+            .filter_map(|(name, services)| self.project(name, services))
             .collect()
-    }
-
-    fn gitlab_service(&self, entry: NodeId, common: &[Variable]) -> Option<Service> {
-        let image = self.text(entry, &["name"]).or_else(|| self.tree.text(entry))?;
-        // apache/kafka:4.1.0 is called apache-kafka.
-        let plain =
-            image.as_str().rsplit_once(':').map_or(image.as_str(), |(name, _)| name).replace('/', "-");
-        // Commas or spaces separate several names.
-        let alias = self.text(entry, &["alias"]);
-        let names = alias.iter().flat_map(|all| all.slice().split(b',')).flat_map(|part| part.split(b' '));
-        let mut names = names.filter(|name| !name.as_str().is_empty()).map(|name| name.to_text());
-        let name = names.next().unwrap_or_else(|| Text::decoded(plain, image.span()));
-        let mut service = Service::named(name, self.file);
-        service.environment = self.variables(entry, "variables");
-        for variable in common {
-            if !service.environment.iter().any(|v| v.name.as_str() == variable.name.as_str()) {
-                service.environment.push(variable.clone());
-            }
-        }
-        service.command = words(self.tree, entry, &["command"]);
-        service.entrypoint = words(self.tree, entry, &["entrypoint"]);
-        service.image = Some(image);
-        service.networks = network();
-        service.networks.iter_mut().for_each(|network| network.aliases.extend(&mut names));
-        Some(service)
     }
 
     fn variables(&self, from: NodeId, key: &str) -> Vec<Variable> {
         let entries = at(self.tree, from, &[key]).map(|env| self.tree.entries(env)).unwrap_or_default();
-        let variable = |name: Text, value: Text| Variable {
-            name,
-            value: Some(self.plain(&value)),
-            from_file: false,
-            listed: false,
-            overrides: Vec::new(),
-        };
-        // In GitLab, a value may also be a mapping with a description.
-        let value = |node: NodeId| self.tree.text(node).or_else(|| self.text(node, &["value"]));
-        entries.iter().filter_map(|e| Some(variable(self.tree.text(e.key)?, value(e.value)?))).collect()
+        entries
+            .iter()
+            .filter_map(|e| Some(variable(self.tree.text(e.key)?, self.text(e.value, &[])?)))
+            .collect()
     }
 
     fn is_kafka(&self, service: &Service) -> bool {
@@ -273,16 +198,15 @@ fn published(kafka: &Service) -> Option<Variable> {
     let port = kafka.ports.first()?;
     let number = port.published.filter(|range| range.start == range.end)?.start;
     let place = kafka.ports_key?;
-    Some(Variable {
-        name: Text::decoded("KAFKA_BOOTSTRAP_SERVERS", place),
-        value: Some(Text::decoded(format!("localhost:{number}"), port.text.span())),
-        from_file: false,
-        listed: false,
-        overrides: Vec::new(),
-    })
+    let address = Text::decoded(format!("localhost:{number}"), port.text.span());
+    Some(variable(Text::decoded("KAFKA_BOOTSTRAP_SERVERS", place), address))
 }
 
-fn network() -> Vec<Attachment> {
+pub(super) fn variable(name: Text, value: Text) -> Variable {
+    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+}
+
+pub(super) fn network() -> Vec<Attachment> {
     vec![Attachment { name: NETWORK.to_owned(), aliases: Vec::new(), address: None }]
 }
 

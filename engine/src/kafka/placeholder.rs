@@ -4,6 +4,7 @@
 use std::ops::Range;
 
 use super::provider;
+use reading::jinja;
 use reading::text::Text;
 
 /// Does `text` have a placeholder, or an empty name or password to fill in?
@@ -25,6 +26,7 @@ pub fn is_blanked(text: &str) -> bool {
 /// `value` with a hole for each placeholder.
 #[must_use]
 pub fn unknown(value: &Text) -> Text {
+    let value = &jinja::with_holes(value);
     let (text, mut at) = (value.as_str(), 0);
     let mut out = Text::at(value.place());
     while let Some(found) = text.get(at..).and_then(find) {
@@ -39,11 +41,13 @@ pub fn unknown(value: &Text) -> Text {
 
 /// The first placeholder in `text`.
 fn find(text: &str) -> Option<Range<usize>> {
-    const BRACKETS: [(&str, &str); 9] = [
+    const BRACKETS: [(&str, &str); 11] = [
         ("${", "}"),
         ("$(", ")"),
         ("{{", "}}"),
         ("{%", "%}"),
+        ("[[", "]]"),
+        ("[%", "%]"),
         ("{", "}"),
         ("<", ">"),
         ("@", "@"),
@@ -54,24 +58,25 @@ fn find(text: &str) -> Option<Range<usize>> {
     if inside(":").is_some_and(is_constant) || ["_", "__"].into_iter().filter_map(inside).any(is_word) {
         return Some(0..text.len());
     }
-    // One search instead of nine, because hardly any value has a bracket.
-    if !text.bytes().fold(false, |any, b| any | matches!(b, b'$' | b'{' | b'<' | b'@' | b'%'))
+    // One search instead of one for each, because hardly any value has a bracket.
+    if !text.bytes().fold(false, |any, b| any | matches!(b, b'$' | b'{' | b'[' | b'<' | b'@' | b'%'))
         && !text.contains("__")
     {
         return asked(text);
     }
-    let bracketed = BRACKETS.iter().flat_map(|(open, close)| {
-        text.match_indices(*open).filter_map(move |(start, _)| {
-            let from = start + open.len();
-            let length = text.get(from..)?.find(*close)?;
-            // If the brackets may also be literal text, they must contain a plain name.
-            let is_name = match *open {
-                "__" => is_constant,
-                _ if open == close => is_word,
-                _ => is_told,
-            };
-            is_name(text.get(from..from + length)?).then(|| start..from + length + close.len())
-        })
+    let bracketed = BRACKETS.iter().filter_map(|(open, close)| {
+        // If the brackets may also be literal text, they must contain a plain name.
+        let is_name = match *open {
+            "{{" | "{%" => |inside: &str| !inside.is_empty(),
+            "__" => is_constant,
+            _ if open == close => is_word,
+            _ => is_told,
+        };
+        let starts = text.match_indices(*open).map(|(start, _)| start);
+        let mut all =
+            starts.map_while(|start| Some((start, text.get(start + open.len()..)?.split_once(*close)?)));
+        all.find(|(_, (inside, _))| is_name(inside))
+            .map(|(start, (_, after))| start..text.len() - after.len())
     });
     // The outermost one, if several start at the same position.
     bracketed.chain(asked(text)).min_by_key(|found| (found.start, usize::MAX - found.end))

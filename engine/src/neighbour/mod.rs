@@ -522,7 +522,7 @@ impl Program {
         }
         let starts = |(start, _): &&(&str, &str)| start.ends_with('_') && name.starts_with(start);
         let (start, above) = self.variables.iter().find(starts)?;
-        let rest = name.get(start.len()..).filter(|rest| !rest.is_empty())?;
+        let rest = variables::without_index(name).get(start.len()..).filter(|rest| !rest.is_empty())?;
         let key = format!("{above}{}", dotted(rest));
         // The script sets it from a variable of its own.
         let is_overridden = self.variables.iter().any(|(variable, k)| !variable.ends_with('_') && *k == key);

@@ -31,10 +31,21 @@ pub fn bare(name: &str) -> String {
     name.to_lowercase().replace(['.', '-', '_'], "")
 }
 
+/// The list of which this is an item: `servers[0]`, or `SPRING_…_SERVERS_0` as a variable. Any other name stays as it is.
+pub(crate) fn without_index(name: &str) -> &str {
+    let parts = match name.strip_suffix(']') {
+        Some(name) => name.rsplit_once('['),
+        None if name.starts_with("SPRING_") => name.trim_end_matches('_').rsplit_once('_'),
+        None => None,
+    };
+    parts.filter(|(_, index)| index.parse::<u16>().is_ok()).map_or(name, |(list, _)| list)
+}
+
 /// True if the variable or key `name` may contain bootstrap servers. `_`, `-` and `.` are equal and letter case is ignored, as in the
 /// programs that read them (Spring's relaxed binding, kafka-ui, Conduktor).
 #[must_use]
 pub fn names_servers(name: &str) -> bool {
+    let name = without_index(name);
     // Excludes nearly all variables.
     if !name.ends_with(['S', 's', 'T', 't', 'I', 'i']) {
         return false;
@@ -47,7 +58,7 @@ pub fn names_servers(name: &str) -> bool {
 /// Does what reads the variable or key `name` use port 9092 for an address without one?
 #[must_use]
 pub fn adds_port(name: &str) -> bool {
-    plain(name).replace("_STREAMS_", "_").ends_with(OF_BINDER)
+    plain(without_index(name)).replace("_STREAMS_", "_").ends_with(OF_BINDER)
 }
 
 /// As [`names_servers`] for an option, with or without its value: `--brokers`, `--bootstrap-servers=kafka:9092`.

@@ -2,8 +2,10 @@
 //! otherwise the nearest one.
 
 mod formats;
+mod guesses;
 
 use formats::{Formats, Target};
+use guesses::Guesses;
 use reading::hash::HashMap;
 
 use super::commands;
@@ -14,11 +16,17 @@ use super::place::{Resolved, Through};
 use super::table::{ClusterRef, NodeRef, ProjectRef, ServiceRef, Table};
 use super::{Client, Cluster, Clusters, Model, Neighbour, Runner, Topic, cluster_of, grouping};
 use crate::kafka::{address, hosted};
-use reading::source::{Sources, path};
+use reading::source::{Files, Sources, path};
 use reading::text::Text;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
-pub(super) fn assign(model: &mut Model, clusters: &mut Clusters, sources: &Sources, scripts: &[ScriptFile]) {
+pub(super) fn assign(
+    model: &mut Model,
+    clusters: &mut Clusters,
+    files: &dyn Files,
+    sources: &Sources,
+    scripts: &[ScriptFile],
+) {
     let cluster_of = cluster_of(clusters, model);
     let near = Near::new(model, clusters, &cluster_of);
     let mut search = Search::new(model, &cluster_of);
@@ -51,8 +59,20 @@ pub(super) fn assign(model: &mut Model, clusters: &mut Clusters, sources: &Sourc
             nodes.all(|node| is_pod(node) == is_pod(from))
         })
     };
-    let homes: Vec<Option<ClusterRef>> =
-        model.clients.iter().map(|c| client(c).filter(|home| meets(*home, c.service))).collect();
+    let mut guesses = Guesses::new(model, sources, files);
+    let mut is_for = |home: ClusterRef,
+                      from: Option<ServiceRef>,
+                      folder: &str,
+                      profile: Option<&str>,
+                      servers: &mut dyn Iterator<Item = &Text>| {
+        let cluster = clusters.get(home).filter(|_| from.is_none());
+        meets(home, from) && !cluster.is_some_and(|c| guesses.is_one(c, folder, profile, servers))
+    };
+    let home = |c: &Client| {
+        let mut servers = c.bootstrap.iter().map(|(_, servers)| servers);
+        client(c).filter(|home| is_for(*home, c.service, &c.folder, c.profile.as_deref(), &mut servers))
+    };
+    let homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
     // MirrorMaker and user interfaces have a setting for each cluster.
     let mut visits = Vec::new();
     for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
@@ -88,15 +108,18 @@ pub(super) fn assign(model: &mut Model, clusters: &mut Clusters, sources: &Sourc
             .or_else(|| near.only(&neighbour.folder, neighbour.service))
             .or_else(|| homes.get(client()?).copied().flatten())
     };
-    let neighbours: Vec<Option<ClusterRef>> =
-        model.neighbours.iter().map(|n| neighbour(n).filter(|home| meets(*home, n.service))).collect();
+    let home = |n: &Neighbour| {
+        let mut servers = n.links().map(|link| &link.servers.value);
+        neighbour(n).filter(|home| is_for(*home, n.service, &n.folder, n.profile.as_deref(), &mut servers))
+    };
+    let neighbours: Vec<Option<ClusterRef>> = model.neighbours.iter().map(home).collect();
     let mut command = |servers: Option<&Text>, from: Option<ServiceRef>, folder: &str| {
         let named = search.named(servers.into_iter(), from, folder);
         let is_elsewhere = servers.is_some_and(|servers| is_elsewhere(model, servers));
         named
             .or_else(|| near.only(folder, from).filter(|_| !is_elsewhere))
             .or_else(|| near.meant(folder, from, servers.into_iter()))
-            .filter(|home| meets(*home, from))
+            .filter(|home| is_for(*home, from, folder, None, &mut servers.into_iter()))
     };
     let is_in_docker = |cluster: ClusterRef| {
         let mut nodes =

@@ -5,9 +5,9 @@ use crate::cluster::addresses::addresses;
 use crate::cluster::broker_addresses::{just_misses, leads_to_broker, looks_at_itself};
 use crate::cluster::program::{self, Entry};
 use crate::cluster::reader::Reader;
-use crate::cluster::{Model, ServiceRef, dockerfiles, framework};
+use crate::cluster::{Model, ServiceRef, binding, dockerfiles, framework};
 use crate::image::reference::Reference;
-use crate::neighbour::variables::names_servers;
+use crate::neighbour::variables::{names_servers, without_index};
 use reading::compose::{Mount, Service};
 use reading::source::{Content, Kind, path};
 use reading::text::Text;
@@ -150,7 +150,9 @@ fn names_registry(key: &str) -> bool {
 
 fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
     if name.ends_with(".properties") {
-        return reader.peek(name).map_or_else(Vec::new, |properties| program::entries(&properties));
+        return reader
+            .peek(name)
+            .map_or_else(Vec::new, |properties| binding::keys(program::entries(&properties)));
     }
     let Ok(file) = reader.open(name) else { return Vec::new() };
     let source = reader.sources.file(file);
@@ -215,7 +217,7 @@ fn is_overridden(entry: &Entry, variables: &[(String, String)]) -> bool {
     let is_springs = key.starts_with("SPRINGKAFKABOOTSTRAP");
     variables.iter().any(|(name, _)| {
         let name = name.as_str();
-        plain(name) == key
+        plain(without_index(name)) == key
             || refers(name)
             || is_springs && name.starts_with("SPRING_KAFKA") && names_servers(name)
     })

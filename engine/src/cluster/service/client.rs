@@ -4,7 +4,7 @@ use super::container::Container;
 use super::neighbour::received;
 use crate::cluster::program::by_kind;
 use crate::cluster::table::ServiceRef;
-use crate::cluster::{Client, ClientKind, Neighbour};
+use crate::cluster::{Client, ClientKind, Neighbour, binding};
 use crate::image::{self, Environment, Family};
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
 use crate::neighbour::variables::names_servers;
@@ -31,12 +31,12 @@ pub(super) fn client(
     let all = || environment.iter().filter(|v| names_servers(v.name.as_str()));
     // If it has an address of its own, those in a shared env file are probably for other services.
     let is_for_others = |v: &Variable| v.from_file && all().any(|own| !own.from_file) && project.shares(v);
-    let mut bootstrap: Vec<(Text, Text)> = all()
+    let named = all()
         .filter(|v| !is_for_others(v) && !is_replaced(v))
         .filter_map(|v| Some((v.name.clone(), v.value.clone()?)))
         .filter(|(_, value)| !value.as_str().trim().is_empty())
-        .map(|(name, value)| (name, if program.is_none() { without_json(value) } else { value }))
-        .collect();
+        .map(|(name, value)| (name, if program.is_none() { without_json(value) } else { value }));
+    let mut bootstrap = binding::lists(named);
     if bootstrap.is_empty() {
         return None;
     }

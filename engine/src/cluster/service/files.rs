@@ -7,6 +7,7 @@ use crate::cluster::jaas_file::JaasFile;
 use crate::cluster::node::Node;
 use crate::cluster::owner::{self, Owner};
 use crate::cluster::reader::Reader;
+use crate::cluster::templates;
 use crate::image::variable;
 use crate::image::{ConfigFile, Environment, Family};
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
@@ -15,6 +16,7 @@ use crate::kafka::{pem, placeholder};
 use crate::script;
 use crate::script::Certificate;
 use reading::compose::{Mount, MountSource, Problem, Project, Variable};
+use reading::jinja::{self, Syntax};
 use reading::properties;
 use reading::source::ReadError;
 use reading::source::path;
@@ -54,9 +56,14 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
             }
         }
         MountSource::Content(text) => {
-            let parsed = properties::parse_text(text.slice());
+            let (parsed, has_all_keys) = match jinja::has_tags(text.as_str()) {
+                true => templates::certain(text, Syntax::Jinja),
+                false => (properties::parse_text(text.slice()), true),
+            };
+            file.incomplete = (!has_all_keys)
+                .then(|| gap(mount.target.span(), "it is a template that another program fills in"));
             reader.comments.extend(&parsed.comments);
-            file.is_blank = parsed.properties.is_empty() && parsed.comments.is_empty();
+            file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
             for property in &parsed.properties {
                 file.settings.set(setting(property.key.clone(), property.value.clone(), Origin::File));
             }

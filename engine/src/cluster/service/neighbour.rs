@@ -119,6 +119,7 @@ pub(super) fn neighbour(
             .map(|run| run.text.clone())
             .collect(),
         syntax_error,
+        profile: None,
     })
 }
 

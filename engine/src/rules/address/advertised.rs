@@ -238,6 +238,13 @@ impl<'m> Look<'_, 'm> {
                     ),
                     // Another service may forward this port. Programs inside the container use the listener's own port.
                     None if self.cx.model.may_publish(node.service?.project, port) => return None,
+                    None if published.is_some()
+                        && to_machine
+                        && port == own
+                        && self.is_for_itself(node, advertised, port) =>
+                    {
+                        return None;
+                    }
                     None if published.is_some() && is_machine => {
                         (format!("port {own} is published as a random port, which changes"), published)
                     }
@@ -326,6 +333,13 @@ impl<'m> Look<'_, 'm> {
                 "Clients are sent to this address, but it does not lead to the listener. {publish}"
             ))
         })
+    }
+
+    /// Does the broker talk to itself on this listener, while clients have another one?
+    fn is_for_itself(&self, node: &Node, advertised: &AdvertisedListener<'_>, port: u16) -> bool {
+        node.inter_broker().is_some_and(|inter| inter.name() == advertised.listener.name)
+            && node.advertised_listeners().len() > 1
+            && self.callers.on_host(port).is_none()
     }
 
     /// Does a proxy in the same project publish this port?

@@ -45,7 +45,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(unbindable_listener::on_machines, &[KL246]),
     cluster(missing_client_listener::check, &[KL236]),
     cluster(odd_client_listener::check, &[KL236]),
-    node(unadvertised_listener::check, &[KL247]),
+    cluster(unadvertised_listener::check, &[KL247]),
     cluster_or_clients(desktop_only_host::check, &[KL248]),
     node(name_on_default_network::check, &[KL249]),
     cluster(name_on_default_network::of_clients, &[KL249]),

@@ -130,7 +130,10 @@ impl<'c, 'm> Callers<'c, 'm> {
         for (other, _) in astray.filter(|(other, _)| other.caller != name).take(3) {
             finding = finding.related_value(other.asked, format!("{} is sent there, too", other.caller));
         }
-        if caller.place == Place::Elsewhere {
+        // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
+        let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
+        if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.iter().all(is_far))
+        {
             finding = finding.severity(Severity::Info);
         }
         if let Place::Container(at) = caller.place

@@ -3,6 +3,7 @@
 use crate::cluster::{Answer, Login, Misfit, Node, Refusal};
 use crate::connections::{Connection, Place};
 use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::kafka::address;
 use crate::neighbour::login::{self, By, Credentials, Used};
 use crate::rules::{OneCluster, Sink, join_names};
 use reading::hash::HashSet;
@@ -205,7 +206,7 @@ fn at(code: Code, connection: &Connection<'_>, own: &Used<By<'_>>, message: Stri
     let finding = Diagnostic::at(code, setting.map_or(connection.asked, |s| s.place()), message);
     let finding = finding.key(setting.map_or(connection.key, |s| s.key()));
     // A file may be used in another place than its address suggests.
-    let is_certain =
-        matches!(connection.place, Place::Container(_)) || !connection.asked.as_str().contains("localhost");
+    let is_certain = matches!(connection.place, Place::Container(_))
+        || !address::is_loopback(address::host_of(connection.asked.as_str()));
     finding.severity(if is_certain { Severity::Error } else { Severity::Warning })
 }

@@ -14,16 +14,23 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let is_vendors = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
     if node.image.family == Family::ConfluentLocal && is_vendors {
-        out.extend([jmx_port(node), two_options(node), rest_proxy(cx, node)].into_iter().flatten());
+        out.extend([jmx_port(cx, node), two_options(node), rest_proxy(cx, node)].into_iter().flatten());
     }
 }
 
 /// The start script has no part for JMX.
-fn jmx_port(node: &Node) -> Option<Diagnostic> {
-    let (name, _) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
+fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    let (name, port) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
     let message = format!("{} has no effect: confluent-local reads JMX_PORT", name.as_str());
+    let port = port.as_str().trim();
+    let is_used = cx.model.projects.get(node.service?.project)?.services.iter().any(|service| {
+        let others = service.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
+        let texts = others.filter_map(|v| v.value.as_ref()).chain(service.words());
+        texts.chain(service.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
+    });
     Some(
         Diagnostic::at(Code::KL602, name.slice(), message)
+            .severity(if is_used { Severity::Warning } else { Severity::Info })
             .label("read by Confluent's other images")
             .help("Kafka opens no port for JMX. Rename the variable to JMX_PORT.")
             .key(name.as_str()),

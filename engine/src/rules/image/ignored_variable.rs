@@ -1,7 +1,7 @@
 //! KL602: variables that this image never reads.
 
 use super::node_settings::is_blank;
-use crate::cluster::{ClusterId, Entry, IdSource, IdValue, Node, Origin, Setting};
+use crate::cluster::{ClusterId, Entry, IdSource, IdValue, Node, Origin, Resolved, Setting};
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::image::{Family, variable};
 use crate::kafka::catalog::{self, Scope};
@@ -21,8 +21,8 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let found = match node.image.family {
         Family::Bitnami => beside_file(node, entry),
         Family::FileOnly => beside_file(node, entry),
-        Family::Apache | Family::ConfluentLocal => wrong_id(node, entry),
-        Family::ApacheNative => wrong_id(node, entry).or_else(|| heap_of_native(node)),
+        Family::Apache | Family::ConfluentLocal => wrong_id(cx, entry),
+        Family::ApacheNative => wrong_id(cx, entry).or_else(|| heap_of_native(node)),
         _ => None,
     };
     out.extend(found);
@@ -99,8 +99,13 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     };
     let message = format!("{what}: the command of {} starts Kafka itself", node.name);
     let call = start.slice().split(b'\n').find(|line| line.as_str().contains("kafka-server-start"))?;
+    let all = service
+        .environment
+        .iter()
+        .filter_map(|v| Some((v, variable::property(family, v.name.as_str(), node.versions)?)));
     Some(
         Diagnostic::at(Code::KL602, first.name.slice(), message)
+            .severity(severity(node, &all.collect::<Vec<_>>()))
             .label("ignored")
             .related_value(call.trim(), "reads only its file")
             .help(if node.image.family == Family::FileOnly {
@@ -140,7 +145,8 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Diagnostic> {
     let differs = |key: &str, v: &Variable| {
         let value = v.value.as_ref();
         value.is_some_and(|v| {
-            !v.slice().is_all_hole() && node.settings.get(key).is_none_or(|s| !means_same(key, &s.value, v))
+            !v.slice().is_all_hole()
+                && node.settings.get(key).is_none_or(|s| !means_same(key, s.value.as_str(), v.as_str()))
         })
     };
     let lost: Vec<(&Variable, String)> =
@@ -164,6 +170,7 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Diagnostic> {
     };
     let mut finding = Diagnostic::at(Code::KL602, first.name.slice(), message)
         .label("ignored")
+        .severity(severity(node, &lost))
         .related(file, "the node reads only this file")
         .help(help)
         .key(key.as_str());
@@ -178,21 +185,30 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Diagnostic> {
     Some(finding)
 }
 
+/// A hint if the node has the values of all these variables anyway.
+fn severity(node: &Node, ignored: &[(&Variable, String)]) -> Severity {
+    let is_lost = |(variable, key): &(&Variable, String)| {
+        let is_used =
+            |value: &Text| node.lookup(key).known().is_some_and(|used| means_same(key, used, value.as_str()));
+        !catalog::defs(Scope::Server, key).is_empty() && !variable.value.as_ref().is_some_and(is_used)
+    };
+    if ignored.iter().any(is_lost) { Severity::Warning } else { Severity::Info }
+}
+
 /// Do the file and a variable mean the same for `key`? The order of a list does not matter, nor do further entries of a map.
-fn means_same(key: &str, file: &Text, variable: &Text) -> bool {
-    let entries = |text: &Text| {
-        let mut entries: Vec<String> = text.as_str().split(',').map(|e| e.trim().to_owned()).collect();
+fn means_same(key: &str, file: &str, variable: &str) -> bool {
+    let entries = |text: &str| {
+        let mut entries: Vec<String> = text.split(',').map(|e| e.trim().to_owned()).collect();
         entries.sort();
         entries
     };
     let (all, said) = (entries(file), entries(variable));
-    file.as_str() == variable.as_str()
-        || all == said
-        || key.ends_with(".map") && said.iter().all(|entry| all.contains(entry))
+    all == said || key.ends_with(".map") && said.iter().all(|entry| all.contains(entry))
 }
 
 /// The cluster id in another image's variable, so that this image uses its built-in id.
-fn wrong_id(node: &Node, entry: &Entry) -> Option<Diagnostic> {
+fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Diagnostic> {
+    let node = cx.node;
     let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
     if !default || !entry.complete {
         return None;
@@ -204,7 +220,13 @@ fn wrong_id(node: &Node, entry: &Entry) -> Option<Diagnostic> {
     let image = node.image.family.title();
     let is_same =
         |id: &ClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
-    let severity = if node.cluster_ids.iter().any(is_same) { Severity::Info } else { Severity::Warning };
+    // Any id will do as long as all nodes have the same one, and KL130 compares those that are here.
+    let is_here = |host: &str| matches!(cx.model.resolve(node, host), Resolved::Own | Resolved::Node(_));
+    let is_whole = node.voters().is_some_and(|(_, all)| {
+        all.iter().all(|voter| voter.id == node.id() || voter.host().is_some_and(is_here))
+    });
+    let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings.production;
+    let severity = if is_harmless { Severity::Info } else { Severity::Warning };
     Some(
         Diagnostic::at(
             Code::KL602,

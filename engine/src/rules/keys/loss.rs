@@ -2,8 +2,8 @@
 //! hint. If a limit, a retention time or a guarantee differs from what the file says, people may rely on it.
 
 use super::owner::Owner;
-use crate::cluster::Setting;
-use crate::kafka::catalog::{self, Scope};
+use crate::cluster::{Node, Setting};
+use crate::kafka::catalog::{self, Nearest, Scope};
 
 /// What the program does instead of what the ignored setting asks for. `None` if that is the same, or unknown.
 pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
@@ -33,6 +33,56 @@ pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
         _ => !wanted.eq_ignore_ascii_case(&actual),
     };
     differs.then(|| format!("On this {}, {meant} is {actual}.", owner.what))
+}
+
+/// Does anything change because Kafka does not know this key? `near` is the one that was probably meant.
+pub(super) fn by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> bool {
+    // What people rely on, even if it is unclear which key they meant.
+    const RELIED_ON: [&str; 8] =
+        ["retention", "cleanup", "partitions", "dir", "dirs", "listeners", "voters", "acks"];
+    let (key, wanted) = (setting.key(), setting.value.as_str().trim());
+    if wanted.is_empty() {
+        return false;
+    }
+    let exceeds = |limit: Option<u64>| {
+        wanted.parse::<u64>().ok().zip(limit).is_none_or(|(wanted, limit)| wanted > limit)
+    };
+    let limit = || actual(owner, "message.max.bytes")?.parse().ok();
+    let has = |words: &[&str]| key.split('.').any(|word| words.contains(&word));
+    match (owner.node, near.filter(|near| owner.scopes.contains(&near.scope))) {
+        (Some(node), _) if key == "create.topics" => !are_created_anyway(node, wanted),
+        (Some(_), _) if key == "fetch.message.max.bytes" => exceeds(limit()),
+        (Some(node), Some(near)) if is_unused(node, near.key) => false,
+        (_, Some(near)) => actual(owner, near.key).is_none_or(|actual| !actual.eq_ignore_ascii_case(wanted)),
+        // Producers keep their default, whatever the broker accepts.
+        (_, None) if key.ends_with("request.size") => exceeds(Some(1 << 20)),
+        (_, None) if has(&["bytes", "size"]) && has(&["message", "fetch"]) => exceeds(limit()),
+        // One replica is what a cluster has at least.
+        (_, None) if has(&["replication", "replicas", "isr"]) => exceeds(Some(1)),
+        (_, None) => has(&RELIED_ON),
+    }
+}
+
+/// Is it a key for SASL or TLS, which no listener of the node speaks?
+fn is_unused(node: &Node, key: &str) -> bool {
+    let Some((_, part)) =
+        [("sasl.", "SASL"), ("ssl.", "SSL")].into_iter().find(|(start, _)| key.starts_with(start))
+    else {
+        return false;
+    };
+    let lacks_it = |name: &str| node.protocol_of(name).is_some_and(|protocol| !protocol.contains(part));
+    node.listeners()
+        .is_some_and(|(_, all)| !all.incomplete && all.iter().all(|listener| lacks_it(listener.name)))
+        && node.controller_names().is_none_or(|(_, names)| names.iter().all(|name| lacks_it(name.as_str())))
+}
+
+/// Does the broker create these `topics` (`name:partitions:replicas`) in the same way when a client first asks for them?
+fn are_created_anyway(node: &Node, topics: &str) -> bool {
+    let defaults = ["num.partitions", "default.replication.factor", "log.cleanup.policy"];
+    let is_usual = |topic: &str| {
+        topic.split(':').skip(1).zip(defaults).all(|(own, key)| node.lookup(key).known() == Some(own.trim()))
+    };
+    node.lookup("auto.create.topics.enable").known() == Some("true") && topics.split(',').all(is_usual)
 }
 
 /// Is it a guarantee that only a client can give? On a server the setting does nothing.

@@ -4,6 +4,7 @@ use reading::hash::HashSet;
 use std::sync::OnceLock;
 
 use super::finding::{at, rename, shown};
+use super::loss;
 use super::owner::Owner;
 use crate::cluster::{Origin, Setting};
 use crate::diagnostic::{Code, Diagnostic, Fix, Safety, Severity};
@@ -29,6 +30,16 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> 
     let near = of_topic_name(owner, key)
         .or_else(|| catalog::nearest(owner.scopes, key, owner.versions.bits()))
         .or_else(|| catalog::nearest(&Scope::ALL, key, owner.versions.bits()));
+    let finding = describe(owner, setting, near.as_ref())?;
+    Some(if loss::by_unknown(owner, setting, near.as_ref()) {
+        finding
+    } else {
+        finding.severity(Severity::Info)
+    })
+}
+
+fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Option<Diagnostic> {
+    let key = setting.key();
     let help =
         "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.";
     // A switch in the scripts of Bitnami's image, which other images turn into a property.

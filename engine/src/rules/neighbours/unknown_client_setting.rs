@@ -1,10 +1,10 @@
 //! KL501 in programs beside the brokers: a setting that is passed on to a Kafka client, which does not know it.
 
 use crate::cluster::{Neighbour, Setting};
-use crate::diagnostic::{Code, Diagnostic};
+use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::kafka::catalog::{self, Scope};
 use crate::neighbour::variables::bare;
-use crate::neighbour::{Parser, base};
+use crate::neighbour::{Parser, SPRING, base};
 use crate::rules::{Sink, WholeRun};
 use crate::spelling;
 
@@ -81,6 +81,7 @@ fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Opti
         true => "Remove it, or correct the name and use a Deserializer as its value.",
         false => "Correct the name.",
     };
+    let severity = severity(is_springs_default(neighbour, right, setting.value.as_str().trim()));
     let right = neighbour.written_like(setting, right);
     Some(
         Diagnostic::at(
@@ -89,9 +90,29 @@ fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Opti
             format!("{} does not know {name}", neighbour.title()),
         )
         .label(format!("must be {right}"))
+        .severity(severity)
         .help(format!("The program ignores it without a message, and uses its default. {advice}"))
         .key(name),
     )
+}
+
+/// Nothing is lost if the value applies anyway.
+fn severity(is_default: bool) -> Severity {
+    if is_default { Severity::Info } else { Severity::Warning }
+}
+
+/// A variable is there to override a file, so only a file's value can be the one that applies anyway.
+fn is_springs_default(neighbour: &Neighbour, key: &str, value: &str) -> bool {
+    let is_for_strings = matches!(
+        value.strip_prefix("org.apache.kafka.common.serialization."),
+        Some("StringSerializer" | "StringDeserializer")
+    );
+    neighbour.program.name == SPRING
+        && neighbour.service.is_none()
+        && (key.ends_with("serializer") && is_for_strings
+            || key.ends_with("-servers")
+                && value
+                    == neighbour.links().next().map_or("localhost:9092", |link| link.servers.value.as_str()))
 }
 
 fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
@@ -115,6 +136,15 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     {
         return None;
     }
+    let mut defaults =
+        kinds.iter().flat_map(|kind| catalog::defs(*kind, right)).map(|def| def.default.value()).peekable();
+    let is_default =
+        defaults.peek().is_some() && defaults.all(|default| default == Some(setting.value.as_str().trim()));
+    // Spring turns it off unless it is set.
+    let is_default = match right == "enable.auto.commit" && neighbour.program.name == SPRING {
+        true => setting.value.as_str().trim() == "false",
+        false => is_default,
+    };
     let right = format!("{start}{right}");
     if neighbour.get(&right).is_some() {
         return None;
@@ -127,6 +157,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     );
     Some(
         Diagnostic::at(Code::KL501, setting.name.slice(), message)
+            .severity(severity(is_default))
             .label(why)
             .help("The client ignores unknown settings, so its default applies. Correct the name.")
             .key(setting.name.as_str()),

@@ -69,10 +69,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     (Relation::MayFail, Some(user)) => {
                         finding.severity(Severity::Warning).related(user, "needs transactions")
                     }
-                    // Nobody has thought of transactions, and everything else works.
-                    (Relation::Fails, None) if brokers.iter().all(|b| b.in_sync.setting.is_none()) => {
-                        finding.severity(Severity::Warning)
-                    }
+                    (Relation::Fails, None) => finding.severity(without_transactions(cx, brokers)),
                     _ => finding,
                 };
             }
@@ -81,6 +78,20 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let topics = cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
     out.extend(topics.filter_map(|topic| of_topic(topic, &brokers)));
+}
+
+/// How bad it is that transactions fail, if no program in the files uses them.
+fn without_transactions(cx: &OneCluster<'_>, brokers: &[Broker<'_>]) -> Severity {
+    let is_written = brokers.iter().any(|broker| broker.in_sync.setting.is_some());
+    // The files of a server say nothing about its clients, and somebody has thought of transactions.
+    let is_server =
+        cx.cluster.clients.is_empty() && brokers.iter().all(|broker| broker.node.service.is_none());
+    match (cx.settings.production, is_written) {
+        (true, true) => Severity::Error,
+        (true, false) => Severity::Warning,
+        (false, true) if is_server => Severity::Warning,
+        (false, _) => Severity::Info,
+    }
 }
 
 struct Broker<'m> {

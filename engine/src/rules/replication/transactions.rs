@@ -6,6 +6,17 @@ use crate::neighbour::variables::bare;
 use crate::rules::OneCluster;
 use reading::source::{Content, FileId, Span};
 
+/// How code asks for them: a word on the line, and the one to point at.
+const IN_LIBRARIES: [(&str, &str); 7] = [
+    ("", "transactional.id"),
+    ("", "transactional_id"),
+    ("", "transactionalId"),
+    ("", "TransactionalId"),
+    ("", "TRANSACTIONAL_ID_CONFIG"),
+    ("", "setTransactionIdPrefix"),
+    ("PROCESSING_GUARANTEE_CONFIG", "EXACTLY_ONCE"),
+];
+
 /// The place at which a program asks for them.
 pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
     let asks = |setting: &&Setting| {
@@ -27,7 +38,11 @@ pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
     let ksqldb = ksqldb.and_then(|n| n.links().next()).map(|link| link.servers);
     let setting =
         settings.chain(neighbours.map(|n| &n.settings)).flat_map(|all| all.iter()).find(asks).or(ksqldb);
-    setting.map(|setting| setting.place().span()).or_else(|| in_variable(cx)).or_else(|| flink_sink(cx))
+    setting
+        .map(|setting| setting.place().span())
+        .or_else(|| in_variable(cx))
+        .or_else(|| flink_sink(cx))
+        .or_else(|| in_code(cx, &IN_LIBRARIES))
 }
 
 fn clients<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Client> + use<'m> {
@@ -51,13 +66,20 @@ pub(in crate::rules) fn flink_sink(cx: &OneCluster<'_>) -> Option<Span> {
         ("'sink.semantic'", "'exactly-once'"),
         ("Guarantee(", "DeliveryGuarantee.EXACTLY_ONCE"),
     ];
+    in_code(cx, &SIGNS)
+}
+
+/// The first of these `signs` in the code that names the brokers.
+fn in_code(cx: &OneCluster<'_>, signs: &[(&str, &str)]) -> Option<Span> {
     let is_code = |file: &FileId| {
-        [".sql", ".java", ".scala", ".kt", ".py"].iter().any(|end| cx.sources.name(*file).ends_with(end))
+        [".sql", ".java", ".scala", ".kt", ".py", ".go", ".js", ".ts", ".cs"]
+            .iter()
+            .any(|end| cx.sources.name(*file).ends_with(end))
     };
     let files = clients(cx).flat_map(|client| &client.bootstrap).map(|(_, servers)| servers.file());
     files.filter(is_code).find_map(|file| {
         let Content::Text(text) = cx.sources.file(file).content() else { return None };
-        SIGNS.iter().find_map(|(key, value)| {
+        signs.iter().find_map(|(key, value)| {
             let counts = |start: &usize| {
                 let line =
                     text.get(..*start).and_then(|before| before.rsplit('\n').next()).unwrap_or_default();

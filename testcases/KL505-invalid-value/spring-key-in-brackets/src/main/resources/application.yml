@@ -1,0 +1,3 @@
+spring.kafka:
+  bootstrap-servers: bus:6092
+  producer.properties[max.block.ms]: "45_000"
