@@ -8,10 +8,10 @@
 FROM docker.io/library/rust:1.89-alpine AS build
 WORKDIR /build
 COPY . .
-RUN cargo build --release --locked
+RUN cargo build --profile dist --locked
 
 FROM scratch
-COPY --from=build /build/target/release/kraftlint /kraftlint
+COPY --from=build /build/target/dist/kraftlint /kraftlint
 USER 65534:65534
 WORKDIR /src
 ENTRYPOINT ["/kraftlint"]
