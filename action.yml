@@ -24,7 +24,7 @@ inputs:
     description: Where to run. Annotations work only from the top of the repository
     default: .
   version:
-    description: Release to run, such as 1.2.3 (default: the release of this action)
+    description: "Release to run, such as 1.2.3 (default: the release of this action)"
     default: ""
 runs:
   using: composite

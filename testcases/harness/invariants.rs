@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use libtest_mimic::Trial;
+use serde::Deserialize as _;
 
 use super::{Complaints, case, trial};
 
@@ -36,6 +37,7 @@ pub(super) fn trials() -> Vec<Trial> {
             only(&["env::var"], &["cli/check.rs"], c);
         }),
         trial("invariants::no path of a machine", machine_paths),
+        trial("invariants::every YAML file that we ship parses", shipped_yaml),
         trial("invariants::modules only use those before them", rooms),
     ]
 }
@@ -109,6 +111,25 @@ fn rooms(complaints: &mut Complaints) {
         }
     }
     complaints.check(looked > 50, || format!("only {looked} uses were found"));
+}
+
+/// Test cases are left out: some are broken on purpose.
+fn shipped_yaml(complaints: &mut Complaints) {
+    let mut walk = ignore::WalkBuilder::new(case::root());
+    walk.hidden(false).parents(false).require_git(false).git_global(false);
+    walk.filter_entry(|e| e.file_name() != ".git" && e.file_name() != "testcases");
+    let mut files: Vec<_> = walk.build().map(|entry| entry.unwrap().into_path()).collect();
+    files.retain(|file| file.extension().is_some_and(|end| end == "yml" || end == "yaml"));
+    complaints.check(files.iter().any(|file| file.ends_with("action.yml")), || {
+        "action.yml was not found".to_owned()
+    });
+    for file in files {
+        let text = fs::read_to_string(&file).unwrap();
+        let mut documents = serde_yaml::Deserializer::from_str(&text).map(serde_yaml::Value::deserialize);
+        if let Some(error) = documents.find_map(Result::err) {
+            complaints.add(format!("{}: {error}", file.display()));
+        }
+    }
 }
 
 /// No file of the package contains paths of the machine on which it was created.
