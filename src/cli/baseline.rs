@@ -42,7 +42,8 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     }
     write::files(&[Change { path, old: None, new: tame(&after.text(), Reader::Json).as_bytes() }])?;
     let (added, removed) = (after.more_than(&before), before.more_than(&after));
-    note(&format!("{path}: {} known findings ({added} added, {removed} removed)", after.len()));
+    let findings = if after.len() == 1 { "finding" } else { "findings" };
+    note(&format!("{path}: {} known {findings} ({added} added, {removed} removed)", after.len()));
     if input.baseline_file.is_none() {
         note(&format!(
             "To use it, add `--baseline {path}`, or set it in kraftlint.toml: baseline = \"{path}\""

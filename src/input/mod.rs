@@ -12,7 +12,6 @@ use engine::lint;
 use engine::report::Report;
 use engine::rules::Health;
 use engine::settings::Settings;
-use reading::hash::HashSet;
 use reading::source::{DiskFiles, Excluded, Files, GitFiles, path};
 pub(crate) use stdin::{Given, Stdin};
 
@@ -39,8 +38,8 @@ pub(crate) struct Input {
 #[derive(Debug, Default)]
 pub(crate) struct Known {
     pub(crate) baseline: Option<Baseline>,
-    /// The fingerprints of what was found at the revision of `--since`.
-    pub(crate) old: HashSet<u64>,
+    /// What was found at the revision of `--since`.
+    pub(crate) old: Baseline,
 }
 
 impl Input {
@@ -62,7 +61,7 @@ impl Input {
         let left_out = &mut report.suppressed;
         report.diagnostics.retain(|d| {
             let in_baseline = baseline.as_ref().is_some_and(|b| b.knows(d));
-            let is_old = !in_baseline && old.contains(&d.fingerprint);
+            let is_old = !in_baseline && old.knows(d);
             left_out.by_baseline += usize::from(in_baseline);
             left_out.not_new += usize::from(is_old);
             !in_baseline && !is_old
@@ -89,7 +88,7 @@ impl Input {
             let why = "this clone lacks files of that revision, so new findings cannot be told from old ones; fetch the files first";
             return Err(why.to_owned());
         }
-        self.known.old = report.diagnostics.iter().map(|d| d.fingerprint).collect();
+        self.known.old = Baseline::of(&report.diagnostics, &report.sources, &self.settings.path_base);
         Ok(())
     }
 }

@@ -1,13 +1,13 @@
 //! Known findings, recorded so that only new ones are reported.
 //!
-//! The fingerprint identifies a finding; the rest of an entry is for people who read the file. It contains no
-//! values, because they may be secrets.
+//! The fingerprint identifies a finding. Its severity and keys show whether it got worse since; the rest of an entry is for people who
+//! read the file. It contains no values, because they may be secrets.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::Diagnostic;
+use super::{Diagnostic, Severity};
 use crate::path_base::PathBase;
 use reading::source::{Sources, path};
 
@@ -31,7 +31,21 @@ struct Known {
     node: Option<String>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     key: Option<String>,
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    other_keys: BTreeSet<String>,
+    /// An entry without it hides its finding, whatever becomes of it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    severity: Option<String>,
     fingerprint: String,
+}
+
+impl Known {
+    /// False if the finding is more severe than it was, or is about one more key.
+    fn covers(&self, finding: &Diagnostic) -> bool {
+        let Some(name) = &self.severity else { return true };
+        let was = [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
+        was >= Some(finding.severity) && finding.keys.iter().skip(1).all(|key| self.other_keys.contains(key))
+    }
 }
 
 #[derive(Deserialize)]
@@ -75,6 +89,8 @@ impl Baseline {
             file: path_base.path(sources.name(d.primary.span.file)).into_owned(),
             node: d.nodes.first().map(|name| path::file_name(name).to_owned()),
             key: d.keys.first().cloned(),
+            other_keys: d.keys.iter().skip(1).cloned().collect(),
+            severity: Some(d.severity.name().to_owned()),
             fingerprint: format!("{:016x}", d.fingerprint),
         };
         let former = findings.iter().filter_map(|d| Some((d.former_fingerprint?, d.fingerprint)));
@@ -84,11 +100,12 @@ impl Baseline {
         }
     }
 
-    /// True if the finding is known.
+    /// True if the finding is known, and has not become worse.
     #[must_use]
     pub fn knows(&self, finding: &Diagnostic) -> bool {
-        let former = finding.former_fingerprint.as_ref();
-        self.known.contains_key(&finding.fingerprint) || former.is_some_and(|f| self.known.contains_key(f))
+        let known =
+            self.known.get(&finding.fingerprint).or_else(|| self.known.get(&finding.former_fingerprint?));
+        known.is_some_and(|known| known.covers(finding))
     }
 
     /// The number of known findings.

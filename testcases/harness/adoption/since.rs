@@ -8,6 +8,7 @@ use crate::harness::{Complaints, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("--since", since),
+    ("a known finding that gets worse is new", worse),
     ("--since in a hook", since_in_a_hook),
     ("--since, what git ignores has no past", since_ignored),
     ("--since in a shallow clone", since_shallow),
@@ -42,6 +43,31 @@ fn since(c: &mut Complaints) {
     commit(&folder);
     fs::remove_file(folder.join("host1/client.properties")).unwrap();
     c.equal("a file that is gone", &String::new(), &told(&folder, &["--since", "HEAD"]));
+}
+
+fn worse(c: &mut Complaints) {
+    const COMPOSE: &str = "services:\n  bus:\n    image: confluentinc/cp-kafka:7.7.1\n    environment:\n      CLUSTER_ID: ours\n      \
+        KAFKA_NODE_ID: 1\n      KAFKA_PROCESS_ROLES: controller\n      KAFKA_LISTENERS: CONTROLLER://:9093\n      \
+        KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER\n      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@bus:9093\n      \
+        KAFKA_CFG_NUM_PARTITIONS: 4\n";
+    let folder = empty("worse");
+    let (file, baseline) = (folder.join("compose.yml"), folder.join("kraftlint-baseline.json"));
+    fs::write(&file, COMPOSE).unwrap();
+    git(&folder, &["init", "--quiet"]);
+    commit(&folder);
+    run::run(&folder, &["baseline", "create"]);
+    let new = |args: [&str; 2]| told(&folder, &[&args[..], &["--select", "KL13,KL601"]].concat());
+    let both = [["--since", "HEAD"], ["--baseline", "kraftlint-baseline.json"]];
+    c.equal("unchanged", &[""; 2].map(String::from), &both.map(new));
+    fs::write(&file, COMPOSE.replace("7.7.1", "7.5.0") + "      KAFKA_CFG_MIN_INSYNC_REPLICAS: 2\n").unwrap();
+    c.equal("more severe, and one more key", &["KL132 KL601"; 2].map(String::from), &both.map(new));
+    // Baselines from before these fields keep their meaning.
+    let mut old: serde_json::Value = serde_json::from_slice(&fs::read(&baseline).unwrap()).unwrap();
+    for entry in old["findings"].as_array_mut().unwrap() {
+        entry.as_object_mut().unwrap().retain(|key, _| key != "severity" && key != "other_keys");
+    }
+    fs::write(&baseline, old.to_string()).unwrap();
+    c.equal("an older baseline", &String::new(), &new(both[1]));
 }
 
 /// git tells its hooks which repository they are in, and in a linked work tree that is not the `.git` folder.
