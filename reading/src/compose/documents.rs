@@ -262,7 +262,12 @@ impl Run<'_, '_> {
     /// Checks the form of a section that kraftlint does not use.
     fn other_section(&mut self, values: &Values, name: &str, key: NodeId, value: NodeId) {
         if name != "jobs" {
-            let message = format!("compose files have no section `{name}`");
+            let message = match values.tree().get(value, "image") {
+                Some(_) => format!(
+                    "`services:` is missing above the service `{name}`, or the service is not indented"
+                ),
+                None => format!("compose files have no section `{name}`"),
+            };
             self.problems.refuse(values.span(key), None, message);
             return;
         }

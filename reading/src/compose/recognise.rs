@@ -50,7 +50,7 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
         }
         found |= named && tree.get(*root, "include").is_some_and(|e| tree.is_sequence(e.value));
         // A base file may only declare things for others, and it is still a compose file if a section is
-        // misspelt.
+        // misspelt or `services:` is missing.
         let is_section = |key: &str| matches!(key, "networks" | "volumes" | "configs" | "secrets");
         let mut entries = tree.entries(*root).into_iter();
         found |= named
@@ -58,6 +58,7 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
                 let key = tree.str(e.key).unwrap_or("");
                 is_section(key) && tree.is_mapping(e.value)
                     || is_services(key) && holds_services(tree, e.value, false)
+                    || !key.starts_with("x-") && has_image(tree, e.value)
             });
     }
     if found {
@@ -83,6 +84,12 @@ pub(super) fn recognise(name: &str, parsed: &Parsed) -> Result<(), String> {
         _ => "no Compose services",
     }
     .to_owned())
+}
+
+/// Is it a service that names its image? A job of GitLab does so too, but has a `script`.
+fn has_image(tree: &Tree, service: NodeId) -> bool {
+    tree.get(service, "image").is_some_and(|image| tree.str(image.value).is_some())
+        && tree.get(service, "script").is_none()
 }
 
 /// Other programs have `services` too. Their files have sections that Compose does not know, and nothing that Compose could run.

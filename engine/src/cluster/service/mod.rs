@@ -198,6 +198,11 @@ fn node(
     if !found {
         return None;
     }
+    if service.image.is_none() && service.build.is_none() {
+        node.incomplete.get_or_insert_with(|| {
+            gap(service.name.span(), "it has no image, so it only adds to a service in another file")
+        });
+    }
     node.settings.shrink();
     for format in &run.script.formats {
         node.cluster_ids.extend(commands::cluster_id(format));

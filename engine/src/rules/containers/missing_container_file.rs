@@ -7,7 +7,7 @@ use super::jvm;
 use crate::cluster::{Node, Origin};
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::image::{Family, contents};
-use crate::rules::mounts::{has_unknown_mount, is_at_or_below};
+use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
 use crate::rules::{Context, OneNode, Sink};
 use crate::spelling;
 use memchr::memmem;
@@ -48,7 +48,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
     let mut found: Sink = Vec::new();
-    found.extend(path_for_a_name(node).or_else(|| password_for_a_name(cx, node, service)));
+    found.extend(path_for_a_name(cx, node, service).or_else(|| password_for_a_name(cx, node, service)));
     found.extend(fixed_names(node, service).or_else(|| fixed_folder(cx, node, service)));
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
     let is_named = || SECRETS.iter().any(|name| node.variable(name).is_some());
@@ -116,6 +116,7 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, service: &Service) -> Opti
         service.mounts.iter().find(|m| m.target.as_str().trim_end_matches('/') == "/etc/kafka/secrets")?;
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
     let is_there = |name: &str| {
+        let name = name.trim_start_matches('/');
         let inside = path::join(mount.target.as_str(), name);
         let has_own = service
             .mounts
@@ -142,11 +143,19 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, service: &Service) -> Opti
 }
 
 /// A path in a variable that takes the name of a file in `/etc/kafka/secrets`.
-fn path_for_a_name(node: &Node) -> Option<Diagnostic> {
+fn path_for_a_name(cx: &Context<'_>, node: &Node, service: &Service) -> Option<Diagnostic> {
+    // Two slashes count as one, so `/tls/a.jks` is in a folder `tls` there, and `/a.jks` in the folder itself.
+    let is_mounted = |file: &str| {
+        let inside = path::normalise(&format!("/etc/kafka/secrets/{file}"));
+        let Some(mount) = mount(service, &inside) else { return false };
+        let below = path::relative(&inside, mount.target.as_str().trim_end_matches('/'));
+        !below.contains('/')
+            || matches!(&mount.source, MountSource::Bind(_, Some(source)) if cx.model.mounted_files.contains(&path::join(source, &below)))
+    };
     let (name, value) = SECRETS
         .iter()
         .filter_map(|name| node.variable(name))
-        .find(|(_, value)| value.as_str().trim().starts_with('/'))?;
+        .find(|(_, value)| value.as_str().trim().starts_with('/') && !is_mounted(value.as_str().trim()))?;
     let file = value.known()?.trim();
     let message =
         format!("the image looks for /etc/kafka/secrets/{file}, because {} takes no path", name.as_str());
@@ -300,6 +309,7 @@ fn by_settings(node: &Node) -> Vec<Needed<'_>> {
 
 fn is_missing(service: &Service, file: &str) -> bool {
     let is_certain = file.starts_with('/') && !file.contains(['$', '"', '\'', reading::text::HOLE]);
+    let file = &path::normalise(file);
     is_certain
         && !FILLED.iter().any(|folder| is_at_or_below(file, folder))
         && !service.mounts.iter().any(|m| is_at_or_below(file, m.target.as_str()))
@@ -307,7 +317,7 @@ fn is_missing(service: &Service, file: &str) -> bool {
 
 /// The folder is mounted, but holds another file of the same kind: `agent-0.17.jar` instead of `agent-0.20.jar`.
 fn other_file(cx: &Context<'_>, name: &str, service: &Service, needed: &Needed<'_>) -> Option<Diagnostic> {
-    let file = needed.path.known()?;
+    let file = &path::normalise(needed.path.known()?);
     let (_, kind) = path::file_name(file).rsplit_once('.')?;
     let over = service.mounts.iter().filter(|m| is_at_or_below(file, m.target.as_str()));
     let mount = over.max_by_key(|m| m.target.as_str().len())?;

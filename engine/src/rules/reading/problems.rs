@@ -82,8 +82,14 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         if !lacking.is_empty() {
             let needed = project.needed_by(ours.iter().copied());
+            let stops_nodes = |name: &str| {
+                let service = cx.model.service_named(p, name).and_then(|at| cx.model.service(at));
+                !nodes.is_empty() && service.is_some_and(|service| service.profiles.is_empty())
+            };
             out.extend(
-                lacking.iter().filter_map(|(message, asked)| undeclared(message, asked, &needed, &malformed)),
+                lacking.iter().filter_map(|(message, asked)| {
+                    undeclared(message, asked, &needed, &malformed, stops_nodes)
+                }),
             );
         }
         // Logins for a Kafka elsewhere usually come from the shell, so hints would only be noise.
@@ -152,13 +158,14 @@ fn speaks_of_kafka(cx: &WholeRun<'_>, file: FileId) -> bool {
     has(b"kafka") || !file.is_utf8() && !has(b"image")
 }
 
-/// Names that services use but the project does not declare. Only a hint if no service that Kafka needs uses them.
-/// Compose checks the form of a name in `malformed` in any case.
+/// Names that services use but the project does not declare. If no service that Kafka needs uses them, they only matter if
+/// Compose loads that service together with nodes. Compose checks the form of a name in `malformed` in any case.
 fn undeclared(
     message: &str,
     asked: &[(Span, &str)],
     needed: &HashSet<&str>,
     malformed: &HashSet<Span>,
+    stops_nodes: impl Fn(&str) -> bool,
 ) -> Option<Diagnostic> {
     let is_needed = |(span, service): &&(Span, &str)| needed.contains(service) || malformed.contains(span);
     let first = asked.iter().find(is_needed).or(asked.first())?;
@@ -171,7 +178,12 @@ fn undeclared(
     for (span, _) in asked.iter().filter(|a| a.0 != first.0) {
         finding = finding.related(*span, "and here");
     }
-    Some(if is_needed(&first) { finding } else { finding.severity(Severity::Info) })
+    let otherwise = if asked.iter().any(|(_, service)| stops_nodes(service)) {
+        Severity::Warning
+    } else {
+        Severity::Info
+    };
+    Some(if is_needed(&first) { finding } else { finding.severity(otherwise) })
 }
 
 const NOTHING_STARTS: &str = "No service of the project starts until this is fixed.";

@@ -14,7 +14,9 @@ use crate::cluster::{Entry, Node, ServiceRef};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::image::Family;
 use crate::image::contents::{self, Contents};
+use crate::image::reference::Reference;
 use crate::image::scripts::replaces_scripts;
+use crate::kafka::version::VersionSet;
 use crate::rules::{Context, OneNode, Sink};
 use crate::script::{self, Command, Script};
 use reading::compose::{Service, Variable, Words};
@@ -264,6 +266,10 @@ fn missing_program(
         return None;
     }
     let named = tool(command).and_then(|name| misnamed(node.image.family, name, program));
+    let is_latest =
+        service.image.as_ref().and_then(Text::known).is_some_and(|image| Reference::parse(image).is_latest());
+    let newest =
+        node.versions.newest().filter(|_| is_latest).map(|release| VersionSet::since(release.parts()));
     let (what, help) = match (tool(command), node.image.family) {
         (Some(_), Family::ApacheNative) => (
             named?.0,
@@ -274,6 +280,10 @@ fn missing_program(
         (None, family) if contents.is_some_and(|c| c.lacks(program, node.versions)) => (
             "not in this image",
             format!("Use a tool that the image has, with the port of a client listener: {}.", own_check(family)),
+        ),
+        (None, family) if contents.is_some_and(|c| newest.is_some_and(|newest| c.lacks(program, newest))) => (
+            "not in the newest release of this image",
+            format!("The check fails after the next pull. Use a tool that the image has, with the port of a client listener: {}.", own_check(family)),
         ),
         _ => return None,
     };

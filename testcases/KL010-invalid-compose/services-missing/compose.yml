@@ -1,0 +1,2 @@
+bus:
+  image: apache/kafka:4.0.0
