@@ -123,7 +123,7 @@ impl Page<'_, '_> {
             }
             lines.push(line);
         }
-        let more = fault.others.len() - lines.len();
+        let more = fault.others.len() - lines.len() + fault.first.labels().skip(snippet::MOST_LABELS).count();
         if more > 0 {
             lines.push(format!("{}; `--format concise` lists all", count(more, "more place")));
         }

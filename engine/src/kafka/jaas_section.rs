@@ -74,15 +74,16 @@ pub fn hash_comment(text: &str) -> Option<Range<usize>> {
 /// The name before a brace behind which a login module follows: `KafkaServer {`.
 fn header(text: &str, brace: usize) -> Option<&str> {
     let after = text.get(brace + 1..)?.trim_start();
-    let module = after.split(|c: char| c.is_whitespace() || c == ';').next()?;
+    let module = after.split(|c: char| c.is_whitespace() || matches!(c, ';' | '{')).next()?;
+    if !module.contains('.') || !module.contains("Login") || module.contains(['"', '\'', '$', '(', '\\']) {
+        return None;
+    }
     let before = text.get(..brace)?.trim_end();
     let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
     let name = before.get(before.trim_end_matches(is_part).len()..)?;
     let line = before.rsplit('\n').next()?;
     let is_comment = ["#", "//", "*"].iter().any(|sign| line.trim_start().starts_with(sign));
-    let is_module =
-        module.contains('.') && module.contains("Login") && !module.contains(['"', '\'', '$', '(', '\\']);
-    (is_module && !name.is_empty() && !is_comment).then_some(name)
+    (!name.is_empty() && !is_comment).then_some(name)
 }
 
 type Fault = (Range<usize>, String);

@@ -21,6 +21,9 @@ use reading::source::FileId;
 /// Columns of a value that is shown without its line.
 const LONGEST_VALUE: usize = 40;
 
+/// Further places of a finding are only counted: nobody reads them, and miette compares each with each.
+pub(super) const MOST_LABELS: usize = 100;
+
 /// Labels are never narrower: one word per line is hard to read.
 const NARROWEST_LABEL: usize = 12;
 
@@ -111,7 +114,7 @@ impl Snippet {
     fn new(d: &Diagnostic, views: &Views<'_>, width: usize, gap: &str) -> Snippet {
         // The primary label's file first, then the others as the labels name them.
         let mut files: Vec<(FileId, BTreeMap<usize, Vec<Mark>>)> = Vec::new();
-        for (label, primary) in d.labels() {
+        for (label, primary) in d.labels().take(MOST_LABELS) {
             let Some(view) = views.get(label.span.file) else { continue };
             let (line, column) = view.position(label.span.start);
             let shown = view.line_range(line - 1);
