@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 type Write = fn(&mut Folder, usize) -> io::Result<()>;
 
 /// What the nodes have in common, and the function that writes them.
-pub(crate) const ALL: [(&str, Write); 23] = [
+pub(crate) const ALL: [(&str, Write); 26] = [
     ("sites of 3 hosts, same addresses", same_addresses),
     ("same host name, voter alone", same_name),
     ("same host name, voters missing", same_name_open),
@@ -34,6 +34,9 @@ pub(crate) const ALL: [(&str, Write); 23] = [
     ("a program beside each node", programs),
     ("a pod and a Service for each node", pods),
     ("pods and Services in one folder", pods_together),
+    ("pods in one file, own namespaces", pods_in_one_file),
+    ("variables of one pod", variables_of_a_pod),
+    ("topics and clients of Strimzi", strimzi),
     ("a Spring application for each node", springs),
     ("applications beside other containers", springs_with_databases),
     ("a tool in each node's container", tools),
@@ -241,6 +244,37 @@ fn pods_together(folder: &mut Folder, nodes: usize) -> io::Result<()> {
         folder.write(&format!("a{n}.yaml"), &text)
     })?;
     folder.write("server.properties", &node(1, "kafka", "1@kafka:9093"))
+}
+
+/// A pod of Kafka, up to its list of variables.
+const POD: &str = "apiVersion: v1\nkind: Pod\nmetadata: {name: kafka, namespace: SPACE}\nspec:\n  containers:\n  - name: kafka\n    \
+                   image: apache/kafka:3.9.1\n    env:\n    - {name: KAFKA_NODE_ID, value: '1'}\n";
+
+fn pods_in_one_file(folder: &mut Folder, nodes: usize) -> io::Result<()> {
+    let one = format!(
+        "{POD}---\napiVersion: v1\nkind: Service\nmetadata: {{name: kafka, namespace: SPACE}}\n---\n"
+    );
+    folder.write("all.yaml", &(0..nodes).map(|n| one.replace("SPACE", &format!("s{n}"))).collect::<String>())
+}
+
+fn variables_of_a_pod(folder: &mut Folder, nodes: usize) -> io::Result<()> {
+    let variables = (0..nodes).map(|n| format!("    - {{name: V{n}, value: $(KAFKA_NODE_ID)}}\n"));
+    folder.write("kafka.yaml", &(POD.to_owned() + &variables.collect::<String>()))
+}
+
+fn strimzi(folder: &mut Folder, nodes: usize) -> io::Result<()> {
+    let resource = |kind: &str, name: &str, spec: &str| {
+        format!(
+            "---\napiVersion: kafka.strimzi.io/v1\nkind: {kind}\nmetadata: {{name: {name}, labels: {{strimzi.io/cluster: bus}}}}\nspec: {{{spec}}}\n"
+        )
+    };
+    let mut text = resource("Kafka", "bus", "")
+        + &resource("KafkaNodePool", "all", "replicas: 1, roles: [broker, controller]");
+    for n in 0..nodes {
+        text += &resource("KafkaTopic", &format!("t{n}"), "replicas: 3");
+        text += &resource("KafkaBridge", &format!("b{n}"), "bootstrapServers: 'bus-kafka-bootstrap:9092'");
+    }
+    folder.write("all.yaml", &text)
 }
 
 fn springs_with_databases(folder: &mut Folder, nodes: usize) -> io::Result<()> {

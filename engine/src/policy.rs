@@ -1,4 +1,4 @@
-//! Rules of the user's own: what a setting of some nodes must be. `[[policy]]` in `kraftlint.toml`.
+//! Rules of the user's own: what a setting of some nodes or clients must be. `[[policy]]` in `kraftlint.toml`.
 
 use std::fmt;
 
@@ -35,6 +35,8 @@ pub enum Demand {
     Is(Comparison, String),
     /// Some part of it matches.
     Matches(Regex),
+    /// No part of it matches.
+    NotMatches(Regex),
 }
 
 /// How a value is compared.
@@ -89,11 +91,15 @@ impl Demand {
     /// # Errors
     /// Why it is not valid, in one line.
     pub fn matches(text: &str) -> Result<Demand, String> {
-        Regex::new(text).map(Demand::Matches).map_err(|e| {
-            let why = e.to_string();
-            let why = why.lines().last().unwrap_or("").trim_start_matches("error: ");
-            format!("`{text}` is not a regular expression: {why}")
-        })
+        regex(text).map(Demand::Matches)
+    }
+
+    /// Parses a regular expression that must not match.
+    ///
+    /// # Errors
+    /// Why it is not valid, in one line.
+    pub fn not_matches(text: &str) -> Result<Demand, String> {
+        regex(text).map(Demand::NotMatches)
     }
 
     /// Is `value` what it must be?
@@ -101,6 +107,7 @@ impl Demand {
     pub fn is_met_by(&self, value: &str) -> bool {
         let (how, wanted) = match self {
             Demand::Matches(regex) => return regex.is_match(value),
+            Demand::NotMatches(regex) => return !regex.is_match(value),
             Demand::Is(how, wanted) => (*how, wanted.as_str()),
         };
         let numbers = value.parse::<f64>().ok().zip(wanted.parse::<f64>().ok());
@@ -122,11 +129,20 @@ impl Demand {
     }
 }
 
+fn regex(text: &str) -> Result<Regex, String> {
+    Regex::new(text).map_err(|e| {
+        let why = e.to_string();
+        let why = why.lines().last().unwrap_or("").trim_start_matches("error: ");
+        format!("`{text}` is not a regular expression: {why}")
+    })
+}
+
 /// `must be at least 3`
 impl fmt::Display for Demand {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (how, value) = match self {
             Demand::Matches(regex) => return write!(f, "must match `{regex}`"),
+            Demand::NotMatches(regex) => return write!(f, "must not match `{regex}`"),
             Demand::Is(how, value) => (how, value),
         };
         let words = match how {

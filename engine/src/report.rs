@@ -1,7 +1,7 @@
 //! The result of a run as plain data, which is all that the output formats use.
 
 use crate::cluster::{ClusterRef, Table};
-use crate::diagnostic::{Diagnostic, Severity};
+use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::file_note::FileNote;
 use crate::kafka::version::VersionSet;
 use reading::source::{Sources, Span};
@@ -16,6 +16,8 @@ pub struct Report {
     pub clusters: Table<ClusterRef, Cluster>,
     /// The findings, in the order that all outputs use.
     pub diagnostics: Vec<Diagnostic>,
+    /// What was not read, or only in part: the findings of KL903. They stay here when a baseline or `--since` hides them.
+    pub unread: Vec<Diagnostic>,
     /// The number of suppressed findings, by reason.
     pub suppressed: Suppressed,
     /// How each file was used, by path.
@@ -47,10 +49,11 @@ impl Report {
         self.clusters.iter().map(|c| c.clients.len()).sum()
     }
 
-    /// True if there is no Kafka configuration.
+    /// True if there is no Kafka configuration that could be checked.
     #[must_use]
     pub fn nothing_found(&self) -> bool {
-        self.node_count() == 0 && self.client_count() == 0 && self.diagnostics.is_empty()
+        let is_unread = |d: &Diagnostic| d.code == Code::KL903 && d.severity == Severity::Info;
+        self.node_count() == 0 && self.client_count() == 0 && self.diagnostics.iter().all(is_unread)
     }
 }
 

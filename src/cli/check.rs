@@ -141,7 +141,7 @@ fn write_findings(args: &Check, input: &Input, report: &Report) -> Result<(), Fa
 /// Says that there is no node and no client, and why: findings in the files, such as a mistake in the YAML, or else how the files were
 /// used.
 pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
-    if !report.diagnostics.is_empty() {
+    if !report.diagnostics.is_empty() && !report.nothing_found() {
         let mut text = Vec::new();
         // Into memory, writing cannot fail.
         _ = output::write(report, Format::Concise, &Options::default(), &mut text);
@@ -149,6 +149,13 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         return Outcome::Findings;
     }
     let place = input.roots.join(", ");
+    if !report.unread.is_empty() {
+        note(&output::plain(&format!(
+            "kraftlint: no Kafka configuration found in {place} that could be checked:"
+        )));
+        note(&output::not_checked(report, WIDTH));
+        return Outcome::NothingFound;
+    }
     let why = match report.files.as_slice() {
         [] => "no file there has the name of a compose file, a property file or a script (files that an ignore file or \
                `exclude` leaves out are not read); `kraftlint example` writes an example to try"

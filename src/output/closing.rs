@@ -8,7 +8,7 @@ use super::full::sections::{Fault, alike, sections};
 use super::summary::{files, left_out, list, noun};
 use super::wrap::{width, wrap};
 use super::{Options, Views, count, plain};
-use engine::diagnostic::{Code, Safety, Severity};
+use engine::diagnostic::{Code, Diagnostic, Safety, Severity};
 use engine::kafka::version::VersionSet;
 use engine::report::{Cluster, Report};
 use reading::hash::HashSet;
@@ -36,7 +36,13 @@ pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> Stri
     if let Some(n) = fixed {
         end.line(&format!("Fixed {}", count(n, "finding")));
     }
-    end.line(&format!("{}{}", found(&faults), left_out(report)));
+    let is_clean = faults.iter().all(|fault| fault.first.severity == Severity::Info);
+    if is_clean && report.node_count() == 0 {
+        end.line("No Kafka node was found, so no cluster was checked");
+    }
+    let scope =
+        if report.node_count() == 0 || !report.unread.is_empty() { " in what could be checked" } else { "" };
+    end.line(&format!("{}{}", found(&faults, scope), left_out(report)));
     let mut rows = Vec::new();
     if let Some(fault) = shown.first() {
         let command = format!("kraftlint explain {}", fault.first.code.id());
@@ -69,8 +75,15 @@ pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> Stri
     end.text
 }
 
-/// `Found 1 error, 2 warnings in 5 places`
-fn found(faults: &[&Fault<'_>]) -> String {
+/// Only the rows about what was not read, for a run that checked nothing else.
+pub(crate) fn not_checked(report: &Report, width: usize) -> String {
+    let mut end = Closing { text: String::new(), width };
+    end.rows(&unknown(report, false));
+    end.text.trim_end().to_owned()
+}
+
+/// `Found 1 error, 2 warnings in 5 places`. Good news only holds for its `scope`.
+fn found(faults: &[&Fault<'_>], scope: &str) -> String {
     let of = |severity| {
         let same = || faults.iter().filter(move |f| f.first.severity == severity);
         let (n, places) = (same().count(), same().map(|f| 1 + f.others.len()).sum::<usize>());
@@ -80,21 +93,26 @@ fn found(faults: &[&Fault<'_>]) -> String {
     let found: Vec<String> =
         [Severity::Error, Severity::Warning, Severity::Info].into_iter().filter_map(of).collect();
     match found.as_slice() {
-        [] => "No findings".to_owned(),
+        [] => format!("No findings{scope}"),
         [hints] if faults.iter().all(|f| f.first.severity == Severity::Info) => {
-            format!("No errors or warnings, {hints}")
+            format!("No errors or warnings{scope}, {hints}")
         }
         _ => format!("Found {}", found.join(", ")),
     }
 }
 
-/// What kraftlint does not know, each with how to supply it; without what a hint says already, if hints are shown.
+/// What kraftlint does not know, each with how to supply it. What a finding above says already is only named.
 fn unknown(report: &Report, hints: bool) -> Vec<(String, String)> {
     let views = Views::new(&report.sources);
     let nodes = report.clusters.iter().flat_map(|c| &c.nodes);
     let images: HashSet<Span> = nodes.filter_map(|n| n.unknown_image).collect();
     let (mut variables, mut unknown_images, mut others) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
-    for d in &report.diagnostics {
+    let listed: HashSet<Span> =
+        report.diagnostics.iter().filter(|d| d.code == Code::KL903).map(|d| d.primary.span).collect();
+    let is_shown =
+        |d: &Diagnostic| (hints || d.severity > Severity::Info) && listed.contains(&d.primary.span);
+    let mut shown = BTreeSet::new();
+    for d in report.diagnostics.iter().filter(|d| d.code != Code::KL903).chain(&report.unread) {
         let span = d.primary.span;
         match d.code {
             // The variable is not Compose's, so a value does not help.
@@ -111,7 +129,11 @@ fn unknown(report: &Report, hints: bool) -> Vec<(String, String)> {
                     variables.extend(names);
                 }
             }
-            Code::KL903 | Code::KL009 if !hints && d.severity == Severity::Info => others.push(d),
+            Code::KL903 if is_shown(d) => {
+                _ = shown.insert(plain(report.sources.name(span.file)).into_owned())
+            }
+            Code::KL903 => others.push(d),
+            Code::KL009 if !hints && d.severity == Severity::Info => others.push(d),
             _ => {}
         }
     }
@@ -128,7 +150,19 @@ fn unknown(report: &Report, hints: bool) -> Vec<(String, String)> {
     let others = alike(report, others);
     for Fault { first, others } in others.iter().take(MOST) {
         let more = if others.is_empty() { String::new() } else { format!(" (and {} more)", others.len()) };
-        rows.push((views.place(first.primary.span), format!("{}{more}", plain(&first.message))));
+        rows.push((
+            views.place(first.primary.span),
+            format!("{}{more}. {}", plain(&first.message), plain(&first.help)),
+        ));
+    }
+    if others.len() > MOST {
+        rows.push((
+            format!("{} more", others.len() - MOST),
+            "--format json lists all of them, under `unread`".to_owned(),
+        ));
+    }
+    if !shown.is_empty() {
+        rows.push((list(shown.into_iter(), MOST), "see KL903 above".to_owned()));
     }
     if let Some(Fault { first, .. }) = others.first() {
         let command = format!("kraftlint explain {}", first.code.id());
@@ -220,7 +254,7 @@ impl Closing {
 mod tests {
     use super::super::tests::{find, three_hosts};
     use super::*;
-    use engine::diagnostic::{Diagnostic, Edit, Fix};
+    use engine::diagnostic::{Edit, Fix};
     use reading::source::FileId;
 
     fn end(report: &Report, hints: bool, width: usize) -> String {
@@ -238,7 +272,9 @@ mod tests {
         }
         let file = report.sources.add("compose.yml", "image: ${TAG}\nenv_file: a.env\n".as_bytes());
         let unset = Diagnostic::new(Code::KL008, find(&report, file, "${TAG}", 0), "TAG has no value");
-        let unseen = Diagnostic::new(Code::KL903, find(&report, file, "a.env", 0), "a.env is in the image");
+        let unseen = Diagnostic::new(Code::KL903, find(&report, file, "a.env", 0), "a.env is in the image")
+            .help("Mount it.");
+        report.unread.push(unseen.clone());
         report.diagnostics.extend([unset.key("TAG").severity(Severity::Info), unseen]);
         let expected = "
 Found 1 error, 1 warning in 3 places, 3 hints
@@ -251,7 +287,7 @@ Checked 4 files, 1 cluster, 3 nodes, 0 clients, for Kafka 3.9.1
   hosts: host1/kafka (id 1), host2/kafka (id 2), host3/kafka (id 3)
 Not everything could be checked:
   TAG                      no value: use --env TAG=VALUE or --env-file FILE
-  compose.yml:2:11         a.env is in the image
+  compose.yml:2:11         a.env is in the image. Mount it.
   kraftlint explain KL903  says how to supply what is missing";
         assert_eq!(end(&report, false, 80), expected);
         assert!(!end(&report, true, 80).contains("--hints"));

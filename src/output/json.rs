@@ -37,7 +37,16 @@ struct Check<'a> {
     tool: Tool,
     clusters: Vec<JsonCluster<'a>>,
     diagnostics: Vec<JsonDiagnostic<'a>>,
+    unread: Vec<JsonUnread<'a>>,
     summary: Summary,
+}
+
+#[derive(Serialize)]
+struct JsonUnread<'a> {
+    file: &'a str,
+    line: usize,
+    message: Cow<'a, str>,
+    help: Cow<'a, str>,
 }
 
 #[derive(Serialize)]
@@ -228,6 +237,7 @@ struct Summary {
     warnings: usize,
     infos: usize,
     suppressed: usize,
+    unread: usize,
 }
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
@@ -237,6 +247,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
         tool: TOOL,
         clusters: report.clusters.iter().map(|c| cluster(c, report, None)).collect(),
         diagnostics: report.diagnostics.iter().map(|d| diagnostic(d, report, &views)).collect(),
+        unread: report.unread.iter().map(|d| unread(d, report)).collect(),
         summary: Summary {
             files: summary::files(report),
             clusters: report.cluster_count(),
@@ -246,9 +257,16 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
             warnings: report.count(Severity::Warning),
             infos: report.count(Severity::Info),
             suppressed: report.suppressed.total(),
+            unread: report.unread.len(),
         },
     };
     print(&json, out)
+}
+
+fn unread<'a>(finding: &'a Diagnostic, report: &'a Report) -> JsonUnread<'a> {
+    let file = report.sources.file(finding.primary.span.file);
+    let line = file.line_of(finding.primary.span.start) + 1;
+    JsonUnread { file: file.name(), line, message: plain(&finding.message), help: plain(&finding.help) }
 }
 
 /// Writes the clusters and nodes of `report` with the settings that each node's Kafka reads; with `all`,

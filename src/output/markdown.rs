@@ -176,7 +176,10 @@ mod tests {
 
     #[test]
     fn a_clean_run_is_one_line() {
-        assert_eq!(render(&Report::default(), Format::Markdown), "**kraftlint**: 0 files -- no findings\n");
+        assert_eq!(
+            render(&Report::default(), Format::Markdown),
+            "**kraftlint**: 0 files -- no findings; no Kafka node was found, so no cluster was checked\n"
+        );
     }
 
     #[test]

@@ -41,7 +41,7 @@ use std::io;
 use std::ops::Range;
 use std::rc::Rc;
 
-use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity, mask};
+use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity};
 use engine::path_base::PathBase;
 use engine::report::Report;
 use line_hash::LineHashes;
@@ -50,6 +50,8 @@ use text::is_control;
 
 pub(crate) use changes::changes;
 pub use closing::closing;
+pub(crate) use closing::not_checked;
+pub use engine::diagnostic::mask;
 pub use json::show as show_json;
 pub use json::upgrade as upgrade_json;
 pub use statistics::statistics;

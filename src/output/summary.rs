@@ -4,9 +4,10 @@ use super::{count, plain};
 use engine::diagnostic::Severity;
 use engine::report::Report;
 
-/// Names of clusters and nodes beyond these are counted.
+/// Names of clusters, nodes and files beyond these are counted.
 const CLUSTERS: usize = 4;
 const NODES: usize = 6;
+const FILES: usize = 4;
 
 /// How many files were used.
 pub(super) fn files(report: &Report) -> usize {
@@ -27,7 +28,23 @@ pub fn summary(report: &Report) -> String {
         .map(|(n, s)| count(n, noun(s)))
         .collect();
     let found = if found.is_empty() { "no findings".to_owned() } else { found.join(", ") };
-    format!("{} -- {found}{}", checked(report), left_out(report))
+    format!("{} -- {found}{}{}", checked(report), left_out(report), not_checked(report))
+}
+
+/// `; not fully checked: chart/Chart.yaml`; nothing if all was read and there are nodes.
+fn not_checked(report: &Report) -> String {
+    let mut out = String::new();
+    if report.node_count() == 0 && report.diagnostics.iter().all(|d| d.severity == Severity::Info) {
+        out.push_str("; no Kafka node was found, so no cluster was checked");
+    }
+    let mut files: Vec<&str> =
+        report.unread.iter().map(|d| report.sources.name(d.primary.span.file)).collect();
+    files.dedup();
+    if !files.is_empty() {
+        out.push_str("; not fully checked: ");
+        out.push_str(&plain(&list(files.into_iter().map(str::to_owned), FILES)));
+    }
+    out
 }
 
 /// What people call a finding of `severity`.

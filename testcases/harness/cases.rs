@@ -85,7 +85,8 @@ fn found(case: &Case, complaints: &mut Complaints) {
 fn exit_code(case: &Case, json: &View) -> i32 {
     let (settings, _) = case::settings(&case.args);
     let summary = |key: &str| json.0["summary"][key].as_u64().unwrap_or(0);
-    if json.diagnostics().is_empty() && summary("nodes") + summary("clients") == 0 {
+    let is_unread = |d: &serde_json::Value| d["code"] == "KL903" && d["severity"] == "info";
+    if json.diagnostics().iter().all(is_unread) && summary("nodes") + summary("clients") == 0 {
         return 3;
     }
     let rank = |d: &Value| match text(&d["severity"]) {

@@ -16,6 +16,7 @@ use super::proxies::passes_on;
 use super::reader::{Names, Reader};
 use super::standalone;
 use super::table::ServiceRef;
+use super::unread::{Form, Unread};
 use crate::image::dockerfile::start_words;
 use crate::kafka::address;
 use crate::kafka::listener::Listener;
@@ -45,8 +46,11 @@ const OTHERS: [&str; 10] = [
     "target",
 ];
 
-/// With more files than this, only the one that the container starts is read.
+/// Of a program with more files than this, only those that speak of Kafka are kept.
 const MANY: usize = 64;
+
+/// How many source files are searched for that in one run.
+const MOST_SEARCHED: usize = 20_000;
 
 /// Larger files are generated.
 pub(super) const LARGEST: usize = 128 * 1024;
@@ -155,15 +159,7 @@ pub(super) fn on_host(reader: &mut Reader<'_>, model: &mut Model, names: &Names)
     files.retain(|file| {
         !path::upwards(file).any(|folder| inside.contains(folder)) && is_own(file, names.top(model, file))
     });
-    if files.len() > MANY {
-        // A large program keeps the address in a file whose name says so.
-        files.retain(|file| {
-            let name = path::file_name(file).to_ascii_lowercase();
-            ["kafka", "producer", "consumer"].iter().any(|word| name.contains(word)) && !name.contains("test")
-        });
-        files.truncate(MANY);
-    }
-    for name in files {
+    for name in about_kafka(reader, files) {
         let Some(text) = read(reader, &name).filter(|text| speaks_of_kafka(text.as_str())) else { continue };
         // It hands the address to a tool in a container.
         if ["--bootstrap-server", "--broker-list"].iter().any(|option| text.as_str().contains(option))
@@ -211,7 +207,46 @@ pub(super) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Text> {
     let file = reader.open(name).ok()?;
     let Content::Text(content) = reader.sources.file(file).content() else { return None };
     let place = Span::new(file, 0..content.len());
-    (content.len() <= LARGEST).then(|| Text::literal(&**content, place, Encoding::default()))
+    if content.len() <= LARGEST {
+        return Some(Text::literal(&**content, place, Encoding::default()));
+    }
+    let sign = ["bootstrap.servers", "bootstrap_servers", ":9092"]
+        .iter()
+        .find_map(|sign| Some((content.find(sign)?, sign.len())));
+    let span = sign.map(|(start, length)| Span::new(file, start..start + length));
+    reader.unread.extend(span.map(|span| Unread { span, form: Form::LargeSource(LARGEST) }));
+    None
+}
+
+/// All `files` of a small program. Of a large one, those that speak of Kafka and are not tests.
+pub(super) fn about_kafka<F: AsRef<str>>(reader: &mut Reader<'_>, mut files: Vec<F>) -> Vec<F> {
+    let is_large = files.len() > MANY;
+    files.retain(|file| {
+        !is_large || !is_test(path::file_name(file.as_ref())) && search(reader, file.as_ref())
+    });
+    files
+}
+
+fn is_test(name: &str) -> bool {
+    name.contains("Test")
+        || name.split(['.', '_', '-']).any(|word| matches!(word, "test" | "tests" | "spec" | "conftest"))
+}
+
+/// Does the file speak of Kafka? Only the answer is kept.
+fn search(reader: &mut Reader<'_>, name: &str) -> bool {
+    if let Some(known) = reader.searched.get(name) {
+        return *known;
+    }
+    let count = reader.searched.len();
+    if count == MOST_SEARCHED {
+        // A finding needs a file to point at, but not its text.
+        let span = Span::new(reader.sources.add(name, Vec::new()), 0..0);
+        reader.unread.push(Unread { span, form: Form::ManySources(MOST_SEARCHED) });
+    }
+    let speaks = count < MOST_SEARCHED
+        && reader.files.read(name).is_ok_and(|bytes| speaks_of_kafka(&String::from_utf8_lossy(&bytes)));
+    reader.searched.insert(name.to_owned(), speaks);
+    speaks
 }
 
 /// Does the file belong to the program in `folder`, and not to its tests or libraries? The folders above may have any name.
@@ -275,11 +310,12 @@ fn in_code<'w>(
             Some((name(file, &found), found))
         });
     }
-    if files.len() > MANY || words.iter().any(|word| word.contains("http.server")) {
+    if words.iter().any(|word| word.contains("http.server")) {
         return None;
     }
+    let files = about_kafka(reader, files.to_vec());
     let mut found = files.iter().filter_map(|file| {
-        let text = read(file)?;
+        let text = self::read(reader, file)?;
         let found = address(file, &text).filter(|_| speaks_of_kafka(text.as_str()))?;
         Some((name(file, &found), found))
     });

@@ -9,13 +9,17 @@ use super::table::ServiceRef;
 use super::yaml_fields::{at, items, texts};
 use super::{Model, Node, NodeRef};
 use crate::spelling;
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::source::{Span, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
+use std::sync::Arc;
 
 /// By these labels, each pod can have a Service of its own.
 pub const POD_LABELS: [&str; 2] = ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"];
+
+/// An undefined name is compared with this many variables, to see whether it is misspelt.
+const COMPARED: usize = 256;
 
 /// A pod, seen from its main container.
 #[derive(Debug)]
@@ -29,7 +33,7 @@ pub struct Pod {
     /// The port that its readiness probe asks, if each pod waits until the one before is ready.
     pub awaited_port: Option<Text>,
     /// The Services beside it that only lead to pods that are ready.
-    pub hiding: Vec<Hiding>,
+    pub hiding: Arc<[Hiding]>,
     /// How many pods there are.
     pub count: Option<Text>,
     /// Its `command` and `args`, if it has any.
@@ -163,7 +167,7 @@ pub struct EmptyService {
 
 impl EmptyService {
     pub(super) fn read(tree: &Tree, root: NodeId) -> Option<EmptyService> {
-        let selector = at(tree, root, &["spec", "selector"]).filter(|_| !tree.source().contains("{{"))?;
+        let selector = at(tree, root, &["spec", "selector"]).filter(|_| !tree.has_braces())?;
         let ports = items(tree, at(tree, root, &["spec", "ports"])).into_iter();
         Some(EmptyService {
             name: tree.text(at(tree, root, &["metadata", "name"])?)?,
@@ -192,7 +196,7 @@ impl StatefulSet {
             .any(|key| at(tree, pod, &[key]).is_some())
             || text(&["spec", "ordinals"]).is_some()
             || at(tree, root, &["spec", "ordinals"]).is_some()
-            || tree.source().contains("{{");
+            || tree.has_braces();
         let is_set = text(&["kind"]).is_some_and(|kind| kind.as_str() == "StatefulSet");
         let (name, service) = (text(&["metadata", "name"])?, text(&["spec", "serviceName"])?);
         (is_set && !is_special).then_some(StatefulSet { name, service })
@@ -293,6 +297,7 @@ fn shell_variables(tree: &Tree, container: NodeId) -> Vec<(Span, String)> {
     let variables = items(tree, at(tree, container, &["env"]));
     let text = |variable: &NodeId, key: &str| tree.text(at(tree, *variable, &[key])?);
     let names: Vec<Text> = variables.iter().filter_map(|v| text(v, "name")).collect();
+    let first: HashMap<&str, Span> = names.iter().rev().map(|name| (name.as_str(), name.span())).collect();
     let mut found = Vec::new();
     // Variables from elsewhere come first, and may have the same names.
     let is_all = at(tree, container, &["envFrom"]).is_none();
@@ -302,9 +307,8 @@ fn shell_variables(tree: &Tree, container: NodeId) -> Vec<(Span, String)> {
         values.filter(|(own, value)| value.as_str().contains('$') && !script.contains(own.as_str()))
     {
         // Kubernetes has variables of its own for each Service.
-        let is_defined = |name: &str| {
-            names.iter().any(|n| n.as_str() == name) || name.contains("_SERVICE_") || name.contains("_PORT")
-        };
+        let is_defined =
+            |name: &str| first.contains_key(name) || name.contains("_SERVICE_") || name.contains("_PORT");
         // `$(UI_SECRET)` beside `UI_USER_SECRET`. Any other name may be for Kustomize or a pipeline.
         let is_misnamed = |name: &str| {
             let is_longer = |other: &str| {
@@ -312,7 +316,8 @@ fn shell_variables(tree: &Tree, container: NodeId) -> Vec<(Span, String)> {
                     other.starts_with(&format!("{first}_")) && other.ends_with(&format!("_{rest}"))
                 })
             };
-            let mut others = names.iter().map(Text::as_str).filter(|other| *other != own.as_str());
+            let mut others =
+                names.iter().take(COMPARED).map(Text::as_str).filter(|other| *other != own.as_str());
             others.any(|other| is_longer(other) || spelling::is_near(other, name))
         };
         if let Some((start, name)) = value
@@ -320,22 +325,26 @@ fn shell_variables(tree: &Tree, container: NodeId) -> Vec<(Span, String)> {
             .split_once("$(")
             .and_then(|(before, rest)| Some((before.len(), rest.split_once(')')?.0)))
             && is_all
+            && !is_defined(name)
             && (own.as_str().ends_with("_LISTENERS")
                 || own.as_str().ends_with("_VOTERS")
                 || is_misnamed(name))
-            && !is_defined(name)
         {
             let reference = value.slice().range(start..start + name.len() + "$()".len());
             found.push((reference.span(), reference.as_str().to_owned()));
         }
-        for name in names.iter().map(Text::as_str).filter(|name| !name.is_empty()) {
-            let is_later =
-                || is_all && names.iter().all(|n| n.as_str() != name || n.span().start > value.span().end);
-            let early =
-                Some(format!("$({name})")).filter(|early| value.as_str().contains(early) && is_later());
-            let reference = early.unwrap_or_else(|| format!("${{{name}}}"));
-            if let Some(start) = value.as_str().find(&reference) {
-                found.push((value.slice().range(start..start + reference.len()).span(), reference));
+        let mut seen = HashSet::default();
+        for (start, _) in value.as_str().match_indices('$') {
+            let Some(rest) = value.as_str().get(start + 2..) else { continue };
+            let name = rest.split([')', '}', '$']).next().unwrap_or(rest);
+            let Some(defined) = first.get(name).filter(|_| !name.is_empty()) else { continue };
+            let Some(reference) = value.as_str().get(start..start + name.len() + "$()".len()) else {
+                continue;
+            };
+            let is_early = is_all && defined.start > value.span().end && reference == format!("$({name})");
+            if (is_early || reference == format!("${{{name}}}")) && seen.insert(name) {
+                found
+                    .push((value.slice().range(start..start + reference.len()).span(), reference.to_owned()));
             }
         }
         // `${HOSTNAME##*-}`, the usual way to the number of a pod.
@@ -380,7 +389,7 @@ pub(super) fn pod(tree: &Tree, root: NodeId, pod: NodeId, container: NodeId) -> 
         hostname: hostname(tree, root, pod),
         readiness: at(tree, container, &["readinessProbe"]).map(|probe| tree.span(probe)),
         awaited_port: probes::awaited_port(tree, root, container),
-        hiding: Vec::new(),
+        hiding: Arc::default(),
         empty_services: Vec::new(),
         services: Vec::new(),
         missing_keys: Vec::new(),

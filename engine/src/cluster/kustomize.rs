@@ -3,7 +3,7 @@
 use super::reader::Reader;
 use super::yaml_fields::{at, items, words};
 use reading::hash::{HashMap, HashSet};
-use reading::source::{Candidate, FileId, path};
+use reading::source::{Candidate, FileId, Span, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
 use std::rc::Rc;
@@ -84,6 +84,8 @@ pub(super) struct Patch {
     text: Option<Rc<str>>,
     /// The ConfigMaps that it makes of `literals`, if it does not patch them.
     generated: Rc<Generated>,
+    /// Its first key that changes something, if there is one.
+    pub(super) place: Option<Span>,
 }
 
 impl Patch {
@@ -148,9 +150,10 @@ pub(super) fn overlays(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) 
             tree.source().split_whitespace().map(|word| word.trim_matches(['"', '\'', '[', ']', ',']));
         let files = words.filter(|word| word.ends_with(".yaml") || word.ends_with(".yml")).map(path::parent);
         listed.entry(folder).or_default().extend(entries.chain(files).map(|entry| path::join(folder, entry)));
-        let mut keys = tree.entries(root).into_iter().filter_map(|entry| tree.str(entry.key));
-        let is_patch = keys.any(|key| !LISTS.contains(&key) && !HARMLESS.contains(&key));
-        let patch = is_patch.then(|| Patch {
+        let is_patch = |key: &str| !LISTS.contains(&key) && !HARMLESS.contains(&key);
+        let first = tree.entries(root).into_iter().find(|entry| tree.str(entry.key).is_some_and(is_patch));
+        let patch = first.map(|first| Patch {
+            place: Some(tree.span(first.key)),
             text: changes(reader, folder, &tree, root),
             generated: Rc::new(generated(&tree, root)),
         });

@@ -8,6 +8,7 @@ use super::property_files::{find_unformatted, property_files};
 use super::reader::{Names, Notes, Reader, unreadable};
 use super::scripts::{prove_hosts, scripts};
 use super::table::ServiceRef;
+use super::unread::{self, Form, Unread};
 use super::{
     Client, Document, DocumentKind, Loaded, Model, Node, NodeRef, absent, ansible, assign, code, connectors,
     defaults, docker_run, dockerfiles, embedded, evidence, exec, grouping, inline_programs, kubernetes,
@@ -103,7 +104,7 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
     let others = services(&mut reader, &mut model, &names, 0);
     kubernetes::place(&mut reader, &mut model, pods, &mut notes);
     property_files(&mut reader, &mut model, &candidates, &names, &mut notes);
-    lookalikes::look(&mut reader, &candidates, !model.nodes.is_empty(), &mut notes);
+    lookalikes::look(&mut reader, &candidates, &mut notes);
     templates::find(&mut reader, &mut model, &candidates, &names, &mut notes);
     find_unformatted(files, &mut model);
     let (scripts, created) = scripts(&mut reader, &mut model, &rest, &names, &mut notes);
@@ -157,6 +158,8 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
     model.absent_folders = absent::folders(files, &model);
     absent::open_readmes(&mut reader, &model);
     model.mounted_files = absent::mounted(files, &model);
+    let notes = notes.finish();
+    model.unread = unread::find(&mut reader, &model, &rest, &notes, settings);
     model.problems = reader.problems;
     model.comments.append(&mut reader.comments);
     let root_name = path::file_name(&names.root);
@@ -164,7 +167,7 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
     let mut clusters = grouping::group(&model, &reader.sources, settings, root_name);
     assign::assign(&mut model, &mut clusters, files, &reader.sources, &scripts);
     evidence::share(&mut model.nodes, &clusters);
-    Loaded { sources: reader.sources, notes: notes.finish(), model, clusters }
+    Loaded { sources: reader.sources, notes, model, clusters }
 }
 
 /// Reads the services of the projects from number `first` on. Returns those that are neither a node nor a known client, with their names.
@@ -216,6 +219,7 @@ fn services(
                 !is_known || n.incomplete.is_some() && n.settings.get("process.roles").is_none()
             };
             if project.is_manifest && read.node.as_ref().is_some_and(is_blank) {
+                reader.unread.push(Unread { span: service.name.span(), form: Form::Pod });
                 continue;
             }
             if read.node.as_ref().is_some_and(|node| is_template(reader, service, node)) {

@@ -17,13 +17,8 @@ const MARKS: [&str; 6] = [
     "advertised.listeners",
 ];
 
-/// Records each such file; with `has_nodes`, a real one is also reported as unseen input.
-pub(super) fn look(
-    reader: &mut Reader<'_>,
-    candidates: &[(Candidate, FileId)],
-    has_nodes: bool,
-    notes: &mut Notes,
-) {
+/// Records each such file; a real one is also reported as unseen input.
+pub(super) fn look(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], notes: &mut Notes) {
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Lookalike) {
         let found = properties::parse_file(*file, reader.sources.file(*file).content());
         let marks = MARKS.iter().filter(|mark| found.properties.iter().any(|p| p.key.as_str() == **mark));
@@ -39,10 +34,8 @@ pub(super) fn look(
                    the command line"
             .to_owned();
         notes.add(&candidate.path, false, why.clone());
-        if has_nodes {
-            let span = Span { file: *file, start: 0, end: 0 };
-            reader.problems.push(Problem::NotSeen(Gap { span, why }));
-        }
+        let span = Span { file: *file, start: 0, end: 0 };
+        reader.problems.push(Problem::NotSeen(Gap { span, why }));
     }
 }
 

@@ -7,7 +7,7 @@ use super::kustomize::Overlays;
 use super::reader::{Notes, Reader};
 use super::references::without_references;
 use super::selectors::Selectors;
-use super::yaml_fields::{at, items, objects, texts, words};
+use super::yaml_fields::{at, items, objects, syntax_error, texts, words};
 use super::{Model, ServiceRef, gap, kustomize, references};
 use crate::certificate;
 use crate::image;
@@ -24,6 +24,7 @@ use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 /// The network of all pods.
 const NETWORK: &str = "kubernetes";
@@ -165,6 +166,10 @@ struct Folder<'f, 'r, 't> {
     overlays: &'f Overlays,
     /// The namespaces that its pods name.
     spaces: HashSet<&'t str>,
+    /// The files with a syntax error, behind which anything may follow.
+    broken: HashSet<FileId>,
+    /// The names of the workloads that an autoscaler changes.
+    scaled: HashSet<&'t str>,
     elsewhere: &'t ConfigMaps,
 }
 
@@ -197,7 +202,10 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             Selectors::new(services.iter().map(|s| texts(s.tree, s.at(&["spec", "selector"]))).collect());
         let pods = manifests.iter().filter(|m| m.pod().is_some());
         let with_pods = pods.flat_map(|pod| selectors.of(&pod.labels())).collect();
+        let trees: HashMap<FileId, &Tree> = manifests.iter().map(|m| (m.tree.file(), m.tree)).collect();
         Folder {
+            broken: trees.into_iter().filter_map(|(file, tree)| syntax_error(tree).map(|_| file)).collect(),
+            scaled: manifests.iter().map(|m| m.str(&["spec", "scaleTargetRef", "name"])).collect(),
             reader,
             manifests,
             named,
@@ -213,7 +221,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
 
     fn project(&self) -> Option<(Project, Vec<(usize, Pod)>)> {
         let mut services = self.detours();
-        let hiding: Vec<_> =
+        let hiding: Arc<[_]> =
             self.services.iter().filter_map(|s| kubernetes::hiding(s.tree, s.root)).collect();
         let empty_services = self.empty_services();
         let (mut pods, mut files) = (Vec::new(), Vec::new());
@@ -229,13 +237,8 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
                 let Some(service) = self.service(manifest, pod, *container, i == main) else { continue };
                 if i == main {
                     let pod = kubernetes::pod(manifest.tree, manifest.root, pod, *container);
-                    let hiding = if self.is_kafka(manifest, *container) {
-                        hiding.clone()
-                    } else {
-                        hiding.iter().filter(|one| one.name.file() == manifest.tree.file()).cloned().collect()
-                    };
                     let pod = self.with_others(
-                        Pod { hiding, empty_services: empty_services.clone(), ..pod },
+                        Pod { hiding: Arc::clone(&hiding), empty_services: empty_services.clone(), ..pod },
                         manifest,
                         *container,
                     );
@@ -306,7 +309,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
 
     /// Adds what the other manifests say about a pod, unless a patch or a template may change them.
     fn with_others(&self, mut pod: Pod, manifest: &Manifest<'t>, container: NodeId) -> Pod {
-        let is_final = |tree: &Tree| self.overlays.patches.is_empty() && !tree.source().contains("{{");
+        let is_final = |tree: &Tree| self.overlays.patches.is_empty() && !tree.has_braces();
         if !is_final(manifest.tree) {
             return pod;
         }
@@ -326,8 +329,8 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
 
     fn namespace(&self) -> Option<String> {
         let mut spaces = self.manifests.iter().filter(|m| m.pod().is_some()).map(|manifest| {
-            let is_special =
-                ["{{", "dnsConfig", "hostAliases"].iter().any(|sign| manifest.tree.source().contains(sign));
+            let has = |key: &str| manifest.pod().and_then(|pod| at(manifest.tree, pod, &[key])).is_some();
+            let is_special = manifest.tree.has_braces() || has("dnsConfig") || has("hostAliases");
             let space = self.namespace_of(manifest);
             let is_only = self.overlays.namespaces.iter().all(|other| other == space);
             Some(space).filter(|space| is_only && !is_special && !space.is_empty() && !space.contains('$'))
@@ -440,9 +443,8 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         service.entrypoint = manifest.words(container, "command");
         service.command = manifest.words(container, "args");
         service.replicas = manifest.text(manifest.root, &["spec", "replicas"]);
-        let scales = |other: &Manifest<'_>| other.str(&["spec", "scaleTargetRef", "name"]) == whole.as_str();
         if self.overlays.patches.iter().any(|patch| patch.may_scale(whole.as_str()))
-            || is_kafka && self.manifests.iter().any(scales)
+            || is_kafka && self.scaled.contains(whole.as_str())
         {
             service.replicas = Some(Text::hole(whole.span()));
         }
@@ -484,7 +486,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         is_kafka: bool,
         is_all: bool,
     ) -> Option<Gap> {
-        let is_template = manifest.tree.source().contains("{{");
+        let is_readable = !manifest.tree.has_braces() && !self.broken.contains(&manifest.tree.file());
         let is_official = service.image.as_ref().is_some_and(|i| Reference::parse(i.as_str()).is_official());
         let words: Vec<Text> = service.words().cloned().collect();
         let starts_as_usual =
@@ -496,10 +498,14 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             .iter()
             .any(|patch| !is_kafka || patch.may_change_node(service.name.as_str()));
         let is_plain = is_official && starts_as_usual && !mounts_files(service);
-        let is_whole = is_all && !is_template && !is_patched && (is_plain || !is_kafka);
+        let is_whole = is_all && is_readable && !is_patched && (is_plain || !is_kafka);
         let place = at(manifest.tree, container, &["image"])?;
         (!is_whole).then(|| {
-            gap(manifest.tree.span(place), "in Kubernetes, a start script or an operator may add settings")
+            let why = match !is_readable && !manifest.tree.has_braces() {
+                true => "its file is not valid YAML",
+                false => "in Kubernetes, a start script or an operator may add settings",
+            };
+            gap(manifest.tree.span(place), why)
         })
     }
 
@@ -529,16 +535,22 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         container: NodeId,
         is_kafka: bool,
     ) -> (Vec<Variable>, bool) {
-        let mut out: Vec<Variable> = Vec::new();
+        // A variable that is set again moves to the end, and leaves `None` behind.
+        let mut out: Vec<Option<Variable>> = Vec::new();
+        let mut places: HashMap<String, usize> = HashMap::default();
         let mut is_all = true;
         let mut set = |name: Text, value: Text| {
             // A finding shows where a value comes from, so nothing is filled in that may be a secret.
             let is_open = FILLED_IN.iter().any(|end| name.as_str().ends_with(end));
             let earlier =
-                |name: &str| out.iter().find(|v| is_open && v.name.as_str() == name)?.value.as_ref();
+                |name: &str| out.get(*places.get(name).filter(|_| is_open)?)?.as_ref()?.value.as_ref();
             let value = Some(plain(&references::expanded(&value, earlier), is_kafka));
-            out.retain(|v| v.name.as_str() != name.as_str());
-            out.push(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+            if let Some(former) =
+                places.insert(name.as_str().to_owned(), out.len()).and_then(|at| out.get_mut(at))
+            {
+                *former = None;
+            }
+            out.push(Some(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }));
         };
         for source in manifest.items(container, &["envFrom"]) {
             let named = |key: &str| manifest.text(source, &[key, "name"]);
@@ -570,7 +582,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             let value = manifest.text(entry, &["value"]).or_else(elsewhere);
             set(name, value.unwrap_or_else(|| Text::hole(manifest.tree.span(entry))));
         }
-        (out, is_all)
+        (out.into_iter().flatten().collect(), is_all)
     }
 
     fn mounts(&self, manifest: &Manifest<'_>, pod: NodeId, container: NodeId) -> Vec<Mount> {

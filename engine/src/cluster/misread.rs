@@ -18,7 +18,7 @@ use reading::properties::Property;
 use reading::source::{FileId, path};
 use reading::text::{Slice, Text};
 
-/// With more files than this, none is read.
+/// A program with more files than this may read any variable.
 const MANY: usize = 200;
 
 /// A variable with the brokers' address that a program reads, and the one that its service sets instead.
@@ -152,10 +152,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
     let mut files =
         reader.files.listed(&|name| code::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
     files.retain(|file| code::is_own(file, names.top(model, file)));
-    if files.is_empty() || files.len() > MANY {
-        return;
-    }
-    for name in &files {
+    for name in code::about_kafka(reader, files.iter().collect()) {
         let Some(text) = code::read(reader, name) else { continue };
         let found = library::misplaced(text.as_str())
             .map(|(facts, range)| ForeignSetting { key: text.slice().range(range).to_text(), facts });
@@ -190,7 +187,10 @@ fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ServiceRef, files: &[Str
     service.environment.iter().find(|v| v.name.as_str() == set.as_str())?;
     let (built, _) = dockerfiles::read(reader, build)?;
     let mut read_instead = None;
-    for name in files.iter().filter(|file| path::is_below(file, &folder)) {
+    if path::all_below(files, &folder).nth(MANY).is_some() {
+        return None;
+    }
+    for name in path::all_below(files, &folder) {
         let whole = code::read(reader, name)?;
         let text = whole.as_str();
         let lower = text.to_ascii_lowercase();

@@ -92,6 +92,7 @@ mod strimzi_connect;
 mod table;
 mod templates;
 mod tool_settings;
+pub(crate) mod unread;
 mod unread_files;
 mod unseen;
 mod witness;
@@ -241,6 +242,8 @@ pub struct Model {
     built_from: std::sync::OnceLock<built_from::BuiltFrom>,
     /// Problems in files that do not belong to any project.
     pub problems: Vec<Problem>,
+    /// What looks like a deployment, but was not read.
+    pub(crate) unread: Vec<unread::Unread>,
     /// Files that are referred to but missing, by path.
     pub absent: HashMap<String, Absent>,
     /// Host folders that nodes mount and that Docker has to create.

@@ -139,8 +139,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candid
             let (tree, setup) = (reader.yaml(*file), model.setup(&candidate.path).to_owned());
             let policies = model.network_policies.entry(setup).or_default();
             // A template, or a kustomization with a patch.
-            if tree.source().contains("{{") || path::file_name(&candidate.path).starts_with("kustomization.")
-            {
+            if tree.has_braces() || path::file_name(&candidate.path).starts_with("kustomization.") {
                 policies.push(NetworkPolicy::unknown(Text::hole(Span::new(*file, 0..0))));
             } else {
                 policies.extend(objects(&tree).filter_map(|root| NetworkPolicy::read(&tree, root)));

@@ -37,6 +37,26 @@ pub enum Lookup<'n> {
 }
 
 impl<'n> Lookup<'n> {
+    /// What these releases make of a key that is not set.
+    pub(crate) fn default_of(scope: Scope, key: &str, versions: VersionSet) -> Lookup<'n> {
+        let mut found: Option<Option<&'static str>> = None;
+        for def in catalog::defs(scope, key) {
+            if def.releases & versions.bits() == 0 {
+                continue;
+            }
+            let value = def.default.value();
+            match found {
+                None => found = Some(value),
+                Some(before) if before == value => {}
+                Some(_) => return Lookup::Unknown(None),
+            }
+        }
+        match found.flatten() {
+            Some(value) => Lookup::Default(value),
+            None => Lookup::Unset,
+        }
+    }
+
     /// The setting, if it is set.
     #[must_use]
     pub fn set(self) -> Option<&'n Setting> {
@@ -242,22 +262,7 @@ impl Node {
         if self.incomplete.is_some() {
             return Lookup::Unknown(self.incomplete.as_ref());
         }
-        let mut found: Option<Option<&'static str>> = None;
-        for def in catalog::defs(Scope::Server, key) {
-            if def.releases & self.versions.bits() == 0 {
-                continue;
-            }
-            let value = def.default.value();
-            match found {
-                None => found = Some(value),
-                Some(before) if before == value => {}
-                Some(_) => return Lookup::Unknown(None),
-            }
-        }
-        match found.flatten() {
-            Some(value) => Lookup::Default(value),
-            None => Lookup::Unset,
-        }
+        Lookup::default_of(Scope::Server, key, self.versions)
     }
 
     /// True if there cannot be any unknown settings. Only then can kraftlint report a missing one.

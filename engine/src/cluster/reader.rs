@@ -6,10 +6,12 @@ use std::sync::Arc;
 
 use super::Model;
 use super::commands::ScriptFile;
+use super::unread::Unread;
 use crate::file_note::FileNote;
 use crate::image::Family;
 use crate::kafka::version::VersionSet;
 use crate::settings::Settings;
+use memchr::memmem;
 use reading::compose::Problem;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
@@ -32,6 +34,10 @@ pub(super) struct Reader<'a> {
     /// `[images]`.
     pub(super) images: &'a [(String, Family)],
     pub(super) problems: Vec<Problem>,
+    /// What a reader had to leave out.
+    pub(super) unread: Vec<Unread>,
+    /// The source files that were searched, and whether each speaks of Kafka.
+    pub(super) searched: HashMap<String, bool>,
     /// Comments in property files with instructions for kraftlint.
     pub(super) comments: Vec<Span>,
     /// Format commands of containers that do not run a server themselves.
@@ -52,6 +58,8 @@ impl<'a> Reader<'a> {
             kafka_version: settings.kafka_version,
             images: &settings.images,
             problems: Vec::new(),
+            unread: Vec::new(),
+            searched: HashMap::default(),
             comments: Vec::new(),
             formats: Vec::new(),
             inline: None,
@@ -60,8 +68,10 @@ impl<'a> Reader<'a> {
 
     /// Does the text of a file contain any of these words?
     pub(super) fn mentions(&self, file: FileId, words: &[&str]) -> bool {
-        let Content::Text(text) = self.sources.file(file).content() else { return false };
-        words.iter().any(|word| text.contains(word))
+        match self.sources.file(file).content() {
+            Content::Text(text) | Content::Utf16(text, _) => words.iter().any(|word| text.contains(word)),
+            Content::Bytes(bytes) => words.iter().any(|word| memmem::find(bytes, word.as_bytes()).is_some()),
+        }
     }
 
     pub(super) fn open(&mut self, name: &str) -> Result<FileId, ReadError> {
@@ -74,7 +84,18 @@ impl<'a> Reader<'a> {
     /// The file as YAML.
     pub(super) fn yaml(&self, file: FileId) -> Rc<Tree> {
         let source = self.sources.file(file);
-        let parse = || Rc::new(yaml::parse(file, source.content(), source.may_address_us()));
+        let parse = || {
+            let content = match source.content() {
+                // kubectl replaces bytes that are not UTF-8. One character for each byte keeps the spans right.
+                Content::Bytes(bytes) if self.mentions(file, &["apiVersion"]) => bytes
+                    .iter()
+                    .map(|byte| if byte.is_ascii() { *byte } else { b'_' })
+                    .collect::<Vec<_>>()
+                    .into(),
+                content => content.clone(),
+            };
+            Rc::new(yaml::parse(file, &content, source.may_address_us()))
+        };
         Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
     }
 

@@ -5,13 +5,13 @@ use super::Model;
 use super::node::Node;
 use super::reader::Reader;
 use super::table::NodeRef;
-use super::yaml_fields::{at, items, texts, words};
+use super::yaml_fields::{at, items, objects, texts, words};
 use crate::image;
 use crate::image::reference::Reference;
 use crate::image::scripts::only_leads_to_entrypoint;
 use crate::{neighbour, script};
 use reading::hash::HashMap;
-use reading::source::{Candidate, Content, FileId, Role, path};
+use reading::source::{Candidate, FileId, Role, Span, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
 
@@ -80,29 +80,30 @@ struct Container {
 pub(super) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let used = model.files_of_projects();
     let (mut services, mut containers) = (Vec::new(), Vec::new());
+    // By the place of each object's name, which is the anchor of its node.
+    let mut namespaces: HashMap<Span, String> = HashMap::default();
     for (candidate, file) in candidates.iter().filter(|(c, f)| c.role == Role::Yaml && !used.contains(f)) {
-        let source = reader.sources.file(*file);
-        let Content::Text(content) = source.content() else { continue };
-        if !content.contains("apiVersion")
-            || !["Service", "template:", "/cp-", "karapace"].iter().any(|part| content.contains(part))
+        if !reader.mentions(*file, &["apiVersion"])
+            || !reader.mentions(*file, &["Service", "template:", "/cp-", "karapace"])
         {
             continue;
         }
         let folder = path::parent(&candidate.path);
         let tree = reader.yaml(*file);
-        for root in tree.documents() {
-            let text = |keys: &[&str]| at(&tree, *root, keys).and_then(|node| tree.str(node)).unwrap_or("");
+        for root in objects(&tree) {
+            let text = |keys: &[&str]| at(&tree, root, keys).and_then(|node| tree.str(node)).unwrap_or("");
             let namespace = text(&["metadata", "namespace"]).to_owned();
+            let name = at(&tree, root, &["metadata", "name"]).and_then(|node| tree.text(node));
+            namespaces.extend(name.as_ref().map(|name| (name.span(), namespace.clone())));
             if text(&["kind"]) == "Service" {
                 model.service_names.insert(text(&["metadata", "name"]).to_owned());
             }
-            let labels = at(&tree, *root, &["spec", "template", "metadata", "labels"]);
+            let labels = at(&tree, root, &["spec", "template", "metadata", "labels"]);
             model.pod_labels.extend(texts(&tree, labels));
             // Headless Services have no variables.
             if text(&["kind"]) == "Service" && text(&["spec", "clusterIP"]) != "None" {
-                let name = at(&tree, *root, &["metadata", "name"]).and_then(|node| tree.text(node));
                 let ports =
-                    items(&tree, at(&tree, *root, &["spec", "ports"])).into_iter().filter_map(|port| {
+                    items(&tree, at(&tree, root, &["spec", "ports"])).into_iter().filter_map(|port| {
                         let text = |key: &str| tree.text(at(&tree, port, &[key])?);
                         let own = text("port")?;
                         Some((
@@ -115,29 +116,37 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candid
                     folder: folder.to_owned(),
                     namespace: namespace.clone(),
                     name,
-                    selector: texts(&tree, at(&tree, *root, &["spec", "selector"])),
+                    selector: texts(&tree, at(&tree, root, &["spec", "selector"])),
                     is_public: matches!(text(&["spec", "type"]), "LoadBalancer" | "NodePort"),
                     ports: ports.collect(),
                 }));
             }
-            for (image, refused) in refusing(reader, &tree, *root) {
+            for (image, refused) in refusing(reader, &tree, root) {
                 let (folder, namespace) = (folder.to_owned(), namespace.clone());
                 containers.push(Container { folder, namespace, image, refused });
             }
         }
     }
-    let mut by_folder: HashMap<&str, Vec<&Service>> = HashMap::default();
-    services.iter().for_each(|service| by_folder.entry(&service.folder).or_default().push(service));
-    let beside = |folder: &str| by_folder.get(folder).into_iter().flatten().copied();
-    for container in containers {
-        let link = beside(&container.folder).find_map(|service| {
+    let mut by_place: HashMap<(&str, Option<&str>), Vec<&Service>> = HashMap::default();
+    for service in &services {
+        for namespace in [None, Some(service.namespace.as_str())] {
+            by_place.entry((&service.folder, namespace)).or_default().push(service);
+        }
+    }
+    let beside = |folder, namespace| by_place.get(&(folder, namespace)).into_iter().flatten().copied();
+    for container in &containers {
+        let link = beside(&container.folder, Some(&container.namespace)).find_map(|service| {
             let variable = format!("{}_PORT", service.name.known()?.to_ascii_uppercase().replace('-', "_"));
-            let is_here = service.namespace == container.namespace;
-            let (_, is_port) = container.refused.iter().find(|(name, _)| is_here && *name == variable)?;
+            let (_, is_port) = container.refused.iter().find(|(name, _)| *name == variable)?;
             Some((variable, service.name.clone(), *is_port))
         });
         if let Some((variable, service, is_port)) = link {
-            model.service_links.push(ServiceLink { variable, service, image: container.image, is_port });
+            model.service_links.push(ServiceLink {
+                variable,
+                service,
+                image: container.image.clone(),
+                is_port,
+            });
         }
     }
     for pod in &model.pods {
@@ -145,7 +154,10 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candid
         let selects = |service: &&Service| {
             !service.selector.is_empty() && service.selector.iter().all(|label| pod.has_label(label))
         };
-        for service in beside(&node.folder).filter(selects) {
+        // An object without a namespace may be applied to any.
+        let own = namespaces.get(&node.anchor).map(String::as_str).filter(|own| !own.is_empty());
+        let open = own.into_iter().flat_map(|_| beside(&node.folder, Some("")));
+        for service in beside(&node.folder, own).chain(open).filter(selects) {
             let ports = service.ports.iter().cloned();
             let (service, is_public) = (&service.name, service.is_public);
             let port = |(port, target, node_port)| ServicePort {

@@ -16,7 +16,7 @@ use reading::hash::HashSet;
 use reading::source::{Content, FileId, Kind, Span, path};
 use reading::text::{Encoding, Text};
 
-/// With more files than this, none is read.
+/// A program with more files than this may have a login anywhere.
 const MANY: usize = 200;
 
 /// Larger files are data.
@@ -200,9 +200,7 @@ impl Look<'_, '_> {
                 files
             }
         };
-        if files.len() > MANY {
-            return None;
-        }
+        let files = code::about_kafka(self.reader, files);
         let mut found = files.iter().filter_map(|name| {
             let file = self.reader.open(name).ok().filter(|file| !self.not_theirs.contains(file))?;
             if self.without_settings.contains(&file) {

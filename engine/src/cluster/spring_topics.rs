@@ -6,9 +6,6 @@ use crate::neighbour::SPRING;
 use reading::source::{FileId, path};
 use reading::text::Text;
 
-/// How many files are searched.
-const MOST: usize = 1000;
-
 /// An application whose code defines topics.
 #[derive(Debug)]
 pub struct TopicMaker {
@@ -26,7 +23,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model) {
         return;
     }
     let files = reader.files.listed(&|name| name.ends_with(".java") || name.ends_with(".kt"));
-    let texts = files.iter().take(MOST).filter_map(|name| Some((name, code::read(reader, name)?)));
+    let files = code::about_kafka(reader, files);
+    let texts = files.iter().filter_map(|name| Some((name, code::read(reader, name)?)));
     let code: Vec<(&String, Text)> = texts.filter(|(_, text)| text.as_str().contains("NewTopic")).collect();
     let maker = |settings: FileId| {
         let name = reader.sources.name(settings);

@@ -1,13 +1,13 @@
 //! Clusters that the operator Strimzi runs: the resource `Kafka`, and its node pools, topics and users, in Kubernetes manifests.
 
 use super::reader::{Names, Notes, Reader};
-use super::yaml_fields::{at, items};
-use super::{Model, NodeRef, Stack, gap, standalone, strimzi_connect};
+use super::yaml_fields::{at, items, objects};
+use super::{Model, Node, NodeRef, Stack, gap, kustomize, standalone, strimzi_connect};
 use crate::kafka::setting::{Origin, Setting};
 use crate::kafka::version::VersionSet;
 use reading::jinja;
 use reading::properties::Properties;
-use reading::source::{Candidate, Content, FileId, Role, path};
+use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
 
@@ -36,6 +36,16 @@ pub struct Operated {
     pub authorization: Option<Text>,
     /// `spec.kafka.authorization.superUsers`.
     pub super_users: Vec<Text>,
+    /// No template or overlay adds to its `config`.
+    pub is_final: bool,
+}
+
+impl Model {
+    /// The cluster of Strimzi that this node stands for.
+    pub(crate) fn operated_of(&self, node: &Node) -> Option<&Operated> {
+        // They are in the order of their nodes.
+        self.operated.get(self.operated.binary_search_by_key(&node.at, |one| one.node).ok()?)
+    }
 }
 
 impl Operated {
@@ -120,29 +130,26 @@ pub(super) fn find(
     notes: &mut Notes,
 ) {
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-        let source = reader.sources.file(*file);
-        if !matches!(source.content(), Content::Text(text) if text.contains("kafka.strimzi.io/")) {
+        if !reader.mentions(*file, &["kafka.strimzi.io/"]) {
             continue;
         }
         let tree = reader.yaml(*file);
         let folder = path::parent(reader.sources.name(*file)).to_owned();
-        for root in tree.documents() {
-            let str = |keys: &[&str]| at(&tree, *root, keys).and_then(|node| tree.str(node)).unwrap_or("");
+        for root in objects(&tree) {
+            let str = |keys: &[&str]| at(&tree, root, keys).and_then(|node| tree.str(node)).unwrap_or("");
             if !str(&["apiVersion"]).starts_with("kafka.strimzi.io/") {
                 continue;
             }
             match str(&["kind"]) {
-                "KafkaNodePool" => model.pools.extend(pool(&tree, *root, &folder)),
-                "KafkaTopic" | "KafkaUser" => model.managed.extend(managed(&tree, *root, &folder)),
-                _ if tree.source().contains("{{") && str(&["kind"]) != "Kafka" => {}
-                "KafkaConnect" => model.operated_workers.extend(strimzi_connect::worker(&tree, *root)),
-                "KafkaConnector" => {
-                    model.operated_connectors.extend(strimzi_connect::connector(&tree, *root))
-                }
-                "KafkaMirrorMaker2" => model.operated_mirrors.push(strimzi_connect::mirror(&tree, *root)),
+                "KafkaNodePool" => model.pools.extend(pool(&tree, root, &folder)),
+                "KafkaTopic" | "KafkaUser" => model.managed.extend(managed(&tree, root, &folder)),
+                _ if tree.has_braces() && str(&["kind"]) != "Kafka" => {}
+                "KafkaConnect" => model.operated_workers.extend(strimzi_connect::worker(&tree, root)),
+                "KafkaConnector" => model.operated_connectors.extend(strimzi_connect::connector(&tree, root)),
+                "KafkaMirrorMaker2" => model.operated_mirrors.push(strimzi_connect::mirror(&tree, root)),
                 "Kafka" => {
                     let shown = path::parent(&names.of_file(reader.sources.name(*file))).to_owned();
-                    let found = cluster(reader, model, &tree, *root, (&folder, &shown));
+                    let found = cluster(reader, model, &tree, root, (&folder, &shown));
                     if found.is_some() {
                         notes.add(&candidate.path, true, "a cluster of Strimzi");
                     }
@@ -152,6 +159,12 @@ pub(super) fn find(
             }
         }
         reader.comments.extend(tree.comments());
+    }
+    if !model.operated.is_empty() {
+        let overlays = kustomize::overlays(reader, candidates);
+        for operated in &mut model.operated {
+            operated.is_final &= overlays.get(&operated.folder).is_none_or(|own| own.patches.is_empty());
+        }
     }
 }
 
@@ -225,6 +238,7 @@ fn cluster(
         namespace: text(&["metadata", "namespace"]).map(|name| name.as_str().to_owned()),
         folder: folder.to_owned(),
         config,
+        is_final: !tree.has_braces(),
         is_annotated: annotation("strimzi.io/kraft") && annotation("strimzi.io/node-pools"),
         has_zookeeper: at(tree, root, &["spec", "zookeeper"]).is_some(),
         listeners: listeners(tree, root),

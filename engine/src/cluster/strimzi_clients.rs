@@ -2,8 +2,8 @@
 
 use super::Model;
 use super::reader::Reader;
-use super::yaml_fields::at;
-use reading::source::{Candidate, Content, FileId, Role, Span};
+use super::yaml_fields::{at, objects};
+use reading::source::{Candidate, FileId, Role, Span};
 use reading::text::{Encoding, Text};
 use reading::yaml::{NodeId, Tree};
 
@@ -41,16 +41,17 @@ pub(super) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candid
         return;
     }
     for (_, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-        let Content::Text(text) = reader.sources.file(*file).content() else { continue };
         // Strimzi's own operators have the certificates for its inner ports.
-        if !text.contains(SERVICE) || text.contains("STRIMZI_") {
+        if !reader.mentions(*file, &[SERVICE]) || reader.mentions(*file, &["STRIMZI_"]) {
             continue;
         }
         let tree = reader.yaml(*file);
+        let (text, objects) = (tree.source(), objects(&tree).collect::<Vec<_>>());
         for (end, _) in text.match_indices(SERVICE) {
             let Some(mut client) = address_at(*file, text, end) else { continue };
-            let mut documents = tree.documents().iter();
-            client.resource = documents.find_map(|root| resource(&tree, *root, client.address.span()));
+            let place = client.address.span();
+            let around = objects.get(objects.partition_point(|root| tree.span(*root).end <= place.start));
+            client.resource = around.and_then(|root| resource(&tree, *root, place));
             model.operated_clients.push(client);
         }
     }

@@ -1,8 +1,9 @@
 //! Reads the fields of a YAML document: by their path, as a list, or as texts.
 
 use reading::compose::Words;
+use reading::source::Span;
 use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Tree};
+use reading::yaml::{Kind, NodeId, Problem, Tree};
 
 /// The value at a path of keys.
 pub(super) fn at(tree: &Tree, from: NodeId, keys: &[&str]) -> Option<NodeId> {
@@ -30,11 +31,26 @@ pub(super) fn texts(tree: &Tree, node: Option<NodeId>) -> Vec<(String, String)> 
     entries.filter_map(|entry| Some((text(entry.key)?, text(entry.value)?))).collect()
 }
 
-/// The objects of Kubernetes in a file: each document, or each item of a `List`.
+/// The first fault at which kubectl's parser stops: its place, what is wrong, and the construct around it.
+pub(super) fn syntax_error(tree: &Tree) -> Option<(Span, String, Option<Span>)> {
+    tree.problems().iter().find_map(|problem| match problem {
+        Problem::Syntax { span, message, inside } => Some((*span, message.clone(), *inside)),
+        Problem::UnknownAlias { alias } => {
+            Some((tree.span(*alias), "there is no anchor before this alias".to_owned(), None))
+        }
+        // Only Compose refuses the rest, such as an empty document.
+        Problem::Refused { span, message } if message.starts_with("there is a tab") => {
+            Some((*span, message.clone(), None))
+        }
+        _ => None,
+    })
+}
+
+/// The objects of Kubernetes in a file: each document, or each item of a `List` or a `StatefulSetList`.
 pub(super) fn objects(tree: &Tree) -> impl Iterator<Item = NodeId> {
     tree.documents().iter().flat_map(|root| {
         match at(tree, *root, &["kind"]).and_then(|kind| tree.str(kind)) {
-            Some("List") => items(tree, at(tree, *root, &["items"])),
+            Some(kind) if kind.ends_with("List") => items(tree, at(tree, *root, &["items"])),
             _ => vec![*root],
         }
     })

@@ -5,7 +5,7 @@ mod programs;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cluster::Model;
+use crate::cluster::{Lookup, Model};
 use crate::kafka::catalog::{self, Scope};
 use crate::kafka::version::VersionSet;
 use reading::hash::HashMap;
@@ -137,12 +137,10 @@ impl Program<'_> {
         match entry.map(|entry| (&entry.read, entry.span)) {
             Some((Read::As(text), span)) => Value::Set(text.to_string(), span),
             Some((Read::Ignored, _)) | None if self.is_complete => {
-                let mut defaults = self.defs(key).map(|def| def.default.value());
-                let first = defaults.next().flatten();
-                if defaults.all(|other| other == first) {
-                    first.map_or(Value::Unset, Value::Default)
-                } else {
-                    Value::Unknown
+                match self.scope.map(|scope| Lookup::default_of(scope, key, self.versions)) {
+                    Some(Lookup::Default(value)) => Value::Default(value),
+                    Some(Lookup::Unknown(_)) => Value::Unknown,
+                    _ => Value::Unset,
                 }
             }
             _ => Value::Unknown,

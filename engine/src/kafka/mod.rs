@@ -23,6 +23,7 @@ pub mod provider;
 pub mod role;
 pub mod setting;
 pub mod storage_tool;
+pub(crate) mod synonyms;
 pub mod trust_store;
 pub mod version;
 pub mod voter;

@@ -161,6 +161,7 @@ pub(crate) fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, He
     let report = Report {
         sources,
         clusters,
+        unread: found.iter().filter(|d| d.code == Code::KL903).cloned().collect(),
         diagnostics: found,
         suppressed: Suppressed { by_comments: suppressed.len(), ..Suppressed::default() },
         files: notes,

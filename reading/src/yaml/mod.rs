@@ -26,6 +26,7 @@ mod tests;
 
 use crate::hash::HashMap;
 use arcstr::ArcStr;
+use std::sync::OnceLock;
 
 use crate::source::{FileId, Span};
 use crate::text::Text;
@@ -121,6 +122,7 @@ pub struct Tree {
     /// The whole file; empty if it is not UTF-8.
     source: ArcStr,
     is_ascii: bool,
+    has_braces: OnceLock<bool>,
     nodes: Vec<Node>,
     /// The children of all sequences and mappings, with one range for each.
     items: Vec<NodeId>,
@@ -218,6 +220,12 @@ impl Tree {
     #[must_use]
     pub fn source(&self) -> &str {
         &self.source
+    }
+
+    /// Does `{{` occur anywhere in the file, as in a template? The file is searched only once.
+    #[must_use]
+    pub fn has_braces(&self) -> bool {
+        *self.has_braces.get_or_init(|| self.source.contains("{{"))
     }
 
     /// Does the ASCII character `byte` occur anywhere in the file, or in an escape (`"\x24"`)?

@@ -58,6 +58,7 @@ fn empty(file: FileId, source: ArcStr) -> Tree {
         items: Vec::with_capacity(16),
         pairs: Vec::with_capacity(source.len() / 20),
         is_ascii: source.is_ascii(),
+        has_braces: std::sync::OnceLock::new(),
         source,
         decoded: String::new(),
         properties: Vec::new(),

@@ -1,6 +1,7 @@
 //! `[[policy]]` in `kraftlint.toml`: the user's own rules.
 
 use serde::Deserialize;
+use toml::{Spanned, Value};
 
 use super::{Document, SEVERITIES, Word};
 use crate::cli::Failure;
@@ -14,7 +15,7 @@ use engine::settings::Pattern;
 #[derive(Deserialize)]
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[cfg_attr(test, schemars(rename = "WrittenPolicy"))]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub(super) struct Written {
     /// Its name, for comments, --ignore and baselines.
     #[cfg_attr(test, schemars(with = "String"))]
@@ -23,22 +24,25 @@ pub(super) struct Written {
     #[cfg_attr(test, schemars(with = "String"))]
     key: Word,
     /// What the value must be: `true`, `!= PLAINTEXT`, `>= 3`.
-    #[cfg_attr(test, schemars(with = "String"))]
-    is: Option<Word>,
+    #[cfg_attr(test, schemars(with = "Option<super::schema::Scalar>"))]
+    is: Option<Spanned<Value>>,
     /// A regular expression that must match a part of the value.
-    #[cfg_attr(test, schemars(with = "String"))]
+    #[cfg_attr(test, schemars(with = "Option<String>"))]
     matches: Option<Word>,
+    /// A regular expression that must not match any part of the value.
+    #[cfg_attr(test, schemars(with = "Option<String>"))]
+    not_matches: Option<Word>,
     /// Only for nodes with one of these roles.
     #[serde(default)]
     #[cfg_attr(test, schemars(with = "Vec<super::schema::Role>"))]
     roles: Vec<Word>,
     /// Only for this purpose of the cluster.
-    #[cfg_attr(test, schemars(with = "super::schema::Deployment"))]
+    #[cfg_attr(test, schemars(with = "Option<super::schema::Deployment>"))]
     deployment: Option<Word>,
     /// What to say if the value is another one.
     message: Option<String>,
     /// The severity of its findings.
-    #[cfg_attr(test, schemars(with = "super::schema::Severity"))]
+    #[cfg_attr(test, schemars(with = "Option<super::schema::Severity>"))]
     severity: Option<Word>,
 }
 
@@ -75,17 +79,22 @@ fn policy(written: &Written, document: &Document<'_>) -> Result<Policy, Failure>
         return Err(document.wrong(&written.name, &format!("kraftlint has a rule called `{name}` already")));
     }
     let key = written.key.get_ref();
-    if catalog::defs(Scope::Server, key).is_empty()
+    if Scope::ALL.iter().all(|scope| catalog::defs(*scope, key).is_empty())
         && !catalog::is_extra(key)
         && let Some(near) = catalog::nearest(&[Scope::Server], key, catalog::all_releases())
     {
         return Err(document
             .wrong(&written.key, &format!("there is no setting `{key}`, did you mean `{}`?", near.key)));
     }
-    let (word, demand) = match (&written.is, &written.matches) {
-        (Some(word), None) => (word, Demand::is(word.get_ref())),
-        (None, Some(word)) => (word, Demand::matches(word.get_ref())),
-        _ => return Err(document.wrong(&written.name, &format!("`{name}` needs either `is` or `matches`"))),
+    let is = written.is.as_ref().map(|value| as_word(value, document)).transpose()?;
+    let (word, demand) = match (&is, &written.matches, &written.not_matches) {
+        (Some(word), None, None) => (word, Demand::is(word.get_ref())),
+        (None, Some(word), None) => (word, Demand::matches(word.get_ref())),
+        (None, None, Some(word)) => (word, Demand::not_matches(word.get_ref())),
+        _ => {
+            let why = format!("`{name}` needs exactly one of `is`, `matches` and `not-matches`");
+            return Err(document.wrong(&written.name, &why));
+        }
     };
     let mut roles = Roles::default();
     for role in &written.roles {
@@ -108,6 +117,16 @@ fn policy(written: &Written, document: &Document<'_>) -> Result<Policy, Failure>
     })
 }
 
+/// `is = false` and `is = 3` mean the same as in quotes.
+fn as_word(value: &Spanned<Value>, document: &Document<'_>) -> Result<Word, Failure> {
+    let word = |text: String| Word::new(value.span(), text);
+    match value.get_ref() {
+        Value::String(text) => Ok(word(text.clone())),
+        plain @ (Value::Boolean(_) | Value::Integer(_) | Value::Float(_)) => Ok(word(plain.to_string())),
+        _ => Err(document.wrong(&word(String::new()), "`is` takes a text, a number, true or false")),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::super::parse;
@@ -118,7 +137,8 @@ mod tests {
         for (text, error) in [
             ("is = '> many'", "4: `> many` needs a number"),
             ("matches = 'a('", "4: `a(` is not a regular expression: unclosed group"),
-            ("", "2: `three-copies` needs either `is` or `matches`"),
+            ("", "2: `three-copies` needs exactly one of `is`, `matches` and `not-matches`"),
+            ("is = [3]", "4: `is` takes a text, a number, true or false"),
             (
                 "is = '3'\nroles = ['brokr']",
                 "5: `brokr` must be one of broker, controller; did you mean `broker`?",

@@ -31,6 +31,19 @@ choice!(Severity, ["error", "warning", "info"]);
 choice!(Role, ["broker", "controller"]);
 choice!(Image, Family::NAMED.map(|f| f.name().unwrap_or_default()));
 
+/// A text, a number, `true` or `false`.
+pub(super) struct Scalar;
+
+impl JsonSchema for Scalar {
+    fn schema_name() -> Cow<'static, str> {
+        "Scalar".into()
+    }
+
+    fn json_schema(_: &mut SchemaGenerator) -> Schema {
+        json_schema!({ "type": ["string", "number", "boolean"] })
+    }
+}
+
 /// A rule: one of those there are, a prefix of their codes, or the name of a policy.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Rule;

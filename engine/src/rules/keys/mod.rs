@@ -23,5 +23,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(topic_setting::check, &[KL501]),
     cluster(mixed_versions::check, &[KL508]),
     node(broken_release::check, &[KL613]),
-    node(policy_violation::check, &[KL904]),
+    node(policy_violation::of_node, &[KL904]),
+    cluster_or_clients(policy_violation::of_clients_and_topics, &[KL904]),
 ];

@@ -16,6 +16,7 @@ mod setting_not_passed;
 mod shell_variable_in_manifest;
 mod start_arguments;
 mod template_among_services;
+mod unread;
 mod unset_variable;
 mod values;
 
@@ -41,4 +42,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(setting_as_java_property::in_scripts, &[KL020]),
     run(template_among_services::check, &[KL021]),
     run(partly_seen::check, &[KL903]),
+    node(partly_seen::unknown_values, &[KL903]),
+    run(unread::check, &[KL002, KL903]),
 ];

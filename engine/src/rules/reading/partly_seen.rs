@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use crate::cluster::{ClusterRef, Node, ProjectRef};
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::{OneNode, Sink, WholeRun, join_names};
 use reading::compose::Problem;
 use reading::hash::HashSet;
 use reading::source::{ReadError, Span};
@@ -43,6 +43,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
             out.push(
                 finding(gap.span, format!("some settings of {} may be missing here: {}", node.name, gap.why))
+                    .help(FINISHED)
                     .node(&node.name)
                     .cluster(c),
             );
@@ -51,7 +52,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(images.values().filter_map(|nodes| unknown_image(nodes)));
     for ((why, _), nodes) in &implied {
         let message = |names: String| format!("some settings of {names} may be missing here: {why}");
-        out.extend(of_nodes(nodes, message).map(|f| f.label("not seen").help(SKIPPED)));
+        out.extend(of_nodes(nodes, message).map(|f| f.label("not seen").help(FINISHED)));
     }
     // Unseen input only matters in projects with nodes.
     let projects = cx.model.projects.entries().filter(|(i, _)| kafka.contains(i));
@@ -88,7 +89,48 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-const SKIPPED: &str = "Checks that depend on it were skipped.";
+/// The nodes of a cluster cannot be compared without these.
+const COMPARED: [&str; 7] = [
+    "node.id",
+    "process.roles",
+    "controller.quorum.voters",
+    "controller.quorum.bootstrap.servers",
+    "controller.listener.names",
+    "inter.broker.listener.name",
+    "message.max.bytes",
+];
+
+/// A node that has all of its settings, but not all of the values that matter most.
+pub(in crate::rules) fn unknown_values(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let settings = COMPARED.iter().filter_map(|key| node.settings.get(key));
+    let unknown: Vec<_> = settings.filter(|setting| setting.value.known().is_none()).collect();
+    let Some(first) = unknown.first().filter(|_| node.incomplete.is_none()) else { return };
+    let keys: Vec<&str> = unknown.iter().map(|setting| setting.key()).collect();
+    let are = if keys.len() == 1 { "is" } else { "are" };
+    let project = node.service.and_then(|at| cx.model.projects.get(at.project));
+    let help = match project
+        .is_some_and(|p| p.problems.iter().any(|problem| matches!(problem, Problem::Unset { .. })))
+    {
+        true => "Give its variables their values with --env NAME=VALUE or --env-file FILE.",
+        false => {
+            "Write the finished settings of each node into a file of its own, and check these files together."
+        }
+    };
+    let message =
+        format!("{} of {} {are} not known, so some checks were skipped", join_names(&keys), node.name);
+    out.push(
+        Diagnostic::new(Code::KL903, first.name.span(), message)
+            .label("not known")
+            .help(help)
+            .key(first.key()),
+    );
+}
+
+const SKIPPED: &str =
+    "Checks that depend on it were skipped. To run them, add it to the files that you check.";
+const FINISHED: &str =
+    "Some checks were skipped. To run them, check the property file that each node starts with.";
 
 fn finding(span: Span, message: String) -> Diagnostic {
     Diagnostic::new(Code::KL903, span, message).label("not seen").help(SKIPPED)

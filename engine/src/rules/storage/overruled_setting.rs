@@ -1,25 +1,13 @@
 //! KL330: a setting that Kafka does not read, because another one for the same thing is set.
-//!
-//! Source: `LogConfig.logDirs`, `AbstractKafkaConfig.logRetentionTimeMillis`, `logRollTimeMillis` and `logRollTimeJitterMillis`.
 
 use crate::cluster::{Origin, Setting};
 use crate::diagnostic::{Code, Diagnostic};
+use crate::kafka::synonyms;
 use crate::rules::{OneNode, Sink};
-
-const MINUTE: i64 = 60_000;
-const HOUR: i64 = 60 * MINUTE;
-
-/// Keys for the same thing, the one that counts first, with their units in milliseconds; 0 for text.
-const SAME: [&[(&str, i64)]; 4] = [
-    &[("log.dirs", 0), ("log.dir", 0)],
-    &[("log.retention.ms", 1), ("log.retention.minutes", MINUTE), ("log.retention.hours", HOUR)],
-    &[("log.roll.ms", 1), ("log.roll.hours", HOUR)],
-    &[("log.roll.jitter.ms", 1), ("log.roll.jitter.hours", HOUR)],
-];
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    for keys in SAME {
+    for keys in synonyms::GROUPS {
         let mut set = keys.iter().filter_map(|(key, unit)| Some((node.settings.get(key)?, *unit)));
         // KL301 reports an empty log.dirs.
         let Some((wins, unit)) = set.next().filter(|(s, _)| !s.value.as_str().trim().is_empty()) else {

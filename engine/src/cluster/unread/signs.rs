@@ -1,0 +1,106 @@
+//! Signs of Kafka in a text of any form. They work line by line, because a template cannot be parsed. A comment is no sign.
+
+use std::ops::Range;
+
+/// Settings that only a server has.
+const KEYS: [&str; 8] = [
+    "process.roles",
+    "controller.quorum.voters",
+    "controller.quorum.bootstrap.servers",
+    "controller.listener.names",
+    "advertised.listeners",
+    "inter.broker.listener.name",
+    "node.id",
+    "log.dirs",
+];
+
+/// A line without its indentation and its comment.
+#[derive(Clone, Copy)]
+pub(super) struct Line<'t> {
+    pub(super) text: &'t str,
+    start: usize,
+}
+
+impl<'t> Line<'t> {
+    /// The bytes of the first `word` in it.
+    pub(super) fn place(&self, word: &str) -> Range<usize> {
+        let start = self.start + self.text.find(word).unwrap_or(0);
+        start..start + word.len()
+    }
+
+    /// The two sides of `key: value` or `key = value`, without quotes.
+    pub(super) fn pair(&self) -> Option<(&'t str, &'t str)> {
+        let (key, value) = self.text.trim_start_matches(['-', ' ']).split_once([':', '='])?;
+        let bare = |text: &'t str| text.trim_matches([' ', '\t', '"', '\'', ',']);
+        Some((bare(key), bare(value)))
+    }
+
+    /// The settings of a server that it names, as keys or as variables.
+    pub(super) fn server_keys(self) -> impl Iterator<Item = (&'static str, Range<usize>)> {
+        let text = self.text.to_ascii_lowercase().replace('_', ".");
+        let start = self.start;
+        KEYS.into_iter()
+            .filter_map(move |key| text.find(key).map(|at| (key, start + at..start + at + key.len())))
+    }
+}
+
+/// The lines that are neither empty nor comments.
+pub(super) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
+    let mut next = 0;
+    text.split(|byte| *byte == b'\n').filter_map(move |bytes| {
+        let start = next;
+        next += bytes.len() + 1;
+        let whole = bytes.utf8_chunks().next()?.valid();
+        let text = whole.trim_start_matches([' ', '\t', '\u{feff}']);
+        let line =
+            Line { text: text.split(" #").next()?.trim_end(), start: start + whole.len() - text.len() };
+        (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)
+    })
+}
+
+/// A quick look at the whole text, which rules out most files.
+pub(super) fn has_any(text: &[u8], words: &[&str]) -> bool {
+    words.iter().any(|word| memchr::memmem::find(text, word.as_bytes()).is_some())
+}
+
+/// The first setting of a server, if the text names two different ones.
+pub(super) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
+    // Other programs have a node id and log directories, too.
+    let is_kafkas = |key: &str| !matches!(key, "node.id" | "log.dirs");
+    has_any(text, &["roles", "ROLES", "quorum", "QUORUM", "listener", "LISTENER"]).then_some(())?;
+    let keys = || lines(text).flat_map(Line::server_keys);
+    let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
+    keys().any(|(key, _)| key != first).then_some(place)
+}
+
+/// Does it say Kafka or KRaft?
+pub(super) fn says_kafka(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    text.contains("kafka") || text.contains("kraft")
+}
+
+/// Is this a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, and not `kafka-ui`?
+pub(super) fn names_server(reference: &str) -> bool {
+    const WORDS: [&str; 15] = [
+        "kafka",
+        "kraft",
+        "apache",
+        "bitnami",
+        "confluent",
+        "cp",
+        "strimzi",
+        "broker",
+        "server",
+        "cluster",
+        "ha",
+        "helm",
+        "chart",
+        "native",
+        "tgz",
+    ];
+    let name = reference.trim_end_matches('/').rsplit('/').next().unwrap_or_default();
+    let name = name.split([':', '@']).next().unwrap_or_default().to_ascii_lowercase();
+    let is_plain = |word: &str| WORDS.contains(&word) || word.bytes().all(|byte| byte.is_ascii_digit());
+    matches!(name.as_str(), "cp-helm-charts" | "cp-server")
+        || says_kafka(&name) && name.split(['-', '_', '.']).all(is_plain)
+}

@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: ConfigMap
+{% if live %}
+data: {topic: kafka-events}
+{% endif %}
