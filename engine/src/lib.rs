@@ -8,7 +8,7 @@
 //! ```
 //!
 //! This package decides what Kafka, its images and its tools do with the files, and what is wrong. It has no
-//! output and no command line. Only kraftlint uses it; the API is not stable.
+//! output and no command line. Other programs start with the package `kraftlint`.
 
 pub mod certificate;
 pub mod cluster;

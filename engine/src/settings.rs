@@ -51,6 +51,10 @@ pub struct Settings {
     pub file: Option<SettingsFile>,
     /// The folder that paths are relative to.
     pub path_base: PathBase,
+    /// The former name of `path_base`; only for `kraftlint::lint`.
+    pub home: PathBase,
+    /// The former way to set `detail`; only for `kraftlint::lint`.
+    pub node_settings: NodeSettings,
 }
 
 impl Settings {
@@ -162,7 +166,7 @@ pub struct Selection {
 
 impl Selection {
     /// Applies a choice on top of earlier ones.
-    fn choose(&mut self, choice: &Choice) {
+    pub fn choose(&mut self, choice: &Choice) {
         for code in META.iter().map(|m| m.code) {
             match choice.decides(|pattern| pattern.codes.contains(&code)) {
                 Some(true) => _ = self.left_out.remove(&code),
@@ -213,6 +217,18 @@ pub enum Detail {
     Settings,
     /// Kafka's defaults.
     Defaults,
+}
+
+/// Which settings of the nodes a report has; see [`Detail`].
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum NodeSettings {
+    /// As many as `detail` says.
+    #[default]
+    None,
+    /// Those that are set.
+    Set,
+    /// Kafka's defaults, too.
+    All,
 }
 
 /// One `[[cluster]]`: the nodes of these files or folders are one complete cluster.

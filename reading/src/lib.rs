@@ -7,8 +7,8 @@
 //!           dotenv
 //! ```
 //!
-//! This package knows what files contain and where, but nothing about Kafka, and it does not judge. Only
-//! kraftlint uses it; the API is not stable.
+//! This package knows what files contain and where, but nothing about Kafka, and it does not judge. Other programs
+//! start with the package `kraftlint`.
 
 pub mod compose;
 pub mod dotenv;

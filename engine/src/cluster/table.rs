@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::marker::PhantomData;
-use std::ops::{Deref, DerefMut};
+use std::ops::{Deref, DerefMut, Index};
 
 /// A reference to a row of a [`Table`].
 pub trait Ref: Copy {
@@ -136,6 +136,24 @@ impl<R, T> Deref for Table<R, T> {
 impl<R, T> DerefMut for Table<R, T> {
     fn deref_mut(&mut self) -> &mut [T] {
         &mut self.rows
+    }
+}
+
+/// `report.clusters[at]`
+impl<T> Index<ClusterRef> for [T] {
+    type Output = T;
+
+    fn index(&self, at: ClusterRef) -> &T {
+        self.index(at.0)
+    }
+}
+
+impl<R, T> IntoIterator for Table<R, T> {
+    type Item = T;
+    type IntoIter = std::vec::IntoIter<T>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.rows.into_iter()
     }
 }
 

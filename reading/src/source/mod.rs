@@ -164,7 +164,10 @@ pub trait Files: Sync {
 
     /// The files that [`Files::discover`] visited whose name, without folders, is `wanted`, in path order.
     /// Includes files that it does not use otherwise or that git ignores.
-    fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String>;
+    fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
+        let _ = wanted;
+        Vec::new()
+    }
 
     /// The file that the link `path` leads to, if discovery also found that file directly: the two are then the
     /// same.
@@ -174,7 +177,10 @@ pub trait Files: Sync {
     }
 
     /// May anybody execute the file at `path`? True if that is unknown, as on Windows.
-    fn is_executable(&self, path: &str) -> bool;
+    fn is_executable(&self, path: &str) -> bool {
+        let _ = path;
+        true
+    }
 
     /// Does git ignore the file at `path`, which need not exist? Costs nothing unless it is called.
     fn is_ignored(&self, path: &str) -> bool {
