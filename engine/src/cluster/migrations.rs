@@ -9,7 +9,7 @@ use reading::source::path;
 /// Each such broker, and a node of its migration. A name without a domain may mean another ZooKeeper on each host. But if the folders of
 /// one migration share it, so does a folder beside them.
 pub(super) fn left_out(model: &Model) -> Vec<(NodeRef, NodeRef)> {
-    let mut migrations: HashMap<_, (&Node, HashSet<&str>, HashSet<Option<i32>>)> = HashMap::default();
+    let mut migrations: HashMap<_, (_, HashSet<&str>, HashSet<_>)> = HashMap::default();
     for node in model.nodes.iter().filter(|node| migrates(node)) {
         let Some(place) = place(node) else { continue };
         let (_, folders, ids) =
