@@ -29,6 +29,8 @@ mod schemas;
 mod secrets;
 mod seeded_faults;
 mod servers;
+#[cfg(target_os = "linux")]
+mod shell;
 mod storage;
 mod storage_tool;
 mod subject;
@@ -53,6 +55,8 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(servers::trials());
     trials.extend(verdicts::trials());
     trials.extend(images::trials());
+    #[cfg(target_os = "linux")]
+    trials.extend(shell::trials());
     trials.extend(storage::trials());
     trials.extend(invariants::trials());
     let subjects = subject::all(&cases, &pages);

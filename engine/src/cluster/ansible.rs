@@ -89,7 +89,7 @@ impl Task<'_> {
         // A loop fills in the whole pattern, `{{ item.regexp }}`, which may then be for any setting.
         let pattern = |text: Text| [text.as_str(), if text.known().is_some() { "" } else { "=" }].concat();
         let patterns = self.text(&["regexp", "search_string"]).map(pattern).into_iter().collect();
-        Some(Edit { file, source: None, changes: true, words, patterns })
+        Some(Edit { patterns, ..Edit::new(file, words) })
     }
 
     fn run(&self) -> Option<DockerRun> {

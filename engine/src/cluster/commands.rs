@@ -19,6 +19,8 @@ pub(super) struct Commands {
     pub(super) starts: Vec<ServerStart>,
     pub(super) docker_runs: Vec<DockerRun>,
     pub(super) edits: Vec<Edit>,
+    /// See [`Script::possible_edits`]. Only filled for a script on a host.
+    pub(super) possible_edits: Vec<Edit>,
     /// `export NAME=value`, in order.
     pub(super) exports: Vec<(Text, Text)>,
     /// See [`Script::uncertain`].
@@ -40,6 +42,7 @@ impl Commands {
             starts: script.server_starts(),
             docker_runs: script.docker_runs(),
             edits: script.edits(),
+            possible_edits: Vec::new(),
             exports: script.exports().cloned().collect(),
             uncertain: script.uncertain().cloned().collect(),
             random_id: script.random_cluster_id(),

@@ -72,7 +72,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Scri
     let texts = match candidate.role {
         Role::Script if !may_run() && !has("[Container]") => return Vec::new(),
         Role::Script if !script::is_shell_script(&candidate.path) => {
-            return vec![script::parse_file(file, &candidate.path, bytes)];
+            return vec![script::parse_source(&reader.sources, file, &reader.drop_ins)];
         }
         Role::Script => vec![vec![script::text_of(file, bytes)]],
         Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => workflows::steps(&reader.yaml(file)),

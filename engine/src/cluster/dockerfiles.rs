@@ -7,7 +7,7 @@ use super::{edited, gap, service, standalone};
 use crate::image::dockerfile::{self, Built};
 use crate::image::{self, Family, Image};
 use crate::kafka::placeholder;
-use crate::script::{self, Disk, Edit, Format};
+use crate::script::{self, Disk, Doubt, Edit, Format};
 use reading::compose::{Build, MountSource};
 use reading::source::{FileId, Kind, path};
 use reading::text::Text;
@@ -86,28 +86,26 @@ fn edit(reader: &mut Reader<'_>, node: &mut Node, name: &str, built: &Built) {
     let copy = built.files.iter().find_map(|copy| {
         let MountSource::Bind(_, Some(source)) = &copy.source else { return None };
         let below = name.strip_prefix(source.as_str()).filter(|_| path::is_below(name, source))?;
-        Some(path::join(copy.target.as_str(), below.trim_start_matches('/')))
+        Some((path::join(copy.target.as_str(), below.trim_start_matches('/')), copy.target.span()))
     });
-    let Some(copy) = copy.filter(|_| name.ends_with(".properties")) else { return };
+    let Some((copy, place)) = copy.filter(|_| name.ends_with(".properties")) else { return };
     let mut original = |path: &str| (path == copy).then(|| reader.text(name))?;
     let mut disk = Disk::new(&[]);
     service::build(&mut disk, built, &mut original);
-    if !disk.has(&copy) {
-        return;
-    }
     match disk.read(&copy, &mut original).and_then(|file| edited::parse(&file.text)) {
+        Some(_) if !disk.has(&copy) => {}
         Some(parsed) => node.replace_settings(standalone::settings(&parsed, placeholder::unknown)),
         None => {
             let edits: Vec<Edit> = built.edits().collect();
-            node.blur(&edits.iter().filter(|edit| copy.ends_with(edit.file.as_str())).collect::<Vec<_>>());
+            node.blur(&Doubt::about_path(&copy, edits.iter().filter(|edit| edit.follows(place))));
         }
     }
 }
 
 impl Built {
-    /// The changes that its commands make to property files.
+    /// All that its commands may do to files.
     pub(super) fn edits(&self) -> impl Iterator<Item = Edit> {
-        self.runs.iter().flat_map(|run| script::parse_words(run.text.slice()).edits())
+        self.runs.iter().flat_map(|run| run.script().possible_edits())
     }
 }
 

@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use super::owner::{self, Owner};
 use super::reader::{Names, Notes, Reader};
-use super::{Document, DocumentKind, Model, NodeRef, gap, standalone, templates};
+use super::{Document, DocumentKind, Model, NodeRef, gap, standalone, starts, templates};
 use crate::kafka::version::VersionSet;
-use crate::script::{self, Edit, HereDocument, Script};
+use crate::script::{self, Doubt, Edit, HereDocument, Reach, Script, Shell};
 use reading::compose::Gap;
 use reading::jinja::{self, Syntax};
 use reading::properties;
@@ -39,18 +39,20 @@ pub(super) fn find(
             Role::Script => (
                 script::here_documents(*file, content.as_bytes()),
                 None,
-                vec![script::parse_script(*file, content.as_bytes())],
+                vec![Shell::default().unrolled(script::text_of(*file, content.as_bytes()).slice())],
             ),
             Role::Yaml => {
                 let tree = reader.yaml(*file);
-                let scripts =
-                    texts_with(&tree, "sed ").into_iter().map(|text| script::parse_words(text.slice()));
+                let scripts = texts_with(&tree, ".properties")
+                    .into_iter()
+                    .map(|text| Shell::default().unrolled(text.slice()));
                 (long_texts(&tree), in_kubernetes(&tree).or_else(|| appended(&tree)), scripts.collect())
             }
             _ => continue,
         };
-        let edits: Vec<Edit> = scripts.iter().flat_map(Script::edits).collect();
-        let edits: Vec<&Edit> = edits.iter().filter(|edit| edit.is_sed()).collect();
+        let edits: Vec<Edit> = scripts.iter().flat_map(Script::possible_edits).collect();
+        let mut overriding: Vec<_> = scripts.iter().flat_map(Script::server_starts).collect();
+        overriding.retain(|start| !start.overrides.is_empty());
         let mut found = 0;
         // Such a file has just enough for the storage tool.
         let only_formats = !["cp ", "mv ", "install "].iter().any(|command| content.contains(command))
@@ -96,7 +98,27 @@ pub(super) fn find(
             let filled =
                 (!has_all_keys).then(|| gap(node.anchor, "it is a template that another program fills in"));
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
-            node.blur(&edits);
+            match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
+                Some((at, origin)) => {
+                    node.blur(&Doubt::after(&edits, at, writes_server));
+                    let is_it = |file: &Text| script::may_be_same(file.as_str(), origin.file.as_str());
+                    starts::change(
+                        &mut node,
+                        &Vec::from_iter(overriding.iter().filter(|start| start.config.iter().any(is_it))),
+                    );
+                }
+                // Its path is unknown.
+                None => node.blur(&Doubt::about_path(
+                    "*.properties",
+                    edits.iter().filter(|edit| may_change_server(edit)),
+                )),
+            }
+            if candidate.role == Role::Script {
+                let line = parsed.properties.iter().find(|property| property.key.known().is_none());
+                let open = line.map(|line| gap(line.key.span(), "this line may stand for any settings"));
+                node.incomplete = node.incomplete.take().or(open);
+                node.is_written_by_script = true;
+            }
             reader.comments.extend(&parsed.comments);
             let node = Some(model.add(node));
             let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
@@ -106,6 +128,26 @@ pub(super) fn find(
             notes.add(&candidate.path, true, "server properties inside");
         }
     }
+}
+
+/// Does the edit write this here-document?
+fn writes(edit: &Edit, document: &Text) -> bool {
+    let has_text = matches!(&edit.reach, Reach::Lines(text) if text.place().contains(document.slice().range(0..1).span()));
+    let is_on_its_line =
+        document.place().contains(edit.file.place()) && !document.place().contains(document.span());
+    edit.is_evident && (has_text || is_on_its_line)
+}
+
+/// Such a text has a node of its own.
+fn writes_server(edit: &Edit) -> bool {
+    edit.content().is_some_and(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))
+}
+
+fn may_change_server(edit: &Edit) -> bool {
+    let name = path::file_name(edit.file.as_str());
+    name.ends_with(".properties")
+        && (edit.is_sed()
+            || edit.appends && ["server", "broker", "controller"].iter().any(|word| name.contains(word)))
 }
 
 /// A compose file or a Kubernetes manifest also parses as properties, and may have some inside.

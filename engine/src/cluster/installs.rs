@@ -6,7 +6,8 @@ use super::reader::{Names, Reader};
 use super::{KafkaSettings, Model, NodeRef, commands, edited, gap, standalone, starts};
 use crate::kafka::placeholder;
 use crate::kafka::version::VersionSet;
-use crate::script::{self, Disk, File, Format, Script, ServerStart, Shell};
+use crate::script::{self, Disk, Doubt, Edit, File, Format, Script, ServerStart, Shell};
+use reading::compose::{Gap, Problem};
 use reading::hash::HashSet;
 use reading::properties::Properties;
 use reading::source::{FileId, Span, path};
@@ -45,7 +46,14 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
             .and_then(|path| reader.text(&path::join(folder, path)))
             .or_else(|| edited::sample(path, versions?, sample))
     };
-    let Some(configs) = configs(&script, formats, &mut original) else { return false };
+    let Some(configs) = configs(&script, formats, &mut original) else {
+        // A run without any node already says that it found none.
+        let versions = versions.filter(|_| !model.nodes.is_empty());
+        reader
+            .problems
+            .extend(versions.and_then(|versions| lost_sample(&script, versions)).map(Problem::NotSeen));
+        return false;
+    };
     let origins: HashSet<Span> = configs.iter().map(|config| config.file.text.place()).collect();
     // `embedded` finds the here-documents of the script itself, but not those in `bash -c '…'`.
     let is_hidden = |config: &Config| {
@@ -73,6 +81,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
         let mut node = standalone::node(file, &shown, folder, &parsed, all, false);
         edited::apply(&mut node, &parsed, sample, placeholder::unknown);
         starts::change(&mut node, &Vec::from_iter(&config.start));
+        node.is_written_by_script = true;
         node.cluster_ids.extend(config.formats.iter().filter_map(commands::cluster_id));
         // Another command may move the formatted folder, or make a link to it.
         let is_named = |dirs: &Text| {
@@ -90,6 +99,23 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
         replace(model, node, &parts);
     }
     true
+}
+
+/// Why there is no node, although the script starts Kafka with its sample file.
+fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
+    let config = script.server_starts().into_iter().find_map(|start| start.config)?;
+    edited::sample(config.as_str(), versions, config.span())?;
+    let edits = script.possible_edits();
+    let replaces_it = |edit: &Edit| {
+        (edit.content().is_some()
+            || !edit.changes && edit.source.iter().any(|source| source.as_str().ends_with(".properties")))
+            && script::may_be_same(edit.file.as_str(), config.as_str())
+    };
+    Doubt::about_path(config.as_str(), &edits).reason().filter(|_| !edits.iter().any(replaces_it))?;
+    Some(gap(
+        config.place(),
+        "the commands that may change this file before Kafka starts could not all be followed",
+    ))
 }
 
 /// The node of a property file.

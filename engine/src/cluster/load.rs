@@ -6,7 +6,7 @@ use reading::hash::{HashMap, HashSet};
 use super::place::Places;
 use super::property_files::{find_unformatted, property_files};
 use super::reader::{Names, Notes, Reader, unreadable};
-use super::scripts::{prove_hosts, scripts};
+use super::scripts::{open_drop_ins, prove_hosts, scripts};
 use super::table::ServiceRef;
 use super::unread::{self, Form, Unread};
 use super::{
@@ -92,6 +92,7 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
 
     let of_compose = model.files_of_projects();
     let rest: Vec<_> = candidates.iter().filter(|(_, file)| !of_compose.contains(file)).cloned().collect();
+    open_drop_ins(&mut reader, &rest, &mut notes);
     let of_workflows = workflows::projects(&mut reader, &candidates, &mut notes);
     let of_ansible = ansible::projects(&mut reader, &rest, &mut notes);
     for project in
@@ -160,6 +161,7 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
     model.mounted_files = absent::mounted(files, &model);
     let notes = notes.finish();
     model.unread = unread::find(&mut reader, &model, &rest, &notes, settings);
+    model.drop_ins = reader.drop_ins;
     model.problems = reader.problems;
     model.comments.append(&mut reader.comments);
     let root_name = path::file_name(&names.root);

@@ -4,9 +4,10 @@
 use super::reader::{Notes, Reader};
 use super::{Model, dockerfiles, gap};
 use crate::image::dockerfile;
+use crate::script;
 use reading::compose::{Build, Project, Service, Variable};
 use reading::hash::HashSet;
-use reading::source::{Span, path};
+use reading::source::path;
 use reading::text::Text;
 
 /// A Dockerfile without any of these configures no server.
@@ -47,7 +48,9 @@ pub(super) fn projects(
     }
     files.retain(|name| !built.contains(path::parent(name)) && !is_near_node(path::parent(name)));
     let project = |name: &String| {
-        let text = reader.text(name).filter(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))?;
+        let file = reader.open(name).ok()?;
+        let text = Some(script::text_of(file, reader.sources.file(file).bytes()))
+            .filter(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))?;
         (named.contains(name) || !reader.files.is_ignored(name)).then_some(())?;
         let project = project(reader, name, &text)?;
         notes.add(name, true, "an image for Kafka");
@@ -59,7 +62,7 @@ pub(super) fn projects(
 fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> {
     let (file, folder) = (text.file(), path::parent(name));
     let start = text.as_str().find("FROM ").or_else(|| text.as_str().find("from "))?;
-    let place = Span::new(file, start..start + "FROM".len());
+    let place = text.slice().range(start..start + "FROM".len()).span();
     let own = Text::decoded(path::file_name(name), place);
     let build = Build { folder: Some(folder.to_owned()), dockerfile: Some(own.clone()), ..Build::default() };
     let (built, _) = dockerfiles::read(reader, &build)?;

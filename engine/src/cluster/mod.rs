@@ -260,6 +260,8 @@ pub struct Model {
     pub scripts: Vec<FileId>,
     /// All scripts, also those without such commands.
     pub all_scripts: Vec<FileId>,
+    /// The files that are read as parts of systemd units.
+    pub(crate) drop_ins: crate::script::DropIns,
     /// Those of them that nobody may execute.
     pub not_executable: HashSet<FileId>,
     /// A script deploys to Docker Swarm.

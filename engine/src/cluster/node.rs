@@ -18,7 +18,7 @@ use crate::kafka::role::Roles;
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
 use crate::kafka::version::VersionSet;
 use crate::kafka::voter::{ReadVoters, Voters};
-use crate::script::{Certificate, Edit, Format, ServerStart};
+use crate::script::{Certificate, Doubt, Format, ServerStart};
 use reading::compose::{Gap, Variable};
 use reading::source::{FileId, Span};
 use reading::text::{Extent, Slice, Slices, Text};
@@ -143,6 +143,8 @@ pub struct Node {
     pub sample: Option<Span>,
     /// `log.dirs` at the time of its only format command, if the same script starts it.
     pub formatted_dirs: Option<Box<Text>>,
+    /// A script writes its file, so only that script could tell the unknown values.
+    pub(crate) is_written_by_script: bool,
     /// What its image does if there is no cluster id.
     pub missing_id: MissingId,
     /// Its formatted directories.
@@ -227,21 +229,18 @@ impl PartialEq for Node {
 impl Eq for Node {}
 
 impl Node {
-    /// Applies the effect of commands that change its file before the start: the settings that they mention are
-    /// unknown, and there may be more.
-    pub(super) fn blur(&mut self, edits: &[&Edit]) {
-        let Some(first) = edits.iter().find(|e| e.changes) else { return };
-        let speaks =
-            |setting: &Setting| edits.iter().any(|e| e.speaks_of(setting.key(), setting.value.as_str()));
-        let changed: Vec<Setting> = self.settings.iter().filter(|s| speaks(s)).cloned().collect();
+    /// Commands may have changed its file before the start: the settings that they concern are unknown, and there may be more.
+    pub(super) fn blur(&mut self, doubt: &Doubt<'_>) {
+        let Some((span, why)) = doubt.reason() else { return };
+        let own = || self.settings.iter().filter(|s| matches!(s.origin, Origin::File | Origin::Image));
+        let concerned = doubt.concerns(&Vec::from_iter(own().map(|s| (s.key(), s.value.as_str()))));
+        let changed: Vec<Setting> =
+            own().zip(concerned).filter(|(_, is_it)| *is_it).map(|(s, _)| s.clone()).collect();
         for setting in changed {
             let value = Text::hole(setting.value.span());
             self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
         }
-        self.incomplete.get_or_insert_with(|| Gap {
-            span: first.file.place(),
-            why: format!("{} is changed before Kafka starts", first.file.as_str()),
-        });
+        self.incomplete.get_or_insert(Gap { span, why });
         self.known = Known::default();
     }
 

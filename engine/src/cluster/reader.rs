@@ -10,6 +10,7 @@ use super::unread::Unread;
 use crate::file_note::FileNote;
 use crate::image::Family;
 use crate::kafka::version::VersionSet;
+use crate::script::DropIns;
 use crate::settings::Settings;
 use memchr::memmem;
 use reading::compose::Problem;
@@ -30,6 +31,7 @@ pub(super) struct Reader<'a> {
     pub(super) mounted: HashSet<FileId>,
     /// Scripts that a container runs.
     pub(super) in_containers: HashSet<FileId>,
+    pub(super) drop_ins: DropIns,
     pub(super) kafka_version: Option<VersionSet>,
     /// `[images]`.
     pub(super) images: &'a [(String, Family)],
@@ -55,6 +57,7 @@ impl<'a> Reader<'a> {
             trees: RefCell::default(),
             mounted: HashSet::default(),
             in_containers: HashSet::default(),
+            drop_ins: DropIns::default(),
             kafka_version: settings.kafka_version,
             images: &settings.images,
             problems: Vec::new(),

@@ -7,7 +7,7 @@ use super::installs;
 use super::reader::{Names, Notes, Reader};
 use super::stack::Stack;
 use super::{Model, Topic};
-use crate::script::{self, Created};
+use crate::script::{self, Created, Shell};
 use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
 
@@ -23,7 +23,7 @@ pub(super) fn scripts(
     let mut created = Created::default();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
         let content = reader.sources.file(*file).content().clone();
-        let parsed = script::parse_file(*file, &candidate.path, content.bytes());
+        let parsed = script::parse_source(&reader.sources, *file, &reader.drop_ins);
         model.all_scripts.push(*file);
         if !reader.files.is_executable(&candidate.path) {
             model.not_executable.insert(*file);
@@ -43,9 +43,18 @@ pub(super) fn scripts(
             || !script.docker_runs.is_empty()
             || !script.requests.is_empty()
             || !script.edits.is_empty();
+        let possible = match script::is_shell_script(&candidate.path) {
+            _ if script.edits.is_empty() && !reader.mentions(*file, &[".properties"]) => Vec::new(),
+            true => {
+                Shell::default().unrolled(script::text_of(*file, content.bytes()).slice()).possible_edits()
+            }
+            false => parsed.possible_edits(),
+        };
+        script.possible_edits = possible;
         let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
         notes.add(&candidate.path, speaks, what);
         if !speaks {
+            out.extend((!script.possible_edits.is_empty()).then_some(ScriptFile { folder, script }));
             continue;
         }
         model.scripts.push(*file);
@@ -58,7 +67,10 @@ pub(super) fn scripts(
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let lines = cloud_init::commands(&reader.sources, *file, "kafka-");
-        let mut script = lines.as_ref().map(|lines| Commands::of(&script::parse_words(lines.slice())));
+        let mut script = lines.as_ref().map(|lines| {
+            let parsed = script::parse_words(lines.slice());
+            Commands { possible_edits: parsed.possible_edits(), ..Commands::of(&parsed) }
+        });
         if let Some((lines, script)) = lines.zip(script.as_mut())
             && !reader.mentions(*file, &["write_files"])
             && follow(reader, model, &lines, script, names)
@@ -67,13 +79,28 @@ pub(super) fn scripts(
         }
         let edits = ansible::edits(reader, *file);
         if !edits.is_empty() {
-            script = Some(Commands { edits, ..Commands::default() });
+            script = Some(Commands { possible_edits: edits, ..Commands::default() });
         }
         out.extend(
             script.map(|script| ScriptFile { folder: path::parent(&candidate.path).to_owned(), script }),
         );
     }
     (out, created)
+}
+
+/// Opens the files in `NAME.service.d` beside each unit.
+pub(super) fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], notes: &mut Notes) {
+    if !candidates.iter().any(|(candidate, _)| candidate.path.ends_with(".service")) {
+        return;
+    }
+    for name in reader.files.listed(&|name| name.ends_with(".conf")) {
+        if let Some(unit) = script::unit_of_drop_in(&name).and_then(|unit| reader.sources.find(unit))
+            && let Ok(file) = reader.open(&name)
+        {
+            reader.drop_ins.entry(unit).or_default().push(file);
+            notes.add(&name, true, "a part of a systemd unit");
+        }
+    }
 }
 
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.
@@ -85,10 +112,11 @@ fn follow(
     names: &Names,
 ) -> bool {
     let may_install = (!script.starts.is_empty() || !script.formats.is_empty())
-        && (!script.edits.is_empty() || text.as_str().contains(".tgz"));
+        && (script.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"))
+            || text.as_str().contains(".tgz"));
     let installs = may_install && installs::find(reader, model, text, names);
     if installs {
-        (script.starts, script.formats, script.edits) = Default::default();
+        (script.starts, script.formats, script.possible_edits) = Default::default();
     }
     installs
 }
@@ -100,11 +128,14 @@ pub(super) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
         let runs = file.script.docker_runs.iter();
         let runs: Vec<_> =
             runs.filter(|run| run.network.as_ref().and_then(|n| n.known()) == Some("host")).collect();
+        let starts_inside = file.script.starts.iter().any(|start| start.host.is_some());
         for node in model.nodes.iter_mut().filter(|node| !runs.is_empty() && node.stack == Stack::SomeHost) {
             let is_its_folder = |volume: &Text| {
                 let source = volume.as_str().split(':').next().unwrap_or("");
                 let last = path::file_name(source.trim_end_matches('/'));
-                !last.is_empty() && node.folder.split('/').any(|part| part == last)
+                // A loop may mount one folder after the other.
+                let is_it = |part: &str| part == last || starts_inside && script::fits(last, part);
+                !last.is_empty() && node.folder.split('/').any(is_it)
             };
             let mut own = runs.iter().filter(|run| run.volumes.iter().any(is_its_folder));
             let Some(run) = own.next().filter(|_| path::is_below(&node.folder, &file.folder)) else {

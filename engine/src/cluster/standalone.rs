@@ -102,6 +102,7 @@ pub(super) fn node(
         starts: Vec::new(),
         sample: None,
         formatted_dirs: None,
+        is_written_by_script: false,
         missing_id: MissingId::Unknown,
         metas: Vec::new(),
         unformatted: Vec::new(),

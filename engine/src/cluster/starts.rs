@@ -1,7 +1,7 @@
 //! Property files with which scripts and systemd units start servers: `--override` changes a node's settings,
 //! one file may define several nodes, and a command may change the file first.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::commands::ScriptFile;
 use super::jaas_file::JaasFile;
@@ -12,7 +12,8 @@ use super::table::{NodeRef, Table};
 use super::{Model, gap};
 use crate::kafka::placeholder;
 use crate::kafka::setting::{Origin, Setting};
-use crate::script::{self, Edit, ServerStart};
+use crate::script::{self, Doubt, Edit, ServerStart};
+use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, path};
 use reading::text::{HOLE, Holes as _, Text};
 
@@ -29,20 +30,11 @@ pub(super) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
                 }
             }
         }
-        for edit in &script.script.edits {
-            let node = files.spoken_of(&script.folder, &edit.file);
-            if let Some(node) = node.and_then(|n| model.nodes.get_mut(n)) {
-                node.blur(&[edit]);
-            }
-            let added = edit.source.as_ref().filter(|_| appends(&reader.sources, edit));
-            let parts = added.into_iter().chain(edit.parts());
-            for at in parts.flat_map(|part| files.meant_by(&script.folder, part)) {
-                let Some(node) = model.nodes.get_mut(at) else { continue };
-                node.incomplete
-                    .get_or_insert_with(|| gap(edit.file.place(), "its lines are added to another file"));
-                node.known = Known::default();
-            }
-        }
+    }
+    let names_of_scripts =
+        model.all_scripts.iter().map(|file| path::file_name(reader.sources.name(*file))).collect();
+    for script in scripts {
+        edit(&mut model.nodes, &files, script, &names_of_scripts, &|node| by_node.contains_key(&node));
     }
     for (at, starts) in by_node {
         // An id that is only known when the script runs can have any value: as far as we know, this is then a
@@ -83,14 +75,68 @@ pub(super) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
     }
 }
 
-/// `cat extra.properties >> server.properties`
-fn appends(sources: &Sources, edit: &Edit) -> bool {
-    let place = edit.file.place();
-    sources
-        .file(place.file)
-        .bytes()
-        .get(..place.range().start)
-        .is_some_and(|before| before.trim_ascii_end().ends_with(b">>"))
+/// Makes unknown what a script may change in the files of nodes. The scripts that are `read` have a turn of their own.
+fn edit(
+    nodes: &mut Table<NodeRef, Node>,
+    files: &Files,
+    script: &ScriptFile,
+    read: &HashSet<&str>,
+    is_started: &dyn Fn(NodeRef) -> bool,
+) {
+    let edits = &script.script.possible_edits;
+    let configs = || script.script.starts.iter().filter_map(|start| start.config.as_ref());
+    let paths = edits.iter().flat_map(|edit| edit.source.iter().chain([&edit.file])).chain(configs());
+    let by_path: HashMap<&str, NodeRef> =
+        paths.filter_map(|path| Some((path.as_str(), files.spoken_of(&script.folder, path)?))).collect();
+    let node_at = |path: &Text| by_path.get(path.as_str()).copied();
+    for edit in edits {
+        let added = edit.source.as_ref().filter(|_| edit.appends);
+        for at in added.into_iter().chain(edit.parts()).flat_map(|part| files.meant_by(&script.folder, part))
+        {
+            let Some(node) = nodes.get_mut(at) else { continue };
+            node.incomplete
+                .get_or_insert_with(|| gap(edit.file.place(), "its lines are added to another file"));
+            node.known = Known::default();
+        }
+    }
+    for at in by_path.values().copied().collect::<BTreeSet<NodeRef>>() {
+        let started_as = configs().find(|config| node_at(config) == Some(at));
+        let is_it = |path: &Text| match (node_at(path), started_as) {
+            (None, Some(config)) => {
+                path.as_str().ends_with(".properties") && script::may_be_same(path.as_str(), config.as_str())
+            }
+            (node, _) => node == Some(at),
+        };
+        let counts = |edit: &&Edit| {
+            let is_own = is_it(&edit.file);
+            let is_read = edit.words.iter().take(2).any(|word| read.contains(path::file_name(word.as_str())));
+            if !edit.is_evident {
+                // Without a start behind it, another program more likely deploys the file than changes it.
+                return match started_as {
+                    Some(_) => is_own || !is_read,
+                    None => {
+                        is_own
+                            && matches!(
+                                edit.program(),
+                                "awk" | "gawk" | "perl" | "crudini" | "ed" | "ex" | "patch" | "sponge"
+                            )
+                    }
+                };
+            }
+            // The file that is here is the result of such a command, or one of several that are each checked.
+            let is_made = is_own
+                && started_as.is_none()
+                && !edit.changes
+                && edit.source.iter().all(|source| source.as_str().contains(".properties"));
+            let is_other_node = !is_own
+                && (node_at(&edit.file).is_some()
+                    || is_started(at) && configs().any(|config| config.as_str() == edit.file.as_str()));
+            !is_made && !is_other_node
+        };
+        if let Some(node) = nodes.get_mut(at) {
+            node.blur(&Doubt::about(is_it, edits.iter().filter(counts)));
+        }
+    }
 }
 
 /// The JAAS file that a script names. Unless it writes it itself, the longest end of its path that exists beside the script or the node's file counts.
@@ -156,13 +202,9 @@ impl Files {
             return only.into_iter().collect();
         }
         let own = path::file_name(path.as_str());
-        let fits = |name: &str| match own.split_once(HOLE).zip(own.rsplit_once(HOLE)) {
-            Some(((start, _), (_, end))) => name.starts_with(start) && name.ends_with(end),
-            None => name == own,
-        };
         let below = self.0.range(folder.to_owned()..).take_while(|(file, _)| file.starts_with(folder));
         below
-            .filter(|(file, _)| path::is_below(file, folder) && fits(path::file_name(file)))
+            .filter(|(file, _)| path::is_below(file, folder) && script::fits(own, path::file_name(file)))
             .map(|(_, node)| *node)
             .collect()
     }

@@ -73,8 +73,13 @@ impl<'m> Context<'m> {
 
     /// The commands of a script, systemd unit or makefile.
     pub(crate) fn script(&self, file: FileId) -> Script {
-        let source = self.sources.file(file);
-        script::parse_file(file, source.name(), source.bytes())
+        script::parse_source(self.sources, file, &self.model.drop_ins)
+    }
+
+    /// May a drop-in file have changed one of these settings of a unit?
+    pub(super) fn has_drop_in_with(&self, unit: FileId, keys: &[&str]) -> bool {
+        let mut files = self.model.drop_ins.get(&unit).into_iter().flatten();
+        files.any(|file| script::unit_sets(*file, self.sources.file(*file).bytes(), keys))
     }
 
     /// The node that a script or systemd unit starts with its file.

@@ -1,8 +1,10 @@
-//! Commands that write or change a file: `>`, `sed -i`, `tee`, `cp`.
+//! The commands that may write or change a file, for when its exact content cannot be worked out.
 
-use super::Command;
+use super::effect::{Effect, effects};
+use super::sed::Sed;
 use super::wrapper::program;
-use reading::source::path;
+use super::{Command, Disk, Input, Script, before_pipe, programs, starts_server};
+use reading::source::{Span, path};
 use reading::text::{HOLE, Text};
 
 /// A file that a command writes or changes.
@@ -18,9 +20,67 @@ pub struct Edit {
     pub words: Vec<Text>,
     /// The regular expressions for what it replaces.
     pub patterns: Vec<String>,
+    pub(crate) reach: Reach,
+    /// It adds to the end of the file.
+    pub(crate) appends: bool,
+    /// `sed … FILE > FILE`: the file is emptied before it is read.
+    pub(crate) empties_its_source: bool,
+    /// The command certainly writes, if it runs.
+    pub(crate) is_evident: bool,
+    /// It may not run, or at another time.
+    pub(crate) is_conditional: bool,
+}
+
+/// Which settings an edit may change.
+#[derive(Debug, Clone)]
+pub(crate) enum Reach {
+    /// Those that its words mention.
+    Mentioned,
+    /// It writes these lines.
+    Lines(Text),
+    /// The file or its source passes through these calls of `sed` and `envsubst`. A copy has none.
+    Filters(Vec<Vec<Text>>),
+    All,
+    /// It is a program that does not name the file.
+    Unseen,
 }
 
 impl Edit {
+    /// A change of `file` that concerns the settings which `words` mention.
+    pub(crate) fn new(file: Text, words: Vec<Text>) -> Edit {
+        let patterns = words.iter().filter_map(|word| replaced(word.as_str())).map(str::to_owned).collect();
+        Edit {
+            file,
+            source: None,
+            changes: true,
+            words,
+            patterns,
+            reach: Reach::Mentioned,
+            appends: false,
+            empties_its_source: false,
+            is_evident: true,
+            is_conditional: false,
+        }
+    }
+
+    /// The name of its program.
+    pub(crate) fn program(&self) -> &str {
+        self.words.first().map_or("", program)
+    }
+
+    /// Is it further down in the file of `place`?
+    pub(crate) fn follows(&self, place: Span) -> bool {
+        self.file.place().file == place.file && self.file.place().start > place.start
+    }
+
+    /// The lines with which it replaces all that was in the file.
+    pub(crate) fn content(&self) -> Option<&Text> {
+        match &self.reach {
+            Reach::Lines(text) if !self.appends => Some(text),
+            _ => None,
+        }
+    }
+
     /// True if the command may change the value of `key` in the file: it contains the key, the value, or part
     /// of the line to replace.
     #[must_use]
@@ -50,48 +110,118 @@ impl Edit {
     /// Is the command `sed`?
     #[must_use]
     pub fn is_sed(&self) -> bool {
-        self.words.first().is_some_and(|first| program(first) == "sed")
+        self.program() == "sed"
     }
 }
 
-/// The files that `command` writes, through `>`, `sed -i`, `tee` or `cp`.
-pub(super) fn edits(command: &Command) -> Vec<Edit> {
-    let Some((first, rest)) = command.words.split_first().filter(|_| !command.delegates) else {
-        return Vec::new();
-    };
-    let words = || command.words.iter().map(|w| w.text.clone()).collect();
-    let patterns =
-        || rest.iter().filter_map(|word| replaced(word.text.as_str())).map(str::to_owned).collect();
-    let mut names = rest.iter().map(|w| &w.text).filter(|t| !t.as_str().starts_with('-'));
-    let name = program(&first.text);
-    let reads = matches!(name, "sed" | "cat" | "grep" | "awk" | "tr");
-    let in_place = name == "sed"
-        && rest.iter().any(|w| w.text.as_str().starts_with("-i") || w.text.as_str() == "--in-place");
-    let last = names.next_back().cloned();
-    let edit = |file: Text, source: Option<Text>, changes: bool| Edit {
-        file,
-        source,
-        changes,
-        words: words(),
-        patterns: patterns(),
-    };
-    let mut found: Vec<Edit> = command
-        .writes
-        .iter()
-        .map(|file| edit(file.clone(), last.clone().filter(|_| reads), name != "cat"))
-        .collect();
-    if let Some(last) = last {
-        match name {
-            _ if in_place => found.push(edit(last, None, true)),
-            "tee" => found.push(edit(last, None, true)),
-            "cp" | "mv" | "install" => {
-                let source = names.next_back();
-                found.push(edit(copy_of(source, last), source.cloned(), false));
+impl Script {
+    /// The property files that it writes or changes.
+    #[must_use]
+    pub fn edits(&self) -> Vec<Edit> {
+        let mut found = Vec::new();
+        // `sed … FILE > next && mv next FILE`
+        let mut passing: Option<Edit> = None;
+        for mut edit in all(&self.commands).filter(|edit| edit.is_evident) {
+            if let Some(before) = passing.take_if(|before| {
+                !edit.changes
+                    && edit.source.as_ref().is_some_and(|source| source.as_str() == before.file.as_str())
+            }) {
+                edit = Edit { file: edit.file, ..before };
             }
-            _ => {}
+            if edit.file.as_str().trim_end().ends_with(".properties") {
+                found.push(edit);
+            } else if edit.changes {
+                passing = Some(edit);
+            }
         }
+        found
     }
-    found
+
+    /// All that it may do to any file. Once Kafka has started for the last time, only what it certainly writes counts.
+    pub(crate) fn possible_edits(&self) -> Vec<Edit> {
+        let starts = |command: &Command| programs::is_kafkas(command.program()) && starts_server(command);
+        let end = self.commands.iter().rposition(starts).unwrap_or(self.commands.len());
+        let (before, after) = self.commands.split_at(end);
+        all(before)
+            .chain(all(after).filter(|edit| edit.is_evident && edit.file.as_str().ends_with(".properties")))
+            .collect()
+    }
+}
+
+fn all(commands: &[Command]) -> impl Iterator<Item = Edit> {
+    (1..=commands.len()).filter_map(|end| commands.get(..end)).flat_map(|commands| {
+        commands.last().into_iter().flat_map(effects).filter_map(|effect| edit(commands, effect))
+    })
+}
+
+/// An effect of the last of `commands`.
+fn edit(commands: &[Command], effect: Effect<'_>) -> Option<Edit> {
+    /// A command has an edit for each file that it names, so they cannot all have all of its words.
+    const MOST_WORDS: usize = 200;
+    let command = commands.last()?;
+    let is_evident = effect.is_evident();
+    let words =
+        command.words.iter().take(if is_evident { MOST_WORDS } else { 2 }).map(|word| word.text.clone());
+    let new = |file: Text, reach: Reach| Edit {
+        reach,
+        is_evident,
+        is_conditional: command.is_conditional,
+        ..Edit::new(file, words.clone().collect())
+    };
+    Some(match effect {
+        Effect::Print { file, appends } => {
+            let (source, filters) = source(commands).unzip();
+            let reach = match filters {
+                Some(filters) => filters.filter(|_| !appends).map_or(Reach::All, Reach::Filters),
+                None => Disk::new(&[])
+                    .output(commands, &mut |_| None)
+                    .map_or(Reach::All, |file| Reach::Lines(file.text)),
+            };
+            let changes = appends || command.program() != "cat" || command.words.len() > 2;
+            let is_it = |source: &str| path::normalise(source) == path::normalise(file.as_str());
+            let empties_its_source = !appends && source.and_then(Text::known).is_some_and(is_it);
+            Edit { empties_its_source, source: source.cloned(), changes, appends, ..new(file, reach) }
+        }
+        Effect::Sed(file) if command.words.len() > MOST_WORDS => new(file.clone(), Reach::All),
+        Effect::Sed(file) => new(file.clone(), Reach::Filters(vec![words.clone().collect()])),
+        Effect::Copy { source, file } => {
+            Edit { source: Some(source.clone()), changes: false, ..new(file, Reach::Filters(Vec::new())) }
+        }
+        Effect::Spoil(file) => new(file, Reach::All),
+        Effect::Unseen if command.hosts.is_empty() => {
+            new(Text::hole(command.words.first()?.span), Reach::Unseen)
+        }
+        Effect::Unseen => return None,
+    })
+}
+
+/// The file from which the last of `commands` makes its output, and the filters on the way if all are understood.
+fn source(commands: &[Command]) -> Option<(&Text, Option<Vec<Vec<Text>>>)> {
+    let command = commands.last()?;
+    let (name, words) = (command.program(), command.arguments());
+    let files = match name {
+        "sed" => Sed::new(&words).files,
+        "tee" | "tr" | "envsubst" => Vec::new(),
+        "curl" | "wget" => {
+            words.iter().copied().filter(|word| word.as_str().ends_with(".properties")).collect()
+        }
+        _ if !programs::is_filter(name) => return None,
+        _ if command.input.is_some() => Vec::new(),
+        _ => words.iter().copied().filter(|word| !word.as_str().starts_with('-')).collect(),
+    };
+    let (file, filters) = match (files.last(), &command.input) {
+        (Some(file), _) => (*file, (files.len() == 1).then(Vec::new)),
+        (None, Some(Input::File(file))) => (file, Some(Vec::new())),
+        (None, Some(Input::Pipe)) => source(before_pipe(commands)?)?,
+        _ => return None,
+    };
+    let own = match name {
+        "sed" | "envsubst" => vec![command.words.iter().map(|word| word.text.clone()).collect()],
+        "cat" if words.len() == files.len() => Vec::new(),
+        "tee" | "curl" | "wget" => Vec::new(),
+        _ => return Some((file, None)),
+    };
+    Some((file, filters.map(|filters| [filters, own].concat())))
 }
 
 /// What an expression of `sed` replaces: `localhost:9092` in `s|localhost:9092|…|`.
@@ -99,15 +229,4 @@ fn replaced(expression: &str) -> Option<&str> {
     let rest = expression.strip_prefix('s')?;
     let sign = rest.chars().next().filter(char::is_ascii_punctuation)?;
     rest.get(1..)?.split(sign).next()
-}
-
-/// The file that `source` becomes. `target` is a folder if it ends with a slash, or lacks the extension of the source.
-pub(super) fn copy_of(source: Option<&Text>, mut target: Text) -> Text {
-    let name = source.map_or("", |source| path::file_name(source.as_str()));
-    let end = target.as_str().rsplit('/').next().unwrap_or_default();
-    if end.is_empty() || name.ends_with(".properties") && !end.contains(['.', HOLE]) {
-        let slash = if end.is_empty() { "" } else { "/" };
-        target.push_decoded(&format!("{slash}{name}"), target.place());
-    }
-    target
 }

@@ -1,6 +1,6 @@
 //! Here-documents: texts that a script writes to a file (`cat > server.properties <<EOF`).
 
-use super::{parse_words, text_of};
+use super::{parse, text_of};
 use reading::hash::HashMap;
 use reading::source::FileId;
 use reading::text::{Slice, Text, Use};
@@ -8,7 +8,7 @@ use reading::text::{Slice, Text, Use};
 /// A text that a script writes.
 #[derive(Debug)]
 pub struct HereDocument {
-    /// Variables that the script sets once, to a known value, are replaced as the shell does; all others are holes.
+    /// Variables whose value is certain at that point are replaced as the shell does; all others are holes.
     pub text: Text,
     /// It is added to the end of a file.
     pub is_appended: bool,
@@ -26,7 +26,7 @@ pub fn here_documents(file: FileId, bytes: &[u8]) -> Vec<HereDocument> {
 #[must_use]
 pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
     let lines: Vec<Slice<'_>> = script.split(b'\n').collect();
-    let mut variables: Option<HashMap<String, Option<Text>>> = None;
+    let mut expanded = None;
     let mut out = Vec::new();
     let mut at = 0;
     while let Some(line) = lines.get(at) {
@@ -46,10 +46,14 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
             if start.is_literal {
                 text.push_slice(line, |e| e);
             } else {
-                let known = variables.get_or_insert_with(|| variables_of(script));
-                expand(line, known, &mut text);
+                expand(line, &HashMap::default(), &mut text);
             }
             text.push_decoded("\n", line.span());
+        }
+        if text.known().is_none() {
+            let offset = line.bounds().end + 1 - script.bounds().start;
+            let known = expanded.get_or_insert_with(|| parse::documents(script)).remove(&offset);
+            text = known.unwrap_or(text).placed(line.span());
         }
         let is_appended = [">>", "tee -a"].iter().any(|sign| line.as_str().contains(sign));
         out.push(HereDocument { text, is_appended, command: line.as_str().to_owned() });
@@ -87,20 +91,10 @@ fn start(line: &str) -> Option<Start<'_>> {
     let rest = rest.strip_prefix('-').unwrap_or(rest).trim_start();
     let quote = rest.chars().next().filter(|c| matches!(c, '\'' | '"' | '\\'));
     let rest = rest.trim_start_matches(['\'', '"', '\\']);
-    let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
+    let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && !"_-.".contains(c)).unwrap_or(rest.len());
     let end =
         rest.get(..length).filter(|end| end.starts_with(|c: char| c.is_ascii_alphabetic() || c == '_'))?;
     Some(Start { end, cuts_tabs, is_literal: quote.is_some() })
-}
-
-/// The variables that the script sets; `None` for one with several or unknown values.
-fn variables_of(script: Slice<'_>) -> HashMap<String, Option<Text>> {
-    let mut out: HashMap<String, Option<Text>> = HashMap::default();
-    for (name, value) in parse_words(script).commands.iter().flat_map(|c| &c.assignments) {
-        let value = Some(value.clone()).filter(|value| value.known().is_some());
-        out.entry(name.as_str().to_owned()).and_modify(|known| *known = None).or_insert(value);
-    }
-    out
 }
 
 /// Replaces `$NAME` and `${NAME}`; any other expansion is unknown.
@@ -174,7 +168,10 @@ mod tests {
             ("ID=7\ncat > a <<EOF\nx=$ID ${ID} $OTHER $(hostname) \\$ID $\nEOF", "x=7 7 ? ? $ID $\n"),
             ("ID=7\ncat > a <<'EOF'\nx=$ID\nEOF", "x=$ID\n"),
             ("tee a <<-END\n\tx=1\n\tEND", "x=1\n"),
-            ("ID=1\nID=2\ncat <<EOF\nx=$ID\nEOF", "x=?\n"),
+            ("ID=1\nID=2\ncat <<EOF\nx=$ID\nEOF", "x=2\n"),
+            ("ID=1\nread ID\ncat <<EOF\nx=$ID\nEOF", "x=?\n"),
+            ("f() {\ncat <<EOF\nx=$ID\nEOF\n}\nID=1; f", "x=1\n"),
+            ("f() {\ncat <<EOF\nx=$1\nEOF\n}\nf 1; f 2", "x=?\n"),
             ("cat <<< word\n# cat <<EOF\ncat <<EOF\nno end", ""),
         ] {
             let all: Vec<String> = here_documents(FileId(0), script.as_bytes())

@@ -11,17 +11,23 @@ mod argparse;
 mod calls;
 mod disk;
 mod docker_run;
+mod doubt;
 mod edit;
+mod effect;
 mod heredoc;
 mod kafka_tools;
 mod keytool;
 mod makefile;
 mod node_id;
 mod parse;
+mod paths;
+mod print;
+mod programs;
 mod quadlet;
 mod requests;
 mod run_options;
 mod scram;
+mod sed;
 mod topics;
 mod unit;
 mod wrapper;
@@ -31,16 +37,19 @@ pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
 pub use calls::Call;
 pub use disk::{Disk, File, Original};
 pub use docker_run::{DockerRun, late_option};
+pub(crate) use doubt::Doubt;
 pub use edit::Edit;
+pub(crate) use edit::Reach;
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
 pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start};
 pub use keytool::Certificate;
+pub(crate) use paths::{fits, may_be_same};
 pub use requests::Request;
 pub use scram::ScramUser;
 pub use writes::Created;
 
 use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span, is_makefile};
+use reading::source::{FileId, Sources, Span, is_makefile, path};
 use reading::text::{Base, Encoding, Slice, Text};
 
 /// How many calls of `kafka-storage random-uuid` are looked at.
@@ -73,9 +82,9 @@ pub struct Command {
     pub span: Span,
     /// The files that its output goes to.
     pub writes: Vec<Text>,
-    /// Its output is added to the end of the first of them.
+    /// Its output is added to the end of its file.
     pub appends: bool,
-    /// What it reads. Only known if the [`Shell`] repeats commands.
+    /// What it reads. A text is only known if the [`Shell`] repeats commands.
     pub input: Option<Input>,
     /// It only starts other commands (`ssh`, `docker exec`, `bash -c`), which are also in the list.
     pub delegates: bool,
@@ -87,6 +96,40 @@ pub struct Command {
     pub is_repeated: bool,
     /// The parser leaves it out in the end.
     pub(crate) is_skipped: bool,
+    output: Output,
+    /// How many `$(…)` are around it.
+    substitutions: u32,
+    /// In a systemd unit: the first sign in it that only a shell would understand.
+    pub(crate) shell_sign: Option<Text>,
+}
+
+/// The standard output of a command.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum Output {
+    /// That of the commands around it.
+    #[default]
+    Inherited,
+    Pipe,
+    /// This one of the files that it writes.
+    File(usize),
+}
+
+impl Output {
+    fn file(self, writes: &[Text]) -> Option<&Text> {
+        if let Output::File(at) = self { writes.get(at) } else { None }
+    }
+}
+
+/// The commands up to the one whose output the last of `commands` reads.
+fn before_pipe(commands: &[Command]) -> Option<&[Command]> {
+    const LONGEST_PIPELINE: usize = 32;
+    let (last, before) = commands.get(commands.len().saturating_sub(LONGEST_PIPELINE)..)?.split_last()?;
+    // `… | sudo tee "$(pwd)/file"`
+    let is_part = |other: &Command| {
+        other.substitutions > last.substitutions || other.delegates && other.span.contains(last.span)
+    };
+    let end = before.iter().rposition(|other| !is_part(other))?;
+    before.get(..=end).filter(|before| before.last().is_some_and(|writer| writer.output == Output::Pipe))
 }
 
 /// The standard input of a command.
@@ -101,6 +144,15 @@ pub enum Input {
 }
 
 impl Command {
+    /// The name of its program, without the folder. Empty if it only has assignments.
+    pub(crate) fn program(&self) -> &str {
+        self.words.first().map_or("", |word| wrapper::program(&word.text))
+    }
+
+    fn arguments(&self) -> Vec<&Text> {
+        self.words.iter().skip(1).map(|word| &word.text).collect()
+    }
+
     /// The value of the first option with this name: `--name value` or `--name=value`.
     #[must_use]
     pub fn value(&self, option: &str) -> Option<Slice<'_>> {
@@ -141,6 +193,12 @@ impl Shell<'_> {
         topics::one_by_one(parse::run(text, self), text, self)
     }
 
+    /// The commands of `text`, repeated unless that takes too long.
+    pub(crate) fn unrolled(self, text: Slice<'_>) -> Script {
+        let script = Shell { repeats: true, ..self }.words(text);
+        if script.commands.is_empty() { Shell { repeats: false, ..self }.words(text) } else { script }
+    }
+
     /// See [`parse_argv`].
     #[must_use]
     pub fn argv(self, words: &[Text]) -> Script {
@@ -153,7 +211,7 @@ impl Shell<'_> {
 /// Parses a shell script, a systemd unit, a Quadlet or a makefile, which its `name` tells.
 #[must_use]
 pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
-    if name.ends_with(".service") {
+    if name.ends_with(".service") || unit_of_drop_in(name).is_some() {
         parse_unit(file, bytes)
     } else if name.ends_with(".container") {
         let words = quadlet::command(name, text_of(file, bytes).slice());
@@ -196,10 +254,33 @@ pub fn parse_health_test(words: &[Text]) -> Script {
 /// Parses a systemd unit.
 #[must_use]
 pub fn parse_unit(file: FileId, bytes: &[u8]) -> Script {
-    let text = text_of(file, bytes);
-    let mut script = parse::run(unit::script(text.slice()).slice(), Shell::default());
-    script.comments = comment_lines(file, bytes);
-    script
+    Script { comments: comment_lines(file, bytes), ..unit::script(&[text_of(file, bytes)]) }
+}
+
+/// Like [`parse_file`]. A unit goes on in its `drop_ins`.
+pub(crate) fn parse_source(sources: &Sources, file: FileId, drop_ins: &DropIns) -> Script {
+    let Some(others) = drop_ins.get(&file) else {
+        return parse_file(file, sources.name(file), sources.file(file).bytes());
+    };
+    let all = || std::iter::once(&file).chain(others).map(|file| (*file, sources.file(*file).bytes()));
+    let texts: Vec<Text> = all().map(|(file, bytes)| text_of(file, bytes)).collect();
+    Script {
+        comments: all().flat_map(|(file, bytes)| comment_lines(file, bytes)).collect(),
+        ..unit::script(&texts)
+    }
+}
+
+/// Does a unit or a drop-in file have one of these settings?
+pub(crate) fn unit_sets(file: FileId, bytes: &[u8], keys: &[&str]) -> bool {
+    unit::settings(text_of(file, bytes).slice()).iter().any(|(key, _)| keys.contains(&key.as_str()))
+}
+
+/// The drop-in files of the units that have some, in the order in which systemd reads them.
+pub(crate) type DropIns = HashMap<FileId, Vec<FileId>>;
+
+/// `kafka.service` for `kafka.service.d/override.conf`.
+pub(crate) fn unit_of_drop_in(name: &str) -> Option<&str> {
+    path::parent(name).strip_suffix(".d").filter(|unit| unit.ends_with(".service") && name.ends_with(".conf"))
 }
 
 /// The lines of a unit or a Dockerfile that only have a comment.
@@ -289,10 +370,16 @@ impl Script {
         words.rfind(is_it).filter(|word| word.random_uuid).map(|word| word.span)
     }
 
-    /// The variables whose values are unknown at the end, if they are in the environment: `export` in a branch, and `NAME=…` without it.
+    /// The variables whose values are unknown at the end, if they are in the environment: `export` in a branch, `NAME=…` without it, `read` and `unset`.
     pub fn uncertain(&self) -> impl Iterator<Item = &Text> {
         let mut last: HashMap<&str, (&Text, bool)> = HashMap::default();
-        for command in self.commands.iter().filter(|c| c.is_export || c.words.is_empty()) {
+        for command in &self.commands {
+            if matches!(command.program(), "read" | "unset") {
+                last.extend(command.arguments().into_iter().map(|name| (name.as_str(), (name, false))));
+            }
+            if !command.is_export && !command.words.is_empty() {
+                continue;
+            }
             let is_certain = command.is_export && !command.is_conditional;
             last.extend(command.assignments.iter().map(|(name, _)| (name.as_str(), (name, is_certain))));
         }
@@ -348,29 +435,6 @@ impl Script {
     #[must_use]
     pub fn server_starts(&self) -> Vec<ServerStart> {
         self.commands.iter().filter_map(kafka_tools::server_start).collect()
-    }
-
-    /// The property files that it writes or changes.
-    #[must_use]
-    pub fn edits(&self) -> Vec<Edit> {
-        let is_config = |e: &Edit| e.file.as_str().trim_end().ends_with(".properties");
-        let mut found = Vec::new();
-        // `sed … FILE > next && mv next FILE`
-        let mut passing: Option<Edit> = None;
-        for mut edit in self.commands.iter().flat_map(edit::edits) {
-            if let Some(before) = passing.take_if(|before| {
-                !edit.changes
-                    && edit.source.as_ref().is_some_and(|source| source.as_str() == before.file.as_str())
-            }) {
-                edit = Edit { file: edit.file, ..before };
-            }
-            if is_config(&edit) {
-                found.push(edit);
-            } else if edit.changes {
-                passing = Some(edit);
-            }
-        }
-        found
     }
 
     /// The calls of `docker run` and `podman run`.

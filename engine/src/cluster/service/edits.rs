@@ -1,17 +1,19 @@
 //! The property file with which a container's command starts Kafka, after the commands of its Dockerfile and its own have changed it.
 
 use super::container::{Container, below};
+use super::files::config_file;
 use super::program;
-use crate::cluster::edited;
 use crate::cluster::node::Node;
 use crate::cluster::reader::Reader;
+use crate::cluster::{edited, gap, standalone};
 use crate::image::Family;
 use crate::image::dockerfile::Built;
 use crate::image::reference::Reference;
 use crate::kafka::placeholder;
 use crate::kafka::version::VersionSet;
-use crate::script::{self, Command, Disk, Format, Original, Script, ServerStart, Shell};
+use crate::script::{self, Command, Disk, Doubt, Edit, Format, Original, Script, ServerStart};
 use reading::compose::{Mount, MountSource};
+use reading::properties::Properties;
 use reading::source::{Span, path};
 use reading::text::Text;
 
@@ -80,6 +82,55 @@ pub(super) fn follow(
     Some(start)
 }
 
+/// If the commands cannot be followed: gives the node the settings with which the file at `path` begins, apart from those in doubt.
+pub(super) fn approximate(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, path: &Text) {
+    let (own, name) = (program::possible_edits(reader, container), path.as_str());
+    let mut written = own
+        .iter()
+        .enumerate()
+        .filter(|(_, edit)| edit.file.as_str() == name)
+        .filter_map(|(at, edit)| Some((at, edit.content()?)));
+    if let (Some((at, text)), None) = (written.next(), written.next())
+        && let Some(parsed) = edited::parse(text).filter(|parsed| !parsed.properties.is_empty())
+        && container.mount_at(name).is_none()
+    {
+        reader.comments.extend(&parsed.comments);
+        node.replace_settings(standalone::settings(&parsed, Text::clone));
+        return node.blur(&Doubt::after(&own, at, |_| false));
+    }
+    let of_build: Vec<Edit> = container.built.iter().flat_map(Built::edits).collect();
+    // The file may be created from another one.
+    let sources = of_build
+        .iter()
+        .chain(&own)
+        .filter(|edit| edit.file.as_str() == name)
+        .filter_map(|edit| edit.source.as_ref());
+    let mounted = [path]
+        .into_iter()
+        .chain(sources)
+        .find_map(|path| Some((container.mount_at(path.as_str())?, path.as_str())));
+    if let Some((mount, origin)) = mounted {
+        let file = config_file(reader, node, mount, origin);
+        (node.settings, node.incomplete) = (file.settings, file.incomplete);
+        let is_fixed = mount.read_only && origin == name;
+        let edits = of_build.iter().filter(|edit| edit.follows(mount.target.span())).chain(&own);
+        node.blur(&Doubt::about_path(origin, edits.filter(|edit| edit.is_evident || !is_fixed)));
+    } else if let Some(sample) = strimzis_sample(node, container, path) {
+        edited::apply(node, &sample, path.span(), Text::clone);
+        node.blur(&Doubt::about_path(name, &own));
+    } else {
+        node.incomplete = Some(gap(path.span(), format!("{name} is inside the image")));
+    }
+}
+
+/// Kafka's sample file, which Strimzi's image has as it is (strimzi-kafka-operator `docker-images/kafka-based`).
+fn strimzis_sample(node: &Node, container: &Container<'_>, path: &Text) -> Option<Properties> {
+    container
+        .reference()
+        .filter(|image| container.built.is_none() && image.as_str().contains("strimzi/kafka"))?;
+    edited::parse(&edited::sample(path.known()?, node.versions, path.span())?)
+}
+
 /// The commands that run before Kafka starts. An entrypoint may get the command for that as its arguments, and end with `exec "$@"`.
 fn before_start(script: &Script) -> Option<&[Command]> {
     fn program(command: &Command) -> Option<&Text> {
@@ -102,12 +153,7 @@ pub(in crate::cluster) fn build(disk: &mut Disk, built: &Built, original: &mut O
     };
     for run in &built.runs {
         disk.enter(&run.folder);
-        // `RUN ["sed", …]`
-        if run.text.as_str().starts_with("[\"") && run.text.as_str().contains("config") {
-            disk.lose();
-        }
-        let script =
-            Shell { variables: &run.variables, has_no_others: false, repeats: true }.words(run.text.slice());
+        let script = run.script();
         let ends = 1..=script.commands.len();
         ends.filter_map(|end| script.commands.get(..end)).for_each(|commands| disk.run(commands, original));
         disk.forget(|path| is_copied_after(path, run.text.span()));

@@ -13,7 +13,6 @@ use crate::image::{ConfigFile, Environment, Family};
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
 use crate::kafka::version::VersionSet;
 use crate::kafka::{pem, placeholder};
-use crate::script;
 use crate::script::Certificate;
 use reading::compose::{Mount, MountSource, Problem, Project, Variable};
 use reading::jinja::{self, Syntax};
@@ -199,30 +198,4 @@ pub(super) fn text_at(reader: &mut Reader<'_>, container: &Container<'_>, path: 
         MountSource::Content(text) => text.clone(),
         _ => return None,
     })
-}
-
-/// The settings that the container's command writes to `path` as a here-document, if it does nothing else with the file but use it.
-pub(super) fn written_file(
-    reader: &mut Reader<'_>,
-    container: &Container<'_>,
-    path: &str,
-) -> Option<KafkaSettings> {
-    let word = container.words.iter().find(|word| word.as_str().contains("<<"))?;
-    let names_it = |line: &str| line.split([' ', '>', '<', '"', '\'']).any(|part| part == path);
-    let written = script::written_to(word.slice(), path)?;
-    let uses_it = |line: &str| ["kafka-storage", "kafka-server-start"].iter().any(|tool| line.contains(tool));
-    let text = word.as_str().replace("\\\n", " ");
-    let is_changed = text.lines().filter(|line| names_it(line) && !uses_it(line)).nth(1).is_some();
-    if is_changed {
-        return None;
-    }
-    let parsed = properties::parse_text(written.slice());
-    reader.comments.extend(&parsed.comments);
-    // A variable on a line of its own may stand for any settings.
-    if parsed.properties.iter().any(|property| property.key.known().is_none()) {
-        return None;
-    }
-    let mut settings = KafkaSettings::default();
-    parsed.properties.into_iter().for_each(|p| settings.set(setting(p.key, p.value, Origin::File)));
-    Some(settings)
 }

@@ -16,23 +16,22 @@ mod tools;
 use super::client::{Client, Tool, Topic};
 use super::commands::{self, Commands, ScriptFile};
 use super::entry::Entry;
+use super::gap;
 use super::neighbour::Neighbour;
 use super::node::{Known, Node};
 use super::reader::Reader;
 use super::stack::Stack;
 use super::table::ServiceRef;
-use super::{edited, gap};
 use crate::image::dockerfile::Built;
 use crate::image::{self, Environment, Family, Image, MissingId, variable};
 use crate::kafka::cluster_id::{ClusterId, IdValue};
 use crate::kafka::setting::{KafkaSettings, Origin, Setting};
-use crate::script::{Edit, Request, ScramUser};
+use crate::script::{Doubt, Request, ScramUser};
 use container::Container;
 pub(super) use edits::build;
-use files::{certificate, config_file, config_mount, jaas_file, server_mount, stays_empty, written_file};
+use files::{certificate, config_file, config_mount, jaas_file, server_mount, stays_empty};
 pub(super) use neighbour::options;
-use reading::compose::{Project, Service, Variable};
-use reading::properties::Properties;
+use reading::compose::{Problem, Project, Service, Variable};
 use reading::source::FileId;
 use reading::text::Text;
 use run::{Program, Run};
@@ -95,6 +94,7 @@ pub(super) fn read(
             node.image_known = false;
         }
         if let Some(node) = &mut out.node {
+            reader.problems.extend(container.built.as_ref().and_then(Built::gap).map(Problem::NotSeen));
             node.jaas = jaas_file(reader, &container, &environment).map(Box::new);
             files::use_bitnamis_jaas_file(reader, &container, node);
             node.certificate = certificate(reader, &container, node).map(Box::new);
@@ -177,6 +177,7 @@ fn node(
         starts: Vec::new(),
         sample: None,
         formatted_dirs: None,
+        is_written_by_script: false,
         missing_id: MissingId::Unknown,
         metas: Vec::new(),
         unformatted: Vec::new(),
@@ -203,6 +204,9 @@ fn node(
             gap(service.name.span(), "it has no image, so it only adds to a service in another file")
         });
     }
+    // Pods are meant to differ, and their ids are worked out for each of them.
+    node.is_written_by_script =
+        run.program == Program::Server && !run.script.edits.is_empty() && !project.is_manifest;
     node.settings.shrink();
     for format in &run.script.formats {
         node.cluster_ids.extend(commands::cluster_id(format));
@@ -218,7 +222,7 @@ fn by_hand(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, 
     let Some(start) = followed.as_ref().or(run.script.starts.last()) else { return false };
     match &start.config {
         _ if followed.is_some() => {}
-        Some(path) => read_config(reader, node, container, run, path),
+        Some(path) => edits::approximate(reader, node, container, path),
         None => {
             node.incomplete =
                 Some(gap(start.span, "the start command does not say which configuration file it uses"))
@@ -228,37 +232,6 @@ fn by_hand(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, 
         node.settings.set(setting(key.clone(), value.clone(), Origin::Override));
     }
     true
-}
-
-/// Reads the file at `path`. What commands may change in it is unknown.
-fn read_config(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, run: &Run, path: &Text) {
-    if let Some(settings) = written_file(reader, container, path.as_str()) {
-        node.settings = settings;
-        return;
-    }
-    let of_build = container.built.iter().flat_map(Built::edits).collect::<Vec<_>>();
-    let is_its = |edit: &&Edit| edit.file.as_str() == path.as_str();
-    let edits: Vec<&Edit> = of_build.iter().chain(&run.script.edits).filter(is_its).collect();
-    // The file may be created from another one.
-    let mut paths = [path].into_iter().chain(edits.iter().filter_map(|edit| edit.source.as_ref()));
-    if let Some((mount, path)) = paths.find_map(|path| Some((container.mount_at(path.as_str())?, path))) {
-        let file = config_file(reader, node, mount, path.as_str());
-        (node.settings, node.incomplete) = (file.settings, file.incomplete);
-    } else if let Some(sample) = strimzis_sample(node, container, path) {
-        edited::apply(node, &sample, path.span(), Text::clone);
-    } else {
-        node.incomplete = Some(gap(path.span(), format!("{} is inside the image", path.as_str())));
-        return;
-    }
-    node.blur(&edits);
-}
-
-/// Kafka's sample file, which Strimzi's image has as it is (strimzi-kafka-operator `docker-images/kafka-based`).
-fn strimzis_sample(node: &Node, container: &Container<'_>, path: &Text) -> Option<Properties> {
-    container
-        .reference()
-        .filter(|image| container.built.is_none() && image.as_str().contains("strimzi/kafka"))?;
-    edited::parse(&edited::sample(path.known()?, node.versions, path.span())?)
 }
 
 /// A custom image with an unknown start script, so it is unclear what it does with the variables.
@@ -312,6 +285,7 @@ fn by_entrypoint(
             return false;
         }
     }
+    let doubt = mount.as_ref().map(|(_, path)| Doubt::about_path(path, &run.script.edits));
     let file = mount.map(|(mount, path)| config_file(reader, node, mount, &path));
     let started = image::start(image::Container {
         family,
@@ -327,6 +301,7 @@ fn by_entrypoint(
     }
     node.settings = started.settings;
     node.incomplete = started.incomplete;
+    doubt.iter().for_each(|doubt| node.blur(doubt));
     node.cluster_ids.extend(started.cluster_id.map(|id| match (&id.value, run.script.random_id) {
         (IdValue::Unknown, Some(span)) => ClusterId { value: IdValue::Random, span, ..id },
         _ => id,

@@ -7,7 +7,7 @@ use crate::cluster::commands::Commands;
 use crate::cluster::gap;
 use crate::cluster::reader::Reader;
 use crate::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint};
-use crate::script::{self, Command, Script, Shell};
+use crate::script::{self, Command, Edit, Script, Shell};
 use reading::compose::{Gap, MountSource};
 use reading::source::path;
 use reading::text::{Holes as _, Text};
@@ -56,6 +56,14 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
 /// The same commands, with those of a loop for each item, and those of a function for each call.
 pub(super) fn unrolled(reader: &mut Reader<'_>, container: &Container<'_>) -> Script {
     Look::all(reader, container, true).1
+}
+
+/// All that these commands may do to files.
+pub(super) fn possible_edits(reader: &mut Reader<'_>, container: &Container<'_>) -> Vec<Edit> {
+    let script = unrolled(reader, container);
+    // Repeating them may have taken too long.
+    let is_whole = script.commands.iter().any(script::starts_server);
+    if is_whole { script } else { Look::all(reader, container, false).1 }.possible_edits()
 }
 
 /// The variables in `A=b /etc/kafka/docker/run` and `env A=b /etc/kafka/docker/run`.
@@ -137,7 +145,7 @@ impl Look<'_, '_, '_> {
 
     fn at(&mut self, script: Script, depth: u32) -> Program {
         let mut program = Program::Idle;
-        for command in script.commands {
+        for mut command in script.commands {
             let is_function =
                 command.words.first().is_some_and(|w| script.functions.contains(w.text.as_str()));
             let mut does = if is_function { Program::Idle } else { of_command(&command) };
@@ -149,12 +157,12 @@ impl Look<'_, '_, '_> {
                 self.more_variables =
                     Some(gap(file.span(), "the file that its command reads may export more variables"));
             }
-            self.seen.commands.push(Command {
-                delegates: command.delegates || inner.is_some() && command.assignments.is_empty(),
-                ..command
-            });
+            command.delegates |= inner.is_some() && command.assignments.is_empty();
+            self.seen.commands.push(command);
             if let Some(inner) = inner {
-                let inner = self.in_shell(|shell| shell.words(inner.slice()));
+                let inner = self.in_shell(|shell| {
+                    if shell.repeats { shell.unrolled(inner.slice()) } else { shell.words(inner.slice()) }
+                });
                 does = self.at(inner, depth + 1);
             }
             // After a tool that queries a cluster, no one starts a server of it.

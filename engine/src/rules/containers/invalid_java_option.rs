@@ -65,7 +65,7 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
         let named = java_home(&String::from_utf8_lossy(source.bytes())).or_else(|| java_of_unit(cx, *file));
         let java = named.or(node.map(java_of)).unwrap_or(0);
         let mut options = script.exports().filter(|(name, _)| jvm::VARIABLES.contains(&name.as_str()));
-        let is_whole = jvm::shows_all_variables(source);
+        let is_whole = jvm::shows_all_variables(cx, *file);
         let variable = |name: &str| {
             script
                 .exports()

@@ -2,8 +2,8 @@
 
 use crate::cluster::Node;
 use crate::image::Family;
-use crate::rules::OneNode;
-use reading::source::File;
+use crate::rules::{Context, OneNode};
+use reading::source::FileId;
 use reading::text::{Slice, Text};
 
 /// The variables that `kafka-run-class.sh`, `kafka-server-start.sh` and Java itself read.
@@ -33,14 +33,15 @@ pub(in crate::rules) fn all_options(cx: &OneNode<'_>) -> Option<Vec<Text>> {
     }
     let [start] = node.starts.as_slice() else { return None };
     let is_option = |(name, _): &&(Text, Text)| VARIABLES.contains(&name.as_str());
-    shows_all_variables(cx.sources.file(start.span.file)).then(|| {
+    shows_all_variables(cx, start.span.file).then(|| {
         cx.script(start.span.file).exports().filter(is_option).map(|(_, value)| value.clone()).collect()
     })
 }
 
 /// Only a unit does, unless it reads more from a file. A script inherits variables.
-pub(in crate::rules) fn shows_all_variables(file: &File) -> bool {
-    file.name().ends_with(".service") && !String::from_utf8_lossy(file.bytes()).contains("EnvironmentFile=")
+pub(in crate::rules) fn shows_all_variables(cx: &Context<'_>, file: FileId) -> bool {
+    cx.sources.name(file).ends_with(".service")
+        && cx.script(file).commands.iter().all(|command| command.program() != ".")
 }
 
 /// Each option, without the quotes that Compose keeps in a list.

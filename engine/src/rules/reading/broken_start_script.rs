@@ -15,7 +15,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Ok(text) = std::str::from_utf8(source.bytes()) else { continue };
         let mut found = lost_options(*file, text);
         if source.name().ends_with(".service") {
-            found.extend(background(*file, text));
+            let is_replaced = cx.has_drop_in_with(*file, &["ExecStart", "Type", "RemainAfterExit"]);
+            found.extend(background(*file, text).filter(|_| !is_replaced));
             found.extend(without_zookeeper(cx, *file, text));
         }
         for mut finding in found {
@@ -92,7 +93,7 @@ fn lost_options(file: FileId, text: &str) -> Vec<Diagnostic> {
 fn background(file: FileId, text: &str) -> Option<Diagnostic> {
     let starts =
         |(key, value, _): &(&str, &str, usize)| *key == "ExecStart" && value.contains("kafka-server-start");
-    let (_, command, from) = settings(text).find(starts)?;
+    let (_, command, from) = settings(text).filter(starts).last()?;
     let kind = settings(text).filter(|(key, ..)| *key == "Type").last();
     let type_of = kind.map_or("simple", |(_, value, _)| value);
     let remains = settings(text)

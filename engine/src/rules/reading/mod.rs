@@ -13,6 +13,7 @@ mod program_yaml;
 mod properties;
 mod setting_as_java_property;
 mod setting_not_passed;
+mod shell_signs;
 mod shell_variable_in_manifest;
 mod start_arguments;
 mod template_among_services;
@@ -34,6 +35,8 @@ pub(super) const CHECKS: &[Check] = &[
     file(values::in_file, &[KL013]),
     run(crlf_script::check, &[KL016]),
     run(broken_start_script::check, &[KL017]),
+    run(shell_signs::in_scripts, &[KL017]),
+    node(shell_signs::in_container, &[KL017]),
     run(start_arguments::in_scripts, &[KL017]),
     project(start_arguments::in_containers, &[KL017]),
     run(setting_not_passed::check, &[KL018]),

@@ -5,10 +5,13 @@ use std::collections::BTreeMap;
 
 use crate::cluster::{ClusterRef, Node, ProjectRef};
 use crate::diagnostic::{Code, Diagnostic};
+use crate::kafka::setting::Origin;
 use crate::rules::{OneNode, Sink, WholeRun, join_names};
+use crate::secret::is_secret_key;
 use reading::compose::Problem;
 use reading::hash::HashSet;
 use reading::source::{ReadError, Span};
+use reading::text::HOLE;
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
@@ -28,6 +31,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut implied: BTreeMap<(&str, &str), Vec<Place<'_>>> = BTreeMap::new();
     for (c, cluster) in cx.clusters() {
         for node in cx.nodes(cluster) {
+            out.extend(left_to_script(node).map(|finding| finding.cluster(c)));
             if let Some(image) = node.unknown_image {
                 images.entry(cx.sources.text(image)).or_default().push((c, node, image));
             }
@@ -134,6 +138,20 @@ const FINISHED: &str =
 
 fn finding(span: Span, message: String) -> Diagnostic {
     Diagnostic::new(Code::KL903, span, message).label("not seen").help(SKIPPED)
+}
+
+/// The unknown values in a file that a script writes. Secrets are meant to come from elsewhere.
+fn left_to_script(node: &Node) -> Option<Diagnostic> {
+    (node.is_written_by_script && node.incomplete.is_none()).then_some(())?;
+    let own = node.settings.iter().filter(|s| s.origin == Origin::File && !is_secret_key(s.key()));
+    let mut unknown = own.filter_map(|s| Some((s, s.value.as_str().find(HOLE)?)));
+    let (first, at) = unknown.next()?;
+    let what = match unknown.next() {
+        None => format!("{} of {} is", first.key(), node.name),
+        Some(_) => format!("{} and other settings of {} are", first.key(), node.name),
+    };
+    let place = first.value.slice().range(at..at + HOLE.len_utf8()).span();
+    Some(finding(place, format!("{what} only known when the script runs")).node(&node.name))
 }
 
 /// An unknown image, with the nodes that run it.

@@ -1,31 +1,24 @@
 //! What is in the files that a script writes and changes, command by command.
 //!
-//! Only `echo`, `printf`, `cat`, `tee`, `cp`, `sed` and `envsubst` are followed. A file is unknown once another command names it, or one that
-//! may not run changes it. After another script, all files are.
+//! A file stays known as long as each command certainly runs, and its [`Effect`] on that file is understood.
 
-mod print;
-mod sed;
-
-use super::edit::copy_of;
+use super::effect::{Effect, effects};
 use super::heredoc::expand;
-use super::wrapper::{is_name, program};
-use super::{Command, Input};
+use super::paths::{is_pattern, is_same, is_vague, may_be_same};
+use super::sed::Sed;
+use super::{Command, Input, before_pipe, print};
 use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::{HOLE, Text};
-use sed::Sed;
 
 /// Gives what is in the file at a path before the script runs, if that is known.
 pub type Original<'o> = dyn FnMut(&str) -> Option<Text> + 'o;
 
 /// How many bytes are handled before all files count as unknown.
-const WORK: usize = 2_000_000;
+pub(super) const WORK: usize = 2_000_000;
 
-/// Programs that do not change the files that they name.
-const READING: [&str; 23] = [
-    "[", "[[", "basename", "chmod", "chown", "cut", "declare", "diff", "dirname", "egrep", "export", "grep",
-    "head", "local", "ls", "mkdir", "readonly", "sort", "stat", "tail", "test", "touch", "wc",
-];
+/// Stands for a working directory that is unknown. Files in it are unknown, too.
+const ANYWHERE: &str = "\u{fdd0}*";
 
 /// The files of a machine or container.
 #[derive(Debug)]
@@ -34,6 +27,8 @@ pub struct Disk {
     files: Vec<(String, Option<File>)>,
     /// The working directory.
     folder: String,
+    /// Those to which `popd` and the ends of subshells return.
+    earlier: Vec<String>,
     /// The environment, for `envsubst`.
     variables: HashMap<String, Option<Text>>,
     /// The names of files that were changed where they were found. A link, `mv` or `cd` may give such a file a second path.
@@ -61,6 +56,7 @@ impl Disk {
         Disk {
             files: Vec::new(),
             folder: String::new(),
+            earlier: Vec::new(),
             variables,
             changed: Vec::new(),
             is_lost: false,
@@ -96,7 +92,7 @@ impl Disk {
 
     /// What is in a file now.
     pub fn read(&mut self, name: &str, original: &mut Original<'_>) -> Option<File> {
-        let path = self.path(name);
+        let path = Some(self.path(name)).filter(|path| !is_pattern(path))?;
         let file = match self.find(&path) {
             Some(at) => self.files.get(at)?.1.clone(),
             None if self.is_lost || self.changed.iter().any(|name| name == path::file_name(&path)) => None,
@@ -130,68 +126,105 @@ impl Disk {
         if self.work == 0 {
             return self.lose();
         }
-        let targets: Vec<&Text> = command.writes.iter().filter(|target| is_file(target.as_str())).collect();
-        for target in &targets {
-            // Which of several is for errors is unknown.
-            let output = self.output(commands, original).filter(|_| targets.len() == 1);
-            self.write(command, target.as_str(), output, command.appends, original);
+        // No earlier program can have changed what is only unpacked now.
+        let is_kafka = |word: &&Text| {
+            path::file_name(word.as_str()).starts_with("kafka") && word.as_str().ends_with(".tgz")
+        };
+        self.is_lost &= command.program() != "tar" || !command.arguments().iter().any(is_kafka);
+        let (mut effects, mut printed) = (effects(command), None);
+        if !command.hosts.is_empty() {
+            effects.retain(|effect| matches!(effect, Effect::Print { .. }));
         }
+        // A file is emptied before anything reads it.
+        for effect in &effects {
+            if let Effect::Print { file, appends: false } = effect {
+                self.write(command, file.as_str(), None, false, original);
+            }
+        }
+        for effect in effects {
+            match effect {
+                Effect::Print { file, appends } => {
+                    let output = printed
+                        .get_or_insert_with(|| self.output(commands, original))
+                        .clone()
+                        .filter(|_| command.hosts.is_empty());
+                    self.write(command, file.as_str(), output, appends, original);
+                }
+                Effect::Sed(name) => {
+                    let sed = Sed::new(&command.arguments());
+                    let file = self.open(name.as_str(), original).and_then(|file| self.sed(&sed, &file));
+                    self.write(command, name.as_str(), file, false, original);
+                }
+                Effect::Copy { source, file } => self.copy(command, source.as_str(), file.as_str(), original),
+                Effect::Spoil(name) if self.matters(name.as_str()) => {
+                    self.open(name.as_str(), original);
+                    self.write(command, name.as_str(), None, false, original);
+                }
+                Effect::Spoil(_) => {}
+                Effect::Unseen => self.lose(),
+            }
+        }
+        if command.hosts.is_empty() {
+            self.change_shell(command);
+        }
+    }
+
+    /// May this be a property file, or become a part of one?
+    fn matters(&self, name: &str) -> bool {
+        name.contains(".prop")
+            || name.ends_with(".tmpl")
+            || name.ends_with(".template")
+            || name.ends_with(".tpl")
+            || self.has(name)
+    }
+
+    fn copy(&mut self, by: &Command, source: &str, target: &str, original: &mut Original<'_>) {
+        if !self.matters(source) && !self.matters(target) {
+            return;
+        }
+        let file = match by.program() {
+            // From now on, one file has two names.
+            "ln" => return self.lose(),
+            "cp" | "mv" | "install" => self.read(source, original),
+            _ => None,
+        };
+        if by.program() == "mv" {
+            self.write(by, source, None, false, original);
+        }
+        self.write(by, target, file, false, original);
+    }
+
+    /// Follows the working directory and the environment.
+    fn change_shell(&mut self, command: &Command) {
+        let (program, words) = (command.program(), command.arguments());
         for (name, value) in
             command.assignments.iter().filter(|_| command.is_export || command.words.is_empty())
         {
-            let is_certain = command.is_export && !command.is_conditional;
+            let is_certain = program == "export" && !command.is_conditional;
             self.variables.insert(name.as_str().to_owned(), is_certain.then(|| value.clone()));
         }
-        let Some((first, words)) = words(command).filter(|_| !command.delegates && command.hosts.is_empty())
-        else {
-            return;
-        };
-        let names: Vec<&Text> =
-            words.iter().copied().filter(|word| !word.as_str().starts_with('-')).collect();
-        match (program(first), names.as_slice()) {
-            ("cd" | "pushd", [folder]) => self.enter(folder.as_str()),
-            ("sed", _) => {
-                let sed = Sed::new(&words);
-                for name in sed.files.iter().filter(|_| sed.in_place).map(|name| name.as_str()) {
-                    let file = self.open(name, original).and_then(|file| self.sed(&sed, file));
-                    self.write(command, name, file, false, original);
-                }
-            }
-            ("tee", _) => {
-                let (input, appends) = (self.input(commands, original), words.len() > names.len());
-                for name in names.iter().map(|name| name.as_str()).filter(|name| is_file(name)) {
-                    self.write(command, name, input.clone(), appends, original);
-                }
-            }
-            ("cp" | "mv", [source, target])
-                if !source.as_str().contains('*') && source.as_str().contains(".prop") =>
+        if matches!(program, "(" | "pushd") {
+            self.earlier.push(self.folder.clone());
+        }
+        match (program, words.as_slice()) {
+            ("cd" | "pushd", [folder])
+                if !command.is_conditional && !folder.as_str().starts_with(['-', '+']) =>
             {
-                let file = self.read(source.as_str(), original);
-                self.write(command, copy_of(Some(source), (*target).clone()).as_str(), file, false, original);
+                // `cd kafka_*` leads to one folder.
+                self.enter(&folder.as_str().replace('*', HOLE.encode_utf8(&mut [0; 4])));
             }
-            ("mv", [source, target]) if self.has(source.as_str()) => {
-                let file = self.read(source.as_str(), original);
-                self.write(command, target.as_str(), file, false, original);
+            ("cd", []) if !command.is_conditional => self.enter("~"),
+            (")" | "popd", []) if program == ")" || !command.is_conditional => {
+                self.folder = self.earlier.pop().unwrap_or_else(|| ANYWHERE.to_owned());
             }
-            ("cp" | "mv" | "rsync" | "ln", [.., target]) if target.as_str().ends_with(".properties") => {
-                self.lose()
+            ("cd" | "pushd" | "popd", _) => ANYWHERE.clone_into(&mut self.folder),
+            ("unset" | "read", names) => {
+                names.iter().for_each(|name| _ = self.variables.remove(name.as_str()))
             }
-            // It waits while somebody edits the file.
-            ("read", _)
-                if !command.is_conditional && names.last().is_none_or(|name| !is_name(name.as_str())) =>
-            {
-                self.lose()
+            ("." | "source" | "eval" | "let", _) if !command.delegates || program == "eval" => {
+                self.variables.clear()
             }
-            ("cat" | "echo" | "printf" | "envsubst", _) => {}
-            (name, _) if READING.contains(&name) || name.starts_with("kafka-") => {}
-            _ if is_script(first) || names.iter().any(|name| holds_settings(name.as_str())) => self.lose(),
-            _ => {
-                let names = words.iter().filter_map(|word| word.as_str().rsplit('=').next());
-                for name in names.filter(|name| name.ends_with(".properties")) {
-                    self.open(name, original);
-                    self.write(command, name, None, false, original);
-                }
-            }
+            _ => {}
         }
     }
 
@@ -209,10 +242,11 @@ impl Disk {
         appends: bool,
         original: &mut Original<'_>,
     ) {
-        let file_name = path::file_name(name);
+        let path = self.path(name);
         // It may be any file.
-        if file_name.contains(['*', '{'])
-            || file_name.contains(HOLE) && (file_name.ends_with(".properties") || file_name.ends_with(HOLE))
+        if is_vague(name)
+            || is_pattern(name)
+            || name.ends_with(".properties") && (is_pattern(&path) || path::file_name(name).contains(HOLE))
         {
             return self.lose();
         }
@@ -222,7 +256,11 @@ impl Disk {
                 File { text, is_edited: true }
             });
         }
-        let (path, new) = (self.path(name), new.filter(|_| !by.is_conditional));
+        let new = new.filter(|_| !by.is_conditional);
+        // `$PWD/server.properties` may be `server.properties`.
+        let is_alias =
+            |other: &str| (path.contains(HOLE) || other.contains(HOLE)) && may_be_same(other, &path);
+        self.files.iter_mut().filter(|(other, _)| is_alias(other)).for_each(|(_, file)| *file = None);
         match self.find(&path).and_then(|at| self.files.get_mut(at)) {
             Some((_, file)) => *file = new,
             None => self.files.push((path, new)),
@@ -230,14 +268,15 @@ impl Disk {
     }
 
     /// What the last of `commands` prints.
-    fn output(&mut self, commands: &[Command], original: &mut Original<'_>) -> Option<File> {
-        let command = commands.last().filter(|command| !command.delegates && command.hosts.is_empty())?;
+    pub(super) fn output(&mut self, commands: &[Command], original: &mut Original<'_>) -> Option<File> {
+        let command = commands.last().filter(|command| !command.delegates)?;
         let edited = |text: Text| File { text, is_edited: true };
-        let (first, words) = words(command)?;
-        match (program(first), words.as_slice()) {
-            (":" | "true", _) => Some(edited(Text::at(command.span))),
+        let words = command.arguments();
+        match (command.program(), words.as_slice()) {
+            ("" | ":" | "true" | "[" | "[[" | "test", _) => Some(edited(Text::at(command.span))),
             ("echo", _) => print::echo(&words, command.span).map(edited),
             ("printf", _) => print::printf(&words, command.span).map(edited),
+            _ if !command.hosts.is_empty() && command.input.is_none() => None,
             ("cat", []) | ("tee", _) => self.input(commands, original),
             ("cat", [first, others @ ..]) => {
                 let mut all = self.read(first.as_str(), original)?;
@@ -255,10 +294,12 @@ impl Disk {
                     [name] => self.read(name.as_str(), original),
                     _ => None,
                 };
-                self.sed(&sed, input?)
+                self.sed(&sed, &input?)
             }
             ("envsubst", []) => {
                 let template = self.input(commands, original)?.text;
+                // To `envsubst`, a backslash is an ordinary character.
+                (!["\\$", "\\\\", "\\`"].iter().any(|sign| template.as_str().contains(sign))).then_some(())?;
                 let mut text = Text::at(template.place());
                 let mut variables = self.variables.clone();
                 variables.extend(
@@ -276,69 +317,16 @@ impl Disk {
 
     /// What the last of `commands` reads.
     fn input(&mut self, commands: &[Command], original: &mut Original<'_>) -> Option<File> {
-        const LONGEST_PIPELINE: usize = 16;
-        let (command, mut before) = commands.split_last()?;
-        match command.input.as_ref()? {
+        match commands.last()?.input.as_ref()? {
             Input::Text(text) => Some(File { text: text.clone(), is_edited: false }),
             Input::File(name) => self.read(name.as_str(), original),
-            Input::Pipe => {
-                // `… | sudo tee`
-                while let [others @ .., outer] = before
-                    && outer.span.contains(command.span)
-                {
-                    before = others;
-                }
-                self.output(before.get(before.len().saturating_sub(LONGEST_PIPELINE)..)?, original)
-            }
+            Input::Pipe => self.output(before_pipe(commands)?, original),
         }
     }
 
-    fn sed(&mut self, sed: &Sed<'_>, file: File) -> Option<File> {
-        Some(File { text: sed.apply(file.text, &mut self.work)?, is_edited: true })
+    fn sed(&mut self, sed: &Sed<'_>, file: &File) -> Option<File> {
+        Some(File { text: sed.apply(&file.text, &mut self.work)?, is_edited: true })
     }
-}
-
-/// The program, and its arguments.
-fn words(command: &Command) -> Option<(&Text, Vec<&Text>)> {
-    let (first, rest) = command.words.split_first()?;
-    Some((&first.text, rest.iter().map(|word| &word.text).collect()))
-}
-
-/// Not `2>&1` or `> /dev/null`.
-fn is_file(target: &str) -> bool {
-    !target.starts_with("/dev/") && !matches!(target, "1" | "2" | "-")
-}
-
-/// Is this a folder for Kafka's property files?
-fn holds_settings(word: &str) -> bool {
-    let folder = word.trim_end_matches(['/', '.']);
-    matches!(path::file_name(folder), "config" | "kraft") || folder == "/etc/kafka"
-}
-
-/// A program of the user's own, which may change any file.
-fn is_script(first: &Text) -> bool {
-    const RUNNING: [&str; 10] =
-        [".", "source", "sh", "bash", "python", "python3", "perl", "ruby", "xargs", "ansible-playbook"];
-    let name = program(first);
-    RUNNING.contains(&name)
-        || name.ends_with(HOLE)
-        || first.as_str().contains('/')
-            && !["/usr/bin/", "/usr/sbin/", "/bin/", "/sbin/"]
-                .iter()
-                .any(|folder| first.as_str().starts_with(folder))
-        || name.ends_with(".py")
-        || name.ends_with(".sh") && !name.starts_with("wait")
-}
-
-/// Do two paths lead to the same file? Where a script begins, and what `$KAFKA_HOME` is, may be unknown.
-fn is_same(a: &str, b: &str) -> bool {
-    let is_end_of = |short: &str, long: &str| {
-        let tail = short.rsplit(HOLE).next().unwrap_or(short).trim_start_matches('/');
-        !short.starts_with('/')
-            && tail.contains('/')
-            && long.strip_suffix(tail).is_some_and(|rest| rest.ends_with('/'))
-    };
-    a == b || is_end_of(a, b) || is_end_of(b, a)
 }
 
 #[cfg(test)]

@@ -23,9 +23,7 @@ impl Parser<'_, '_> {
     pub(super) fn begins_choice(&mut self) {
         if self.state.repeats() {
             let (depth, test) = (self.state.scopes.len(), Some(self.at));
-            // Behind `||`, none of its branches may run.
-            let is_done = (!self.maybe).then_some(false);
-            self.repeats.choices.push(Choice { depth, test, is_done, runs: None, before: None });
+            self.repeats.choices.push(Choice { depth, test, is_done: Some(false), runs: None, before: None });
         }
     }
 
@@ -40,7 +38,7 @@ impl Parser<'_, '_> {
     /// The `if` that the innermost scope belongs to.
     fn choice(&mut self) -> Option<&mut Choice> {
         let depth = self.state.scopes.len();
-        self.repeats.choices.retain(|choice| choice.depth <= depth);
+        while self.repeats.choices.pop_if(|choice| choice.depth > depth).is_some() {}
         self.repeats
             .choices
             .last_mut()

@@ -5,6 +5,8 @@
 //! uncertain.
 
 mod branch;
+mod calls;
+mod list;
 mod numbers;
 mod redirection;
 mod repeat;
@@ -12,13 +14,15 @@ mod state;
 mod word;
 
 use super::wrapper::is_name;
-use super::{Script, Shell, Word};
+use super::{Input, Script, Shell, Word};
+use list::Outcome;
+use reading::hash::HashMap;
 use reading::source::Span;
 use reading::text::{Slice, Text};
 use redirection::{Here, Redirections};
 use repeat::Repeats;
 use state::{Kind, Simple, State, twice};
-use word::{Draft, shell};
+use word::{Draft, Quoting, shell};
 
 /// The maximum nesting of scripts in scripts (`$(…)`, `bash -c`, `ssh`). Anything deeper is skipped.
 const MAX_DEPTH: u32 = 12;
@@ -30,12 +34,32 @@ pub(super) fn run(text: Slice<'_>, shell: Shell<'_>) -> Script {
         state.ends_on_failure = ends_on_failure;
         Parser::new(text, state, 0).list(None);
     })
+    .script
+}
+
+/// The here-documents with their variables replaced, by the offset in `text` at which they begin.
+pub(super) fn documents(text: Slice<'_>) -> HashMap<usize, Text> {
+    let read = |repeats: bool| {
+        let state = twice(Shell { repeats, ..Shell::default() }, |state| {
+            state.documents = Some(HashMap::default());
+            Parser::new(text, state, 0).list(None);
+        });
+        let is_whole = state.repeats() == repeats;
+        state.documents.filter(|_| is_whole).unwrap_or_default()
+    };
+    // The calls of a function know more than its definition, if they agree.
+    read(false).into_iter().chain(read(true)).filter_map(|(start, text)| Some((start, text?))).collect()
 }
 
 pub(super) fn run_argv(words: &[Text], shell: Shell<'_>) -> Script {
+    run_each(&[words], shell)
+}
+
+/// Commands that are already split into words.
+pub(super) fn run_each(commands: &[&[Text]], shell: Shell<'_>) -> Script {
     let word = |t: &Text| Word { text: t.clone(), span: t.place(), random_uuid: false };
-    let simple = || Simple { words: words.iter().map(word).collect(), ..Simple::default() };
-    twice(shell, |state| state.command(simple(), false, 0))
+    let simple = |words: &[Text]| Simple { words: words.iter().map(word).collect(), ..Simple::default() };
+    twice(shell, |state| commands.iter().for_each(|words| state.command(simple(words), false, 0))).script
 }
 
 struct Parser<'a, 's> {
@@ -48,8 +72,14 @@ struct Parser<'a, 's> {
     redirections: Redirections,
     /// Here-documents whose text starts on the next line.
     here: Vec<Here>,
-    /// The commands on this line only run on a condition.
-    maybe: bool,
+    /// The simple command that has just ended: its number, and what to expect of it.
+    last: Option<(usize, Outcome)>,
+    /// `!` came before.
+    is_negated: bool,
+    /// `&&`, `||` or `|` came last, so the end of the line ends nothing.
+    is_continued: bool,
+    /// Where the `$` is that is being read.
+    quoting: Quoting,
     /// The words are the head of a `for` or `case`, not a command.
     head: Option<Head>,
     /// The name of a function whose body follows.
@@ -77,7 +107,10 @@ impl<'a, 's> Parser<'a, 's> {
             assignments: Vec::new(),
             redirections: Redirections::default(),
             here: Vec::new(),
-            maybe: false,
+            last: None,
+            is_negated: false,
+            is_continued: false,
+            quoting: Quoting::default(),
             head: None,
             function: None,
             pattern: false,
@@ -120,6 +153,7 @@ impl<'a, 's> Parser<'a, 's> {
             self.commands(base, end);
             self.end_command();
         }
+        self.ends_list();
         while self.state.scopes.len() > base {
             self.state.close();
         }
@@ -138,11 +172,25 @@ impl<'a, 's> Parser<'a, 's> {
             match c {
                 ' ' | '\t' | '\r' => self.at += 1,
                 '\\' if self.eat("\\\n") || self.eat("\\\r\n") => {}
+                '&' if self.rest().starts_with("&>") => {
+                    self.at += 1;
+                    self.redirections.hides_errors = true;
+                    self.redirection(None);
+                }
+                '|' if self.is_piped() => self.pipe(),
+                // The sign stays for later, because the command may call a function.
+                '\n' | ';' | '&' | '|' | ')'
+                    if !self.at_command() || !self.redirections.writes.is_empty() =>
+                {
+                    self.end_command()
+                }
                 '\n' => {
                     self.at += 1;
-                    self.end_command();
-                    self.maybe = false;
                     self.here_documents();
+                    if !self.is_continued {
+                        self.redirections = Redirections::default();
+                        self.ends_list();
+                    }
                 }
                 '#' => {
                     let line = self.rest().split('\n').next().unwrap_or("");
@@ -153,8 +201,8 @@ impl<'a, 's> Parser<'a, 's> {
                 ';' => {
                     let next_case = self.eat(";;&") || self.eat(";;") || self.eat(";&");
                     self.at += usize::from(!next_case);
-                    self.end_command();
-                    self.maybe = false;
+                    self.redirections = Redirections::default();
+                    self.ends_list();
                     if next_case && self.state.top() == Some(Kind::Case) {
                         // Variables set in one branch do not apply to the next.
                         self.state.close();
@@ -162,35 +210,17 @@ impl<'a, 's> Parser<'a, 's> {
                         self.pattern = true;
                     }
                 }
-                '&' if self.eat("&&") => {
-                    // The result of a test may vary.
-                    let first = self.words.first().map_or("", |w| w.text.as_str());
-                    let decides =
-                        matches!(first, "[" | "[[" | "test" | "grep" | "command" | "which" | "type" | "true");
-                    let at = self.state.script.commands.len();
-                    self.end_command();
-                    self.state.is_followed(at, true);
-                    self.maybe |= decides;
-                }
-                '|' if self.eat("||") => {
-                    let at = self.state.script.commands.len();
-                    self.end_command();
-                    self.state.is_followed(at, false);
-                    self.maybe = true;
-                }
-                '&' if self.rest().starts_with("&>") => {
-                    self.at += 1;
-                    self.redirection();
-                }
+                '&' if self.eat("&&") => self.joins(true),
+                '|' if self.eat("||") => self.joins(false),
                 '&' => {
                     self.at += 1;
-                    self.end_command();
+                    self.ends_list();
                 }
-                '|' => self.pipe(),
-                '<' | '>' => self.redirection(),
+                '<' | '>' => self.redirection(None),
                 '(' => self.open_parenthesis(),
                 ')' => {
-                    self.end_command();
+                    self.redirections = Redirections::default();
+                    self.ends_list();
                     let top = self.state.scopes.len();
                     if end == Some(')') && top == base + 1 {
                         break;
@@ -213,12 +243,14 @@ impl<'a, 's> Parser<'a, 's> {
     }
 
     fn end_command(&mut self) {
-        if self.state.repeats() && self.at_command() {
+        if self.at_command() {
             return self.redirect_compound();
         }
+        self.last = Some((self.state.script.commands.len(), self.outcome()));
+        let is_apart = self.is_apart() || matches!(self.redirections.input, Some(Input::Pipe));
         let words = std::mem::take(&mut self.words);
         let assignments = std::mem::take(&mut self.assignments);
-        let Redirections { writes, appends, input, .. } = std::mem::take(&mut self.redirections);
+        let Redirections { writes, appends, output, input, .. } = std::mem::take(&mut self.redirections);
         match self.head.take() {
             Some(Head::For) => {
                 if let Some(name) = words.first() {
@@ -227,14 +259,19 @@ impl<'a, 's> Parser<'a, 's> {
                 self.begins_for(&words);
             }
             Some(Head::Case) => {}
-            Some(Head::Test) => {
-                self.state.command(Simple { words, ..Simple::default() }, self.maybe, self.depth)
-            }
+            Some(Head::Test) => self.state.command(Simple { words, ..Simple::default() }, false, self.depth),
             None if !self.has_output(&writes) && self.calls(&words, &assignments) => {}
             None => {
                 let read = self.reads(&words, &assignments);
                 let first = self.state.script.commands.len();
-                self.state.command(Simple { words, assignments, writes, appends }, self.maybe, self.depth);
+                // What it does to its own shell is lost with that shell.
+                let is_lost = is_apart
+                    && words.first().is_none_or(|word| matches!(word.text.as_str(), "export" | "cd"));
+                self.state.command(
+                    Simple { words, assignments, writes, appends, output },
+                    is_lost,
+                    self.depth,
+                );
                 self.feed(first, input);
                 for (name, value) in read {
                     self.state.set(&name, Some((&value, false)), false);
@@ -244,11 +281,12 @@ impl<'a, 's> Parser<'a, 's> {
     }
 
     fn open_parenthesis(&mut self) {
-        if self.rest().starts_with("((") && self.at_command() {
-            let end = self.rest().find("))").map_or(self.rest().len(), |i| i + 2);
+        self.is_continued = false;
+        if self.rest().starts_with("((") && (self.at_command() || self.head == Some(Head::For)) {
+            let end = numbers::length(self.rest());
             self.assigns(self.source.range(self.at..self.at + end));
             self.at += end;
-            self.maybe = true;
+            (self.head, self.last) = (None, Some((usize::MAX, Outcome::Decides)));
             return;
         }
         let call = self.rest().strip_prefix('(').unwrap_or("");
@@ -293,11 +331,12 @@ impl<'a, 's> Parser<'a, 's> {
                 let items = Parser::new(inside, self.state, self.depth + 1).items();
                 let (old, unknown) = (self.state.lists.remove(&name), vec![Text::hole(inside.span())]);
                 let list = match old {
-                    Some(_) if self.maybe || self.state.is_conditional() => unknown,
+                    Some(_) if self.state.is_conditional() || self.state.is_in_subshell() => unknown,
                     Some(old) if adds => [old, items].concat(),
                     None if adds => unknown,
                     _ => items,
                 };
+                self.state.spend(list.len());
                 self.state.lists.insert(name, list);
             }
             self.at += 1 + end;
@@ -305,8 +344,11 @@ impl<'a, 's> Parser<'a, 's> {
         }
         self.at += 1;
         self.end_command();
-        self.function = None;
         self.state.open(Kind::Subshell);
+        // `f() ( … )` only runs when it is called.
+        if self.function.take().is_some() {
+            self.state.doubt();
+        }
     }
 
     /// Skips a pattern of `case` and its `)`, unless there is an `esac`.
@@ -338,6 +380,7 @@ impl<'a, 's> Parser<'a, 's> {
 
     /// Reads a word in the position of a command or an argument.
     fn word(&mut self) {
+        self.is_continued = false;
         let start = self.at;
         let raw = self.rest();
         let name_length = raw.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count();
@@ -354,22 +397,29 @@ impl<'a, 's> Parser<'a, 's> {
             self.at += name_length + usize::from(append) + 1;
             let mut text = Text::at(self.span(start, start + name_length));
             text.push_slice(self.source.range(start..start + name_length), shell);
-            let draft = self.draft(false);
+            let mut draft = self.draft(false);
             let span = self.span(draft.start, self.at);
+            let written = raw.get(draft.start - start..self.at - start).unwrap_or("");
+            // `A=1 B=$A`
+            let is_used = |(name, ..): &(Text, Word, bool)| written.contains(name.as_str());
+            if written.contains('$') && (self.assignments.len() > 64 || self.assignments.iter().any(is_used))
+            {
+                draft.text = Text::hole(span);
+            }
             let word = Word { text: draft.text.placed(span), span, random_uuid: draft.random };
             self.assignments.push((text, word, append));
             return;
         }
         let draft = self.draft(true);
         // `2>`: the number belongs to the redirection.
-        let number = raw.get(..self.at - start).is_some_and(|w| w.bytes().all(|b| b.is_ascii_digit()));
-        if number && self.next().is_some_and(|c| matches!(c, '<' | '>')) {
-            return;
+        let written = raw.get(..self.at - start).unwrap_or("");
+        if let (Ok(stream), Some('<' | '>')) = (written.parse(), self.next()) {
+            return self.redirection(Some(stream));
         }
+        let draft = self.without_patterns(draft, written);
         self.end_word(draft);
         if self.head == Some(Head::Test) && raw.starts_with("]]") {
             self.end_command();
-            self.maybe = true;
         }
         if self.head == Some(Head::Case)
             && raw.starts_with("in")
@@ -400,10 +450,16 @@ impl<'a, 's> Parser<'a, 's> {
                 return false;
             }
             self.at += token.len();
+            if token == "}" {
+                self.ends_list();
+            }
             match token {
                 "}" if matches!(self.state.top(), Some(Kind::Function | Kind::Call)) => self.ends_function(),
                 "}" if self.state.top() == Some(Kind::Group) => {
                     self.redirections.group = self.state.scopes.last().map(|group| group.first_command);
+                    if self.is_apart() {
+                        self.state.doubt();
+                    }
                     self.state.close();
                 }
                 "[[" => {
@@ -411,12 +467,15 @@ impl<'a, 's> Parser<'a, 's> {
                     self.words.push(Word { text: Text::decoded("[[", word), span: word, random_uuid: false });
                     self.head = Some(Head::Test);
                 }
-                "!" => self.maybe = true,
+                "!" => self.is_negated = true,
                 _ if kind => {
                     let function = self.function.take();
                     let kind = if function.is_some() { Kind::Function } else { Kind::Group };
                     function.into_iter().for_each(|name| self.begins_function(name));
                     self.state.open(kind);
+                    if self.redirections.input.is_some() {
+                        self.state.doubt();
+                    }
                 }
                 _ => {}
             }
@@ -424,6 +483,9 @@ impl<'a, 's> Parser<'a, 's> {
         }
         if !ends(behind) {
             return false;
+        }
+        if matches!(name, "then" | "do" | "else" | "elif" | "fi" | "done" | "esac") {
+            self.ends_list();
         }
         let (opens, head) = match name {
             "if" => (Some(Kind::Branch), None),

@@ -21,7 +21,9 @@ impl Parser<'_, '_> {
             let word =
                 self.state.variable(word.trim()).map_or(word, |variable| variable.text.as_str()).trim();
             // With a 0 in front, it is octal.
-            word.parse::<i64>().ok().filter(|number| *number == 0 || !word.starts_with('0'))
+            word.parse::<i64>()
+                .ok()
+                .filter(|number| *number == 0 || !word.trim_start_matches(['-', '+']).starts_with('0'))
         };
         let product =
             |term: &str| term.split('*').try_fold(1_i64, |all, factor| all.checked_mul(number(factor)?));
@@ -67,12 +69,16 @@ impl Parser<'_, '_> {
         let texts = match command.split(' ').collect::<Vec<_>>().as_slice() {
             ["seq", last] => self.sequence("1", last, start, end),
             ["seq", first, last] => self.sequence(first, last, start, end),
-            ["hostname"] | ["hostname", "-s"] => {
-                self.state.variable("HOSTNAME").map(|name| vec![name.text.clone()])
-            }
+            ["hostname"] | ["hostname", "-s"] => self
+                .state
+                .variable("HOSTNAME")
+                .filter(|name| command == "hostname" || !name.text.as_str().contains('.'))
+                .map(|name| vec![name.text.clone()]),
             _ => None,
         };
-        let Some(texts) = texts else { return false };
+        let Some(texts) = texts.filter(|texts| texts.len() == 1 || self.quoting.splits()) else {
+            return false;
+        };
         self.at = end;
         self.several(start, command, &texts, draft);
         true
@@ -82,6 +88,16 @@ impl Parser<'_, '_> {
         let place = self.span(start, end);
         Some(range(first, last)?.map(|number| Text::decoded(number.to_string(), place)).collect())
     }
+}
+
+/// The length of the `((…))` with which `text` begins.
+pub(super) fn length(text: &str) -> usize {
+    let mut open = 0;
+    let end = text.bytes().position(|byte| {
+        open += i32::from(byte == b'(') - i32::from(byte == b')');
+        open == 0
+    });
+    end.map_or(text.len(), |end| end + 1)
 }
 
 /// The items that a word of a `for` stands for.

@@ -2,8 +2,8 @@
 
 use super::Parser;
 use super::state::Simple;
-use super::word::Draft;
-use crate::script::{Input, Word};
+use super::word::{Draft, Quoting};
+use crate::script::{Input, Output, Word};
 use reading::text::{Slice, Text};
 use std::ops::Range;
 
@@ -12,6 +12,9 @@ use std::ops::Range;
 pub(super) struct Redirections {
     pub(super) writes: Vec<Text>,
     pub(super) appends: bool,
+    pub(super) output: Output,
+    /// `2>` or `&>`
+    pub(super) hides_errors: bool,
     pub(super) input: Option<Input>,
     /// They follow `{ … }`, whose first command has this number.
     pub(super) group: Option<usize>,
@@ -30,7 +33,8 @@ pub(super) struct Here {
 }
 
 impl Parser<'_, '_> {
-    pub(super) fn redirection(&mut self) {
+    /// `stream`: the number before the sign.
+    pub(super) fn redirection(&mut self, stream: Option<u32>) {
         let rest = self.rest();
         if rest.starts_with("<(") || rest.starts_with(">(") {
             let start = self.at;
@@ -56,8 +60,14 @@ impl Parser<'_, '_> {
         let draft = self.draft(false);
         let place = self.span(draft.start, self.at);
         match sign {
-            "<<<" => self.repeats.here_string = Some(draft.text),
+            "<<<" => {
+                let mut line = draft.text.clone();
+                line.push_decoded("\n", place);
+                self.redirections.input = self.state.repeats().then_some(Input::Text(line));
+                self.repeats.here_string = Some(draft.text);
+            }
             "<<" | "<<-" => {
+                self.redirections.input = None;
                 let delimiter = draft.text.as_str().to_owned();
                 self.here.push(Here {
                     delimiter,
@@ -66,26 +76,43 @@ impl Parser<'_, '_> {
                     readers: None,
                 });
             }
-            "<" if self.state.repeats() => {
+            "<" if stream.is_none_or(|stream| stream == 0) => {
                 self.redirections.input = Some(Input::File(draft.text.placed(place)))
             }
             _ if sign.contains('>') => {
-                self.redirections.appends |= sign == ">>" && self.redirections.writes.is_empty();
+                if stream.is_none_or(|stream| stream == 1) && sign != "<>" {
+                    self.redirections.output = Output::File(self.redirections.writes.len());
+                    self.redirections.appends = sign == ">>";
+                }
+                self.redirections.hides_errors |= stream == Some(2);
                 self.redirections.writes.push(draft.text.placed(place));
             }
             _ => {}
         }
     }
 
+    /// Does `|` follow?
+    pub(super) fn is_piped(&self) -> bool {
+        self.rest().starts_with('|') && !self.rest().starts_with("||")
+    }
+
+    /// Does `|` or `&` follow, so that what ends here has a shell of its own?
+    pub(super) fn is_apart(&self) -> bool {
+        let rest = self.rest().trim_start_matches([' ', '\t']);
+        rest.starts_with(['|', '&']) && !["||", "&&", "&>"].iter().any(|sign| rest.starts_with(sign))
+    }
+
     /// `|`
     pub(super) fn pipe(&mut self) {
-        let repeats = self.state.repeats();
-        if repeats && self.at_command() {
+        if self.state.repeats() && self.at_command() {
             self.stand_in("{");
         }
-        self.at += 1;
+        if self.redirections.output == Output::Inherited {
+            self.redirections.output = Output::Pipe;
+        }
         self.end_command();
-        self.redirections.input = repeats.then_some(Input::Pipe);
+        _ = self.eat("|&") || self.eat("|");
+        (self.redirections.input, self.is_continued) = (Some(Input::Pipe), true);
     }
 
     /// A word for a command that has none. Nobody knows what `{` prints.
@@ -96,18 +123,25 @@ impl Parser<'_, '_> {
 
     /// Ends redirections without a command: `{ … } > FILE`, `done > FILE`.
     pub(super) fn redirect_compound(&mut self) {
-        let group = self.redirections.group.take();
-        if self.redirections.writes.is_empty() {
+        let Redirections { writes, appends, output, group, .. } = std::mem::take(&mut self.redirections);
+        if !writes.iter().any(|file| self.state.repeats() || file.as_str().ends_with(".properties")) {
             return;
         }
+        let group = group.filter(|_| self.state.repeats());
         self.stand_in(if group.is_some() { ":" } else { "{" });
-        let Redirections { writes, appends, .. } = std::mem::take(&mut self.redirections);
-        let commands = self.state.script.commands.iter_mut().skip(group.unwrap_or(usize::MAX));
-        for command in commands.filter(|command| command.writes.is_empty() && !command.delegates) {
-            (command.writes, command.appends) = (writes.clone(), true);
+        if let Some((first, file)) = group.zip(output.file(&writes)) {
+            let level = self.state.substitutions;
+            for command in self.state.script.commands.iter_mut().skip(first) {
+                if command.output == Output::Inherited && command.substitutions == level && !command.delegates
+                {
+                    (command.output, command.appends) = (Output::File(command.writes.len()), true);
+                    command.writes.push(file.clone());
+                }
+            }
         }
-        let simple = Simple { words: std::mem::take(&mut self.words), writes, appends, ..Simple::default() };
-        self.state.command(simple, self.maybe, self.depth);
+        let simple =
+            Simple { words: std::mem::take(&mut self.words), writes, appends, output, ..Simple::default() };
+        self.state.command(simple, false, self.depth);
         // The file is opened before the group runs.
         if let Some(inside) = group.and_then(|first| self.state.script.commands.get_mut(first..)) {
             inside.rotate_right(1.min(inside.len()));
@@ -145,9 +179,12 @@ impl Parser<'_, '_> {
                 }
                 let written = self.source.range(start..end);
                 self.state.here_script(written, is_quoted, self.depth);
-                if let Some(readers) = readers.filter(|_| self.state.repeats()) {
+                if self.state.repeats() || self.state.documents.is_some() {
                     let text = self.document(written, strip, is_quoted);
-                    self.give(readers, &Input::Text(text));
+                    if self.depth == 0 {
+                        self.state.keep_document(start, &text);
+                    }
+                    self.give(readers.unwrap_or_default(), &Input::Text(text));
                 }
                 break;
             }
@@ -166,7 +203,9 @@ impl Parser<'_, '_> {
                     inside.at += 1;
                     continue;
                 }
-                '$' if !is_quoted => inside.dollar(&mut draft, false),
+                '$' if !is_quoted => {
+                    inside.dollar(&mut draft, Quoting { is_argument: false, is_quoted: true })
+                }
                 '`' if !is_quoted => inside.backquote(&mut draft),
                 '\\' if !is_quoted
                     && rest.get(1..).is_some_and(|s| s.starts_with(['$', '`', '\\', '\n'])) =>

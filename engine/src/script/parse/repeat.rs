@@ -4,12 +4,13 @@
 //! [`crate::script::Shell`] asks for it, because most questions need each command once.
 
 use super::branch::Choice;
-use super::state::{Kind, Outside};
+use super::state::{Kind, Outside, Scope};
 use super::word::Draft;
 use super::{Parser, numbers};
 use crate::script::Word;
+use crate::script::effect::{Effect, effects};
 use reading::hash::HashMap;
-use reading::text::{Text, Use};
+use reading::text::{Holes as _, Slice, Text, Use};
 use std::ops::Range;
 
 /// How deep calls may be nested.
@@ -109,7 +110,7 @@ impl Parser<'_, '_> {
             return;
         }
         let items: Vec<Text> = items.iter().flat_map(|word| numbers::items(&word.text)).collect();
-        if !items.iter().all(|item| item.known().is_some_and(|text| !text.contains(['*', '{']))) {
+        if !items.iter().all(|item| item.known().is_some_and(|text| !text.contains(['*', '?', '[', '{']))) {
             return;
         }
         let left = items.into_iter().rev().map(|item| vec![item]).collect();
@@ -140,12 +141,12 @@ impl Parser<'_, '_> {
             return false;
         };
         self.state.close();
-        self.state.open(Kind::Round);
+        // Without values, it stands for any number of rounds.
+        self.state.open(if values.is_empty() { Kind::Loop } else { Kind::Round });
         for (name, value) in round.names.iter().zip(&values) {
             self.state.set(name, Some((value, false)), false);
         }
         self.at = round.start;
-        self.maybe = false;
         true
     }
 
@@ -202,7 +203,8 @@ impl Parser<'_, '_> {
         let Some(end) = end else { return Vec::new() };
         let is_data = |line: &str| !line.is_empty() && !line.starts_with('#');
         let inside = lines.map(|line| line.trim()).take_while(|line| line.as_str() != end);
-        inside.filter(|line| is_data(line.as_str())).map(|line| line.to_text()).collect()
+        let plain = |line: Slice<'_>| (!line.as_str().contains(['$', '`', '\\'])).then(|| line.to_text());
+        inside.filter(|line| is_data(line.as_str())).map(plain).collect::<Option<_>>().unwrap_or_default()
     }
 
     /// `read a b`: from the text behind `<<<`, or in a condition from lines that follow later.
@@ -212,14 +214,21 @@ impl Parser<'_, '_> {
         assignments: &[(Text, Word, bool)],
     ) -> Vec<(String, Text)> {
         let here_string = self.repeats.here_string.take();
-        let Some(fields) = Fields::of(words, assignments).filter(|_| self.state.repeats()) else {
+        let has_signs = |fields: &Fields| {
+            fields.signs.as_ref().map_or(self.state.separators.is_empty(), |signs| !signs.has_hole())
+        };
+        let Some(fields) =
+            Fields::of(words, assignments).filter(|fields| self.state.repeats() && has_signs(fields))
+        else {
             return Vec::new();
         };
-        if let Some(line) = here_string.filter(|line| line.known().is_some()) {
+        if let Some(line) =
+            here_string.filter(|line| line.known().is_some_and(|line| !line.contains(['\\', '\n'])))
+        {
             let values = fields.split(&line);
             return fields.names.into_iter().zip(values).collect();
         }
-        if self.repeats.in_condition {
+        if self.repeats.in_condition && self.state.top() == Some(Kind::Loop) {
             let depth = self.state.scopes.len();
             self.repeats.reads.push(Read { depth, start: 0, first_command: 0, fields });
         }
@@ -228,6 +237,7 @@ impl Parser<'_, '_> {
 
     /// `{` of a function.
     pub(super) fn begins_function(&mut self, name: String) {
+        self.state.calls.define(&name);
         self.repeats.open.push((name, self.at, self.state.script.commands.len()));
     }
 
@@ -246,7 +256,10 @@ impl Parser<'_, '_> {
         self.state.close();
         if let Some((name, start, first)) = self.repeats.open.pop() {
             let commands = first..self.state.script.commands.len();
-            self.repeats.functions.insert(name, Function { start, commands, is_called: false });
+            // Which of two definitions counts may depend on a condition.
+            if self.repeats.functions.remove(&name).is_none() || !self.state.is_conditional() {
+                self.repeats.functions.insert(name, Function { start, commands, is_called: false });
+            }
         }
     }
 
@@ -256,7 +269,7 @@ impl Parser<'_, '_> {
             return false;
         };
         self.changes_arguments(first.text.as_str(), arguments);
-        self.leaves(first.text.as_str());
+        self.leaves(first.text.as_str(), !arguments.is_empty());
         let Some(function) = self.repeats.functions.get_mut(first.text.as_str()) else { return false };
         if self.repeats.calls.len() >= CALLS || !self.here.is_empty() || !self.state.spend(100) {
             return false;
@@ -277,36 +290,52 @@ impl Parser<'_, '_> {
 
     /// Does the output of the command that ends here go to a file that may matter, or to another command? That of a function is unknown.
     pub(super) fn has_output(&self, writes: &[Text]) -> bool {
-        let before = self.source.as_str().get(..self.at).unwrap_or("");
         let is_log =
             |file: &str| file.starts_with("/dev/") || file.ends_with(".log") || matches!(file, "1" | "2");
-        before.ends_with('|') && !before.ends_with("||") || writes.iter().any(|file| !is_log(file.as_str()))
+        self.is_piped() || writes.iter().any(|file| !is_log(file.as_str()))
     }
 
     /// After `return`, `continue` or `break`, the rest may not run. For which items of a loop it does is unknown.
-    fn leaves(&mut self, command: &str) {
-        let kinds = match command {
-            "return" => [Kind::Call, Kind::Function],
-            "continue" | "break" => [Kind::Round, Kind::Loop],
-            _ => return,
+    fn leaves(&mut self, command: &str, has_number: bool) {
+        let scopes = &self.state.scopes;
+        let is_loop = |scope: &Scope| matches!(scope.kind, Kind::Round | Kind::Loop);
+        let left = match command {
+            "return" => scopes.iter().rposition(|scope| matches!(scope.kind, Kind::Call | Kind::Function)),
+            "continue" | "break" if has_number => scopes.iter().position(is_loop),
+            "continue" | "break" => scopes.iter().rposition(is_loop),
+            "exit" if self.state.is_in_subshell() => {
+                scopes.iter().rposition(|scope| scope.kind == Kind::Subshell)
+            }
+            _ => None,
         };
-        let Some(at) = self.state.scopes.iter().rposition(|scope| kinds.contains(&scope.kind)) else {
-            return;
-        };
+        let Some(at) = left else { return };
+        let first = scopes.get(at).map_or(0, |scope| scope.first_command);
+        let so_far = self.state.script.commands.get(first..).unwrap_or_default();
+        let has_written = so_far.iter().any(|command| effects(command).iter().any(Effect::is_evident));
+        self.state.spend(so_far.len());
         self.state.scopes.iter_mut().skip(at).for_each(|scope| scope.may_be_left = true);
-        if let Some(round) = self.repeats.rounds.last_mut().filter(|round| round.depth == at + 1) {
-            round.left.clear();
-            round.names.iter().for_each(|name| self.state.set(name, None, false));
+        if matches!(command, "continue" | "break") {
+            for round in self.repeats.rounds.iter_mut().filter(|round| round.depth > at) {
+                // The other rounds may write something else.
+                round.left.truncate(usize::from(has_written));
+                round.left.iter_mut().for_each(Vec::clear);
+                round.names.iter().for_each(|name| self.state.set(name, None, false));
+            }
         }
     }
 
     /// `shift` drops the first argument of a function. After any other change, the arguments are unknown.
     fn changes_arguments(&mut self, command: &str, rest: &[Word]) {
-        let is_certain = !self.maybe && self.state.top() == Some(Kind::Call);
+        let is_certain = self.state.top() == Some(Kind::Call);
         match (command, &mut self.state.arguments) {
             ("shift", Some(all)) if is_certain && rest.is_empty() && !all.is_empty() => drop(all.remove(0)),
             ("shift", all) => *all = None,
-            ("set", all) if rest.iter().any(|word| word.text.as_str() == "--") => *all = None,
+            ("set", all)
+                if rest.iter().any(|word| word.text.as_str() == "--")
+                    || rest.first().is_some_and(|word| !word.text.as_str().starts_with(['-', '+'])) =>
+            {
+                *all = None
+            }
             _ => {}
         }
     }
@@ -314,6 +343,7 @@ impl Parser<'_, '_> {
     /// Inserts an argument of a function that was called: `$1`, `"$@"`.
     pub(super) fn argument(&mut self, start: usize, name: char, draft: &mut Draft) -> bool {
         let Some(arguments) = self.state.arguments.clone() else { return false };
+        self.quoting.is_argument &= name != '*' || !self.quoting.is_quoted;
         match name.to_digit(10) {
             Some(number) if number > 0 => {
                 let found = usize::try_from(number - 1).ok().and_then(|i| arguments.get(i));
@@ -326,7 +356,14 @@ impl Parser<'_, '_> {
     }
 
     /// `${1}`, `${2:-3}`, and `${t%%:*}` if commands are repeated.
-    pub(super) fn expansion(&mut self, start: usize, name: &str, operator: &str, draft: &mut Draft) -> bool {
+    pub(super) fn expansion(
+        &mut self,
+        start: usize,
+        name: &str,
+        has_colon: bool,
+        operator: &str,
+        draft: &mut Draft,
+    ) -> bool {
         if !self.state.repeats() {
             return false;
         }
@@ -336,14 +373,14 @@ impl Parser<'_, '_> {
             Some((number, arguments)) => arguments.get(number - 1).cloned(),
             None => self.state.variable(name).map(|variable| variable.text.clone()),
         };
-        let value = value.filter(|value| !value.as_str().is_empty());
+        let value = value.filter(|value| !has_colon || !value.as_str().is_empty());
         match (operator.chars().next(), value) {
             (Some('%' | '#'), Some(value)) => {
                 let Some(part) = value.known().and_then(|text| cut(text, operator)) else { return false };
                 self.several(start, name, &[value.slice().range(part).to_text()], draft);
             }
             // `${HOSTNAME:6}`
-            (Some('0'..='9'), Some(value)) if value.known().is_some() => {
+            (Some('0'..='9'), Some(value)) if value.as_str().is_ascii() => {
                 let Ok(from) = operator.parse() else { return false };
                 self.several(
                     start,
@@ -392,12 +429,18 @@ impl Parser<'_, '_> {
         draft.quoted &=
             !texts.is_empty() || name.starts_with('$') && name.ends_with(|c: char| c.is_ascii_digit());
         for (i, text) in texts.iter().enumerate() {
-            if i > 0 {
+            if i > 0 && !self.quoting.is_argument {
+                // `IFS` decides what comes between them.
+                match self.state.separators.is_empty() {
+                    true => draft.text.push_decoded(" ", usage.span),
+                    false => draft.text.push_hole(usage.span),
+                }
+            } else if i > 0 {
                 let next = Draft { text: Text::at(usage.span), start, random: false, quoted: true };
                 let done = std::mem::replace(draft, next);
                 self.end_word(done);
             }
-            draft.text.push_use(text.slice(), usage.clone());
+            self.insert(start, text, false, usage.clone(), draft);
         }
     }
 
@@ -422,12 +465,10 @@ pub(super) fn cut(text: &str, operator: &str) -> Option<Range<usize>> {
     let is_longest = operator.len() == 4;
     let sign = operator.trim_matches(['%', '#', '*']);
     let nearest = |is_first: bool| if is_first { text.find(sign) } else { text.rfind(sign) };
-    match operator.chars().next()? {
-        _ if sign.chars().count() != 1 => None,
-        '%' if operator.ends_with('*') => Some(0..nearest(is_longest).unwrap_or(text.len())),
-        '#' if operator.contains('*') => {
-            Some(nearest(!is_longest).map_or(0, |at| at + sign.len())..text.len())
-        }
+    (sign.len() == 1 && !sign.contains(['?', '[', '\\', '$'])).then_some(())?;
+    match operator.split_once(sign)? {
+        ("%" | "%%", "*") => Some(0..nearest(is_longest).unwrap_or(text.len())),
+        ("#*" | "##*", "") => Some(nearest(!is_longest).map_or(0, |at| at + sign.len())..text.len()),
         _ => None,
     }
 }
@@ -437,7 +478,10 @@ pub(super) fn field(command: &str, text: &str) -> Option<Range<usize>> {
     let option = |name: &str| Some(command.split_once(name)?.1.trim_start_matches([' ', '"', '\'']));
     let sign = option("-d")?.chars().next()?;
     let digits = option("-f")?;
-    let number: usize = digits.split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()?;
+    let number: usize = digits.split([' ', '"', '\'']).next()?.parse().ok()?;
+    // Another command or option may follow.
+    let rest = command.replacen(sign, "", 1);
+    (!rest.contains(['|', ';', '&', '\\', '$']) && rest.matches('-').count() == 2).then_some(())?;
     let mut start = 0;
     for (i, part) in text.split(sign).enumerate() {
         if i + 1 == number {

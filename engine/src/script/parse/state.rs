@@ -3,9 +3,10 @@
 
 use reading::hash::{HashMap, HashSet};
 
+use super::calls::Calls;
 use super::{MAX_DEPTH, Parser};
 use crate::script::wrapper::{Inner, inner, is_name, reads_script};
-use crate::script::{Command, Script, Shell, Word};
+use crate::script::{Command, Output, Script, Shell, Word};
 use reading::source::Span;
 use reading::text::{Slice, Text};
 use std::ops::Range;
@@ -16,8 +17,8 @@ const MAX_VALUE: usize = 4096;
 /// How many characters are read again, and variables copied, before the parser gives up repeating commands.
 const WORK: usize = 2_000_000;
 
-/// The script after the second `pass`; the first only finds out which values are uncertain. Without variables, one is enough.
-pub(super) fn twice(shell: Shell<'_>, pass: impl Fn(&mut State)) -> Script {
+/// The state after the second `pass`; the first only finds out which values are uncertain. Without variables, one is enough.
+pub(super) fn twice(shell: Shell<'_>, pass: impl Fn(&mut State)) -> State {
     let run = |mut state: State| {
         state.has_no_others = shell.has_no_others;
         for (name, value) in shell.variables {
@@ -26,17 +27,17 @@ pub(super) fn twice(shell: Shell<'_>, pass: impl Fn(&mut State)) -> Script {
         pass(&mut state);
         state
     };
-    let State { script, counts, looped, .. } = run(State { learning: true, ..State::default() });
-    if !shell.repeats {
-        return if counts.is_empty() {
-            script
-        } else {
-            run(State { counts, looped, ..State::default() }).script
-        };
+    let first = run(State { learning: true, ..State::default() });
+    if !shell.repeats && first.counts.is_empty() {
+        return first;
     }
-    let State { mut script, work, .. } = run(State { counts, looped, work: WORK, ..State::default() });
-    script.commands.retain(|command| work > 0 && !command.is_skipped);
-    script
+    let State { counts, looped, calls, .. } = first;
+    let mut state =
+        run(State { counts, looped, calls, work: if shell.repeats { WORK } else { 0 }, ..State::default() });
+    if shell.repeats {
+        state.script.commands.retain(|command| state.work > 0 && !command.is_skipped);
+    }
+    state
 }
 
 /// What a call of a function hides until its end.
@@ -59,6 +60,7 @@ pub(super) struct Variable {
     exported: bool,
     loops: u32,
     functions: u32,
+    calls: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -77,12 +79,22 @@ pub(super) enum Kind {
     Round,
     /// A function that was called.
     Call,
+    /// What follows `||`, or a test and `&&`.
+    Tail,
+    /// What follows another command that may fail, and `&&`.
+    Chain,
 }
 
 pub(super) struct Scope {
     pub(super) kind: Kind,
-    /// The variables set inside; forgotten at its end, because it may not have run.
-    set: Vec<String>,
+    /// Where the variables that are set inside begin in [`State::assigned`].
+    first_assigned: usize,
+    /// A scope around it may not run.
+    is_in_doubt: bool,
+    /// It is a loop, or inside one.
+    is_repeated: bool,
+    /// It is a subshell that has changed its working directory.
+    has_moved: bool,
     pub(super) first_command: usize,
     /// There was a `return`, `continue` or `break` for it.
     pub(super) may_be_left: bool,
@@ -106,6 +118,19 @@ pub(super) struct State {
     pub(super) scopes: Vec<Scope>,
     loops: u32,
     functions: u32,
+    /// The variables that the open scopes have set. They are forgotten at the end of one that may not have run.
+    assigned: Vec<String>,
+    /// How many shells are open.
+    shells: u32,
+    /// How many `$(…)` are open.
+    pub(super) substitutions: u32,
+    pub(super) calls: Calls,
+    /// Variables that do not keep what they are given: `declare -i`.
+    opaque: HashSet<String>,
+    /// Once `IFS` is set: the characters that may or may not end a word.
+    pub(super) separators: Vec<char>,
+    /// See [`super::documents`]. `None` for one that is not the same each time.
+    pub(super) documents: Option<HashMap<usize, Option<Text>>>,
     pub(super) expanded: usize,
     hosts: Vec<Text>,
     /// `set -e` applies.
@@ -139,6 +164,7 @@ pub(super) struct Simple {
     /// The files that its output goes to.
     pub(super) writes: Vec<Text>,
     pub(super) appends: bool,
+    pub(super) output: Output,
 }
 
 impl State {
@@ -159,7 +185,7 @@ impl State {
             .get_mut(commands)
             .into_iter()
             .flatten()
-            .for_each(|command| command.is_skipped = true);
+            .for_each(|command| command.is_skipped = !matches!(command.program(), "(" | ")"));
     }
 
     /// All variables, to go back to them later.
@@ -169,6 +195,16 @@ impl State {
 
     pub(super) fn restore(&mut self, earlier: Variables) {
         (self.variables, self.touched) = (earlier.values, earlier.touched);
+    }
+
+    pub(super) fn keep_document(&mut self, start: usize, text: &Text) {
+        let is_definition = self.repeats() && self.functions > 0;
+        if let Some(documents) = self.documents.as_mut().filter(|_| !is_definition) {
+            documents
+                .entry(start)
+                .or_insert_with(|| Some(text.clone()))
+                .take_if(|known| known.as_str() != text.as_str());
+        }
     }
 
     /// Begins a call.
@@ -189,19 +225,40 @@ impl State {
 
     /// May a command at this point not run?
     pub(super) fn is_conditional(&self) -> bool {
-        let is_certain = |s: &Scope| {
-            (s.runs || matches!(s.kind, Kind::Subshell | Kind::Group | Kind::Round | Kind::Call))
-                && !s.may_be_left
-        };
-        !self.scopes.iter().all(is_certain)
+        self.scopes.last().is_some_and(|scope| {
+            let runs =
+                matches!(scope.kind, Kind::Subshell | Kind::Group | Kind::Round | Kind::Call | Kind::Chain);
+            scope.is_in_doubt || scope.may_be_left || !runs && !scope.runs
+        })
+    }
+
+    /// Does a shell around this one go on after it?
+    pub(super) fn is_in_subshell(&self) -> bool {
+        self.shells > 1
+    }
+
+    /// What the innermost scope does may not count.
+    pub(super) fn doubt(&mut self) {
+        if let Some(scope) = self.scopes.last_mut() {
+            scope.may_be_left = true;
+        }
+    }
+
+    fn is_repeated(&self) -> bool {
+        self.scopes.last().is_some_and(|scope| scope.is_repeated)
     }
 
     pub(super) fn open(&mut self, kind: Kind) {
         self.loops += u32::from(kind == Kind::Loop);
         self.functions += u32::from(kind == Kind::Function);
+        self.shells += u32::from(kind == Kind::Subshell);
+        self.work = self.work.saturating_sub(self.scopes.len());
         self.scopes.push(Scope {
             kind,
-            set: Vec::new(),
+            first_assigned: self.assigned.len(),
+            is_in_doubt: self.is_conditional(),
+            is_repeated: self.is_repeated() || matches!(kind, Kind::Loop | Kind::Round),
+            has_moved: false,
             first_command: self.script.commands.len(),
             may_be_left: false,
             runs: false,
@@ -212,15 +269,32 @@ impl State {
         let Some(scope) = self.scopes.pop() else { return };
         self.loops -= u32::from(scope.kind == Kind::Loop);
         self.functions -= u32::from(scope.kind == Kind::Function);
-        if scope.kind == Kind::Group || scope.runs && !scope.may_be_left {
-            if let Some(outer) = self.scopes.last_mut() {
-                outer.set.extend(scope.set);
+        self.shells -= u32::from(scope.kind == Kind::Subshell);
+        if let Some(last) = self.script.commands.last().filter(|_| scope.has_moved) {
+            self.mark(")", last.span);
+        }
+        if scope.may_be_left || !scope.runs && !matches!(scope.kind, Kind::Group | Kind::Chain) {
+            for name in self.assigned.drain(scope.first_assigned.min(self.assigned.len())..) {
+                self.variables.remove(&name);
             }
-            return;
         }
-        for name in scope.set {
-            self.variables.remove(&name);
+    }
+
+    /// `cd` in a subshell only counts until its end. The commands `(` and `)` mark that stretch.
+    fn moves(&mut self, span: Span) {
+        if self.repeats()
+            && self.is_in_subshell()
+            && let Some(shell) = self.scopes.iter_mut().rfind(|scope| scope.kind == Kind::Subshell)
+            && !std::mem::replace(&mut shell.has_moved, true)
+        {
+            self.mark("(", span);
         }
+    }
+
+    fn mark(&mut self, name: &str, span: Span) {
+        let span = Span { end: span.start, ..span };
+        let words = vec![Word { text: Text::decoded(name, span), span, random_uuid: false }];
+        self.command(Simple { words, ..Simple::default() }, false, MAX_DEPTH);
     }
 
     pub(super) fn top(&self) -> Option<Kind> {
@@ -231,7 +305,8 @@ impl State {
     pub(super) fn variable(&self, name: &str) -> Option<&Variable> {
         let variable = self.variables.get(name)?;
         let next_round = self.loops > variable.loops && self.looped.contains(name);
-        let later = self.functions > variable.functions && self.counts.get(name).is_some_and(|n| *n > 1);
+        let is_shared = self.functions > variable.functions || self.calls.may_have_set(name, variable.calls);
+        let later = is_shared && self.counts.get(name).is_some_and(|n| *n > 1);
         (!next_round && !later).then_some(variable)
     }
 
@@ -271,9 +346,18 @@ impl State {
                 self.looped.insert(name.to_owned());
             }
         }
-        if let Some(scope) = self.scopes.last_mut() {
-            scope.set.push(name.to_owned());
+        if self.functions > 0 {
+            self.calls.set(name);
         }
+        if name == "IFS" {
+            self.separators.extend(
+                value.map_or(",:;", |(text, _)| text.as_str()).chars().filter(char::is_ascii).chain([' ']),
+            );
+            self.separators.sort_unstable();
+            self.separators.dedup();
+        }
+        self.assigned.push(name.to_owned());
+        let value = value.filter(|_| !self.opaque.contains(name));
         let old = self.variables.remove(name);
         if let Some((text, random)) = value.filter(|(text, _)| text.as_str().len() <= MAX_VALUE) {
             let exported = exported || old.is_some_and(|old| old.exported);
@@ -283,6 +367,7 @@ impl State {
                 exported,
                 loops: self.loops,
                 functions: self.functions,
+                calls: self.calls.count,
             };
             self.variables.insert(name.to_owned(), variable);
         }
@@ -290,7 +375,7 @@ impl State {
 
     /// Adds a simple command. `maybe` says that it only runs on a condition.
     pub(super) fn command(&mut self, simple: Simple, maybe: bool, depth: u32) {
-        let Simple { words, assignments: set, writes, appends } = simple;
+        let Simple { words, assignments: set, writes, appends, output } = simple;
         let first = words.first().map_or("", |w| w.text.as_str());
         let is_export = matches!(first, "export" | "declare" | "typeset" | "local" | "readonly");
         let alone = words.is_empty();
@@ -300,27 +385,23 @@ impl State {
                 let value = (!maybe && !append).then_some((&word.text, word.random_uuid));
                 self.set(name.as_str(), value, false);
             }
-            let value = if append { Text::hole(word.span) } else { word.text };
+            let value =
+                if append || self.opaque.contains(name.as_str()) { Text::hole(word.span) } else { word.text };
             assignments.push((name, value));
         }
+        self.calls.run(first, self.functions > 0);
         match first {
-            _ if is_export => {
-                for word in words.iter().skip(1) {
-                    self.exported(word, maybe, &mut assignments);
-                    // Without a value, it hides the variable outside.
-                    if first == "local" && is_name(word.text.as_str()) {
-                        self.set(word.text.as_str(), None, false);
-                    }
-                    if first == "local" && self.arguments.is_some() {
-                        self.locals.extend(word.text.as_str().split('=').next().map(str::to_owned));
+            _ if is_export => self.declare(&words, maybe, &mut assignments),
+            "read" | "unset" | "getopts" | "mapfile" | "readarray" | "let" => {
+                for word in words.iter().skip(1).map(|word| word.text.as_str()) {
+                    // Neither an option nor a prompt.
+                    if first == "let" || !word.starts_with('-') && !word.contains(' ') {
+                        names_in(word).for_each(|name| self.forget(name));
                     }
                 }
             }
-            "read" | "unset" | "getopts" | "mapfile" | "readarray" | "let" => {
-                for word in words.iter().skip(1) {
-                    let name = word.text.as_str();
-                    self.set(name.split(['=', '+', '-', ' ']).next().unwrap_or(name), None, false);
-                }
+            _ if first.contains("]=") || first.contains("]+=") => {
+                names_in(first).take(1).for_each(|name| self.forget(name))
             }
             "printf" => {
                 if let [_, option, name, ..] = words.as_slice()
@@ -329,9 +410,18 @@ impl State {
                     self.set(name.text.as_str(), None, false);
                 }
             }
+            // The user's profile adds variables, but knows nothing of this script's.
+            "." | "source"
+                if words.get(1).is_some_and(|file| {
+                    ["profile", "bashrc"].iter().any(|end| file.text.as_str().ends_with(end))
+                }) =>
+            {
+                self.has_no_others = false;
+            }
             // The text that they read may set any variable.
             "." | "source" | "eval" => {
                 self.variables.clear();
+                self.lists.clear();
                 self.has_no_others = false;
             }
             _ => {}
@@ -339,6 +429,9 @@ impl State {
         let spans =
             words.iter().map(|w| w.span).chain(assignments.iter().map(|a| a.0.place().cover(a.1.place())));
         let Some(span) = spans.reduce(Span::cover) else { return };
+        if matches!(first, "cd" | "pushd" | "popd") {
+            self.moves(span);
+        }
         let at = self.script.commands.len();
         let hosts = self.hosts.clone();
         let is_conditional = maybe || self.is_conditional();
@@ -354,7 +447,10 @@ impl State {
             writes,
             appends,
             input: None,
-            is_repeated: self.scopes.iter().any(|scope| matches!(scope.kind, Kind::Loop | Kind::Round)),
+            is_repeated: self.is_repeated(),
+            output,
+            substitutions: self.substitutions,
+            shell_sign: None,
             delegates: false,
             is_needed: self.ends_on_failure,
             is_conditional,
@@ -370,14 +466,31 @@ impl State {
             Inner::Nothing => {}
             Inner::Script { text, host } => {
                 let sees = if host.is_none() { Sees::Exported } else { Sees::Nothing };
+                // `A=1 sh -c …`, `env A=1 sh -c …`
+                let before = command
+                    .words
+                    .iter()
+                    .rev()
+                    .skip(1)
+                    .filter_map(|word| Some(word.text.as_str().split_once('=')?.0));
+                let given = before.chain(command.assignments.iter().map(|(name, _)| name.as_str()));
+                given.for_each(|name| self.forget(name));
                 self.script_inside(text.slice(), host, sees, depth);
+                for inside in self.script.commands.iter_mut().skip(at) {
+                    // Its output is only a part of what the whole script prints.
+                    inside.substitutions += u32::from(output != Output::Inherited);
+                }
             }
             Inner::Words { words, host } => {
                 let count = self.hosts.len();
                 // `sudo echo … > FILE`
                 let writes = if host.is_none() { std::mem::take(&mut command.writes) } else { Vec::new() };
                 self.hosts.extend(host);
-                self.command(Simple { words, writes, appends, ..Simple::default() }, maybe, depth + 1);
+                self.command(
+                    Simple { words, writes, appends, output, ..Simple::default() },
+                    maybe,
+                    depth + 1,
+                );
                 self.hosts.truncate(count);
             }
         }
@@ -387,6 +500,8 @@ impl State {
 
     /// Reads a script that another shell runs.
     fn script_inside(&mut self, text: Slice<'_>, host: Option<Text>, sees: Sees, depth: u32) {
+        let (first, is_conditional) = (self.script.commands.len(), self.is_conditional());
+        let arguments = self.arguments.take_if(|_| sees != Sees::All);
         let outer = std::mem::take(&mut self.variables);
         // Skipped if that alone would take long.
         if sees != Sees::Nothing && outer.len() < 1000 {
@@ -401,6 +516,10 @@ impl State {
         let count = self.hosts.len();
         self.hosts.extend(host);
         Parser::new(text, self, depth + 1).list(None);
+        for inside in self.script.commands.iter_mut().skip(first) {
+            inside.is_conditional |= is_conditional && inside.hosts.is_empty();
+        }
+        self.arguments = arguments.or(self.arguments.take());
         self.has_no_others = has_no_others;
         self.hosts.truncate(count);
         (self.variables, self.scopes, self.loops, self.functions) = (outer, scopes, loops, functions);
@@ -458,23 +577,61 @@ impl State {
         }
     }
 
-    /// Handles an argument of `export`.
-    fn exported(&mut self, word: &Word, maybe: bool, assignments: &mut Vec<(Text, Text)>) {
-        if word.text.as_str().starts_with('-') {
-            return;
+    /// Makes a variable or an array unknown.
+    fn forget(&mut self, name: &str) {
+        self.set(name, None, false);
+        self.lists.remove(name);
+    }
+
+    /// `export`, `local` and the like.
+    fn declare(&mut self, words: &[Word], maybe: bool, assignments: &mut Vec<(Text, Text)>) {
+        let Some((first, rest)) = words.split_first() else { return };
+        let (options, rest): (Vec<&Word>, Vec<&Word>) =
+            rest.iter().partition(|word| word.text.as_str().starts_with(['-', '+']));
+        let options: String = options.iter().map(|word| word.text.as_str()).collect();
+        let exports = first.text.as_str() == "export" || options.contains('x');
+        for word in rest {
+            let text = word.text.as_str();
+            if options.contains(|c| !"-agprx".contains(c)) {
+                // With -n, the value names another variable.
+                for name in names_in(text).take(1 + usize::from(options.contains('n'))) {
+                    self.opaque.insert(name.to_owned());
+                    self.forget(name);
+                }
+            }
+            if let ("local", Some(name)) = (first.text.as_str(), names_in(text).next()) {
+                self.calls.declare(name);
+                self.locals.extend(self.arguments.is_some().then(|| name.to_owned()));
+                // Without a value, it hides the variable outside.
+                if name == text {
+                    self.set(name, None, false);
+                }
+            }
+            self.declared(word, exports, maybe, assignments);
         }
-        if let Some((name, value)) = word.text.slice().split_once(b'=') {
-            let value = value.to_text();
-            self.set(name.as_str(), (!maybe).then_some((&value, word.random_uuid)), true);
+    }
+
+    /// Handles an argument of such a command.
+    fn declared(&mut self, word: &Word, exports: bool, maybe: bool, assignments: &mut Vec<(Text, Text)>) {
+        if let Some((written, value)) = word.text.slice().split_once(b'=') {
+            let name = written.range(0..written.as_str().trim_end_matches('+').len());
+            let is_plain = name.as_str() == written.as_str() && !self.opaque.contains(name.as_str());
+            let value = if is_plain { value.to_text() } else { Text::hole(value.span()) };
+            self.set(name.as_str(), (!maybe).then_some((&value, word.random_uuid)), exports);
             assignments.push((name.to_text(), value));
             return;
         }
         let value = self.variable(word.text.as_str()).map(|v| v.text.clone());
         if let Some(variable) = self.variables.get_mut(word.text.as_str()) {
-            variable.exported = true;
+            variable.exported |= exports;
         }
         if let Some(value) = value {
             assignments.push((word.text.clone(), value));
         }
     }
+}
+
+/// The parts of a text that may name variables.
+fn names_in(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').filter(|name| is_name(name))
 }

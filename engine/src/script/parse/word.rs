@@ -1,7 +1,8 @@
 //! Reads the words of a command: quotes, variables and substitutions.
 
 use super::Head;
-use super::{MAX_DEPTH, Parser};
+use super::{MAX_DEPTH, Parser, numbers};
+use crate::script::wrapper::is_name;
 use reading::text::{Base, Encoding, Text, Use};
 
 /// How much text variables may add in total; stops `A=$A$A`.
@@ -16,7 +17,47 @@ pub(super) struct Draft {
     pub(super) quoted: bool,
 }
 
+/// Where a `$` is.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Quoting {
+    /// Among the words of a command, where it may give several.
+    pub(super) is_argument: bool,
+    pub(super) is_quoted: bool,
+}
+
+impl Quoting {
+    /// Do spaces in a value end words?
+    pub(super) fn splits(self) -> bool {
+        self.is_argument && !self.is_quoted
+    }
+}
+
 impl Parser<'_, '_> {
+    /// What `echo` prints for `a{1,2}` and `*` is unknown. For other commands, the pattern says more than a hole.
+    pub(super) fn without_patterns(&self, mut draft: Draft, written: &str) -> Draft {
+        if !self.words.first().is_some_and(|word| matches!(word.text.as_str(), "echo" | "printf")) {
+            return draft;
+        }
+        let unquoted: String = written.split(['"', '\'']).step_by(2).collect();
+        let unquoted = unquoted.replace("${", "").replace("$*", "");
+        let has_list =
+            unquoted.split_once('{').is_some_and(|(_, rest)| rest.contains(',') || rest.contains(".."));
+        let text = draft.text.as_str();
+        if has_list || unquoted.starts_with('~') || unquoted.contains(['*', '?']) && !text.contains('=') {
+            let known = text.find(['{', '*', '?', '~']).unwrap_or(text.len());
+            draft.text = draft.text.slice().range(0..known).to_text();
+            draft.text.push_hole(self.span(draft.start, self.at));
+        }
+        draft
+    }
+
+    /// Is the `~` here the home folder, as in `DATA=~/data`?
+    fn is_home(&self, draft: &Draft) -> bool {
+        let before = self.source.as_str().get(..self.at).unwrap_or("");
+        let name = draft.text.as_str().strip_suffix('=');
+        before.ends_with('=') && (self.at == draft.start || name.is_some_and(is_name))
+    }
+
     /// Reads the word that starts here. With `split`, spaces in the value of an unquoted variable end words.
     pub(super) fn draft(&mut self, split: bool) -> Draft {
         let mut draft = Draft {
@@ -36,9 +77,13 @@ impl Parser<'_, '_> {
                     self.push(self.at + 1, self.at + 1 + length, &mut draft);
                     self.at = (self.at + length + 2).min(self.source.as_str().len());
                 }
-                '"' => self.double_quoted(&mut draft),
+                '"' => self.double_quoted(&mut draft, split),
                 '\\' => self.backslash(&mut draft),
-                '$' => self.dollar(&mut draft, split),
+                '$' => self.dollar(&mut draft, Quoting { is_argument: split, is_quoted: false }),
+                '~' if self.is_home(&draft) => {
+                    draft.text.push_hole(self.span(self.at, self.at + 1));
+                    self.at += 1;
+                }
                 '`' => self.backquote(&mut draft),
                 _ => {
                     let rest = self.rest();
@@ -46,7 +91,7 @@ impl Parser<'_, '_> {
                         matches!(
                             b,
                             b' ' | b'\t' | b'\r' | b'\n' | b';' | b'&' | b'|' | b'(' | b')' | b'<' | b'>'
-                        ) || matches!(b, b'\'' | b'"' | b'\\' | b'$' | b'`')
+                        ) || matches!(b, b'\'' | b'"' | b'\\' | b'$' | b'`' | b'~')
                     };
                     let length = rest.bytes().position(stop).unwrap_or(rest.len()).max(c.len_utf8());
                     self.push(self.at, self.at + length, &mut draft);
@@ -71,11 +116,12 @@ impl Parser<'_, '_> {
         self.at += 1;
         if let Some(c) = self.next() {
             self.at += c.len_utf8();
+            draft.quoted = true;
             draft.text.push_decoded(c.encode_utf8(&mut [0; 4]), self.span(start, self.at));
         }
     }
 
-    fn double_quoted(&mut self, draft: &mut Draft) {
+    fn double_quoted(&mut self, draft: &mut Draft, is_argument: bool) {
         draft.quoted = true;
         self.at += 1;
         while let Some(c) = self.next() {
@@ -84,7 +130,7 @@ impl Parser<'_, '_> {
                     self.at += 1;
                     return;
                 }
-                '$' => self.dollar(draft, false),
+                '$' => self.dollar(draft, Quoting { is_argument, is_quoted: true }),
                 '`' => self.backquote(draft),
                 '\\' if self.rest().get(1..).is_some_and(|s| s.starts_with(['$', '`', '"', '\\', '\n'])) => {
                     self.backslash(draft);
@@ -121,7 +167,9 @@ impl Parser<'_, '_> {
         if self.depth < MAX_DEPTH {
             let before = self.state.script.commands.len();
             let slice = self.source.range(from..from + length);
+            self.state.substitutions += 1;
             Parser::new(slice, self.state, self.depth + 1).list(None);
+            self.state.substitutions -= 1;
             draft.random |= self.is_random(before);
         }
         draft.text.push_hole(self.span(start, self.at));
@@ -140,10 +188,12 @@ impl Parser<'_, '_> {
             self.at = self.source.as_str().len();
         } else {
             let before = self.state.script.commands.len();
+            self.state.substitutions += 1;
             let mut inner = Parser::new(self.source, self.state, self.depth + 1);
             inner.at = self.at;
             inner.list(Some(')'));
             self.at = inner.at;
+            self.state.substitutions -= 1;
             self.eat(")");
             draft.random |= self.is_random(before);
         }
@@ -151,7 +201,9 @@ impl Parser<'_, '_> {
     }
 
     /// Reads `$…` here.
-    pub(super) fn dollar(&mut self, draft: &mut Draft, split: bool) {
+    pub(super) fn dollar(&mut self, draft: &mut Draft, quoting: Quoting) {
+        self.quoting =
+            Quoting { is_argument: quoting.is_argument && self.head != Some(Head::Test), ..quoting };
         let start = self.at;
         let rest = self.rest().get(1..).unwrap_or("");
         let Some(c) = rest.chars().next() else {
@@ -161,7 +213,7 @@ impl Parser<'_, '_> {
         };
         match c {
             '(' if rest.starts_with("((") => {
-                self.at += 1 + rest.find("))").map_or(rest.len(), |i| i + 2);
+                self.at += 1 + numbers::length(rest);
                 self.arithmetic(start, draft);
             }
             '(' if self.cut_field(start, draft) || self.known_output(start, draft) => {}
@@ -169,8 +221,14 @@ impl Parser<'_, '_> {
                 self.at += 1;
                 self.substitution(start, draft);
             }
-            '{' => self.braced(start, draft, split),
-            '\'' if split => {
+            '[' => {
+                self.at += 1 + rest.find([']', '"', '\n']).unwrap_or(rest.len());
+                self.eat("]");
+                self.assigns(self.source.range(start..self.at));
+                draft.text.push_hole(self.span(start, self.at));
+            }
+            '{' => self.braced(start, draft),
+            '\'' if !quoting.is_quoted => {
                 // $'…': its escapes are rare and not decoded.
                 let inside = rest.get(1..).unwrap_or("");
                 let length = inside.find('\'').unwrap_or(inside.len());
@@ -182,11 +240,11 @@ impl Parser<'_, '_> {
                     draft.text.push_hole(self.span(start, self.at));
                 }
             }
-            '"' if split => self.at += 1,
+            '"' if !quoting.is_quoted => self.at += 1,
             c if c.is_ascii_alphabetic() || c == '_' => {
                 let length = rest.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count();
                 self.at += 1 + length;
-                self.expand(start, rest.get(..length).unwrap_or(""), draft, split);
+                self.expand(start, rest.get(..length).unwrap_or(""), draft);
             }
             c if c.is_ascii_digit() || "@*#?$!-".contains(c) => {
                 self.at += 2;
@@ -203,7 +261,7 @@ impl Parser<'_, '_> {
     }
 
     /// `${…}`.
-    fn braced(&mut self, start: usize, draft: &mut Draft, split: bool) {
+    fn braced(&mut self, start: usize, draft: &mut Draft) {
         let inside = self.rest().get(2..).unwrap_or("");
         let mut open = 1u32;
         let mut length = inside.len();
@@ -225,22 +283,24 @@ impl Parser<'_, '_> {
         self.at = (start + length + 3).min(self.source.as_str().len());
         let inside = inside.get(..length).unwrap_or("");
         let name = inside.split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next().unwrap_or("");
-        let operator = inside.get(name.len()..).unwrap_or("").trim_start_matches(':');
+        let operator = inside.get(name.len()..).unwrap_or("");
+        let (has_colon, operator) = operator.strip_prefix(':').map_or((false, operator), |rest| (true, rest));
         if let Some(list) = self.state.lists.get(name).filter(|_| matches!(operator, "[@]" | "[*]")) {
             let list = list.clone();
+            self.quoting.is_argument &= operator == "[@]" || !self.quoting.is_quoted;
             self.several(start, name, &list, draft);
             return;
         }
-        if self.expansion(start, name, operator, draft) {
+        if self.expansion(start, name, has_colon, operator, draft) {
             return;
         }
         // With a default or an error message, the variable's own value is still used if there is one.
         let counts = self.state.variable(name).is_some_and(|v| !v.text.as_str().is_empty() || v.random);
         match operator.chars().next() {
-            None => self.expand(start, name, draft, split),
-            Some('-' | '?' | '=') if counts => self.expand(start, name, draft, split),
+            None => self.expand(start, name, draft),
+            Some('-' | '?' | '=') if counts => self.expand(start, name, draft),
             Some('-')
-                if self.state.is_unset(name) && !operator.contains(['$', '`', '"', '\'', '\\', ' ']) =>
+                if self.state.is_unset(name) && !operator.contains(['$', '`', '"', '\'', '\\', ' ', '~']) =>
             {
                 self.push(self.at - operator.len(), self.at - 1, draft);
             }
@@ -254,7 +314,7 @@ impl Parser<'_, '_> {
     }
 
     /// Inserts the value of `name`, which is used from `start` to here.
-    fn expand(&mut self, start: usize, name: &str, draft: &mut Draft, split: bool) {
+    fn expand(&mut self, start: usize, name: &str, draft: &mut Draft) {
         let usage = Use { span: self.span(start, self.at), name: name.into() };
         let found = self.state.variable(name).map(|v| (v.text.clone(), v.random));
         // In `[[ … ]]`, an empty value is a word, too.
@@ -262,13 +322,25 @@ impl Parser<'_, '_> {
         if found.is_none() && self.is_in_test() && self.state.is_unset(name) {
             return;
         }
-        let Some((text, random)) = found.filter(|_| self.state.expanded < MAX_EXPANSION) else {
+        let Some((text, random)) = found else {
             draft.text.push_hole(usage.span);
             return;
         };
+        self.insert(start, &text, random, usage, draft);
+    }
+
+    /// Inserts a value, which may be several words.
+    pub(super) fn insert(&mut self, start: usize, text: &Text, random: bool, usage: Use, draft: &mut Draft) {
+        let splits = self.quoting.splits();
+        if self.state.expanded >= MAX_EXPANSION
+            || splits && text.as_str().contains(self.state.separators.as_slice())
+        {
+            draft.text.push_hole(usage.span);
+            return;
+        }
         self.state.expanded += text.as_str().len();
         draft.random |= random;
-        if !split || !text.as_str().contains([' ', '\t', '\n']) {
+        if !splits || !text.as_str().contains([' ', '\t', '\n']) {
             draft.text.push_use(text.slice(), usage);
             return;
         }

@@ -75,7 +75,9 @@ fn first_word(owner: &str, command: &Text, next: &Text) -> Diagnostic {
 /// `/dev/tcp/…` in a shell that has no such thing.
 pub(super) fn dev_tcp(node: &Node, test: &Words, contents: Option<&Contents>) -> Option<Diagnostic> {
     let word = test.words.iter().find(|w| w.as_str().contains("/dev/tcp/"))?;
-    let is_bash = test.words.iter().any(|w| w.as_str().contains("bash"));
+    let is_bash = test.words.iter().any(|w| w.as_str().contains("bash"))
+        || test.words.first().is_some_and(|form| form.as_str() != "CMD")
+            && node.built.as_ref().is_some_and(|built| !built.has_default_shell());
     let is_fallback = word.as_str().split("/dev/tcp/").next().is_some_and(|before| before.contains("||"));
     if is_bash || is_fallback || contents?.sh_is_bash {
         return None;

@@ -6,8 +6,12 @@ use reading::text::{Slice, Text};
 pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
     let (mut has_escapes, mut ends_line) = (false, true);
     while let [option, rest @ ..] = words
-        && matches!(option.as_str(), "-e" | "-n" | "-en" | "-ne")
+        && option
+            .as_str()
+            .strip_prefix('-')
+            .is_some_and(|rest| !rest.is_empty() && rest.chars().all(|c| "neE".contains(c)))
     {
+        (!option.as_str().contains('E')).then_some(())?;
         has_escapes |= option.as_str().contains('e');
         ends_line &= !option.as_str().contains('n');
         words = rest;
@@ -23,7 +27,7 @@ pub(super) fn echo(mut words: &[&Text], place: Span) -> Option<Text> {
     Some(out)
 }
 
-/// Only `%s` is known. The format is used again as long as there are arguments.
+/// Only `%s` is known, and `%d` for a plain number. The format is used again as long as there are arguments.
 pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
     let (format, arguments) = words.split_first().filter(|(format, _)| !format.as_str().starts_with('-'))?;
     let mut arguments = arguments.iter();
@@ -32,9 +36,14 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
         let mut parts = format.slice().split(b'%');
         unescape(parts.next()?, &mut out)?;
         for part in parts {
-            part.as_str().strip_prefix('s')?;
-            if let Some(argument) = arguments.next() {
-                out.push_slice(argument.slice(), |encoding| encoding);
+            let is_number = |text: &str| text.parse::<i64>().is_ok_and(|number| number.to_string() == text);
+            match (part.as_str().chars().next()?, arguments.next()) {
+                ('s', None) => {}
+                ('d', argument) if !argument.is_some_and(|text| is_number(text.as_str())) => {
+                    out.push_hole(part.span())
+                }
+                ('s' | 'd', Some(argument)) => out.push_slice(argument.slice(), |encoding| encoding),
+                _ => return None,
             }
             unescape(part.range(1..part.as_str().len()), &mut out)?;
         }

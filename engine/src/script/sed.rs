@@ -10,7 +10,7 @@ pub(super) struct Sed<'w> {
     /// `-i`
     pub(super) in_place: bool,
     pub(super) files: Vec<&'w Text>,
-    scripts: Vec<&'w Text>,
+    pub(super) scripts: Vec<&'w Text>,
     is_extended: bool,
     /// It has an option that is not known here.
     is_special: bool,
@@ -31,7 +31,7 @@ impl<'w> Sed<'w> {
                 // The `sed` of macOS wants `-i ''`.
                 "" => {}
                 "-e" | "--expression" => sed.scripts.extend(words.next()),
-                "-E" | "-r" => sed.is_extended = true,
+                "-E" | "-r" | "--regexp-extended" => sed.is_extended = true,
                 "-Ei" | "-ri" => (sed.is_extended, sed.in_place) = (true, true),
                 // What follows is the ending for a backup.
                 option if option.starts_with("-i") || option.starts_with("--in-place") => sed.in_place = true,
@@ -46,23 +46,112 @@ impl<'w> Sed<'w> {
                 }
             }
         }
-        if sed.scripts.is_empty() && !sed.files.is_empty() {
+        // An unknown option may have brought the script.
+        if sed.scripts.is_empty()
+            && sed.files.first().is_some_and(|first| {
+                !sed.is_special || !first.as_str().ends_with(".properties") || first.as_str().contains(' ')
+            })
+        {
             sed.scripts.push(sed.files.remove(0));
         }
         sed
     }
 
-    /// Its output; `None` if that is unknown, or if it takes more than the `work` that is left.
-    pub(super) fn apply(&self, mut text: Text, work: &mut usize) -> Option<Text> {
+    /// Its commands; `None` if one is not understood, or if it takes more than the `work` that is left.
+    pub(super) fn steps(&self, work: &mut usize) -> Option<Steps<'w>> {
+        (!self.is_special).then_some(())?;
+        let mut steps = Vec::new();
         for script in &self.scripts {
             let mut rest = script.slice();
             while !rest.trim().is_empty() {
-                *work = work.checked_sub(PER_PATTERN + text.as_str().len()).filter(|_| !self.is_special)?;
-                text = Step::read(&mut rest, self.is_extended)?.apply(&text, script.span())?;
+                *work = work.checked_sub(PER_PATTERN)?;
+                steps.push(Step::read(&mut rest, self.is_extended)?);
             }
         }
-        Some(text)
+        Some(Steps(steps))
     }
+
+    /// Its output, if that is known.
+    pub(super) fn apply(&self, text: &Text, work: &mut usize) -> Option<Text> {
+        let mut steps = self.steps(work)?;
+        let whole = text.as_str().strip_suffix('\n');
+        let all = text.slice().range(0..whole.unwrap_or(text.as_str()).len());
+        let mut lines = all.split(b'\n').filter(|_| !text.as_str().is_empty()).peekable();
+        let (mut out, mut has_sample) = (Text::at(text.place()), false);
+        while let Some(line) = lines.next() {
+            let is_last = lines.peek().is_none();
+            has_sample |= line.as_str().len() > 1 && is_in_no_file(line);
+            steps.cycle(line, is_last, !is_last || whole.is_some(), work, &mut out)?;
+        }
+        // A line that was not found may be a comment of Kafka's sample file, which is not known word for word.
+        (!has_sample || steps.0.iter().all(|step| step.was_used || matches!(step.action, Action::Delete)))
+            .then_some(out)
+    }
+}
+
+/// The commands of one call.
+pub(super) struct Steps<'s>(Vec<Step<'s>>);
+
+impl Steps<'_> {
+    /// Runs all commands on one line. They do not see the text of `a` and `c`.
+    pub(super) fn cycle(
+        &mut self,
+        line: Slice<'_>,
+        is_last: bool,
+        has_end: bool,
+        work: &mut usize,
+        out: &mut Text,
+    ) -> Option<()> {
+        let (mut space, mut added) = (Some(line.to_text()), Vec::new());
+        for step in &mut self.0 {
+            let Some(text) = &space else { break };
+            *work = work.checked_sub(1 + text.as_str().len())?;
+            match &step.lines {
+                Lines::Last if !is_last => continue,
+                Lines::Matching(pattern) if !pattern.is_match(text.as_str()) => continue,
+                _ => step.was_used = true,
+            }
+            match &step.action {
+                Action::Delete => space = None,
+                Action::Append(new) => added.push(*new),
+                Action::Change(new) => {
+                    added.insert(0, *new);
+                    space = None;
+                }
+                Action::Substitute { pattern, replacement, is_global } => {
+                    let found: Vec<_> = pattern
+                        .captures_iter(text.as_str())
+                        .take(if *is_global { usize::MAX } else { 1 })
+                        .collect();
+                    found.iter().all(|groups| is_certain(pattern, groups, text.as_str())).then_some(())?;
+                    let mut new = Text::at(text.place());
+                    substitute(text.slice(), found.into_iter(), *replacement, step.place, &mut new)?;
+                    space = Some(new);
+                }
+            }
+        }
+        for part in space.iter().map(Text::slice).chain(added.iter().copied()) {
+            *work = work.checked_sub(part.as_str().len())?;
+            out.push_slice(part, |encoding| encoding);
+            if has_end || !added.is_empty() {
+                out.push_decoded("\n", line.span());
+            }
+        }
+        Some(())
+    }
+}
+
+/// Would `sed` find the same? Of several ways to match it takes the longest, and not the first. And only `.*` matches all of an unknown text.
+fn is_certain(pattern: &Regex, groups: &Captures<'_>, line: &str) -> bool {
+    let has = |signs: &[&str]| signs.iter().any(|sign| pattern.as_str().contains(sign));
+    groups.get(0).is_some_and(|found| {
+        (found.end() == line.len() || !has(&["|", ")?", ")*", ")+", "){"]))
+            && (!found.as_str().has_hole() || has(&[".*", ".+"]))
+    })
+}
+
+fn is_in_no_file(line: Slice<'_>) -> bool {
+    line.range(0..1).span() == line.span()
 }
 
 /// The work of compiling a pattern, in bytes of text.
@@ -75,6 +164,10 @@ const LONGEST: usize = 1 << 20;
 struct Step<'s> {
     lines: Lines,
     action: Action<'s>,
+    /// That of its script.
+    place: Span,
+    /// There was a line for it.
+    was_used: bool,
 }
 
 enum Lines {
@@ -93,6 +186,7 @@ enum Action<'s> {
 impl<'s> Step<'s> {
     /// Takes the first command from a script.
     fn read(rest: &mut Slice<'s>, is_extended: bool) -> Option<Step<'s>> {
+        let place = rest.text().span();
         skip(rest, &[' ', '\t', '\n']);
         let lines = if rest.as_str().starts_with('/') {
             next(rest);
@@ -112,48 +206,27 @@ impl<'s> Step<'s> {
             }
             'd' => Action::Delete,
             letter @ ('a' | 'c') => {
-                skip(rest, &[' ', '\\', '\n']);
+                skip(rest, &[' ', '\t']);
+                take(
+                    rest,
+                    ["\\\n", "\\"]
+                        .iter()
+                        .find(|sign| rest.as_str().starts_with(**sign))
+                        .map_or(0, |sign| sign.len()),
+                );
                 let line = std::mem::replace(rest, rest.range(0..0));
-                (!line.as_str().contains(['\\', '\n'])).then_some(())?;
+                (!line.is_empty() && !line.as_str().contains(['\\', '\n'])).then_some(())?;
                 if letter == 'a' { Action::Append(line) } else { Action::Change(line) }
             }
             _ => return None,
         };
         skip(rest, &[' ']);
-        (skip(rest, &[';', '\n']) || rest.is_empty()).then_some(Step { lines, action })
-    }
-
-    /// `place`: that of the script.
-    fn apply(&self, text: &Text, place: Span) -> Option<Text> {
-        let all = text.slice().range(0..text.as_str().strip_suffix('\n').unwrap_or(text.as_str()).len());
-        let mut lines = all.split(b'\n').peekable();
-        let (mut out, mut has_effect) = (Text::at(text.place()), false);
-        while let Some(line) = lines.next() {
-            let is_meant = match &self.lines {
-                Lines::All => true,
-                Lines::Last => lines.peek().is_none(),
-                Lines::Matching(pattern) => pattern.is_match(line.as_str()),
-            };
-            has_effect |= is_meant;
-            match (&self.action, is_meant) {
-                (Action::Delete, true) => continue,
-                (Action::Substitute { pattern, replacement, is_global }, true) => {
-                    let found =
-                        pattern.captures_iter(line.as_str()).take(if *is_global { usize::MAX } else { 1 });
-                    substitute(line, found, *replacement, place, &mut out)?;
-                }
-                (Action::Append(new), true) => {
-                    out.push_slice(line, |encoding| encoding);
-                    out.push_decoded("\n", line.span());
-                    out.push_slice(*new, |encoding| encoding);
-                }
-                (Action::Change(new), true) => out.push_slice(*new, |encoding| encoding),
-                (_, false) => out.push_slice(line, |encoding| encoding),
-            }
-            out.push_decoded("\n", line.span());
-        }
-        // The line may be a comment of Kafka's sample file, which is not known word for word.
-        (has_effect || matches!(self.action, Action::Delete)).then_some(out)
+        (skip(rest, &[';', '\n']) || rest.is_empty()).then_some(Step {
+            lines,
+            action,
+            place,
+            was_used: false,
+        })
     }
 }
 
@@ -165,7 +238,7 @@ fn substitute<'l>(
     out: &mut Text,
 ) -> Option<()> {
     // A line that is in no file is shown at the script that changes it.
-    let is_in_no_file = line.range(0..1).span() == line.span();
+    let is_in_no_file = is_in_no_file(line);
     let keep = |part: Slice<'_>, out: &mut Text| match part.known().filter(|_| is_in_no_file) {
         Some(text) => out.push_decoded(text, place),
         None => out.push_slice(part, |encoding| encoding),
@@ -184,7 +257,9 @@ fn substitute<'l>(
                 Some(_) => match next(&mut rest)? {
                     'n' => out.push_decoded("\n", sign),
                     digit @ '1'..='9' => {
-                        let group = groups.get(usize::from(digit as u8 - b'0'));
+                        let number =
+                            Some(usize::from(digit as u8 - b'0')).filter(|number| *number < groups.len())?;
+                        let group = groups.get(number);
                         keep(line.range(group.map_or(0..0, |group| group.range())), out);
                     }
                     c if c.is_ascii_punctuation() || c == '\n' => {
@@ -212,9 +287,14 @@ fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex
     let mut chars =
         Some(pattern.as_str()).filter(|text| !text.is_empty() && !text.has_hole())?.chars().peekable();
     let literal = |c: char| regex::escape(c.encode_utf8(&mut [0; 4]));
+    let (mut is_start, mut may_repeat) = (true, false);
     while let Some(c) = chars.next() {
+        let from = out.len();
+        let is_end = matches!(chars.clone().take(2).collect::<String>().as_str(), "" | "\\)" | "\\|");
         match c {
             '\\' => match chars.next()? {
+                // Releases differ in whether it keeps its special meaning.
+                c if c == delimiter && (SWITCHED.contains(c) || ".*^$[".contains(c)) => return None,
                 c if c == delimiter => out += &literal(c),
                 c if SWITCHED.contains(c) && !is_extended => out.push(c),
                 c @ ('s' | 'S' | 'w' | 'b' | 't') => out.extend(['\\', c]),
@@ -231,12 +311,19 @@ fn regex(pattern: Slice<'_>, delimiter: char, is_extended: bool) -> Option<Regex
                     (!matches!(c, '\\' | '&' | '~') && (c != '[' || is_class)).then(|| out.push(c))?;
                 }
             }
-            '$' if chars.peek().is_some() && !is_extended => out += &literal(c),
+            '$' if !is_end && !is_extended => out += &literal(c),
+            '^' if !is_start && !is_extended => out += &literal(c),
             c if SWITCHED.contains(c) && !is_extended => out += &literal(c),
             c => out.push(c),
         }
+        // `.*?`, `(?i)`, `^*`, `[]…]` and `[+--]` mean something else to the crate.
+        let added = out.get(from..)?;
+        let repeats = matches!(added, "*" | "+" | "?" | "{");
+        ((may_repeat || !repeats) && !matches!(added, "[]" | "[^]") && !added.contains("--")).then_some(())?;
+        is_start = matches!(added, "(" | "|");
+        may_repeat = !is_start && !repeats && !matches!(added, "^" | "}");
     }
-    RegexBuilder::new(&out).size_limit(1 << 18).build().ok()
+    RegexBuilder::new(&out).dot_matches_new_line(true).size_limit(1 << 18).build().ok()
 }
 
 fn take<'s>(rest: &mut Slice<'s>, length: usize) -> Slice<'s> {

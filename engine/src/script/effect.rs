@@ -1,0 +1,180 @@
+//! What a command does to files. Whatever is not known to be understood or harmless spoils the files that it names, and may change others.
+
+use super::paths::{copy_of, holds_settings, is_pattern};
+use super::sed::Sed;
+use super::wrapper::{is_name, program};
+use super::{Command, Output, programs, starts_server};
+use reading::source::path;
+use reading::text::{HOLE, Text};
+
+pub(super) enum Effect<'c> {
+    /// What the command prints goes to a file: `>`, `>>`, `tee`.
+    Print { file: Text, appends: bool },
+    /// `sed -i`
+    Sed(&'c Text),
+    /// The target gets the content of the source.
+    Copy { source: &'c Text, file: Text },
+    /// Anything may be in this file afterwards.
+    Spoil(Text),
+    /// It may change files that it does not name.
+    Unseen,
+}
+
+impl Effect<'_> {
+    /// Does the command certainly write?
+    pub(super) fn is_evident(&self) -> bool {
+        !matches!(self, Effect::Spoil(_) | Effect::Unseen)
+    }
+}
+
+pub(super) fn effects(command: &Command) -> Vec<Effect<'_>> {
+    let mut found = Vec::new();
+    for (i, file) in command.writes.iter().enumerate().filter(|(_, file)| is_file(file)) {
+        found.push(match file.as_str().parse::<u8>() {
+            _ if command.output != Output::File(i) => Effect::Spoil(file.clone()),
+            // `>&3`
+            Ok(_) => Effect::Print { file: Text::hole(file.place()), appends: true },
+            Err(_) => Effect::Print { file: file.clone(), appends: command.appends },
+        });
+    }
+    if !command.delegates && !command.words.is_empty() {
+        found.extend(of_program(command));
+    }
+    found
+}
+
+fn of_program(command: &Command) -> Vec<Effect<'_>> {
+    let (name, words) = (command.program(), command.arguments());
+    let (options, names) = options(name, &words);
+    let has = |wanted: &[&str]| words.iter().any(|word| wanted.contains(&program(word)));
+    let only_has =
+        |letters: &str| options.iter().all(|option| option.chars().skip(1).all(|c| letters.contains(c)));
+    let spoil = |file: &&Text| Effect::Spoil((*file).clone());
+    match (name, names.as_slice()) {
+        ("sed", _) => {
+            let sed = Sed::new(&words);
+            let changed = sed.files.iter().filter(|_| sed.in_place).map(|file| Effect::Sed(file));
+            // `w FILE`
+            let writing = sed.scripts.iter().filter(|script| script.as_str().contains("w "));
+            changed.chain(writing.flat_map(|script| named_in(script))).collect()
+        }
+        ("tee", _) if only_has("a") || options == ["--append"] => {
+            let print = |file: &&Text| Effect::Print { file: (*file).clone(), appends: !options.is_empty() };
+            names.iter().filter(|file| is_file(file)).map(print).collect()
+        }
+        // The target may be a folder, but a link may have any name.
+        ("ln", [source, target])
+            if !target.as_str().contains(['/', '.']) && !holds_settings(target.as_str()) =>
+        {
+            vec![Effect::Copy { source, file: (*target).clone() }]
+        }
+        ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target]) if !has(&["-t"]) => {
+            let is_plain = only_has("DRafprsvz");
+            let copies = sources.iter().map(|source| match copy_of(source, target, sources.len() > 1) {
+                file if holds_settings(file.as_str()) => Effect::Unseen,
+                file if is_plain && !is_pattern(source.as_str()) => Effect::Copy { source, file },
+                file => Effect::Spoil(file),
+            });
+            copies.collect()
+        }
+        ("curl" | "wget", _) if download(command).is_some() => Vec::from_iter(download(command)),
+        // If a pattern or a folder takes the file with it, Kafka does not start at all.
+        ("rm", _) => names.iter().filter(|file| !file.as_str().ends_with([HOLE, '*'])).map(spoil).collect(),
+        ("awk" | "gawk" | "sort", _)
+            if !options.iter().any(|option| option.trim_start_matches('-').starts_with(['i', 'o']))
+                && !words.iter().any(|word| word.as_str().contains('>')) =>
+        {
+            Vec::new()
+        }
+        ("find" | "xargs", _) if has(&["sed", "perl"]) => {
+            vec![Effect::Spoil(Text::decoded("*.properties", command.span))]
+        }
+        ("find", _) if !has(&["-exec", "-execdir", "-fprint", "-fprintf"]) => Vec::new(),
+        ("find" | "xargs", _) if names.is_empty() || has(&["chmod", "chown", "kill", "rm"]) => Vec::new(),
+        // It waits while somebody edits the file.
+        ("read", _) if !command.is_conditional && names.last().is_none_or(|name| !is_name(name.as_str())) => {
+            vec![Effect::Unseen]
+        }
+        ("." | "source", [file]) if only_has_variables(file.as_str()) => Vec::new(),
+        ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
+        ("sh" | "bash", [script, ..]) if programs::is_harmless(program(script)) => Vec::new(),
+        _ if programs::is_harmless(name)
+            || starts_server(command)
+            || has(&["random-uuid", "--cluster-id", "--bootstrap-server"]) =>
+        {
+            Vec::new()
+        }
+        // `$STORAGE format …`, `A[0]=b`
+        _ if name.ends_with(HOLE) && has(&["format"]) || name.contains("]=") => Vec::new(),
+        _ => {
+            let is_bounded = programs::only_changes_what_it_names(name)
+                && !names.iter().any(|name| holds_settings(name.as_str()));
+            let others = names.iter().filter(|name| {
+                name.known().is_some_and(|name| !name.contains(".properties") && !is_pattern(name))
+            });
+            let is_message = |word: &str| {
+                word.contains(' ') && !word.contains(['(', '>', '"', '\'']) && !word.contains(" -")
+            };
+            let named = words
+                .iter()
+                .filter(|word| !is_message(word.as_str()))
+                .flat_map(|word| named_in(word))
+                .chain(others.map(spoil));
+            named.chain((!is_bounded).then_some(Effect::Unseen)).collect()
+        }
+    }
+}
+
+/// The options of a program, and its other arguments.
+fn options<'w>(program: &str, words: &[&'w Text]) -> (Vec<&'w str>, Vec<&'w Text>) {
+    let (mut options, mut names) = (Vec::new(), Vec::new());
+    let mut words = words.iter().copied();
+    while let Some(word) = words.next() {
+        match (program, word.as_str()) {
+            ("install", "-m" | "-o" | "-g") | ("scp", "-i" | "-o" | "-P") => _ = words.next(),
+            (_, "--") => {}
+            (_, option) if option.starts_with('-') => options.push(option),
+            _ => names.push(word),
+        }
+    }
+    (options, names)
+}
+
+/// `curl -o FILE ADDRESS` for a property file, which may be one of the user's.
+fn download(command: &Command) -> Option<Effect<'_>> {
+    let words = command.arguments();
+    let letter = if command.program() == "curl" { 'o' } else { 'O' };
+    let is_output = |word: &str| {
+        word.starts_with('-') && word.ends_with(letter) || matches!(word, "--output" | "--output-document")
+    };
+    let at = words.iter().position(|word| is_output(word.as_str()))? + 1;
+    let (_, source) =
+        words.iter().enumerate().find(|(i, word)| *i != at && word.as_str().ends_with(".properties"))?;
+    Some(Effect::Copy { source, file: (*words.get(at)?).clone() })
+}
+
+/// Spoils the property files in a word such as `of=FILE` or `open("FILE")`.
+fn named_in<'c>(word: &Text) -> impl Iterator<Item = Effect<'c>> {
+    let parts = word.as_str().split(|c: char| c.is_whitespace() || "=\"'()<>;".contains(c));
+    let names = parts.filter(|part| part.ends_with(".properties"));
+    names.map(|name| {
+        Effect::Spoil(Text::decoded(
+            if name.contains("://") { path::file_name(name) } else { name },
+            word.place(),
+        ))
+    })
+}
+
+/// Not `2>&1` or `> /dev/null`.
+fn is_file(target: &Text) -> bool {
+    !target.as_str().starts_with("/dev/") && !matches!(target.as_str(), "1" | "2" | "-")
+}
+
+fn only_has_variables(file: &str) -> bool {
+    ["env", "profile", "bashrc", "os-release", "bash-config"]
+        .iter()
+        .any(|end| file.trim_end_matches(".sh").ends_with(end))
+        || ["/etc/default/", "/etc/sysconfig/", "/etc/profile.d/"]
+            .iter()
+            .any(|folder| file.starts_with(folder))
+}

@@ -1,0 +1,77 @@
+//! Which commands behind `&&` and `||` certainly run.
+
+use super::Parser;
+use super::state::Kind;
+use crate::script::wrapper::{bare, program};
+use crate::script::{programs, starts_server};
+
+/// What to expect of the command before `&&`.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum Outcome {
+    /// It does a job, and the script relies on that: `mkdir`.
+    Succeeds,
+    #[default]
+    MayFail,
+    /// It is there to choose: `test`.
+    Decides,
+}
+
+impl Parser<'_, '_> {
+    /// That of the command that is being read.
+    pub(super) fn outcome(&self) -> Outcome {
+        let first = bare(&self.words).first().map(|word| program(&word.text));
+        // Whoever hides its errors expects some.
+        let is_silenced = self.redirections.hides_errors;
+        match first {
+            _ if self.is_negated => Outcome::Decides,
+            Some("[" | "[[" | "test" | "grep" | "command" | "which" | "type" | "false") => Outcome::Decides,
+            Some(name) if programs::does_a_job(name) && !is_silenced => Outcome::Succeeds,
+            None if self.assignments.iter().all(|(_, value, _)| value.text.known().is_some()) => {
+                Outcome::Succeeds
+            }
+            _ => Outcome::MayFail,
+        }
+    }
+
+    /// `&&`, or else `||`.
+    pub(super) fn joins(&mut self, is_and: bool) {
+        let last = self.last.take();
+        if let Some((at, _)) = last {
+            self.state.is_followed(at, is_and);
+        }
+        let outcome = last.map(|(_, outcome)| outcome).unwrap_or_default();
+        if !is_and {
+            self.ends_list();
+        }
+        match (self.state.top(), outcome) {
+            (Some(Kind::Tail), _) => {
+                self.state.close();
+                self.state.open(Kind::Tail);
+            }
+            _ if !is_and || outcome == Outcome::Decides => self.state.open(Kind::Tail),
+            (Some(Kind::Chain), _) | (_, Outcome::Succeeds) => {}
+            _ => self.state.open(Kind::Chain),
+        }
+        (self.is_continued, self.is_negated) = (true, false);
+    }
+
+    /// Ends the commands that `&&` and `||` have joined.
+    pub(super) fn ends_list(&mut self) {
+        (self.last, self.is_negated) = (None, false);
+        if self.state.top() == Some(Kind::Tail) {
+            self.state.close();
+        }
+        if self.state.top() != Some(Kind::Chain) {
+            return;
+        }
+        // A failure in the last line ends the script, and one before the start keeps Kafka from starting.
+        let is_last = self.rest().trim_start().is_empty() && !self.state.is_in_subshell();
+        let first = self.state.scopes.last().map_or(0, |scope| scope.first_command);
+        let commands = self.state.script.commands.get_mut(first..).unwrap_or_default();
+        if !is_last && !commands.iter().any(starts_server) {
+            commands.iter_mut().for_each(|command| command.is_conditional = true);
+            self.state.doubt();
+        }
+        self.state.close();
+    }
+}

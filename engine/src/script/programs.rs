@@ -1,0 +1,71 @@
+//! The programs whose effect on files is known. Any other one may change any file.
+
+use reading::hash::HashSet;
+use std::sync::LazyLock;
+
+type Names = LazyLock<HashSet<&'static str>>;
+
+/// They change no file's content, and scripts rely on their success.
+static JOBS: Names = Names::new(|| {
+    names(
+        ": add-apt-repository addgroup adduser alternatives amazon-linux-extras apk apt apt-get apt-key brew \
+    cat cd chgrp chmod chown declare dnf dos2unix echo envsubst export groupadd local microdnf mkdir pip \
+    pip3 popd printf pushd readonly rmdir set sleep sync touch true typeset ulimit umask unset \
+    update-alternatives update-ca-certificates useradd usermod yum zypper",
+    )
+});
+
+/// They change no file's content either, but may fail in a script that works.
+static OTHERS: Names = Names::new(|| {
+    names(
+        "( ) [ [[ base64 basename bc blkid break chkconfig chpasswd clear cmp command continue cub cut date \
+    df diff dig dirname disown docker docker-compose dpkg du egrep env exec exit expr false file \
+    firewall-cmd fold free getent getopts grep head host hostname hostnamectl id ifconfig ip iptables \
+    java journalctl jps jq kafkacat kcat keytool kill kubectl less let logger ls lsb_release lsblk lsof \
+    mapfile md5sum mkfs mkfs.ext4 mkfs.xfs mktemp more mount nc netstat nproc nslookup od passwd paste \
+    pgrep ping pkill podman printenv ps pwd read readarray readlink realpath return rev rpm seq service \
+    setenforce sha1sum sha256sum sha512sum shift shopt ss ssh stat su sudo swapoff sysctl systemctl tac \
+    tail test timedatectl tput tr trap type ufw uname uuidgen wc which whoami xxd {",
+    )
+});
+
+/// They only change the files and folders that they name.
+static WRITERS: Names = Names::new(|| {
+    names(
+        "awk aws cp curl dd dub gawk gpg gsutil gunzip gzip install ln mv openssl rm rsync scp sed sort \
+    sponge tar tee truncate ub uniq unzip wget",
+    )
+});
+
+/// They print a changed form of the file that they read.
+static FILTERS: Names =
+    Names::new(|| names("awk cat cut egrep envsubst gawk grep head sed sort tac tail tr uniq"));
+
+fn names(list: &str) -> HashSet<&str> {
+    list.split(' ').collect()
+}
+
+/// Does it leave the content of all files as it is, apart from where its output goes?
+pub(super) fn is_harmless(name: &str) -> bool {
+    JOBS.contains(name) || OTHERS.contains(name) || is_kafkas(name) || name.starts_with("wait")
+}
+
+/// Is it in Kafka's `bin`?
+pub(super) fn is_kafkas(name: &str) -> bool {
+    let is_own =
+        ["setup", "init", "entrypoint", "configure", "config.", "gen"].iter().any(|word| name.contains(word));
+    ["kafka-", "zookeeper-", "connect-"].iter().any(|start| name.starts_with(start)) && !is_own
+}
+
+pub(super) fn only_changes_what_it_names(name: &str) -> bool {
+    WRITERS.contains(name)
+}
+
+pub(super) fn is_filter(name: &str) -> bool {
+    FILTERS.contains(name)
+}
+
+/// Does a script rely on its success?
+pub(super) fn does_a_job(name: &str) -> bool {
+    JOBS.contains(name) || WRITERS.contains(name) || name.starts_with("kafka-storage")
+}

@@ -1,0 +1,3 @@
+#!/bin/sh
+make settings
+kafka-server-start.sh server.properties
