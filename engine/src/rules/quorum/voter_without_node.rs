@@ -73,7 +73,10 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         finding = finding.node(&node.name).related_value(voter.entry, format!("listed on {}", node.name));
     }
     for problem in &cx.model.problems {
-        if let Problem::NotSeen(gap) = problem {
+        // Only a whole file has no place of its own.
+        if let Problem::NotSeen(gap) = problem
+            && gap.span.is_empty()
+        {
             let message =
                 "looks like a node, but was not read; name this file on the command line to check it";
             finding = finding.related(gap.span, message);

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use crate::cluster::{ClusterRef, Node, ProjectRef};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::kafka::setting::Origin;
-use crate::rules::{OneNode, Sink, WholeRun, join_names};
+use crate::rules::{Sink, WholeRun, join_names};
 use crate::secret::is_secret_key;
 use reading::compose::Problem;
 use reading::hash::HashSet;
@@ -31,7 +31,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut implied: BTreeMap<(&str, &str), Vec<Place<'_>>> = BTreeMap::new();
     for (c, cluster) in cx.clusters() {
         for node in cx.nodes(cluster) {
-            out.extend(left_to_script(node).map(|finding| finding.cluster(c)));
+            let unknown = left_to_script(node).or_else(|| unknown_values(cx, node));
+            out.extend(unknown.map(|finding| finding.node(&node.name).cluster(c)));
             if let Some(image) = node.unknown_image {
                 images.entry(cx.sources.text(image)).or_default().push((c, node, image));
             }
@@ -105,30 +106,20 @@ const COMPARED: [&str; 7] = [
 ];
 
 /// A node that has all of its settings, but not all of the values that matter most.
-pub(in crate::rules) fn unknown_values(cx: &OneNode<'_>, out: &mut Sink) {
-    let node = cx.node;
+fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let settings = COMPARED.iter().filter_map(|key| node.settings.get(key));
     let unknown: Vec<_> = settings.filter(|setting| setting.value.known().is_none()).collect();
-    let Some(first) = unknown.first().filter(|_| node.incomplete.is_none()) else { return };
+    let first = unknown.first().filter(|_| node.incomplete.is_none())?;
     let keys: Vec<&str> = unknown.iter().map(|setting| setting.key()).collect();
     let are = if keys.len() == 1 { "is" } else { "are" };
     let project = node.service.and_then(|at| cx.model.projects.get(at.project));
-    let help = match project
-        .is_some_and(|p| p.problems.iter().any(|problem| matches!(problem, Problem::Unset { .. })))
-    {
-        true => "Give its variables their values with --env NAME=VALUE or --env-file FILE.",
-        false => {
-            "Write the finished settings of each node into a file of its own, and check these files together."
-        }
+    let is_unset = |problem: &Problem| matches!(problem, Problem::Unset { .. });
+    let help = match project.is_some_and(|project| project.problems.iter().any(is_unset)) {
+        true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",
+        false => FINISHED,
     };
-    let message =
-        format!("{} of {} {are} not known, so some checks were skipped", join_names(&keys), node.name);
-    out.push(
-        Diagnostic::new(Code::KL903, first.name.span(), message)
-            .label("not known")
-            .help(help)
-            .key(first.key()),
-    );
+    let message = format!("{} of {} {are} not known", join_names(&keys), node.name);
+    Some(finding(first.name.span(), message).label("not known").help(help).key(first.key()))
 }
 
 const SKIPPED: &str =
@@ -151,7 +142,7 @@ fn left_to_script(node: &Node) -> Option<Diagnostic> {
         Some(_) => format!("{} and other settings of {} are", first.key(), node.name),
     };
     let place = first.value.slice().range(at..at + HOLE.len_utf8()).span();
-    Some(finding(place, format!("{what} only known when the script runs")).node(&node.name))
+    Some(finding(place, format!("{what} only known when the script runs")).help(FINISHED))
 }
 
 /// An unknown image, with the nodes that run it.
