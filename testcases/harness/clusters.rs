@@ -64,6 +64,8 @@ fn lint(case: &Value, release: &str) -> Vec<(bool, Report)> {
     let mut settings = Settings::new();
     // Paths in scripts name the release of a machine.
     settings.kafka_version = (!has("/opt/kafka_")).then(|| VersionSet::parse(release));
+    // The recorder writes in a transaction, which no file shows. In production, kraftlint assumes that somebody does.
+    settings.production = case["name"] == "in-sync-transactions";
     let modes = if has("mirror-maker") { vec![false] } else { vec![false, true] };
     let run = |one_cluster| {
         let settings = Settings { one_cluster, ..settings.clone() };

@@ -48,7 +48,7 @@ const FORMS: [(&str, &str, [&str; 2]); 16] = [
     ),
     (
         "kafka.json",
-        "{\"env\": [\"KAFKA_NODE_ID=1\", \"KAFKA_PROCESS_ROLES=broker\"]}",
+        "{\"apiVersion\": \"v1\", \"env\": [\"KAFKA_NODE_ID=1\", \"KAFKA_PROCESS_ROLES=broker\"]}",
         ["PROCESS_ROLES", "GROUP"],
     ),
 ];

@@ -47,8 +47,6 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
             .or_else(|| edited::sample(path, versions?, sample))
     };
     let Some(configs) = configs(&script, formats, &mut original) else {
-        // A run without any node already says that it found none.
-        let versions = versions.filter(|_| !model.nodes.is_empty());
         reader
             .problems
             .extend(versions.and_then(|versions| lost_sample(&script, versions)).map(Problem::NotSeen));

@@ -13,6 +13,6 @@ services:
   prepare:
     image: busybox:1.37
     networks: [apart]
-    command: sh -c "sed -i 's|ADDRESS|bus:6092|' /work/tool.conf && chmod 644 /work/tool.conf"
+    command: sh -c "sed -i 's|ADDRESS|bus:6092|' /stage/tool.conf && chmod 644 /stage/tool.conf"
 networks:
   apart:

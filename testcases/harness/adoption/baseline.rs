@@ -20,7 +20,7 @@ fn baseline(c: &mut Complaints) {
     fs::create_dir(folder.join(".git")).unwrap();
     let ran = run::run(&folder, &["baseline", "create"]);
     c.equal("exit code of create", &0, &ran.code);
-    c.check(ran.err.contains("1 known findings (1 added, 0 removed)"), || ran.err.clone());
+    c.check(ran.err.contains("1 known finding (1 added, 0 removed)"), || ran.err.clone());
     refused(&run::run(&folder, &["baseline", "create"]), "exists", c);
     let args = ["--baseline", "kraftlint-baseline.json"];
     let ran = run::run(&folder, &[&args[..], &["--format", "json"]].concat());

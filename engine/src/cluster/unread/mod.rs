@@ -88,7 +88,12 @@ pub(super) fn find(
         .map(|(_, file)| *file)
         .collect();
     others.extend(open_where(reader, is_for_other_tool, |name, text| {
-        !is_used(name) && (signs::server_settings(text).is_some() || helm::release(text).is_some())
+        // Reports, baselines and dashboards name settings, too.
+        let is_data = extension(name) == "json"
+            && !signs::has_any(text, &["\"apiVersion\"", "\"containerDefinitions\""]);
+        !is_used(name)
+            && !is_data
+            && (signs::server_settings(text).is_some() || helm::release(text).is_some())
     }));
 
     let charts = helm::Charts::find(reader, candidates);

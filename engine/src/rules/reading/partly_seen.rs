@@ -119,7 +119,7 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
         false => FINISHED,
     };
     let message = format!("{} of {} {are} not known", join_names(&keys), node.name);
-    Some(finding(first.name.span(), message).label("not known").help(help).key(first.key()))
+    Some(finding(first.name.span(), message).label("not known").help(help))
 }
 
 const SKIPPED: &str =
