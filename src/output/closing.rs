@@ -149,7 +149,8 @@ fn unknown(report: &Report, hints: bool) -> Vec<(String, String)> {
     }
     let others = alike(report, others);
     for Fault { first, others } in others.iter().take(MOST) {
-        let more = if others.is_empty() { String::new() } else { format!(" (and {} more)", others.len()) };
+        let places = list(others.iter().map(|other| views.place(other.primary.span)), MOST);
+        let more = if others.is_empty() { String::new() } else { format!(" (also {places})") };
         rows.push((
             views.place(first.primary.span),
             format!("{}{more}. {}", plain(&first.message), plain(&first.help)),

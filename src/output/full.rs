@@ -157,6 +157,17 @@ mod tests {
     use engine::cluster::{ClusterRef, Ref};
 
     #[test]
+    fn places_beyond_the_limit_are_counted() {
+        let mut report = two_hosts();
+        let file = report.sources.add("many.properties", "a=1\n".repeat(600));
+        let places = (0..600).map(|line| reading::source::Span::new(file, 4 * line..4 * line + 1));
+        let finding =
+            places.fold(report.diagnostics.remove(0), |finding, place| finding.related(place, "here"));
+        report.diagnostics.push(finding);
+        assert!(render(&report, Format::Full).contains("102 more places; `--format concise` lists all"));
+    }
+
+    #[test]
     fn several_files_in_one_finding() {
         let expected = "\
 error[KL101] duplicate-node-id: kafka-1 and kafka-2 both have node.id 1

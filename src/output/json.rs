@@ -636,7 +636,7 @@ mod tests {
             r#""end_line":2,"end_column":10,"message":"kafka-2","primary":false}],"#,
             r#""fixes":[{"safety":"unsafe","message":"renumber","#,
             r#""edits":[{"file":"host1/compose.yml","start":57,"end":58,"replacement":"2"}]}]}],"#,
-            r#""summary":{"files":2,"clusters":1,"nodes":1,"clients":1,"errors":1,"warnings":0,"infos":0,"suppressed":0}}"#,
+            r#""unread":[],"summary":{"files":2,"clusters":1,"nodes":1,"clients":1,"errors":1,"warnings":0,"infos":0,"suppressed":0,"unread":0}}"#,
             "\n",
         );
         assert_eq!(render(&with_cluster(), Format::Json), expected);

@@ -49,7 +49,7 @@ const FORMS: [(&str, &str, [&str; 2]); 16] = [
     (
         "kafka.json",
         "{\"apiVersion\": \"v1\", \"env\": [\"KAFKA_NODE_ID=1\", \"KAFKA_PROCESS_ROLES=broker\"]}",
-        ["PROCESS_ROLES", "GROUP"],
+        ["apiVersion", "version"],
     ),
 ];
 

@@ -22,7 +22,7 @@ use reading::source::FileId;
 const LONGEST_VALUE: usize = 40;
 
 /// Further places of a finding are only counted: nobody reads them, and miette compares each with each.
-pub(super) const MOST_LABELS: usize = 100;
+pub(super) const MOST_LABELS: usize = 500;
 
 /// Labels are never narrower: one word per line is hard to read.
 const NARROWEST_LABEL: usize = 12;

@@ -14,6 +14,7 @@ use super::Model;
 use super::reader::Reader;
 use crate::file_note::FileNote;
 use crate::settings::Settings;
+use reading::compose::Problem;
 use reading::hash::HashSet;
 use reading::source::{Candidate, Content, FileId, Role, Span, path, role_of};
 
@@ -121,7 +122,9 @@ pub(super) fn find(
     found.splice(0..0, kubernetes::overlays(reader, model, candidates, &found));
     found.extend(charts.unread);
     // The first sign in a file is the most telling one.
-    let mut seen = HashSet::default();
+    let told =
+        |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };
+    let mut seen: HashSet<FileId> = reader.problems.iter().filter_map(told).collect();
     found.retain(|one| seen.insert(one.span.file));
     found
 }

@@ -122,8 +122,7 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     Some(finding(first.name.span(), message).label("not known").help(help))
 }
 
-const SKIPPED: &str =
-    "Checks that depend on it were skipped. To run them, add it to the files that you check.";
+const SKIPPED: &str = "Checks that depend on it were skipped. To run them, check the finished file, too.";
 const FINISHED: &str =
     "Some checks were skipped. To run them, check the property file that each node starts with.";
 
