@@ -116,6 +116,7 @@ fn chart(reader: &Reader<'_>, file: FileId, parts: &[FileId]) -> Option<Unread> 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
 pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
     signs::has_any(text, &["helm", "chart", "Chart"]).then_some(())?;
+    signs::has_any(text, &["kafka", "kraft", "cp-"]).then_some(())?;
     let mut is_in_command = false;
     signs::lines(text).find_map(|line| {
         let words = || line.text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@']));
@@ -156,11 +157,14 @@ pub(super) fn releases_and_values(
         files.iter().filter_map(place).map(|span| Unread { span, form: Form::Release }).collect();
     let with_release: HashSet<&str> =
         found.iter().map(|one| path::parent(reader.sources.name(one.span.file))).collect();
-    let last_keys: Vec<&str> =
-        OWN_VALUES.iter().chain(&COMMON_VALUES).filter_map(|keys| keys.last().copied()).collect();
-    for (candidate, file) in
-        candidates.iter().filter(|(c, file)| c.role == Role::Yaml && reader.mentions(*file, &last_keys))
-    {
+    let may_be_values = |(candidate, file): &&(Candidate, FileId)| {
+        let text = reader.sources.file(*file).bytes();
+        let has_all = |keys: &&[&str]| keys.iter().all(|key| signs::has_any(text, &[key]));
+        candidate.role == Role::Yaml
+            && !signs::has_any(text, &["\nkind:"])
+            && OWN_VALUES.iter().chain(&COMMON_VALUES).any(has_all)
+    };
+    for (candidate, file) in candidates.iter().filter(may_be_values) {
         let (folder, name) = (path::parent(&candidate.path), path::file_name(&candidate.path));
         let stem = name.split('.').next().unwrap_or(name).replace("values", "");
         let is_named = names_server(&stem)

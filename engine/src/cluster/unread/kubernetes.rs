@@ -30,6 +30,7 @@ pub(super) fn find(
         let lines = || signs::lines(reader.sources.file(*file).bytes());
         candidate.role == Role::Yaml
             && reader.mentions(*file, &["apiVersion"])
+            && reader.mentions(*file, &["kafka", "Kafka", "KAFKA", "kraft", "KRaft"])
             && lines().any(|line| line.pair().is_some_and(|(key, _)| key.ends_with("apiVersion")))
             && lines().any(|line| says_kafka(line.text))
     };

@@ -67,7 +67,10 @@ pub(super) fn has_any(text: &[u8], words: &[&str]) -> bool {
 pub(super) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     // Other programs have a node id and log directories, too.
     let is_kafkas = |key: &str| !matches!(key, "node.id" | "log.dirs");
-    has_any(text, &["roles", "ROLES", "quorum", "QUORUM", "listener", "LISTENER"]).then_some(())?;
+    let plain: Vec<u8> =
+        text.iter().map(|byte| if *byte == b'_' { b'.' } else { byte.to_ascii_lowercase() }).collect();
+    // Most files are ruled out without a look at their lines.
+    KEYS.iter().filter(|key| has_any(&plain, &[key])).nth(1)?;
     let keys = || lines(text).flat_map(Line::server_keys);
     let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
     keys().any(|(key, _)| key != first).then_some(place)
