@@ -17,6 +17,7 @@ mod key_names;
 mod library;
 mod lsp;
 pub mod output;
+pub mod pages;
 pub mod upgrade;
 
 pub use engine::{diagnostic, image, script};

@@ -1,7 +1,7 @@
 """Generates questions for `fuzz` other than random projects: each field with each kind of value, one value merged with another,
 env files and variables, and real files with a few changed lines.
 
-The fields come from Compose's own schema (`reading/src/compose/schema/schema.json`). `main.go` describes the format of a question.
+The fields come from Compose's own schema (`crates/reading/src/compose/schema/schema.json`). `main.go` describes the format of a question.
 """
 
 import json

@@ -7,15 +7,15 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 
-use serde_json::{Map, Value, json};
-
 use super::text::for_people;
 use super::{Views, plain};
 use engine::diagnostic::mask;
 use engine::path_base::PathBase;
-use reading::compose::{Gap, MountKind, MountSource, Port, PortRange, Problem, Resolved, Service};
+use reading::compose::{Problem, Resolved, Service};
+use reading::container::{Gap, MountKind, MountSource, Port, PortRange};
 use reading::source::{Sources, Span, path};
 use reading::text::Text;
+use serde_json::{Map, Value, json};
 
 /// Writes `{"refused": …, "services": {…}}`, and `not_seen` if something could not be read.
 ///

@@ -7,6 +7,7 @@ use std::io;
 use super::text::{Reader, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, plain};
+use crate::pages;
 use engine::cluster::{KafkaSettings, Lookup, Model};
 use engine::diagnostic::code::META;
 use engine::image::{Family, variable};
@@ -527,7 +528,7 @@ fn value(asked: &str, key: &str, text: &str, place: &str) -> String {
 
 /// The rules whose pages mention the key in their prose.
 fn spoken_of(key: &str, page: &Page<'_>, out: &mut String) {
-    let found: Vec<_> = META.iter().filter(|meta| names(meta.prose, key)).collect();
+    let found: Vec<_> = META.iter().filter(|meta| names(pages::prose(meta.code), key)).collect();
     if found.is_empty() {
         return;
     }

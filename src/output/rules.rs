@@ -6,6 +6,7 @@ use std::io;
 
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, page, paint};
+use crate::pages;
 use engine::diagnostic::Code;
 use engine::diagnostic::code::META;
 
@@ -47,7 +48,7 @@ pub fn explain(code: Code, options: &Options, out: &mut dyn io::Write) -> io::Re
         None => {}
     }
     writeln!(out)?;
-    let body = meta.page();
+    let body = pages::page(meta.code);
     if !body.is_empty() {
         writeln!(out)?;
         page::write(&body, options, out)?;
@@ -62,7 +63,7 @@ mod tests {
     #[test]
     fn a_page_is_shown_without_its_head() {
         for meta in META {
-            assert!(meta.prose.starts_with("## What it finds\n"), "{}", meta.id);
+            assert!(pages::prose(meta.code).starts_with("## What it finds\n"), "{}", meta.id);
         }
     }
 

@@ -10,6 +10,7 @@ use serde_json::{Map, Value, json};
 
 use super::json::{HOME, url};
 use super::{Views, lines, plain, text};
+use crate::pages;
 use engine::diagnostic::{Code, Diagnostic, Label, Severity};
 use engine::report::Report;
 use reading::source::Span;
@@ -56,7 +57,7 @@ fn rule(code: Code) -> Value {
         "name": meta.name,
         "shortDescription": { "text": meta.summary },
         "fullDescription": { "text": meta.summary },
-        "help": { "text": meta.summary, "markdown": meta.prose },
+        "help": { "text": meta.summary, "markdown": pages::prose(meta.code) },
         "helpUri": url(meta),
         "defaultConfiguration": { "level": level(meta.severity) },
         "properties": { "tags": ["kafka", meta.effect.name()] },

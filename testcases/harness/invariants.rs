@@ -42,9 +42,19 @@ pub(super) fn trials() -> Vec<Trial> {
     ]
 }
 
+const PACKAGES: [&str; 7] = [
+    "crates/reading",
+    "crates/knowledge",
+    "crates/model",
+    "crates/load",
+    "crates/checks",
+    "crates/engine",
+    "",
+];
+
 /// The source files of all packages, by path below `src/`, without comments and unit tests.
 fn sources() -> Vec<(String, Vec<(usize, String)>)> {
-    let folders = ["reading/src", "engine/src", "src"].map(|f| case::root().join(f));
+    let folders = PACKAGES.map(|package| case::root().join(package).join("src"));
     let mut out = Vec::new();
     for (folder, path) in folders.iter().flat_map(|f| case::files_below(f).into_iter().map(move |p| (f, p))) {
         let name = path.strip_prefix(folder).unwrap().to_string_lossy().replace('\\', "/");

@@ -34,6 +34,7 @@ mod shell;
 mod storage;
 mod storage_tool;
 mod subject;
+mod tolerance;
 mod transformations;
 mod unread;
 mod verdicts;
@@ -58,6 +59,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     #[cfg(target_os = "linux")]
     trials.extend(shell::trials());
     trials.extend(storage::trials());
+    trials.extend(tolerance::trials());
     trials.extend(invariants::trials());
     let subjects = subject::all(&cases, &pages);
     trials.extend(order::trials(&subjects));

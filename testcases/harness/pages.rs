@@ -35,7 +35,7 @@ pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
     }));
     trials.push(trial("pages::codes and names stay", |_| codes()));
     trials.push(trial("pages::docs/src/rules.md lists the rules", tables));
-    trials.push(trial("pages::engine/new-rule creates all parts", new_rule));
+    trials.push(trial("pages::crates/checks/new-rule creates all parts", new_rule));
     trials
 }
 
@@ -161,21 +161,21 @@ fn coverage(pages: &[Page], cases: &[Case], complaints: &mut Complaints) {
 /// Runs the command in a copy of what it needs.
 fn new_rule(complaints: &mut Complaints) {
     let (from, to) = (case::root(), empty("new-rule"));
-    let mut files = case::files_below(&from.join("engine/src/rules/neighbours"));
-    files.extend([from.join("Cargo.toml"), from.join("engine/new-rule")]);
+    let mut files = case::files_below(&from.join("crates/checks/src/rules/neighbours"));
+    files.extend([from.join("Cargo.toml"), from.join("crates/checks/new-rule")]);
     for file in files {
         let copy = to.join(file.strip_prefix(&from).unwrap());
         fs::create_dir_all(copy.parent().unwrap()).unwrap();
         fs::copy(&file, copy).unwrap();
     }
     fs::create_dir_all(to.join("rules")).unwrap();
-    let ran = Command::new(to.join("engine/new-rule")).args(["KL899", "some-name"]).output().unwrap();
+    let ran = Command::new(to.join("crates/checks/new-rule")).args(["KL899", "some-name"]).output().unwrap();
     complaints.check(ran.status.success(), || String::from_utf8_lossy(&ran.stderr).into_owned());
     for (file, part) in [
         ("rules/KL899-some-name.md", "# some-name (KL899)"),
-        ("engine/src/rules/neighbours/some_name.rs", "Code::KL899"),
-        ("engine/src/rules/neighbours/mod.rs", "    node(some_name::check, &[KL899]),\n"),
-        ("engine/src/rules/neighbours/mod.rs", "\nmod some_name;\n"),
+        ("crates/checks/src/rules/neighbours/some_name.rs", "Code::KL899"),
+        ("crates/checks/src/rules/neighbours/mod.rs", "    node(some_name::check, &[KL899]),\n"),
+        ("crates/checks/src/rules/neighbours/mod.rs", "\nmod some_name;\n"),
         ("testcases/KL899-some-name/found/case.toml", "KL899"),
         ("testcases/KL899-some-name/near-miss/case.toml", "clean = true"),
     ] {

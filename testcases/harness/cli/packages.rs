@@ -43,11 +43,17 @@ fn python_module(c: &mut Complaints) {
 fn packages(c: &mut Complaints) {
     for (package, files) in [
         ("kraftlint-reading", &["build.rs", "src/compose/schema/schema.json"][..]),
+        ("kraftlint-knowledge", &["build.rs", "catalog/extra.tsv"]),
         (
-            "kraftlint-engine",
-            &["build/pages.rs", "rules/KL101-duplicate-node-id.md", "rules/catalog/extra.tsv"],
+            "kraftlint",
+            &[
+                "README.md",
+                "build.rs",
+                "rules/KL101-duplicate-node-id.md",
+                "LICENSE-MIT",
+                "examples/three-hosts/host1/compose.yml",
+            ],
         ),
-        ("kraftlint", &["README.md", "LICENSE-MIT", "examples/three-hosts/host1/compose.yml"]),
     ] {
         let mut command = Command::new(env!("CARGO"));
         command.args(["package", "--list", "--allow-dirty", "--offline", "-p", package]);

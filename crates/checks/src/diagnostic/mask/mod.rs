@@ -1,0 +1,229 @@
+//! Secrets: hides them in files, values and messages.
+//!
+//! Text is shown only if it is known to be harmless (`harmless`, `unknown`), or if a finding is about it or the user asks for it. Even
+//! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`). Only keys and the form of the text decide, so this works
+//! for files that could not be parsed. For secrets that findings quote, see `secrets`.
+
+mod harmless;
+mod lines;
+mod manifests;
+mod phrases;
+mod unknown;
+
+use std::borrow::Cow;
+use std::ops::Range;
+
+pub use harmless::is_ordinary;
+pub use knowledge::secret::is_secret_key;
+pub use lines::{merge, of_file, secrets, touching};
+pub use unknown::{is_configuration, unknown};
+
+use harmless::Trust;
+use knowledge::secret::is_reference;
+use phrases::inside;
+
+/// Replaces a secret where the width of the text does not matter, so that even its length remains unknown.
+pub const HIDDEN: &str = "********";
+
+/// `value` of `key`, with secrets hidden, and words that are not ordinary unless the key is known to be harmless.
+#[must_use]
+pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
+    // `user_alice="…"`: an option of a JAAS entry that has become a separate setting.
+    if !is_secret_key(key) && !key.starts_with("user_") {
+        let mut hidden = secrets(value);
+        hidden.extend(unknown::in_value(key, value, Trust::Ordinary));
+        return star(value, &merge(hidden));
+    }
+    if value.is_empty() || is_reference(value) { value.into() } else { HIDDEN.into() }
+}
+
+/// What is known to be harmless of a [`value`], for a report that lists it unasked.
+#[must_use]
+pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
+    star(value, &unknown::in_value(key, value, Trust::Nothing))
+}
+
+/// What `line` assigns to unknown keys and is not ordinary: `-Dsalt=x7Kq2mPz`.
+pub(super) fn tokens(line: &str) -> Vec<Range<usize>> {
+    let mut words =
+        if line.contains('=') { unknown::in_value("", line, Trust::Ordinary) } else { Vec::new() };
+    words.retain(|word| line.get(..word.start).is_some_and(|before| before.ends_with('=')));
+    words
+}
+
+/// The text of a file or of a part of it, with `*` for every character of a secret. Lines and columns stay the
+/// same.
+#[must_use]
+pub fn mask_lines(text: &str) -> Cow<'_, str> {
+    star(text, &secrets(text))
+}
+
+/// A sentence with its secrets hidden. Here, `password: not set` is prose, and only text that cannot be prose
+/// counts as a secret.
+#[must_use]
+pub fn mask_message(text: &str) -> Cow<'_, str> {
+    let mut found = Vec::new();
+    inside(text, 0, true, &mut found);
+    star(text, &merge(found))
+}
+
+/// `text` with `*` for every character in `ranges`, except line ends. The ranges are sorted.
+fn star<'a>(text: &'a str, ranges: &[Range<usize>]) -> Cow<'a, str> {
+    if ranges.is_empty() {
+        return text.into();
+    }
+    let mut out = String::with_capacity(text.len());
+    let mut at = 0;
+    for range in ranges {
+        out.push_str(text.get(at..range.start).unwrap_or(""));
+        let hidden = text.get(range.clone()).unwrap_or("");
+        out.extend(hidden.chars().map(|c| if matches!(c, '\n' | '\r') { c } else { '*' }));
+        at = range.end;
+    }
+    out.push_str(text.get(at..).unwrap_or(""));
+    out.into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hides_passwords_in_lists_and_flow_mappings() {
+        for line in [
+            "curl --user ann:tulip42 x",
+            "curl -uann:tulip42 x",
+            "curl -H 'proxy-authorization: Basic tulip42' -H 'Cookie: id=tulip42'",
+            "set_property ssl.key.password tulip42",
+            "curl -uann:x -H 'X-Api-Key: tulip42' -b session=tulip42 --oauth2-bearer tulip42",
+            "curl -H \"Authorization: Bearer tulip42\" x",
+            r#"["curl", "-fu", "ann:tulip42"]"#,
+            "Authorization: Bearer tulip42",
+            "Environment=\"A_PASSWORD=a tulip42\"",
+            "servers: ann:tulip42@bus:9092",
+            "docker run -e 'A_PASSWORD=a tulip42' x",
+            "docker run -e A_PASSWORD=a\\ tulip42 x",
+        ] {
+            assert!(!mask_lines(line).contains("tulip"), "{line}");
+        }
+        for line in [
+            "docker run --user 1000:1000",
+            "session:\n  timeout.ms: 3000",
+            "{\"authorization\": {\"type\": \"simple\"}}",
+            "image: a/b:4.0@sha256:12",
+            "voters=1@a:90932@b:9093",
+            "command: [--accept-license, --quiet]",
+        ] {
+            assert_eq!(mask_lines(line), line);
+        }
+    }
+
+    #[test]
+    fn masks_where_secrets_stand() {
+        for (text, masked) in [
+            ("ssl.key.password=hush", "ssl.key.password=****"),
+            ("ssl.key.password = a b # c", "ssl.key.password = *******"),
+            ("ssl.key.password hush", "ssl.key.password ****"),
+            ("#ssl.key.password=hush", "#ssl.key.password=****"),
+            ("ssl.key.pass\\\n  word=hush\na=1", "ssl.key.pass\\\n  word=****\na=1"),
+            ("ssl.key.password=hu\\\n   sh\\\n  x\na=1", "ssl.key.password=***\n   ***\n  *\na=1"),
+            ("  KAFKA_PASSWORD: \"hush\"\n  B: 1", "  KAFKA_PASSWORD: \"****\"\n  B: 1"),
+            ("  - KAFKA_PASSWORD=hush\n  - B=1", "  - KAFKA_PASSWORD=****\n  - B=1"),
+            ("- 'KAFKA_PASSWORD=hush'", "- 'KAFKA_PASSWORD=*****"),
+            ("PASSWORD=\"a\nb\"\nC=d", "PASSWORD=\"*\n*\"\nC=d"),
+            ("KAFKA_PASSWORD: ${PW}", "KAFKA_PASSWORD: ${PW}"),
+            ("KAFKA_PASSWORD: $MY_PW", "KAFKA_PASSWORD: $MY_PW"),
+            ("KAFKA_PASSWORD: $S3cret9", "KAFKA_PASSWORD: ********"),
+            ("- KAFKA_PASSWORD=$hush:", "- KAFKA_PASSWORD=******"),
+            ("KAFKA_PASSWORD: ${PW:-hush}", "KAFKA_PASSWORD: ***********"),
+            ("a.password=${PW:hush}", "a.password=**********"),
+            ("a.password=${password:hush}", "a.password=****************"),
+            ("a.password=${file:/x:y}", "a.password=${file:/x:y}"),
+            (
+                "  SASL_JAAS_CONFIG: |\n    a\n\n    b\n  C: d",
+                "  SASL_JAAS_CONFIG: |\n    *\n\n    *\n  C: d",
+            ),
+            (
+                "  X: \"a\n  username=\\\"u\\\" password=\\\"p q\\\";\"",
+                "  X: \"a\n  username=\\\"u\\\" password=\\\"***\\\";\"",
+            ),
+            ("  user_alice=\"p2\" user_bob=\"p3\";", "  user_alice=\"**\" user_bob=\"**\";"),
+            (
+                "KAFKA_OPTS: -Dx=1 -Dssl.key.password=hush -Dy=2",
+                "KAFKA_OPTS: -Dx=1 -Dssl.key.password=**** -Dy=2",
+            ),
+            (
+                "kafka-storage format --add-scram 'SCRAM-SHA-256=[name=alice,password=a \"b]' -c x",
+                "kafka-storage format --add-scram 'SCRAM-SHA-256=[name=alice,password=****]' -c x",
+            ),
+            ("url: http://me:hush@h:1/x", "url: http://me:****@h:1/x"),
+            ("url: pg://me:hu/sh@h:1/x", "url: pg://me:*****@h:1/x"),
+            ("url: http://h:1/x?to=a@b", "url: http://h:1/x?to=a@b"),
+            ("tool --password hush --x y", "tool --password **** --x y"),
+            ("command: [\"--password\", \"hush\", \"x\"]", "command: [\"--password\", \"****\", \"x\"]"),
+            ("  - --password\n  - hush\n  - x", "  - --password\n  - ****\n  - x"),
+            ("command: [--password, 'hu''sh', x]", "command: [--password, '******', x]"),
+            ("{A_PASSWORD: hush, B: 1}", "{A_PASSWORD: ***********"),
+            (
+                "-----BEGIN PRIVATE KEY-----\nabc\n-----END PRIVATE KEY-----\na=1",
+                "***************************\n***\n*************************\na=1",
+            ),
+            ("secrets:\n  kafka_password:\n    file: ./x", "secrets:\n  kafka_password:\n    file: ./x"),
+            (
+                "x-creds: &c\n  KAFKA_NODE_ID: 1\n  KAFKA_PW: ab\n  KAFKA_ADMIN: ab",
+                "x-creds: **\n  KAFKA_NODE_ID: 1\n  ************\n  ***************",
+            ),
+            ("password=''\nx=1", "password=''\nx=1"),
+            ("y: 'password=''p''; user=''u'''", "y: 'password=''*''; user=''u'''"),
+            (
+                "controller.quorum.voters=1@h:9093\nlisteners=PLAINTEXT://h:9092",
+                "controller.quorum.voters=1@h:9093\nlisteners=PLAINTEXT://h:9092",
+            ),
+        ] {
+            let shown = mask_lines(text);
+            assert_eq!(shown, masked);
+        }
+    }
+
+    #[test]
+    fn prose_stays() {
+        for text in [
+            "KAFKA_PASSWORD: not set",
+            "password is missing",
+            "use --password here",
+            "`ssl.key.password` is set",
+        ] {
+            assert_eq!(mask_message(text), text);
+        }
+        assert_eq!(mask_message("set `password=hush` now"), "set `password=****` now");
+    }
+
+    #[test]
+    fn takes_time_in_proportion() {
+        for unit in
+            ["[password=", "password=\"", "user_a='", "a:", "\\", "://x:", "--password ", "'", "- ", "key=\\"]
+        {
+            let text = unit.repeat(3_000_000 / unit.len());
+            let started = std::time::Instant::now();
+            assert_eq!(mask_lines(&text).len(), text.len());
+            assert!(started.elapsed().as_secs() < 10, "{unit}: {:?}", started.elapsed());
+        }
+    }
+
+    proptest::proptest! {
+        #[test]
+        fn keeps_every_column(text in "([a-c\u{e9}漢 :=\"'\\\\\\[\\]\n\r\t@/$#{}|,;-]|password|user_x|token|jaas|://|-----BEGIN PRIVATE KEY|: \"|- |--)*") {
+            let masked = mask_lines(&text);
+            proptest::prop_assert_eq!(masked.chars().count(), text.chars().count());
+            let ends = |t: &str| t.char_indices().filter(|(_, c)| matches!(c, '\n' | '\r')).count();
+            proptest::prop_assert_eq!(ends(&masked), ends(&text));
+            proptest::prop_assert_eq!(mask_message(&text).chars().count(), text.chars().count());
+        }
+
+        #[test]
+        fn never_shows_a_password(secret in "[a-zA-Z0-9!#%&+./]{8,20}", key in "(ssl\\.key\\.password|KAFKA_SASL_JAAS_CONFIG|DB_SECRET)", sep in "(=| = |: |: \"|=')", before in "(|  |- |  - |export |# )") {
+            let text = format!("a: 1\n{before}{key}{sep}{secret}\nb: 2\n");
+            proptest::prop_assert!(!mask_lines(&text).contains(&secret));
+        }
+    }
+}

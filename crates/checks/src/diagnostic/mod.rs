@@ -1,0 +1,324 @@
+//! The findings of rules: [`Diagnostic`], its labels and fixes.
+//!
+//! Rules create diagnostics and know nothing about output. Only this module decides the order of findings.
+
+mod baseline;
+pub mod code;
+pub(crate) mod grades;
+pub mod mask;
+mod secrets;
+mod suppression;
+
+use std::borrow::Cow;
+
+use crate::path_base::PathBase;
+use knowledge::kafka::version::VersionSet;
+use model::ClusterRef;
+use reading::source::{FileId, Sources, Span, path};
+use reading::text::{Slice, Text};
+
+pub use baseline::Baseline;
+pub use grades::{Effect, RefusedBy, Safety, Severity};
+pub use secrets::Secrets;
+pub(crate) use suppression::{Suppression, Suppressions};
+
+pub use code::{Code, Meta};
+pub use reading::text::Edit;
+
+/// The maximum number of labels and nodes to compare with a new one, because a finding may have tens of
+/// thousands.
+const MOST_COMPARED: usize = 1000;
+
+/// A place, and a note about it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Label {
+    /// The bytes.
+    pub span: Span,
+    /// What this value is; short, no full stop.
+    pub message: Cow<'static, str>,
+}
+
+/// A change that fixes a finding.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Fix {
+    /// Can it be applied without review?
+    pub safety: Safety,
+    /// What it does, in the imperative.
+    pub message: String,
+    /// The changes, which must be applied together.
+    pub edits: Vec<Edit>,
+}
+
+/// One finding.
+#[derive(Debug, Clone)]
+pub struct Diagnostic {
+    /// The rule.
+    pub code: Code,
+    /// The severity of this finding; the page only gives the default.
+    pub severity: Severity,
+    /// The effect of this finding.
+    pub effect: Effect,
+    /// What rejects the configuration, if anything does.
+    pub refused_by: Option<RefusedBy>,
+    /// The releases that reject it, if that depends on the release; empty for all releases that the node may
+    /// run.
+    pub refused_in: VersionSet,
+    /// It counts for the verdicts on its nodes but is not shown, because only unlikely releases reject the
+    /// configuration.
+    pub quiet: bool,
+    /// What is wrong, with the values that matter.
+    pub message: String,
+    /// Why it matters, and what to do.
+    pub help: Cow<'static, str>,
+    /// The value to change.
+    pub primary: Label,
+    /// The evidence, in any file.
+    pub related: Vec<Label>,
+    /// The cluster, if the finding belongs to one.
+    pub cluster: Option<ClusterRef>,
+    /// Index of the client in the model, if the finding is about one's own configuration.
+    pub client: Option<usize>,
+    /// Names of the nodes concerned, unique in the report.
+    pub nodes: Vec<String>,
+    /// Kafka keys concerned; the first is the one under the primary label.
+    pub keys: Vec<String>,
+    /// The name of the user's own rule that it breaks (KL904).
+    pub policy: Option<String>,
+    /// Ways to fix it.
+    pub fixes: Vec<Fix>,
+    /// A stable identity: see [`fingerprint`].
+    pub fingerprint: u64,
+    /// Its fingerprint in baselines of version 0.1, if that depended on part of a secret.
+    pub former_fingerprint: Option<u64>,
+    /// The file under which baselines know it, if that may not be the file of its primary label.
+    pub fingerprint_file: Option<FileId>,
+}
+
+impl Diagnostic {
+    /// A finding of `code` at `span` with the severity and effect of the rule's page.
+    #[must_use]
+    pub fn new(code: Code, span: Span, message: impl Into<String>) -> Diagnostic {
+        let meta = code.meta();
+        Diagnostic {
+            code,
+            severity: meta.severity,
+            effect: meta.effect,
+            refused_by: meta.refused_by,
+            refused_in: VersionSet::NONE,
+            quiet: false,
+            message: message.into(),
+            help: Cow::Borrowed(""),
+            primary: Label { span, message: Cow::Borrowed("") },
+            related: Vec::new(),
+            cluster: None,
+            client: None,
+            nodes: Vec::new(),
+            keys: Vec::new(),
+            policy: None,
+            fixes: Vec::new(),
+            fingerprint: 0,
+            former_fingerprint: None,
+            fingerprint_file: None,
+        }
+    }
+
+    /// A finding at a value. If the value came from a variable, the places where the variable is used become
+    /// related labels.
+    #[must_use]
+    pub fn at(code: Code, value: Slice<'_>, message: impl Into<String>) -> Diagnostic {
+        let mut diagnostic = Diagnostic::new(code, value.span(), message);
+        diagnostic.add_uses(value);
+        diagnostic
+    }
+
+    fn add_uses(&mut self, value: Slice<'_>) {
+        for usage in value.uses() {
+            self.push_related(usage.span, format!("used here through {}", usage.name));
+        }
+    }
+
+    fn push_related(&mut self, span: Span, message: impl Into<Cow<'static, str>>) {
+        let known = self.related.iter().rev().take(MOST_COMPARED).any(|l| l.span == span);
+        if span != self.primary.span && !known {
+            self.related.push(Label { span, message: message.into() });
+        }
+    }
+
+    /// Sets the text of the primary label.
+    #[must_use]
+    pub fn label(mut self, message: impl Into<Cow<'static, str>>) -> Diagnostic {
+        self.primary.message = message.into();
+        self
+    }
+
+    /// Sets the help text.
+    #[must_use]
+    pub fn help(mut self, help: impl Into<Cow<'static, str>>) -> Diagnostic {
+        self.help = help.into();
+        self
+    }
+
+    /// Adds evidence at a span.
+    #[must_use]
+    pub fn related(mut self, span: Span, message: impl Into<Cow<'static, str>>) -> Diagnostic {
+        self.push_related(span, message);
+        self
+    }
+
+    /// Adds evidence at a value, with the variables that it came from.
+    #[must_use]
+    pub fn related_value(mut self, value: Slice<'_>, message: impl Into<Cow<'static, str>>) -> Diagnostic {
+        self.push_related(value.span(), message);
+        self.add_uses(value);
+        self
+    }
+
+    /// Adds evidence at a text.
+    #[must_use]
+    pub fn related_text(self, value: &Text, message: impl Into<Cow<'static, str>>) -> Diagnostic {
+        self.related_value(value.slice(), message)
+    }
+
+    /// Sets the severity of this finding.
+    #[must_use]
+    pub fn severity(mut self, severity: Severity) -> Diagnostic {
+        self.severity = severity;
+        self
+    }
+
+    /// Sets the effect of this finding, and what rejects the configuration.
+    #[must_use]
+    pub fn effect(mut self, effect: Effect, refused_by: Option<RefusedBy>) -> Diagnostic {
+        self.effect = effect;
+        self.refused_by = refused_by;
+        self
+    }
+
+    /// Adds a Kafka key; the first one added is that of the primary label.
+    #[must_use]
+    pub fn key(mut self, key: impl Into<String>) -> Diagnostic {
+        self.keys.push(key.into());
+        self
+    }
+
+    /// Adds a node, unless it is already there.
+    #[must_use]
+    pub fn node(mut self, name: &str) -> Diagnostic {
+        self.add_node(name);
+        self
+    }
+
+    pub(crate) fn add_node(&mut self, name: &str) {
+        if !self.nodes.iter().rev().take(MOST_COMPARED).any(|n| n == name) {
+            self.nodes.push(name.to_owned());
+        }
+    }
+
+    /// Sets the cluster.
+    #[must_use]
+    pub fn cluster(mut self, cluster: ClusterRef) -> Diagnostic {
+        self.cluster = Some(cluster);
+        self
+    }
+
+    /// Adds a fix.
+    #[must_use]
+    pub fn fix(mut self, fix: Fix) -> Diagnostic {
+        self.fixes.push(fix);
+        self
+    }
+
+    /// Makes it a finding of the user's own rule `name`.
+    #[must_use]
+    pub fn policy(mut self, name: &str) -> Diagnostic {
+        self.policy = Some(name.to_owned());
+        self
+    }
+
+    /// The name of the rule: `duplicate-node-id`, or that of the user's own rule.
+    #[must_use]
+    pub fn rule_name(&self) -> &str {
+        self.policy.as_deref().unwrap_or(self.code.name())
+    }
+
+    /// What identifies the rule in comments and options: `KL101`, or the name of the user's own rule.
+    #[must_use]
+    pub fn rule(&self) -> &str {
+        self.policy.as_deref().unwrap_or(self.code.id())
+    }
+
+    /// Every label, the primary one first.
+    pub fn labels(&self) -> impl Iterator<Item = (&Label, bool)> {
+        std::iter::once((&self.primary, true)).chain(self.related.iter().map(|l| (l, false)))
+    }
+}
+
+/// Sorts findings into the order that all outputs use (file, place, code, message), removes duplicates, hides
+/// secrets in their texts, and sets their fingerprints.
+pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &PathBase) {
+    diagnostics.sort_by(|a, b| {
+        let place = |d: &Diagnostic| (d.primary.span.start, d.primary.span.end);
+        sources
+            .name(a.primary.span.file)
+            .cmp(sources.name(b.primary.span.file))
+            .then_with(|| place(a).cmp(&place(b)))
+            .then_with(|| a.code.cmp(&b.code))
+            .then_with(|| a.message.cmp(&b.message))
+            .then_with(|| b.severity.cmp(&a.severity))
+    });
+    // Nodes that share a value (through an anchor or a variable) share the finding about it.
+    diagnostics.dedup_by(|a, b| {
+        let same = a.rule() == b.rule() && a.primary.span == b.primary.span && says_the_same(a, b);
+        if same {
+            for node in a.nodes.drain(..) {
+                if !b.nodes.contains(&node) {
+                    b.nodes.push(node);
+                }
+            }
+        }
+        same
+    });
+    let secrets = Secrets::new(sources);
+    let mut seen = reading::hash::HashMap::default();
+    let mut number = |base: u64| {
+        let ordinal: &mut u64 = seen.entry(base).or_insert(0);
+        *ordinal += 1;
+        mix(base, &(*ordinal - 1).to_le_bytes())
+    };
+    for d in diagnostics {
+        let path = path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)));
+        let former = secrets::clean(d, &secrets);
+        d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, &d.nodes, &[key])));
+        d.fingerprint = number(fingerprint(d.rule(), &path, &d.nodes, &d.keys));
+    }
+}
+
+/// Do two messages only differ by the project, in which each has a service of the same name?
+fn says_the_same(a: &Diagnostic, b: &Diagnostic) -> bool {
+    let with_service = |d: &Diagnostic| {
+        let node = d.nodes.first()?;
+        Some(d.message.replace(node, node.rsplit(['/', ':']).next()?))
+    };
+    a.message == b.message
+        || a.severity == b.severity && with_service(a).is_some_and(|message| with_service(b) == Some(message))
+}
+
+/// A hash of rule, path, node and key, never of a value, which may be a secret. FNV-1a, because it must not
+/// change. Only the last part of the node's name counts: the rest depends on the PATH that was given, and the
+/// path already covers it.
+fn fingerprint(rule: &str, path: &str, nodes: &[String], keys: &[String]) -> u64 {
+    let mut hash = mix(0xcbf2_9ce4_8422_2325, rule.as_bytes());
+    hash = mix(hash, path.as_bytes());
+    let node = nodes.first().map(|name| path::file_name(name));
+    for part in node.into_iter().chain(keys.first().map(String::as_str)) {
+        hash = mix(mix(hash, b"\0"), part.as_bytes());
+    }
+    hash
+}
+
+fn mix(mut hash: u64, bytes: &[u8]) -> u64 {
+    for b in bytes {
+        hash = (hash ^ u64::from(*b)).wrapping_mul(0x0000_0100_0000_01b3);
+    }
+    hash
+}

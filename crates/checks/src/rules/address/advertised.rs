@@ -1,0 +1,614 @@
+//! KL221, KL226, KL227, KL228, KL241: the addresses that a broker advertises, and where they lead.
+//!
+//! Each advertised broker listener is checked once and gets at most one of these findings.
+
+use super::peers::Peers;
+use super::projects::{Projects, in_one_project, is_plain};
+use super::sent_astray::Callers;
+use super::{misspelt_host, mixed_up, moved_port, publish_fix};
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{Context, OneCluster, Sink};
+use knowledge::kafka::address;
+use knowledge::kafka::setting::Origin;
+use knowledge::neighbour::proxy::may_be_proxy;
+use model::{AdvertisedListener, Node, Resolved, ServiceRef, Stack, Through, is_local};
+use reading::container::Port;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let look = Look {
+        cx,
+        peers: Peers::new(cx, cluster, Node::serves_clients),
+        callers: Callers::new(cx),
+        projects: Projects::new(cx, cluster, Node::serves_clients),
+        in_one_project: in_one_project(cx, cluster),
+    };
+    for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
+        let inter = node.inter_broker();
+        for advertised in node.advertised_listeners() {
+            let between = inter.as_ref().is_some_and(|inter| inter.name() == advertised.listener.name);
+            let found = look.listener(node, &advertised, between).or_else(|| {
+                misspelt_host::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
+            });
+            let Some(finding) = found else { continue };
+            out.push(finding.node(&node.name).key(advertised.setting.key()));
+        }
+    }
+}
+
+struct Look<'c, 'm> {
+    cx: &'c OneCluster<'m>,
+    peers: Peers<'m>,
+    callers: Callers<'c, 'm>,
+    projects: Projects<'m>,
+    in_one_project: bool,
+}
+
+impl<'m> Look<'_, 'm> {
+    fn listener(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+    ) -> Option<Diagnostic> {
+        let (host, port, own) =
+            (advertised.listener.host()?, advertised.listener.port()?, advertised.opened.port()?);
+        if host.is_empty() {
+            return self.no_host(node, advertised, between, own);
+        }
+        if address::is_wildcard(host) || own == 0 {
+            return None;
+        }
+        // Reserved, so that no name server ever knows such a name (RFC 2606).
+        if host.to_ascii_lowercase().ends_with(".invalid") {
+            let message = format!("{} advertises the host {host}, which never resolves", node.title());
+            let finding = Diagnostic::at(Code::KL227, advertised.listener.host, message);
+            return Some(finding.label("reserved for names that do not exist").help(
+                "Clients and other brokers are sent to a name that they cannot resolve (UnknownHostException). Advertise the name of the \
+                 machine.",
+            ));
+        }
+        if address::is_loopback(host) {
+            return self
+                .loopback(node, advertised, between)
+                .or_else(|| self.callers.sent_astray(self.cx, node, advertised))
+                .or_else(|| self.machine(node, advertised, false, (port, own)))
+                .or_else(|| unopened_port(node, advertised, (port, own)).filter(|_| between));
+        }
+        if let Some(finding) = self.callers.sent_astray(self.cx, node, advertised) {
+            return Some(finding);
+        }
+        if let Some(finding) = unopened_port(node, advertised, (port, own)) {
+            return Some(finding);
+        }
+        match self.cx.model.resolve(node, host) {
+            Resolved::Own => self
+                .own_name(node, advertised, between, (port, own))
+                .or_else(|| mixed_up::other_listener(self.cx, node, advertised))
+                .or_else(|| self.inner_name(node, advertised, between, port))
+                .or_else(|| moved_port::judge(self.cx, &self.callers, node, advertised)),
+            Resolved::Outside(host) => {
+                if self.cx.model.on_shared_network(node) && !address::is_ip(&host) {
+                    return None;
+                }
+                self.machine(node, advertised, between, (port, own))
+                    .or_else(|| self.unknown_name(node, advertised, between, &host, (port, own)))
+            }
+            Resolved::Node(other) => mixed_up::other_node(self.cx, node, advertised, other),
+            Resolved::Unknown if host == "host.docker.internal" => {
+                self.machine(node, advertised, false, (port, own))
+            }
+            Resolved::OtherService | Resolved::Unknown => None,
+        }
+    }
+
+    /// KL228: a container's id as host name, advertised to clients that connect through a published port.
+    fn no_host(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+        own: u16,
+    ) -> Option<Diagnostic> {
+        let service = self.cx.model.service(node.service?)?;
+        // An explicit host name may resolve outside; a container's id never does.
+        if node.stack != Stack::Container || service.hostname.is_some() {
+            return None;
+        }
+        if self.cx.model.is_beside_job(node) {
+            return None;
+        }
+        // Clients outside cannot know a random host port.
+        let is_known = |p: &&Port| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
+        let mut ports = service.ports.iter().filter(is_known);
+        let port = ports.find(|p| p.protocol == "tcp" && p.target.covers(own))?;
+        let message = format!("{} advertises its container id to programs outside", node.title());
+        let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
+        let advice = match port.published.map_or(own, |range| range.start) {
+            _ if between && has_peers() => {
+                "The brokers need this listener for each other. Do not publish its port, and give programs outside a listener of their own.".to_owned()
+            }
+            outer => format!(
+                "Advertise the name under which programs outside reach the host, such as {}://localhost:{outer}. For other containers, open \
+                 a second listener that advertises the service name.",
+                advertised.listener.name
+            ),
+        };
+        Some(
+            Diagnostic::at(Code::KL228, advertised.listener.entry, message)
+                .label("no host: Kafka uses the name of the container")
+                .related_text(&port.text, "published for programs outside, which cannot resolve the id")
+                .help(format!("A client connects to its bootstrap server first, then to the advertised address. {advice}")),
+        )
+    }
+
+    /// KL221: loopback, advertised to a broker in another place.
+    fn loopback(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+    ) -> Option<Diagnostic> {
+        let entry = advertised.listener.entry;
+        let host = advertised.listener.host.as_str();
+        if let Some(peer) = self.peers.elsewhere(self.cx, node).filter(|_| between) {
+            let within = node.stack == Stack::Container
+                && node.service.is_some()
+                && node.service.map(|at| at.project) == peer.service.map(|at| at.project);
+            let message = format!(
+                "{} advertises {host} to the other brokers, but {} {}",
+                node.title(),
+                peer.title(),
+                if within { "runs in another container" } else { "is not on the same host" }
+            );
+            let mut finding = Diagnostic::at(Code::KL221, entry, message)
+                .label("each broker reads this as itself")
+                .severity(Severity::Error)
+                .effect(Effect::DataAtRisk, None)
+                .help(
+                    "The brokers register, but each follower fetches from itself, so nothing is replicated. Advertise an address that the other \
+                     brokers can reach: the service name within a Compose network, a host name or IP address between machines. For clients \
+                     on this host, open a second listener.",
+                );
+            let seen =
+                peer.advertised_listeners().into_iter().find(|t| t.listener.name == advertised.listener.name);
+            finding = match seen {
+                Some(t) => {
+                    finding.related_value(t.listener.entry, format!("what {} advertises", peer.title()))
+                }
+                None => finding.related(peer.anchor, "a broker elsewhere"),
+            };
+            return Some(finding);
+        }
+        let (voters, _) = node.voters().filter(|_| between && node.is_for_each_voter())?;
+        Some(
+            Diagnostic::at(Code::KL221, entry, format!("each machine of {} advertises {host} to the other brokers", node.name))
+                .label("each broker reads this as itself")
+                .related_value(voters.place(), "several machines")
+                .help("Each follower fetches from itself, so nothing is replicated. Advertise the name of each machine, as in the voter list."),
+        )
+    }
+
+    /// KL226, KL241: the host's address, with a port that does not lead to the listener.
+    fn machine(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+        (port, own): (u16, u16),
+    ) -> Option<Diagnostic> {
+        let host = advertised.listener.host()?;
+        let to_machine = address::is_loopback(host);
+        let service = self.cx.model.service(node.service?)?;
+        if node.stack != Stack::Container {
+            return None;
+        }
+        let published = service.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
+        // A name without dots may mean anything.
+        let is_machine = to_machine || address::is_ip(host) || host.contains('.');
+        let (what, entry) = match self.cx.model.through(node, port) {
+            Through::To(p, target) if target == own => {
+                // A loopback address needs the port on the host's loopback only.
+                let is_there = to_machine || p.host_ip.as_deref() == Some(host);
+                if is_there || host == "host.docker.internal" || !is_local(p) {
+                    return None;
+                }
+                (format!("port {port} is published on loopback only"), Some(p))
+            }
+            // Clients then use the other listener, which sends them to the same address.
+            Through::To(_, target)
+                if node
+                    .advertised_listeners()
+                    .iter()
+                    .any(|other| is_twin(node, advertised, other, target)) =>
+            {
+                return None;
+            }
+            Through::To(p, target) => (self.led_astray(node, port, target), Some(p)),
+            Through::No if self.is_behind_proxy(node, port) => return None,
+            Through::No => {
+                let elsewhere = published.filter(|p| p.published.is_some_and(|r| r.end != 0));
+                match elsewhere {
+                    Some(p) if p.published.is_some_and(|r| r.start == own) => {
+                        (format!("only port {own} is published"), Some(p))
+                    }
+                    Some(p) => (
+                        format!("port {own} is published as {}", p.published.map_or(0, |r| r.start)),
+                        Some(p),
+                    ),
+                    // Another service may forward this port. Programs inside the container use the listener's own port.
+                    None if self.cx.model.may_publish(node.service?.project, port) => return None,
+                    None if published.is_some()
+                        && to_machine
+                        && port == own
+                        && self.is_for_itself(node, advertised, port) =>
+                    {
+                        return None;
+                    }
+                    None if published.is_some() && is_machine => {
+                        (format!("port {own} is published as a random port, which changes"), published)
+                    }
+                    None if to_machine && port == own && !self.is_missed_on_host(node, port) => {
+                        return self.only_inner_published(node, advertised, port);
+                    }
+                    None if is_machine => (format!("no port {port} is published"), None),
+                    None => return None,
+                }
+            }
+            Through::Direct | Through::Unknown => return None,
+        };
+        if is_forwarded(self.cx, node, (host, port), published) {
+            return None;
+        }
+        let peer = self.projects.other(node).filter(|p| between && p.id() != node.id());
+        let code = if peer.is_some() { Code::KL241 } else { Code::KL226 };
+        let message = match peer {
+            Some(peer) => format!(
+                "{} on another host connects to {} on port {port}, but {what}",
+                peer.title(),
+                node.title()
+            ),
+            None => format!("{} advertises {}, but {what}", node.title(), advertised.listener.entry.as_str()),
+        };
+        let mut finding = match (peer, entry, service.ports_key) {
+            (Some(_), Some(p), _) => Diagnostic::at(code, p.text.slice(), message)
+                .label("other hosts cannot reach the listener through this"),
+            (Some(_), None, Some(key)) => {
+                Diagnostic::new(code, key, message).label(format!("no entry publishes {port}"))
+            }
+            (Some(_), None, None) => {
+                Diagnostic::new(code, service.name.span(), message).label("publishes no ports")
+            }
+            (None, _, _) => {
+                let mut finding =
+                    Diagnostic::at(code, advertised.listener.entry, message).label("clients are sent here");
+                if let Some(p) = entry {
+                    finding = finding.related_text(&p.text, "what is published");
+                } else if let Some(key) = service.ports_key {
+                    finding = finding.related(key, format!("no entry publishes {port}"));
+                }
+                finding
+            }
+        };
+        if peer.is_some() {
+            finding = finding
+                .related_value(advertised.listener.entry, "the address that other brokers connect to")
+                .key("ports");
+        }
+        // Another service has the advertised port on the host, or another broker may want it.
+        let is_taken = |at: ServiceRef| {
+            let others = || {
+                self.cx
+                    .model
+                    .nodes_of(at.project)
+                    .filter(|other| !other.advertised_listeners().is_empty())
+                    .nth(1)
+                    .is_some()
+            };
+            !service.ports.iter().any(|p| p.publishes(port))
+                && (self.cx.model.may_publish(at.project, port) || port == own && others())
+        };
+        let publish = match published
+            .and_then(|p| p.published)
+            .filter(|r| r.end != 0 && node.service.is_some_and(is_taken))
+        {
+            Some(range) => format!("Advertise the port that is published: {host}:{}.", range.start),
+            None => format!("Publish the port that is advertised: \"{port}:{own}\"."),
+        };
+        finding = finding.related_value(advertised.opened.entry, "the listener");
+        if let Some(caller) =
+            self.callers.on_host(port).filter(|_| to_machine && port == own && entry.is_none())
+        {
+            finding = finding.related_value(caller.asked, format!("{} asks this port", caller.caller));
+        }
+        if entry.is_none() && published.is_none() {
+            finding = publish_fix::publish(self.cx, node, service, (port, own), finding);
+        }
+        Some(if peer.is_some() {
+            finding.help(format!(
+                "Other brokers cannot fetch from this one, so the partitions that it leads are not replicated. {publish}"
+            ))
+        } else {
+            finding.help(format!(
+                "Clients are sent to this address, but it does not lead to the listener. {publish}"
+            ))
+        })
+    }
+
+    /// Does the broker talk to itself on this listener, while clients have another one?
+    fn is_for_itself(&self, node: &Node, advertised: &AdvertisedListener<'_>, port: u16) -> bool {
+        node.inter_broker().is_some_and(|inter| inter.name() == advertised.listener.name)
+            && node.advertised_listeners().len() > 1
+            && self.callers.on_host(port).is_none()
+    }
+
+    /// Does a proxy in the same project publish this port?
+    fn is_behind_proxy(&self, node: &Node, port: u16) -> bool {
+        let project = node.service.and_then(|at| self.cx.model.projects.get(at.project));
+        project.into_iter().flat_map(|project| &project.services).any(|service| {
+            service.ports.iter().any(|p| p.publishes(port))
+                && service.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
+        })
+    }
+
+    /// Does an application on the host ask this port, which no other file publishes either?
+    fn is_missed_on_host(&self, node: &Node, port: u16) -> bool {
+        !self.cx.has_application()
+            && self.cx.model.alone_in_stack(node)
+            && self.callers.on_host(port).is_some()
+            && !self.cx.is_mentioned_near(node, &[&format!("{port}:{port}"), "forwardPorts"])
+    }
+
+    /// KL226: the port of the listener for containers is published in place of this one. No program on the host is known to need it.
+    fn only_inner_published(
+        &self,
+        node: &'m Node,
+        outer: &AdvertisedListener<'m>,
+        port: u16,
+    ) -> Option<Diagnostic> {
+        let service = self.cx.model.service(node.service?).filter(|service| !service.ports_incomplete)?;
+        let listeners = node.advertised_listeners();
+        let entry = |own: u16| service.ports.iter().find(|entry| entry.target.covers(own));
+        let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
+        let (inner, entry) = published.next().filter(|_| published.next().is_none())?;
+        inner.host().filter(|host| service.is_called(host))?;
+        let message = format!(
+            "{} advertises {}, but only the port of {} is published",
+            node.title(),
+            outer.listener.entry.as_str(),
+            inner.name
+        );
+        let finding = Diagnostic::at(Code::KL226, outer.listener.entry, message)
+            .label("not published")
+            .related_text(&entry.text, "leads to the listener for containers")
+            .help(format!("Programs on the host can use neither listener, unless /etc/hosts has the name of the container. If they need Kafka, publish \"{port}:{port}\"."));
+        Some(finding.severity(Severity::Info))
+    }
+
+    /// Where a host port leads that does not lead to the advertised listener.
+    fn led_astray(&self, node: &Node, port: u16, target: u16) -> String {
+        let all = node.listeners().map(|(_, l)| l).unwrap_or_default();
+        match all.iter().find(|l| l.port() == Some(target)) {
+            Some(l) => format!("port {port} leads to the listener {}", l.name),
+            None => format!("port {port} leads to port {target} of the container, where nothing listens"),
+        }
+    }
+
+    /// KL227: a listener that is there for the host, with a name for containers. The host may have that name in `/etc/hosts`.
+    fn inner_name(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+        port: u16,
+    ) -> Option<Diagnostic> {
+        let listener = &advertised.listener;
+        let is_named =
+            !between && ["HOST", "EXTERN", "OUTSIDE"].iter().any(|word| listener.name.contains(word));
+        // The steps of a workflow show who asks it.
+        let is_only = || {
+            node.broker_listeners().is_some_and(|all| all.len() == 1)
+                && !self.cx.model.is_in_workflow(node)
+                && !self.cx.is_mentioned_near(node, &["/etc/hosts"])
+        };
+        let host = listener.host().filter(|host| is_plain(host) && (is_named || is_only()))?;
+        let Through::To(published, _) = self.cx.model.through(node, port) else { return None };
+        let message = format!(
+            "{} advertises {host} on its listener {}, a name that only containers know",
+            node.title(),
+            listener.name
+        );
+        let advice = match is_named {
+            true => format!("Advertise localhost:{port} for them."),
+            false => {
+                "Add a second listener for them that advertises localhost, and publish its port instead."
+                    .to_owned()
+            }
+        };
+        let help = format!("Programs on the host cannot resolve it, unless it is in /etc/hosts. {advice}");
+        let finding = Diagnostic::at(Code::KL227, listener.host, message)
+            .label("the name of the container")
+            .severity(Severity::Info);
+        self.callers
+            .in_containers(node, listener.name)
+            .is_none()
+            .then(|| finding.related_text(&published.text, "published for the host").help(help))
+    }
+
+    /// KL226: the node's own name, with a port that it does not open.
+    fn own_name(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+        (port, own): (u16, u16),
+    ) -> Option<Diagnostic> {
+        let host = advertised.listener.host()?;
+        if node.stack != Stack::Container || port == own || !self.cx.model.alone_in_stack(node) {
+            return None;
+        }
+        let (_, all) = node.listeners()?;
+        if all.incomplete || all.iter().any(|l| l.port().is_none_or(|p| p == 0 || p == port)) {
+            return None;
+        }
+        // Other containers of the project use this name; programs on the host may know it too.
+        let peer = self
+            .peers
+            .elsewhere(self.cx, node)
+            .filter(|p| between && self.cx.model.resolve(p, host) == Resolved::Node(node));
+        let from_host = match self.cx.model.through(node, port) {
+            Through::To(p, target) if target == own => Some(p),
+            Through::Unknown if !(between && self.cx.model.is_pod(node)) => return None,
+            _ => None,
+        };
+        if peer.is_none() && from_host.is_some() {
+            return None;
+        }
+        let message = format!(
+            "{} advertises {}, but in its container the listener is at port {own}",
+            node.title(),
+            advertised.listener.entry.as_str()
+        );
+        let mut finding = Diagnostic::at(Code::KL226, advertised.listener.entry, message)
+            .related_value(advertised.opened.entry, "the listener");
+        if let Some(p) = from_host {
+            finding = finding.related_text(&p.text, format!("{port} is its port on the host only"));
+        }
+        Some(match peer {
+            Some(peer) => finding
+                .label("other containers connect here, where nothing listens")
+                .severity(Severity::Error)
+                .effect(Effect::DataAtRisk, None)
+                .related(peer.anchor, "a broker that connects to it")
+                .help(format!(
+                    "Between containers, the listener's own port counts, not the published one. The brokers register, but no other broker can \
+                     fetch from this one, so the partitions that it leads are not replicated. Advertise {host}:{own}."
+                )),
+            None => finding.label("nothing listens there").help(format!(
+                "A client that connects to this listener is then sent to this address, where nothing answers. Between containers, the \
+                 listener's own port counts: advertise {host}:{own}."
+            )),
+        })
+    }
+
+    /// KL227: a name without dots that resolves on no network of the project.
+    fn unknown_name(
+        &self,
+        node: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+        between: bool,
+        host: &str,
+        (port, own): (u16, u16),
+    ) -> Option<Diagnostic> {
+        let project = node.service?.project;
+        if node.stack != Stack::Container
+            || !is_plain(host)
+            || !self.in_one_project
+            || !self.cx.model.is_nobodys(project, host)
+            || advertised.setting.origin == Origin::Image
+            || !matches!(self.cx.model.through(node, port), Through::No)
+            || self.cx.model.may_publish(project, port)
+            || port != own
+        {
+            return None;
+        }
+        let peer = self.peers.elsewhere(self.cx, node).filter(|p| {
+            between
+                && p.service.is_some_and(|at| at.project == project)
+                && self.cx.model.resolve(p, host) == Resolved::Outside(host.into())
+        });
+        let message =
+            format!("{} advertises the host {host}, but nothing in its project has this name", node.title());
+        let mut finding = Diagnostic::at(Code::KL227, advertised.listener.host, message)
+            .related(self.cx.model.service(node.service?)?.name.span(), "its own name");
+        if let Some(name) = &self.cx.model.service(node.service?)?.container_name {
+            finding = finding.related_text(name, "and this");
+        }
+        Some(match peer {
+            Some(peer) => finding
+                .label("no container can resolve this name")
+                .severity(Severity::Error)
+                .effect(Effect::DataAtRisk, None)
+                .related(peer.anchor, "a broker that connects to it")
+                .help(
+                    "The brokers register, but no other broker can fetch from this one (UnknownHostException), so the partitions that it \
+                     leads are not replicated. Advertise the service name.",
+                ),
+            None => finding.label("no container can resolve this name").help(
+                "Clients in other containers are sent to a name that they cannot resolve (UnknownHostException). Advertise \
+                 the service name, or give the service this name with `hostname` or a network alias.",
+            ),
+        })
+    }
+}
+
+/// Does a tunnel, or a proxy on the host, lead from the advertised address to the listener?
+fn is_forwarded(cx: &Context<'_>, node: &Node, (host, port): (&str, u16), published: Option<&Port>) -> bool {
+    if host.contains(".ngrok.") {
+        return true;
+    }
+    // Each port costs a search of all files, so first look for the programs.
+    if !cx.is_mentioned_near(node, &["ssh ", "socat", "cloudflared", "proxy_pass", "mode tcp"]) {
+        return false;
+    }
+    // ssh, socat, cloudflared
+    let mut signs = vec![
+        format!("-L {port}:"),
+        format!("-R {port}:"),
+        format!("LISTEN:{port}"),
+        format!("--url localhost:{port}"),
+    ];
+    if let Some(range) = published.and_then(|p| p.published) {
+        for at in ["127.0.0.1", "localhost"].map(|host| format!("{host}:{}", range.start)) {
+            // nginx, HAProxy
+            signs.extend([format!("proxy_pass {at};"), format!("server {at};"), format!("{at} check")]);
+        }
+    }
+    let signs: Vec<&str> = signs.iter().map(String::as_str).collect();
+    cx.is_mentioned_near(node, &signs)
+}
+
+/// KL226: outside containers, the very address that the broker listens on, but with a port that it does not open.
+fn unopened_port(
+    node: &Node,
+    advertised: &AdvertisedListener<'_>,
+    (port, own): (u16, u16),
+) -> Option<Diagnostic> {
+    let (bound, host) = (advertised.opened.host()?, advertised.listener.host()?);
+    let is_own = || address::is_loopback(host) || is_reached_directly(node, advertised);
+    let is_same_host = bound.eq_ignore_ascii_case(host) || node.built.is_none() && is_own();
+    let (_, listeners) = node.listeners()?;
+    if node.service.is_some() || !is_same_host || listeners.iter().any(|l| l.port().is_none_or(|p| p == port))
+    {
+        return None;
+    }
+    let entry = advertised.listener.entry;
+    let message = format!("{} advertises {}, but listens on port {own}", node.title(), entry.as_str());
+    let finding = Diagnostic::at(Code::KL226, entry, message)
+        .label("clients and other brokers are sent here")
+        .related_value(advertised.opened.entry, "the port that is open");
+    Some(finding.help(
+        "The first connection of a client works, and the next one fails. Other brokers copy nothing from this one. Advertise the port of the \
+         listener.",
+    ))
+}
+
+/// Is this the listener between brokers, with the host under which the other voters reach the node's own port for the quorum?
+fn is_reached_directly(node: &Node, advertised: &AdvertisedListener<'_>) -> bool {
+    let voters = node.voters().map(|(_, voters)| voters).filter(|voters| voters.iter().nth(1).is_some());
+    let mut here = voters
+        .into_iter()
+        .flat_map(|voters| voters.iter())
+        .filter(|v| v.host() == advertised.listener.host());
+    let (Some(own), None) = (here.next(), here.next()) else { return false };
+    own.id == node.id()
+        && node.inter_broker().is_some_and(|inter| inter.name() == advertised.listener.name)
+        && node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == own.port())
+}
+
+/// Is `other` the listener at `port`, with the same advertised address and protocol?
+fn is_twin(node: &Node, own: &AdvertisedListener<'_>, other: &AdvertisedListener<'_>, port: u16) -> bool {
+    other.opened.port() == Some(port)
+        && (other.listener.host(), other.listener.port()) == (own.listener.host(), own.listener.port())
+        && node.protocol_of(other.opened.name) == node.protocol_of(own.opened.name)
+}

@@ -1,0 +1,168 @@
+//! KL225: brokers of one cluster that advertise the same host and port.
+
+use std::collections::BTreeMap;
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Context, OneCluster, Sink, join_names};
+use knowledge::kafka::address;
+use knowledge::kafka::setting::Origin;
+use model::{AdvertisedListener, Node, NodeRef, Resolved, Through};
+use reading::hash::HashSet;
+
+/// How many brokers each one is compared with, so that the time stays in proportion to their number.
+const FEW: usize = 16;
+
+/// A broker that advertises a certain address.
+struct Advertiser<'m> {
+    node: &'m Node,
+    advertised: AdvertisedListener<'m>,
+}
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    // Clients get the addresses of one listener at a time.
+    let mut endpoints: BTreeMap<(&str, String, u16), Vec<Advertiser<'_>>> = BTreeMap::new();
+    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()) {
+        for advertised in
+            node.advertised_listeners().into_iter().filter(|t| t.setting.origin != Origin::Image)
+        {
+            let (Some(host), Some(port)) = (advertised.listener.host(), advertised.listener.port()) else {
+                continue;
+            };
+            if !host.is_empty() && !address::is_wildcard(host) && port != 0 {
+                let endpoint = (advertised.listener.name, host.to_lowercase(), port);
+                endpoints.entry(endpoint).or_default().push(Advertiser { node, advertised });
+            }
+        }
+    }
+    // One finding for each group of brokers, however many of their addresses are the same.
+    let mut groups: BTreeMap<Vec<NodeRef>, Vec<Vec<&Advertiser<'_>>>> = BTreeMap::new();
+    for ((_, host, port), all) in &endpoints {
+        let some = all.get(..all.len().min(FEW)).unwrap_or_default();
+        let is_rival = |a: &&Advertiser<'_>| some.iter().any(|b| are_rivals(cx, a, b, host, *port));
+        let rivals: Vec<&Advertiser<'_>> = all.iter().filter(is_rival).collect();
+        groups.entry(rivals.iter().map(|a| a.node.at).collect()).or_default().push(rivals);
+    }
+    for shared in groups.values() {
+        out.extend(finding(cx, shared));
+    }
+    out.extend(cx.nodes(cx.cluster).filter_map(|node| several_pods(cx, node)));
+}
+
+/// The pods of a StatefulSet that each get an id of their own, but not an address.
+fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let pod = cx.model.pod(node).filter(|_| node.is_broker())?;
+    let sets_only_ids = |script: &String| {
+        ["NODE_ID", "BROKER_ID"].iter().any(|name| script.contains(name))
+            && !["ADVERTISED", "advertised", "source ", ". /"].iter().any(|part| script.contains(part))
+    };
+    let is_known = node.id().is_none() && node.is_complete() && pod.set.is_some()
+        || pod.script.as_ref().is_some_and(sets_only_ids);
+    let replicas = pod.count.as_ref()?;
+    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| is_known && *n > 1)?;
+    let listeners = node.advertised_listeners();
+    let shared = listeners.iter().find(|a| {
+        let host = a.listener.host().filter(|host| !host.is_empty() && !address::is_loopback(host));
+        a.setting.origin != Origin::Image && a.listener.entry.known().is_some() && host.is_some()
+    })?;
+    let entry = shared.listener.entry;
+    let service = pod.set.as_ref().map_or("SERVICE", |set| set.service.as_str());
+    let own = format!("{}://$HOSTNAME.{service}:{}", shared.listener.name, shared.opened.port_text.as_str());
+    let message = format!("all {count} pods of {} advertise the same address: {}", node.name, entry.as_str());
+    let is_between = node.inter_broker().is_none_or(|inter| inter.name() == shared.listener.name);
+    if !is_between {
+        let finding = Diagnostic::at(Code::KL225, entry, message)
+            .label("each pod advertises this")
+            .severity(Severity::Warning);
+        let help = "Clients connect to the broker that leads a partition, and reach any of the pods. Give each pod an address of its own on \
+            this listener: its name, or a Service and a port for each pod.";
+        return Some(
+            finding
+                .related_value(replicas.slice().trim(), format!("{count} pods"))
+                .help(help)
+                .key(shared.setting.key()),
+        );
+    }
+    Some(
+        Diagnostic::at(Code::KL225, entry, message)
+            .label("each pod advertises this")
+            .related_value(replicas.slice().trim(), format!("{count} pods"))
+            .help(format!(
+                "Clients and the other brokers connect to the broker that leads a partition, and reach any of the pods. Let the start \
+                 script set the address next to the id, with the name of the pod: `export KAFKA_ADVERTISED_LISTENERS={own}`."
+            ))
+            .key(shared.setting.key()),
+    )
+}
+
+/// Do both brokers run at the same time, so that one of them cannot be reached?
+fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &str, port: u16) -> bool {
+    // Files with the same id are versions of one node, or KL101 reports them.
+    let ids = a.node.id().zip(b.node.id());
+    if ids.is_none_or(|(a, b)| a == b) || !cx.model.together(a.node, b.node) {
+        return false;
+    }
+    let own = |x: &Advertiser<'_>| x.advertised.opened.port();
+    let own_ports = own(a).zip(own(b)).is_some_and(|(a, b)| a != b);
+    // With the same port, only one of them can run on a host.
+    if !address::is_loopback(host) {
+        return own_ports || !cx.model.may_share_host(a.node, b.node);
+    }
+    if cx.model.may_share_host(a.node, b.node) {
+        return own_ports;
+    }
+    // On different hosts, localhost is a different address. On the same one, somebody must be able to use it.
+    let project = |x: &Advertiser<'_>| x.node.service.map(|at| at.project);
+    let is_used = leads_to(cx, a, host, port) || leads_to(cx, b, host, port);
+    project(a).is_some() && project(a) == project(b) && is_used
+}
+
+/// Is this the broker that answers at the address?
+fn leads_to(cx: &Context<'_>, broker: &Advertiser<'_>, host: &str, port: u16) -> bool {
+    let own = broker.advertised.opened.port();
+    match cx.model.through(broker.node, port) {
+        Through::To(_, target) => own == Some(target),
+        Through::Direct => own == Some(port),
+        Through::No | Through::Unknown => {
+            let is_name = !address::is_loopback(host) && cx.model.resolve(broker.node, host) == Resolved::Own;
+            is_name && own == Some(port)
+        }
+    }
+}
+
+/// `shared`: for each shared address, the brokers that advertise it.
+fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Diagnostic> {
+    let is_between = |a: &&Advertiser<'_>| {
+        a.node.inter_broker().is_some_and(|inter| inter.name() == a.advertised.listener.name)
+    };
+    let between = shared.iter().find(|rivals| rivals.iter().any(is_between));
+    let rivals = between.or(shared.first())?;
+    // One of them has the right address. Point at the first of the others.
+    let listener = &rivals.first()?.advertised.listener;
+    let (host, port) = (listener.host()?, listener.port()?);
+    let right = rivals.iter().find(|a| leads_to(cx, a, host, port)).or(rivals.first())?;
+    let wrong = rivals.iter().find(|a| a.node != right.node)?;
+    let titles: Vec<String> = rivals.iter().map(|a| a.node.title()).collect();
+    let entry = wrong.advertised.listener.entry;
+    let mut finding = Diagnostic::at(
+        Code::KL225,
+        entry,
+        format!("{} advertise the same address: {}", join_names(&titles), entry.as_str()),
+    )
+    .label(format!("also the address of {}", right.node.title()))
+    .severity(if between.is_some() { Severity::Error } else { Severity::Warning })
+    .help(format!(
+        "{} connect to the broker that leads a partition. With one address for several brokers they reach only one of them, and \
+         requests for the others fail. Advertise a different host or port on each broker, even behind a load balancer.",
+        if between.is_some() { "Clients and the other brokers" } else { "Clients" }
+    ))
+    .key(wrong.advertised.setting.key());
+    let mut shown = HashSet::from_iter([entry.span()]);
+    for rival in rivals.iter().chain(shared.iter().flatten()) {
+        finding = finding.node(&rival.node.name);
+        let entry = rival.advertised.listener.entry;
+        if shown.insert(entry.span()) {
+            finding = finding.related_value(entry, format!("advertised by {}", rival.node.title()));
+        }
+    }
+    Some(finding)
+}

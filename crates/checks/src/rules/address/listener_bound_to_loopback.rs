@@ -1,0 +1,106 @@
+//! KL245: a listener bound to loopback, although other hosts or containers connect to it.
+//!
+//! If the voter list has another address for it, KL117 reports that; if the list says loopback too, KL120 does.
+
+use super::peers::Peers;
+use super::sent_astray::Callers;
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{Context, OneCluster, Sink};
+use knowledge::kafka::address;
+use knowledge::kafka::listener::Listener;
+use model::{Node, ServiceRef, Stack};
+use reading::container::Port;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let members = Peers::new(cx, cluster, |n| n.is_controller() || n.is_broker());
+    let brokers = Peers::new(cx, cluster, Node::is_broker);
+    let callers = Callers::new(cx);
+    for node in cx.nodes(cluster) {
+        let bound = |l: &Listener<'_>| l.host().is_some_and(address::is_loopback);
+        let quorum = if node.is_controller() { node.controller_listeners() } else { None };
+        for listener in quorum.unwrap_or_default().iter().filter(|l| bound(l)) {
+            let Some(peer) = members.elsewhere(cx, node) else { continue };
+            let finding = finding(node, listener, format!("but {} runs elsewhere", peer.title()))
+                .related(peer.anchor, "connects to it from elsewhere")
+                .severity(Severity::Error)
+                .effect(Effect::CannotJoin, None)
+                .help(
+                    "Only the same host or container can reach a listener that is bound to loopback. The controller \
+                     starts, but no other node can connect to it. Bind it to all interfaces (CONTROLLER://:9093), or \
+                     to an address that the other nodes can reach.",
+                );
+            out.push(finding);
+        }
+        if !node.is_broker() {
+            continue;
+        }
+        let inter = node.inter_broker();
+        for listener in node.broker_listeners().unwrap_or_default().iter().filter(|l| bound(l)) {
+            let between = inter.as_ref().is_some_and(|inter| inter.name() == listener.name);
+            let peer = brokers.elsewhere(cx, node).filter(|_| between);
+            let help = "Only the same host or container can reach a listener that is bound to loopback. Bind it to all \
+                        interfaces (NAME://:9092), and put the address that clients and brokers connect to into \
+                        advertised.listeners.";
+            let found = if let Some(peer) = peer {
+                finding(node, listener, format!("but {} fetches from it", peer.title()))
+                    .related(peer.anchor, "a broker elsewhere")
+                    .severity(Severity::Error)
+                    .effect(Effect::DataAtRisk, None)
+                    .help(help)
+            } else if let Some(caller) = callers.in_containers(node, listener.name) {
+                let name = caller.caller;
+                finding(node, listener, format!("but {name} connects to it from another container"))
+                    .related_value(caller.asked, format!("{name} connects here"))
+                    .help(help)
+            } else if let Some(port) = published(cx, node, listener) {
+                finding(node, listener, "but its port is published".to_owned())
+                    .related_text(&port.text, "leads to the container's address, not to its loopback")
+                    .help(help)
+            } else if let Some(advertised) = for_other_machines(cx, node, listener) {
+                finding(node, listener, format!("but advertises {}", advertised.host.as_str()))
+                    .related_value(advertised.entry, "clients are sent here")
+                    .help(format!(
+                        "Nothing answers at the advertised address. Leave out the host in `listeners`: {}://:{}.",
+                        listener.name,
+                        listener.port_text.as_str()
+                    ))
+            } else {
+                continue;
+            };
+            out.push(found);
+        }
+    }
+}
+
+fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Diagnostic {
+    let message =
+        format!("{} opens {} on {} only, {but}", node.title(), listener.name, listener.host.as_str());
+    Diagnostic::at(Code::KL245, listener.entry, message)
+        .label("bound to loopback")
+        .node(&node.name)
+        .key("listeners")
+}
+
+/// What a node outside of containers advertises for a listener, if that is the same port at an address of the network.
+fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<'_>) -> Option<Listener<'m>> {
+    // Such names are usually entered for the machine itself, and Docker Desktop forwards its own.
+    const LOCAL: [&str; 6] = [".internal", ".local", ".localdomain", ".localhost", ".test", ".nip.io"];
+    const FORWARDING: [&str; 6] = ["ssh ", "socat", "proxy_pass", "mode tcp", "stunnel", "/etc/hosts"];
+    let advertised = node.advertised()?.1.iter().find(|l| l.name == listener.name)?;
+    let host = advertised.host().filter(|host| {
+        host.contains('.') && !address::stays_on_machine(host) && !address::is_wildcard(host)
+    })?;
+    let is_astray = node.service.is_none()
+        && advertised.port()? == listener.port()?
+        && !LOCAL.iter().any(|end| host.ends_with(end))
+        && !cx.is_mentioned_near(node, &FORWARDING);
+    is_astray.then_some(advertised)
+}
+
+/// The `ports` entry that publishes a container's listener.
+fn published<'m>(cx: &Context<'m>, node: &Node, listener: &Listener<'_>) -> Option<&'m Port> {
+    let at: ServiceRef = node.service.filter(|_| node.stack == Stack::Container)?;
+    let port = listener.port()?;
+    cx.model.service(at)?.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(port))
+}

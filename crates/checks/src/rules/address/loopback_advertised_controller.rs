@@ -1,0 +1,59 @@
+//! KL229: controllers that advertise localhost to nodes elsewhere.
+//!
+//! Source: `KafkaRaftClient`, `UpdateVoterHandler` (3.9 … 4.4): from 3.9 on, the leader sends the addresses that it advertises.
+//! Booted clusters of 3.9.2 and 4.3.1 with a wrong address in a dynamic quorum.
+
+use super::peers::Peers;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::address;
+use knowledge::kafka::version::VersionSet;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let sends = VersionSet::since((3, 9, 0));
+    let peers = Peers::new(cx, cx.cluster, |n| n.is_controller() || n.is_broker());
+    let mut found: Option<Diagnostic> = None;
+    for node in cx.nodes(cx.cluster).filter(|n| n.is_controller() && n.versions.meets(sends)) {
+        let (Some((_, names)), Some((setting, advertised))) = (node.controller_names(), node.advertised())
+        else {
+            continue;
+        };
+        let wrong = advertised.iter().find(|l| {
+            names.iter().any(|n| n.as_str().eq_ignore_ascii_case(l.name))
+                && l.host().is_some_and(address::is_loopback)
+        });
+        // One text may stand for several machines or pods.
+        let is_several = node.is_for_each_voter() || cx.model.copies(node).is_some_and(|copies| copies > 1);
+        let peer = peers.elsewhere(cx, node).or(is_several.then_some(node));
+        let (Some(wrong), Some(peer)) = (wrong, peer) else { continue };
+        // Usually all controllers have the same mistake.
+        if let Some(finding) = found.take() {
+            let message = format!("{} advertises it too", node.title());
+            found = Some(finding.related_value(wrong.entry, message).node(&node.name));
+            continue;
+        }
+        let is_dynamic = node.voters().is_none_or(|(_, v)| v.is_empty());
+        let other = if peer == node {
+            "the other controllers are elsewhere".to_owned()
+        } else {
+            format!("{} is not on the same host", peer.title())
+        };
+        let is_certain = is_dynamic && node.versions.within(sends);
+        let message =
+            format!("the controller {} advertises {}, but {other}", node.title(), wrong.host.as_str());
+        found = Some(
+            Diagnostic::at(Code::KL229, wrong.entry, message)
+                .label("each node reads this as itself")
+                .severity(if is_certain { Severity::Error } else { Severity::Warning })
+                .related(peer.anchor, if peer == node { "stands for several nodes" } else { "a node elsewhere" })
+                .help(
+                    "From Kafka 3.9 on, the other nodes connect to the leader at the address that it advertises, so they end up at \
+                     themselves. Advertise the host that is in controller.quorum.voters, or remove this entry and give the listener that \
+                     host.",
+                )
+                .node(&node.name)
+                .key(setting.key()),
+        );
+    }
+    out.extend(found);
+}

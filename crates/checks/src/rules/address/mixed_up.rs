@@ -1,0 +1,85 @@
+//! KL226: an advertised address with the port of another listener, or with the name of another node.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::Context;
+use knowledge::kafka::address;
+use model::{AdvertisedListener, Node, Stack, Through};
+
+/// The node's own name, with the port of a listener that is of no use to these clients.
+pub(super) fn other_listener(
+    cx: &Context<'_>,
+    node: &Node,
+    advertised: &AdvertisedListener<'_>,
+) -> Option<Diagnostic> {
+    let (port, own) = (advertised.listener.port()?, advertised.opened.port()?);
+    if port == own || is_for_host(cx, node, port, own) {
+        return None;
+    }
+    let other = node.listeners()?.1.iter().find(|l| l.port() == Some(port))?;
+    let protocols = node.protocol_of(other.name).zip(node.protocol_of(advertised.opened.name));
+    let why = if node.controller_listeners()?.iter().any(|l| l.name == other.name) {
+        "only serves the quorum".to_owned()
+    } else if let Some((speaks, _)) = protocols.filter(|(a, b)| a != b) {
+        format!("speaks {speaks}")
+    } else {
+        let next = node.advertised()?.1.named(other.name)?.host()?;
+        (node.stack == Stack::Container && address::is_loopback(next))
+            .then(|| format!("sends them on to {next}"))?
+    };
+    let entry = advertised.listener.entry;
+    let message = format!(
+        "{} advertises {}, but that is the port of the listener {}",
+        node.title(),
+        entry.as_str(),
+        other.name
+    );
+    let finding = Diagnostic::at(Code::KL226, entry, message)
+        .label("clients are sent here")
+        .related_value(other.entry, "the listener that answers");
+    Some(finding.help(format!(
+        "After their first connection, clients end up at a listener that {why}. Advertise port {own}."
+    )))
+}
+
+/// The name of another container, in which nothing has this port.
+pub(super) fn other_node(
+    cx: &Context<'_>,
+    node: &Node,
+    advertised: &AdvertisedListener<'_>,
+    other: &Node,
+) -> Option<Diagnostic> {
+    let (port, own) = (advertised.listener.port()?, advertised.opened.port()?);
+    let (setting, listeners) = other.listeners()?;
+    let is_apart = cx.model.same_stack(node, other) == Some(false)
+        && cx.model.alone_in_stack(other)
+        && !cx.model.is_pod(node);
+    // Several services may have this name, and the host may have it, too.
+    let service = cx.model.service(node.service?)?;
+    let has_alias = service.networks.iter().any(|network| !network.aliases.is_empty());
+    if !is_apart
+        || has_alias
+        || is_for_host(cx, node, port, own)
+        || listeners.incomplete
+        || listeners.iter().any(|l| l.port().is_none_or(|p| p == port))
+    {
+        return None;
+    }
+    let entry = advertised.listener.entry;
+    let message =
+        format!("{} advertises {}, but that is the name of {}", node.title(), entry.as_str(), other.title());
+    let help = format!(
+        "Clients and other brokers are sent to the wrong container. Advertise {}:{own}.",
+        service.name.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL226, entry, message)
+            .label("nothing listens there")
+            .related_value(setting.place(), "the listeners there")
+            .help(help),
+    )
+}
+
+/// Does the port lead to the listener for programs on the host, which may know any name?
+fn is_for_host(cx: &Context<'_>, node: &Node, port: u16, own: u16) -> bool {
+    matches!(cx.model.through(node, port), Through::To(_, target) if target == own)
+}

@@ -1,0 +1,42 @@
+//! KL226: a listener that is published under another port, but advertises the name and the port of its container. An entry in `/etc/hosts`
+//! does not help here.
+
+use super::sent_astray::Callers;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::Context;
+use model::{AdvertisedListener, Node, Stack, Through};
+
+pub(super) fn judge<'m>(
+    cx: &Context<'m>,
+    callers: &Callers<'_, 'm>,
+    node: &'m Node,
+    advertised: &AdvertisedListener<'m>,
+) -> Option<Diagnostic> {
+    let (listener, own) = (&advertised.listener, advertised.opened.port()?);
+    let is_only = node.broker_listeners().is_some_and(|all| all.len() == 1);
+    if !is_only
+        || node.stack != Stack::Container
+        || !matches!(cx.model.through(node, listener.port()?), Through::No)
+    {
+        return None;
+    }
+    let published =
+        cx.service_of(node)?.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own))?;
+    let port = published.published.filter(|range| range.start == range.end && range.start != 0)?.start;
+    let message = format!(
+        "programs on the host reach {} at port {port}, and are then sent to {}:{}, which only containers reach",
+        node.title(),
+        listener.host()?,
+        listener.port()?
+    );
+    let finding = Diagnostic::at(Code::KL226, listener.entry, message)
+        .label("clients are sent here")
+        .related_text(&published.text, "published for the host")
+        .help(format!(
+            "Only their first connection works. Add a second listener for them that advertises localhost:{port}, and publish that one instead."
+        ));
+    Some(match callers.on_host(port) {
+        Some(caller) => finding.related_value(caller.asked, format!("{} asks this port", caller.caller)),
+        None => finding.severity(Severity::Info),
+    })
+}

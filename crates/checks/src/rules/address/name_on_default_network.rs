@@ -1,0 +1,87 @@
+//! KL249: a node or client that looks for Kafka by a container name on Docker's default network, which resolves no names.
+//!
+//! Source: the documentation of Docker's bridge driver: on the default network, containers only reach each other by address.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{OneCluster, OneNode, Sink};
+use model::connections::Place;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(service) = cx.service_of(node) else { return };
+    let is_mode = service.network_mode.as_ref().is_some_and(|mode| mode.known() == Some("bridge"));
+    // How `docker run` without --network is read.
+    let is_run = service.network_mode.is_none()
+        && service.networks.iter().all(|n| n.name == "bridge")
+        && !service.networks.is_empty();
+    let is_script = cx.sources.name(service.file).ends_with(".sh");
+    if !(is_mode || is_run && is_script) || !service.extra_hosts.is_empty() || !service.links.is_empty() {
+        return;
+    }
+    let Some((setting, voters)) = node.voters() else { return };
+    let names = [Some(&service.name), service.container_name.as_ref()];
+    let is_own = |host: &str| names.iter().flatten().any(|name| name.as_str().eq_ignore_ascii_case(host));
+    let is_host =
+        |host: &str| service.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(host));
+    let Some(voter) =
+        voters.iter().find(|v| v.address.host.known().is_some_and(|h| is_own(h) && !is_host(h)))
+    else {
+        return;
+    };
+    let name = voter.address.host.as_str();
+    let advice = if is_mode {
+        format!("Remove network_mode, or add hostname: {name}.")
+    } else {
+        format!(
+            "Add --hostname {name}, or use a network of your own: docker network create kafka, then --network kafka."
+        )
+    };
+    out.push(
+        Diagnostic::at(
+            Code::KL249,
+            voter.address.host,
+            format!(
+                "{} looks for its controller at {name}, a name that Docker's default network does not know",
+                node.name
+            ),
+        )
+        .label("containers cannot resolve this host")
+        .help(format!(
+            "The broker never reaches the controller and stops (UnknownHostException: {name}). {advice}"
+        ))
+        .key(setting.key()),
+    );
+}
+
+/// A client that a script starts without `--network`, and that asks for the broker's container.
+pub(in crate::rules) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
+    for connection in cx.connections() {
+        let (Place::Container(at), Some(answer)) = (connection.place, connection.answer()) else { continue };
+        if !cx.model.projects.get(at.project).is_some_and(|project| project.is_script) {
+            continue;
+        }
+        let Some((own, broker)) = cx.model.service(at).zip(cx.service_of(answer.node)) else { continue };
+        let name = broker.name.as_str();
+        let is_by_name = connection.asked.as_str().rsplit_once(':').is_some_and(|(host, _)| host == name);
+        let is_default = own.networks.iter().all(|n| n.name == "bridge") && own.extra_hosts.is_empty();
+        if !is_by_name
+            || !is_default
+            || own.file != broker.file
+            || cx.mentions(&["--link", "links:", "network connect", "--pod"])
+        {
+            continue;
+        }
+        let message = format!(
+            "{} looks for Kafka at {name}, a name that Docker's default network does not know",
+            connection.caller
+        );
+        out.push(
+            Diagnostic::at(Code::KL249, connection.asked, message)
+                .label("containers cannot resolve this host")
+                .severity(Severity::Warning)
+                .effect(Effect::Misbehaves, None)
+                .help("The client never connects. Run `docker network create kafka`, and start both containers with --network kafka.")
+                .key(connection.key),
+        );
+    }
+}

@@ -1,0 +1,292 @@
+//! KL119, KL226, KL227, KL801: names for the pods of a node that the DNS of Kubernetes does not have.
+//!
+//! Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::service_names::may_exist;
+use crate::rules::{Context, OneCluster, Sink};
+use knowledge::kafka::address;
+use knowledge::kubernetes::POD_LABELS;
+use model::connections::{Connection, Place, Route};
+use model::{AdvertisedListener, Node, Pod};
+use reading::hash::HashSet;
+use reading::text::{Holes as _, Slice};
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let pods = || cx.nodes(cx.cluster).filter_map(|node| Some((node, cx.model.pod(node)?)));
+    for (node, pod) in pods() {
+        let found = voters(cx, node)
+            .into_iter()
+            .chain(advertised(cx, node))
+            .chain(without_service(cx, node, pod))
+            .chain(own_name(cx, node, pod))
+            .chain(missing_service(cx, node, pod))
+            .chain(unknown_name(cx, node));
+        out.extend(found.map(|finding| finding.node(&node.name)));
+    }
+    let own = pods().map(|(node, _)| node).find(|node| node.is_broker());
+    // Pods that name no broker correctly may belong to no cluster.
+    let broker = |connection: &Connection<'_>| {
+        let Place::Container(at) = connection.place else { return None };
+        let project = cx.model.projects.get(at.project).filter(|project| project.is_manifest)?;
+        let found = if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&project.folder) } else { own };
+        found.filter(|broker| broker.is_complete() && broker.service != Some(at))
+    };
+    // One good server in a list is enough. Several pods may get theirs from one ConfigMap.
+    let mut seen = HashSet::default();
+    for list in cx.connections().chunk_by(|a, b| (a.caller, a.key) == (b.caller, b.key)) {
+        let found: Option<Vec<Diagnostic>> =
+            list.iter().map(|connection| asked(cx, broker(connection)?, connection)).collect();
+        out.extend(
+            found.and_then(|all| all.into_iter().next()).filter(|finding| seen.insert(finding.primary.span)),
+        );
+    }
+}
+
+/// The names that Services give to the pods of a node.
+fn names<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = &'m str> + use<'m> {
+    let networks = cx.service_of(node).into_iter().flat_map(|service| &service.networks);
+    networks.flat_map(|network| &network.aliases).map(|alias| alias.as_str())
+}
+
+/// If `host` has the name of one of the node's Services, but another namespace: that part of it, and the right one.
+fn other_namespace<'m, 't>(cx: &Context<'m>, node: &Node, host: Slice<'t>) -> Option<(Slice<'t>, &'m str)> {
+    let own = cx.model.namespace(node.service?)?;
+    let name = host.as_str().trim_end_matches('.').trim_end_matches(".cluster.local").strip_suffix(".svc")?;
+    let (rest, written) = host.range(0..name.len()).rsplit_once(b'.')?;
+    let service = rest.as_str().rsplit('.').next()?;
+    let is_wrong =
+        written.known().is_some_and(|written| written != own) && names(cx, node).any(|name| name == service);
+    is_wrong.then_some((written, own))
+}
+
+fn wrong_namespace(code: Code, who: String, (written, own): (Slice<'_>, &str)) -> Diagnostic {
+    Diagnostic::at(
+        code,
+        written,
+        format!("{who} in the namespace {}, but the pods are in {own}", written.as_str()),
+    )
+    .label("another namespace")
+    .help(format!(
+        "Kubernetes does not know this name (UnknownHostException). Replace `{}.svc` with `{own}.svc`.",
+        written.as_str()
+    ))
+}
+
+fn voters(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let (setting, voters) = node.voters().filter(|_| node.is_controller())?;
+    // A quorum may span namespaces, but the node itself is in its own.
+    let all: Option<Vec<_>> =
+        voters.iter().map(|voter| other_namespace(cx, node, voter.address.host)).collect();
+    let who = format!("{} looks for its voters", node.name);
+    Some(wrong_namespace(Code::KL119, who, all?.into_iter().next()?).key(setting.key()))
+}
+
+fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let (setting, listeners) = node.advertised()?;
+    let found = listeners.iter().find_map(|listener| other_namespace(cx, node, listener.host))?;
+    Some(wrong_namespace(Code::KL227, format!("{} advertises a name", node.name), found).key(setting.key()))
+}
+
+/// The name of a pod alone is only known in that pod.
+fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
+    let set = pod
+        .set
+        .as_ref()
+        .filter(|_| node.is_broker() && cx.model.copies(node).is_some_and(|copies| copies > 1))?;
+    let (setting, inter) = (node.settings.get("advertised.listeners")?, node.inter_broker()?);
+    let written = cx.sources.text(setting.value.place());
+    let mut names =
+        pod.name_variables.iter().flat_map(|v| [format!("$({v})"), format!("${{{v}}}"), format!("${v}")]);
+    let name = names.find(|name| written.contains(&format!("{}://{name}:", inter.name())))?;
+    let message =
+        format!("{} advertises the name of each pod alone, which other pods do not know", node.name);
+    let finding = Diagnostic::new(Code::KL227, setting.value.place(), message)
+        .label("without the Service")
+        .related_text(&set.service, "gives the pods their names")
+        .help(format!(
+            "Clients and the other brokers get an UnknownHostException. Write {name}.{}.",
+            set.service.as_str()
+        ));
+    (!cx.mentions(&POD_LABELS)).then(|| finding.key(setting.key()))
+}
+
+/// `$(POD_NAME).kafka:9092` with another Service than that of the StatefulSet, or with a port that the pod does not open.
+fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
+    let set = pod.set.as_ref().filter(|_| pod.starts_as_usual(node))?;
+    let right = set.service.known()?;
+    node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened }| {
+        let (_, rest) = listener.host.split_once(b'.').filter(|(first, _)| first.has_hole())?;
+        let (service, more) =
+            rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
+        // Each pod may have a Service of its own, in a namespace of this name.
+        let name =
+            service.known().filter(|_| more.split('.').next() != Some("svc") && !cx.mentions(&POD_LABELS))?;
+        // `….kafka.example.com` is a public name.
+        let is_full = more.split('.').nth(1) == Some("svc");
+        let space = node.service.and_then(|at| cx.model.namespace(at));
+        (is_full || more.is_empty() || more == space.unwrap_or("default")).then_some(())?;
+        let finding = if name == right {
+            // Another container of the pod may open the port.
+            node.service.filter(|at| !cx.model.is_joined(*at))?;
+            let (port, own) = (listener.port()?, opened.port()?);
+            node.listeners()?.1.iter().all(|l| l.port().is_some_and(|opened| opened != port)).then_some(())?;
+            Diagnostic::at(
+                Code::KL226,
+                listener.port_text,
+                format!("{} advertises port {port} of each pod, but listens on port {own}", node.name),
+            )
+            .label("nothing listens there")
+            .related_value(opened.entry, "the listener")
+            .help(format!(
+                "The name of a pod leads straight to it, whatever ports a Service has. Advertise port {own}."
+            ))
+        } else {
+            let is_service = is_full || names(cx, node).any(|own| own == name);
+            (is_service && !cx.is_mentioned_near(node, &["namePrefix", "nameSuffix"])).then_some(())?;
+            Diagnostic::at(
+                Code::KL227,
+                service,
+                format!(
+                    "{} advertises each pod under the Service {name}, but they only have names under {right}",
+                    node.name
+                ),
+            )
+            .label("gives no names to pods")
+            .related_text(&set.service, "gives the pods their names")
+            .help(format!(
+                "Clients and the other brokers get an UnknownHostException. Write {right} instead."
+            ))
+        };
+        Some(finding.key(setting.key()))
+    })
+}
+
+/// The manifests have Services, but not the one whose name a broker advertises.
+fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
+    let (setting, listeners) =
+        node.advertised().filter(|_| node.is_broker() && !cx.model.service_names.is_empty())?;
+    let workload = cx.service_of(node)?.name.as_str();
+    let of_set = pod.set.as_ref().and_then(|set| set.service.known());
+    let (host, name) = listeners.iter().find_map(|listener| {
+        let host = listener.host.as_str();
+        let is_inside = |name: &&str| {
+            host == *name || host.contains(".svc") && host.split('.').take(2).any(|part| part == *name)
+        };
+        let name = of_set.filter(is_inside).or_else(|| Some(workload).filter(|name| host == *name))?;
+        (!may_exist(cx, name)).then_some((listener.host, name))
+    })?;
+    let message = format!(
+        "{} advertises a name that needs a Service called {name}, but the manifests have none",
+        node.name
+    );
+    Some(
+        Diagnostic::at(Code::KL227, host, message)
+            .label("unknown in Kubernetes")
+            .severity(Severity::Warning)
+            .help(format!(
+                "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) called {name} that selects \
+                 these pods. If it is in a file elsewhere, check that file together with these."
+            ))
+            .key(setting.key()),
+    )
+}
+
+/// A short name that nothing in the manifests has, often one that is left from a compose file.
+fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let right =
+        names(cx, node).find(|name| cx.model.service_names.contains(*name)).filter(|_| node.is_complete())?;
+    let workload = cx.service_of(node)?.name.as_str();
+    let is_unknown = |host: &Slice<'_>| {
+        host.known().is_some_and(|host| {
+            host.bytes().all(|b| b.is_ascii_lowercase() || b == b'-')
+                && !host.is_empty()
+                && !address::is_loopback(host)
+                && !host.starts_with(workload)
+                && !may_exist(cx, host)
+                && !cx.model.pod(node).is_some_and(|pod| pod.is_called(host))
+                && !cx.is_mentioned(&["hostNetwork", "patches"])
+        })
+    };
+    let (setting, voters) = node.voters()?;
+    let own = voters
+        .iter()
+        .filter(|voter| voter.id.is_some() && voter.id == node.id())
+        .map(|voter| voter.address.host)
+        .find(is_unknown);
+    let (code, host, key, what) = match own {
+        Some(host) => (Code::KL119, host, setting.key(), "looks for its controller at"),
+        None => {
+            let (setting, listeners) = node.advertised()?;
+            let inter = node.inter_broker()?;
+            let host =
+                listeners.iter().filter(|l| l.name == inter.name()).map(|l| l.host).find(is_unknown)?;
+            (Code::KL227, host, setting.key(), "advertises")
+        }
+    };
+    let message =
+        format!("{} {what} {}, but no Service in the manifests has this name", node.name, host.as_str());
+    Some(
+        Diagnostic::at(code, host, message)
+            .label("unknown in Kubernetes")
+            .severity(Severity::Warning)
+            .help(format!("Whoever uses this name gets an UnknownHostException. The Service of this pod is called {right}."))
+            .key(key),
+    )
+}
+
+/// A pod asks a name that none of the brokers' Services has.
+fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option<Diagnostic> {
+    let (Place::Container(at), Route::Broker(_) | Route::Unknown) = (connection.place, connection.route)
+    else {
+        return None;
+    };
+    let (caller, host) = (connection.caller, address::host_port(connection.asked)?.host);
+    if let Some(found) = other_namespace(cx, broker, host).filter(|_| connection.answer().is_none()) {
+        return Some(
+            wrong_namespace(Code::KL801, format!("{caller} looks for Kafka"), found).key(connection.key),
+        );
+    }
+    let name = host.as_str();
+    let is_meant =
+        name.contains("kafka") || cx.service_of(broker).is_some_and(|own| own.name.as_str() == name);
+    let right = names(cx, broker).find(|name| cx.model.service_names.contains(*name))?;
+    let right = cx
+        .model
+        .missing_namespace(at, broker, "")
+        .map_or(right.to_owned(), |space| format!("{right}.{space}"));
+    // Helm calls a Service RELEASE-kafka.
+    let may_be_of_chart =
+        name.ends_with("-kafka") && broker.service.is_some_and(|own| own.project != at.project);
+    let what = match name.split_once('.') {
+        None if is_meant && !may_be_of_chart && !may_exist(cx, name) => "Service",
+        Some((pod, rest)) if is_missing_pod(cx, broker, pod, rest) => "pod",
+        _ => return None,
+    };
+    (!name.has_hole()).then(|| {
+        Diagnostic::at(
+            Code::KL801,
+            host,
+            format!("{caller} looks for Kafka at `{name}`, but no {what} has this name"),
+        )
+        .label("unknown in Kubernetes")
+        .related(broker.anchor, "the brokers")
+        .help(format!("Pods only find each other by the names of Services. Use {right}."))
+        .key(connection.key)
+    })
+}
+
+/// `kafka-3.kafka`: a pod of the brokers and one of their Services, which do not go together.
+fn is_missing_pod(cx: &Context<'_>, broker: &Node, pod: &str, rest: &str) -> bool {
+    let set = cx.model.pod(broker).and_then(|pod| pod.set.as_ref());
+    let is_of_set = set
+        .zip(pod.rsplit_once('-'))
+        .is_some_and(|(set, (name, number))| set.name.as_str() == name && number.parse::<u8>().is_ok());
+    let has = |wanted: &str| names(cx, broker).any(|name| name == wanted);
+    is_of_set
+        && has(rest)
+        && !has(&format!("{pod}.{rest}"))
+        && cx.model.copies(broker).is_some()
+        && !cx.model.service_names.contains(pod)
+        && !cx.is_mentioned_near(broker, &["kubectl scale"])
+}

@@ -1,0 +1,39 @@
+//! KL260: published ports of a container on the network of its host, where they have no effect.
+//!
+//! Source: moby `daemon/daemon_unix.go`, which drops them with a warning.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneNode, Sink};
+use model::{Node, Stack};
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node: &Node = cx.node;
+    let Some(service) = node.service.and_then(|at| cx.model.service(at)) else { return };
+    let Some(mode) = service.network_mode.as_ref().filter(|_| matches!(node.stack, Stack::HostOfProject(_)))
+    else {
+        return;
+    };
+    let Some((_, listeners)) = node.listeners().filter(|(_, all)| !all.incomplete) else { return };
+    let is_other = |port: u16| !listeners.iter().any(|l| l.port() == Some(port));
+    let moved = service
+        .ports
+        .iter()
+        .find(|p| p.published.is_some_and(|r| r.start != p.target.start && is_other(r.start)));
+    let Some(port) = moved.or_else(|| service.ports.first()) else { return };
+    let finding = Diagnostic::at(
+        Code::KL260,
+        port.text.slice(),
+        format!("the published ports of {} have no effect on the network of the host", node.name),
+    )
+    .related_text(mode, "no port is mapped here")
+    .key("ports");
+    out.push(match moved.and_then(|p| p.published) {
+        Some(published) => finding
+            .label(format!("nothing listens at port {}", published.start))
+            .help(format!("Kafka opens its listeners on the host itself. Clients have to use port {}.", port.target.start)),
+        None => finding
+            .label("ignored")
+            .severity(Severity::Info)
+            .help("Kafka opens its listeners on the host itself, so it can be reached without them. Remove `ports`."),
+    });
+}

@@ -1,0 +1,123 @@
+//! KL243, KL244: published ports of a Kafka container that have no listener behind them, and published controller ports.
+
+use super::projects::in_one_project;
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{Context, OneCluster, Sink};
+use knowledge::image::Family;
+use knowledge::kafka::listener::Listener;
+use knowledge::kafka::setting::Setting;
+use model::{Cluster, Node, Resolved, Stack, is_local};
+use reading::compose::Service;
+use reading::container::Port;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let meet = meet_inside(cx, cluster);
+    for node in cx.nodes(cluster) {
+        let Some(at) = node.service.filter(|_| node.stack == Stack::Container) else { continue };
+        let Some(service) = cx.model.service(at) else { continue };
+        if cx.model.maps_ports(at) == Some(false) {
+            continue;
+        }
+        // Compose turns a range into one entry per port.
+        for entry in service.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
+            let idle = idle(cx, node, service, entry);
+            let found = idle.or_else(|| if meet { overexposed(node, entry) } else { None });
+            out.extend(found.map(|f| f.node(&node.name).key("ports")));
+        }
+    }
+}
+
+/// Does the entry lead to the listener?
+fn covers(entry: &[Port], listener: &Listener<'_>) -> bool {
+    listener.port().is_some_and(|number| entry.iter().any(|p| p.target.covers(number)))
+}
+
+/// KL243. Only for a port that looks like Kafka's, in a container that certainly runs nothing else.
+fn idle(cx: &Context<'_>, node: &Node, service: &Service, entry: &[Port]) -> Option<Diagnostic> {
+    let port = entry.first().filter(|p| p.protocol == "tcp")?;
+    let target = port.target.start;
+    let plain = matches!(
+        node.image.family,
+        Family::Apache | Family::ApacheNative | Family::Confluent | Family::ConfluentServer | Family::Bitnami
+    );
+    if !plain || service.build.is_some() || node.incomplete.is_some() || !cx.model.alone_in_stack(node) {
+        return None;
+    }
+    let (setting, all) = node.listeners()?;
+    let unknown = |l: &Listener<'_>| l.port().is_none_or(|p| p == 0);
+    if all.incomplete || all.is_empty() || all.iter().any(|l| unknown(&l) || covers(entry, &l)) {
+        return None;
+    }
+    let advertised = node
+        .advertised_listeners()
+        .into_iter()
+        .find(|t| t.listener.port() == Some(target))
+        .map(|t| t.listener);
+    let kafkas = matches!(target % 10_000, 9090..=9099) || advertised.is_some();
+    // A port of something else: JMX, an exporter, a debugger.
+    const OURS: [&str; 2] = ["listeners", "advertised.listeners"];
+    let digits = target.to_string();
+    let mentioned = |s: &Setting| {
+        !OURS.contains(&s.key())
+            && !s.key().starts_with("controller.quorum.")
+            && s.value.as_str().contains(&digits)
+    };
+    if !kafkas || node.settings.iter().any(mentioned) {
+        return None;
+    }
+    let message = format!("{} publishes container port {target}, but has no listener on it", node.title());
+    let mut finding = Diagnostic::at(Code::KL243, port.text.slice(), message)
+        .label(format!("leads to port {target}"))
+        .related_value(setting.value.slice().trim(), "the ports that it listens on")
+        .help(
+            "Connections to this port fail. Change the container port (the number after the last colon) to the port of a \
+             listener, or remove the entry.",
+        );
+    // Clients do not connect to a node that is only a controller.
+    if node.is_controller() && !node.is_broker() {
+        finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
+    }
+    if let Some(listener) = advertised {
+        finding = finding.related_value(listener.entry, "advertised with this port");
+    }
+    Some(finding)
+}
+
+/// Do all nodes of the cluster reach each other on networks of one project, by names that exist only there?
+fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
+    in_one_project(cx, cluster)
+        && cx.nodes(cluster).all(|n| n.stack == Stack::Container && n.service.is_some())
+        && !cx.listed().is_empty()
+        && cx.listed().iter().all(|list| {
+            list.voters().all(|v| {
+                v.host().is_some_and(|h| {
+                    matches!(cx.model.resolve(list.node(), h), Resolved::Own | Resolved::Node(_))
+                })
+            })
+        })
+}
+
+/// KL244.
+fn overexposed(node: &Node, entry: &[Port]) -> Option<Diagnostic> {
+    let port = entry.first().filter(|p| p.protocol == "tcp")?;
+    if !node.is_controller() || is_local(port) || port.host_ip_unknown {
+        return None;
+    }
+    let quorum = node.controller_listeners()?;
+    let listener = quorum.iter().find(|l| covers(entry, l))?;
+    let number = listener.port_text.as_str();
+    Some(
+        Diagnostic::at(
+            Code::KL244,
+            port.text.slice(),
+            format!("{} publishes its controller port {number}, but all nodes of the cluster share a network", node.title()),
+        )
+        .label("open to other hosts")
+        .related_value(listener.entry, "the controller listener")
+        .help(
+            "The nodes reach each other without it, and anyone who can connect to a controller can change the whole cluster. \
+             Remove the entry, or put 127.0.0.1: in front of it to publish it on this host only.",
+        ),
+    )
+}

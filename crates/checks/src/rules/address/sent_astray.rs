@@ -1,0 +1,188 @@
+//! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Context, OneCluster};
+use knowledge::kafka::address;
+use model::connections::{Connection, Onward, Place};
+use model::{AdvertisedListener, Node, Resolved, Through};
+use reading::hash::HashMap;
+
+/// How many programs each advertised address is checked for.
+const FEW: usize = 32;
+
+/// The connections to a cluster, by the listener that answers. A program that reaches one broker is sent on to all of them.
+pub(super) struct Callers<'c, 'm> {
+    by_listener: HashMap<&'m str, Vec<&'c Connection<'m>>>,
+    all: &'c [Connection<'m>],
+}
+
+impl<'c, 'm> Callers<'c, 'm> {
+    pub(super) fn new(cx: &'c OneCluster<'m>) -> Callers<'c, 'm> {
+        let mut by_listener: HashMap<&str, Vec<&Connection<'_>>> = HashMap::default();
+        for connection in cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.goes_on)) {
+            if let Some(answer) = connection.answer() {
+                let callers = by_listener.entry(answer.listener.name).or_default();
+                if callers.len() < FEW {
+                    callers.push(connection);
+                }
+            }
+        }
+        Callers { by_listener, all: cx.connections() }
+    }
+
+    /// An application outside of containers that asks this port of its own machine.
+    pub(super) fn on_host(&self, port: u16) -> Option<&'c Connection<'m>> {
+        self.all.iter().take(FEW).find(|caller| {
+            let asked = address::host_port(caller.asked);
+            caller.client.is_some_and(|client| client.service.is_none() && client.kind.scope().is_none())
+                && asked.is_some_and(|a| address::is_loopback(a.host.as_str()) && a.port() == Some(port))
+        })
+    }
+
+    /// A program in another container that asks this listener.
+    pub(super) fn in_containers(&self, node: &Node, listener: &str) -> Option<&'c Connection<'m>> {
+        self.by_listener.get(listener)?.iter().copied().find(|caller| {
+            let asks_it = caller.answer().is_some_and(|answer| answer.node == node);
+            asks_it && matches!(caller.place, Place::Container(at) if node.service != Some(at))
+        })
+    }
+
+    /// The address of another listener with the same protocol that is meant for the place of the caller.
+    fn better_address(&self, cx: &Context<'m>, broker: &'m Node, caller: &Connection<'m>) -> Option<String> {
+        let used = caller.answer()?.listener.name;
+        let mut others = broker.advertised_listeners().into_iter().filter(|other| {
+            other.listener.name != used && broker.protocol_of(other.listener.name) == broker.protocol_of(used)
+        });
+        others.find_map(|other| {
+            let (host, port, own) = (other.listener.host()?, other.listener.port()?, other.opened.port()?);
+            let fits = match caller.place {
+                Place::Container(at) => {
+                    port == own && cx.model.resolve_from(Some(at), host) == Resolved::Node(broker)
+                }
+                Place::Host => {
+                    address::is_loopback(host)
+                        && matches!(cx.model.through(broker, port), Through::To(_, target) if target == own)
+                }
+                Place::Elsewhere | Place::Unknown => false,
+            };
+            fits.then(|| format!("{host}:{port}"))
+        })
+    }
+
+    /// A program that is told this address and does not get to the broker with it.
+    pub(super) fn sent_astray(
+        &self,
+        cx: &Context<'m>,
+        broker: &'m Node,
+        advertised: &AdvertisedListener<'m>,
+    ) -> Option<Diagnostic> {
+        let callers = self.by_listener.get(advertised.listener.name)?;
+        // The servers of one list are next to each other, and end up in the same place.
+        let mut last = None;
+        let mut astray = callers.iter().filter_map(|caller| {
+            last.take_if(|(place, _)| *place != caller.place);
+            let follow = || (caller.place, caller.onward(cx.model, broker, &advertised.listener));
+            let (_, onward) = *last.get_or_insert_with(follow);
+            matches!(onward, Onward::Itself | Onward::UnknownName | Onward::OutOfReach | Onward::NoListener)
+                .then_some((caller, onward))
+        });
+        let (caller, onward) = astray.next()?;
+        let (name, told) = (caller.caller, advertised.listener.entry.as_str());
+        let address = told.split_once("://").map_or(told, |(_, address)| address);
+        let host = advertised.listener.host.as_str();
+        let on_host = caller.place != Place::Elsewhere && !matches!(caller.place, Place::Container(_));
+        // A connector's file is no program: its worker runs it. A tool runs in the container of a service.
+        let service = match (caller.client, caller.place) {
+            (Some(client), _) => {
+                client.service.and_then(|at| cx.model.service(at)).filter(|s| s.name.span() != client.anchor)
+            }
+            (None, Place::Container(at)) => cx.model.service(at),
+            (None, _) => None,
+        };
+        let runner = service.map(|service| service.name.as_str());
+        let (code, end, label) = match onward {
+            Onward::Itself => (
+                Code::KL221,
+                format!("which is {} itself", runner.unwrap_or(name)),
+                "each program reads this as itself".to_owned(),
+            ),
+            Onward::UnknownName if on_host => (
+                Code::KL227,
+                "a name that the host does not know".to_owned(),
+                "only containers know this name".to_owned(),
+            ),
+            Onward::UnknownName | Onward::OutOfReach => (
+                Code::KL227,
+                format!("a name that {name} does not know"),
+                "no network of the program knows this name".to_owned(),
+            ),
+            _ => (
+                Code::KL226,
+                "where nothing listens".to_owned(),
+                "the broker does not open this port there".to_owned(),
+            ),
+        };
+        let message = format!("{name} asks {}, is sent to {address}, {end}", caller.asked.as_str());
+        let mut finding = Diagnostic::at(code, advertised.listener.entry, message)
+            .label(label)
+            .related_value(caller.asked, format!("{name} asks here first"))
+            .related_value(advertised.opened.entry, "the listener that answers");
+        for (other, _) in astray.filter(|(other, _)| other.caller != name).take(3) {
+            finding = finding.related_value(other.asked, format!("{} is sent there, too", other.caller));
+        }
+        // The address may be that of another cluster, unless the port is published for nobody else and is of no use even on the host.
+        let is_far = |other: &&Connection<'_>| other.place == Place::Elsewhere || other.client.is_none();
+        if caller.place == Place::Elsewhere && !(onward == Onward::UnknownName && callers.iter().all(is_far))
+        {
+            finding = finding.severity(Severity::Info);
+        }
+        if let Place::Container(at) = caller.place
+            && let Some(space) =
+                cx.model.missing_namespace(at, broker, host).filter(|_| onward == Onward::UnknownName)
+        {
+            return Some(finding.help(format!(
+                "A short name only counts in its own namespace. Advertise {host}.{space} instead."
+            )));
+        }
+        if onward == Onward::OutOfReach {
+            return Some(finding.help(format!(
+                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
+                 Put {} on a network on which {} has the name {host}.",
+                runner.unwrap_or(name),
+                broker.name
+            )));
+        }
+        let own = advertised.opened.port().map_or(String::new(), |port| port.to_string());
+        let is_shut = advertised.opened.host().is_some_and(address::is_loopback);
+        let asks_it = matches!(caller.place, Place::Container(at)
+            if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == Resolved::Node(broker));
+        if is_shut && asks_it && onward == Onward::Itself {
+            let listener = advertised.listener.name;
+            return Some(finding.help(format!(
+                "The listener is also bound to loopback, so even the first connection is refused. Leave out the host in `listeners`: \
+                 {listener}://:{own}. Then advertise {}:{own} for containers.",
+                address::host_of(caller.asked.as_str())
+            )));
+        }
+        if let Some(other) = self.better_address(cx, broker, caller) {
+            return Some(finding.help(format!(
+                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
+                 Let {name} ask {other} instead."
+            )));
+        }
+        Some(finding.help(match caller.place {
+            Place::Container(_) => format!(
+                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
+                 Give containers a listener that advertises the service name and the port inside the container, and let {name} ask it."
+            ),
+            Place::Elsewhere => "Only the first connection works: a client then uses the addresses that the brokers advertise for the \
+                 same listener. Advertise the name or IP address under which other machines reach this host."
+                .to_owned(),
+            Place::Host | Place::Unknown => format!(
+                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
+                 Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
+                 containers."
+            ),
+        }))
+    }
+}

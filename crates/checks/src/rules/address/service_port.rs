@@ -1,0 +1,279 @@
+//! KL226, KL240, KL246 in Kubernetes: a Service with an address of its own forwards only the ports that it lists, and no pod has that address.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneNode, Sink, WholeRun};
+use knowledge::kafka::address;
+use model::{AdvertisedListener, Node, ServicePort};
+use std::ops::RangeInclusive;
+
+/// Those that Kubernetes allows by default.
+const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for way in &cx.model.service_ports {
+        let Some(node) = cx.model.node(way.node) else { continue };
+        let Some((_, listeners)) = node.listeners() else { continue };
+        let Ok(target) = way.target.as_str().trim().parse::<u16>() else { continue };
+        if listeners.iter().any(|listener| listener.port().is_none_or(|port| port == target)) {
+            continue;
+        }
+        let name = way.service.as_str();
+        let advertised = node.advertised_listeners().into_iter().find(|advertised| {
+            let host = advertised.listener.host().unwrap_or_default();
+            address::is_name_of_service(host, name) && advertised.listener.port() == Some(way.port)
+        });
+        let Some(advertised) = advertised else {
+            out.extend(beside_listener(cx, node, way));
+            continue;
+        };
+        let message = format!(
+            "{} advertises {}, but the Service sends port {} to {target}, where nothing listens",
+            node.title(),
+            advertised.listener.entry.as_str(),
+            way.port
+        );
+        let mut finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
+            .label("no listener of the broker")
+            .related_value(advertised.listener.entry, "where clients are sent")
+            .help("No client gets an answer at this address. Set targetPort to the port of the listener.")
+            .key("advertised.listeners");
+        cx.about(node, &mut finding);
+        out.push(finding);
+    }
+}
+
+/// A Service has the port of a listener, and sends it to a port that no listener has.
+fn beside_listener(cx: &WholeRun<'_>, node: &Node, way: &ServicePort) -> Option<Diagnostic> {
+    let is_alone = node.is_complete() && cx.model.alone_in_stack(node) && way.node_port.is_none();
+    let listener = node.broker_listeners()?.into_iter().find(|l| is_alone && l.port() == Some(way.port))?;
+    let (name, port) = (way.service.as_str(), way.port);
+    let message = format!(
+        "the Service {name} sends port {port} to {}, where {} does not listen",
+        way.target.as_str(),
+        node.title()
+    );
+    let mut finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
+        .label("no listener of the broker")
+        .related_value(listener.entry, "the listener")
+        .help(format!("Clients that ask this Service get no answer. Set targetPort to {port}."))
+        .key("listeners");
+    cx.about(node, &mut finding);
+    Some(finding)
+}
+
+/// A pod that uses the name of its Service for itself.
+pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let ways = cx.model.service_ports_of(node);
+    let is_renamed = || {
+        let manifest = String::from_utf8_lossy(cx.sources.file(node.anchor.file).bytes());
+        ["hostname:", "hostAliases:", "{{"].iter().any(|sign| manifest.contains(sign))
+    };
+    // The pods of a StatefulSet may have Services with their own names.
+    let ways_to = |host: &str| -> Vec<&ServicePort> {
+        let is_pod = |name: &str| {
+            name.rsplit('-').next().is_some_and(|end| end.parse::<u8>().is_ok())
+                && cx.model.pod(node).is_some_and(|pod| pod.set.is_some())
+        };
+        ways.iter()
+            .filter(|way| {
+                address::is_name_of_service(host, way.service.as_str()) && !is_pod(way.service.as_str())
+            })
+            .collect()
+    };
+    if ways.is_empty() || is_renamed() {
+        return;
+    }
+    let mut outer = ways.iter().filter(|way| way.node_port.is_some());
+    // All ports of such a Service are open, also those that are meant for pods.
+    let is_only = outer.clone().count() == 1;
+    out.extend(outer.find_map(|way| from_outside(cx, way, is_only)));
+    out.extend(ways.iter().find_map(|way| to_inner_listener(node, ways, way)));
+    for listener in node.listeners().iter().flat_map(|(_, all)| all.iter()) {
+        if let Some(way) = ways_to(listener.host.as_str()).first() {
+            let finding =
+                super::unbindable_listener::finding(node, &listener, "the name of a Service, not of the pod");
+            out.push(
+                finding.severity(Severity::Warning).related_text(&way.service, "has an address of its own"),
+            );
+        }
+    }
+    for advertised in node.advertised_listeners() {
+        out.extend(not_in_service(cx, &advertised, &ways_to(advertised.listener.host.as_str())));
+    }
+    for voter in node.voters().iter().flat_map(|(_, all)| all.iter()).filter(|_| node.is_controller()) {
+        let ways = ways_to(voter.address.host.as_str());
+        let Some((first, port)) = ways.first().zip(voter.port()) else { continue };
+        if ways.iter().all(|way| way.port != port) {
+            let name = first.service.as_str();
+            let message = format!(
+                "{} looks for its controller at {name}:{port}, but the Service {name} has no port {port}",
+                node.title()
+            );
+            let help = format!(
+                "The broker never reaches the controller, and stops. Add port {port} to the Service, and set publishNotReadyAddresses: true there."
+            );
+            let finding = Diagnostic::at(Code::KL240, voter.entry, message)
+                .label("nothing answers here")
+                .severity(Severity::Warning);
+            out.push(
+                finding
+                    .related_text(&first.service, "forwards only the ports that it lists")
+                    .help(help)
+                    .key("controller.quorum.voters"),
+            );
+        }
+    }
+}
+
+/// The listener advertises the name of a Service, with a port that the Service does not have. `ways` are the ports that it has.
+fn not_in_service(
+    cx: &OneNode<'_>,
+    advertised: &AdvertisedListener<'_>,
+    ways: &[&ServicePort],
+) -> Option<Diagnostic> {
+    let node = cx.node;
+    // Another port than that of the listener has a finding already.
+    let port = advertised.listener.port().filter(|port| advertised.opened.port() == Some(*port))?;
+    let name = &ways.first().filter(|_| ways.iter().all(|way| way.port != port))?.service;
+    // `kafka.local` is a name outside of Kubernetes.
+    let namespace = cx.model.projects.get(node.service?.project)?.namespace.as_deref().unwrap_or("default");
+    let is_inner =
+        advertised.listener.host.as_str().split('.').nth(1).is_none_or(|second| second == namespace);
+    // A patch, a template or another variant of the Service may have the port.
+    let (own, outer) = (format!("port: {port}"), format!("nodePort: {port}"));
+    if !is_inner || cx.is_mentioned_near(node, &[&own, &outer, "port: {{", "port: $", "/ports/"]) {
+        return None;
+    }
+    let message = format!(
+        "{} advertises {}, but the Service {} has no port {port}",
+        node.title(),
+        advertised.listener.entry.as_str(),
+        name.as_str()
+    );
+    let finding = Diagnostic::at(Code::KL226, advertised.listener.entry, message)
+        .label("nothing answers here")
+        .related_text(name, "forwards only the ports that it lists")
+        .help(format!("Whoever is sent to this address gets no answer. Add port {port} to the Service."));
+    Some(finding.key(advertised.setting.key()))
+}
+
+/// A load balancer has the advertised port of the listener for the outside, and leads to the listener for pods.
+fn to_inner_listener(node: &Node, ways: &[ServicePort], way: &ServicePort) -> Option<Diagnostic> {
+    let target =
+        way.target.as_str().parse::<u16>().ok().filter(|_| way.is_public && way.node_port.is_none())?;
+    let is_inner = |a: &&AdvertisedListener<'_>| {
+        let host = a.listener.host.as_str();
+        is_for_pods(host) || ways.iter().any(|way| host == way.service.as_str())
+    };
+    let advertised = node.advertised_listeners();
+    let reached = advertised.iter().filter(is_inner).find(|a| a.opened.port() == Some(target))?;
+    let meant = advertised.iter().find(|a| !is_inner(a) && a.listener.port() == Some(way.port))?;
+    let right = meant.opened.port()?;
+    // A name for the port may be that of the right one.
+    let may_lead_there = |other: &ServicePort| {
+        other.is_public && other.target.as_str().parse::<u16>().ok().is_none_or(|own| own == right)
+    };
+    if meant.listener.host().is_none_or(|host| !host.contains('.') || address::is_loopback(host))
+        || ways.iter().any(may_lead_there)
+    {
+        return None;
+    }
+    let message = format!(
+        "the Service {} forwards port {} to targetPort {target}, but the listener {} is at {right}",
+        way.service.as_str(),
+        way.port,
+        meant.opened.name
+    );
+    let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
+        .label(format!("the port of the listener {}", reached.opened.name))
+        .related_value(meant.listener.entry, "meant for clients outside")
+        .related_value(reached.listener.entry, "where they are sent instead");
+    let is_for_both = reached.listener.host.as_str().split('.').next() == Some(way.service.as_str());
+    let advice = match is_for_both {
+        true => format!(
+            "Pods need this port, so add port {right} to the Service, and advertise that port for {}.",
+            meant.opened.name
+        ),
+        false => format!("Set targetPort to {right}."),
+    };
+    let help = format!("Clients outside of Kubernetes are sent on to a name that only pods know. {advice}");
+    Some(finding.help(help).key(meant.setting.key()))
+}
+
+fn is_for_pods(host: &str) -> bool {
+    host.ends_with(".svc") || host.ends_with(".cluster.local")
+}
+
+/// A `nodePort` that leads to no listener, or to one that sends clients to an address inside of Kubernetes.
+fn from_outside(cx: &OneNode<'_>, way: &ServicePort, is_only: bool) -> Option<Diagnostic> {
+    let (node, service) = (cx.node, way.service.as_str());
+    let (outer, target) = (way.node_port.as_ref()?, way.target.as_str().parse::<u16>().ok()?);
+    let port = outer.as_str().parse::<u16>().ok()?;
+    let (setting, listeners) =
+        node.listeners().filter(|(_, all)| !all.incomplete && all.iter().all(|l| l.port().is_some()))?;
+    let advertised = node.advertised_listeners();
+    let meant = advertised.iter().find(|a| a.listener.port() == Some(port)).map(|a| a.opened);
+    let reached = listeners.iter().find(|l| l.port() == Some(target));
+    let meant = meant.or_else(|| {
+        listeners.iter().find(|l| reached.is_none() && target == port && l.port() == Some(way.port))
+    });
+    if let Some(meant) = meant {
+        // Then pods do not get there either, which `check` reports.
+        if reached.is_none()
+            && advertised.iter().any(|a| {
+                address::is_name_of_service(a.listener.host.as_str(), service)
+                    && a.listener.port() == Some(way.port)
+            })
+        {
+            return None;
+        }
+        let right = meant.port().filter(|right| *right != target)?;
+        let message = format!(
+            "the Service {service} sends port {port} to {target}, but the listener {} is at {right}",
+            meant.name
+        );
+        let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
+            .label("not the port of this listener")
+            .related_value(meant.entry, "the listener");
+        return Some(
+            finding
+                .help(format!("Clients outside of Kubernetes do not get to it. Set targetPort to {right}."))
+                .key(setting.key()),
+        );
+    }
+    let told = advertised.iter().find(|a| a.opened.port() == Some(target))?;
+    let host = told.listener.host.as_str();
+    // By a Service in another folder, by kind, or by a patch.
+    let is_opened = |port: u16| {
+        ["nodePort", "hostPort", "value"].iter().any(|key| cx.is_mentioned(&[&format!("{key}: {port}")]))
+    };
+    if let Some(other) = told.listener.port().filter(|other| {
+        is_only && NODE_PORTS.contains(other) && !address::is_loopback(host) && !is_opened(*other)
+    }) {
+        let message = format!(
+            "{} advertises port {other}, but the Service {service} opens port {port} on the machines",
+            node.title()
+        );
+        let finding = Diagnostic::at(Code::KL226, told.listener.port_text, message)
+            .label("no Service has this nodePort");
+        let help = format!(
+            "Only the first connection of a client works. Advertise port {port}, or set nodePort to {other}."
+        );
+        return Some(
+            finding.related_text(outer, "leads to this listener").help(help).key(told.setting.key()),
+        );
+    }
+    let is_inner = is_for_pods(host) || host == service;
+    let message = format!(
+        "clients outside of Kubernetes reach {} at port {port}, and are sent on to a name that only pods know",
+        node.title()
+    );
+    let help = format!(
+        "Only their first connection works. Give them a listener that advertises the address of a machine and port {port}, and point targetPort to it."
+    );
+    let finding = Diagnostic::at(Code::KL227, told.listener.entry, message)
+        .label("unknown outside")
+        .related_text(outer, "leads to this listener");
+    (is_inner && is_only).then(|| finding.help(help).key(told.setting.key()))
+}

@@ -1,0 +1,97 @@
+//! KL247: a published port, or the address that a client asks, that leads to a listener that the broker does not advertise.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneCluster, OneNode, Sink};
+use knowledge::kafka::listener::Listener;
+use knowledge::kafka::setting::Setting;
+use model::connections::{Answer, Connection};
+use model::{Lookup, Node, Stack};
+use reading::hash::HashSet;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let start = out.len();
+    cx.each().for_each(|node| published(&node, out));
+    if out.len() == start {
+        let mut seen = HashSet::default();
+        let callers = cx.connections().iter().filter(|c| c.call().is_none_or(|call| call.goes_on));
+        out.extend(callers.filter_map(|c| asked(c).filter(|_| seen.insert(c.caller))));
+    }
+}
+
+/// The setting that should have this listener, and lacks it.
+fn lacking<'m>(node: &'m Node, listener: &Listener<'_>) -> Option<&'m Setting> {
+    let (setting, advertised) = node.advertised().filter(|_| node.is_broker())?;
+    // Then one of its listeners is meant for the quorum, and must not be advertised to clients.
+    if node.is_controller() && node.controller_listeners().is_none_or(|of_quorum| of_quorum.is_empty()) {
+        return None;
+    }
+    // Without a value, all listeners are advertised.
+    let is_whole = !advertised.incomplete
+        && advertised.faults.is_empty()
+        && !advertised.is_empty()
+        && matches!(node.lookup("advertised.listeners"), Lookup::Set(_));
+    // Kafka refuses to start without the one between brokers.
+    let is_optional = node.inter_broker()?.name() != listener.name;
+    (is_whole && is_optional && advertised.iter().all(|a| a.name != listener.name)).then_some(setting)
+}
+
+fn asked(connection: &Connection<'_>) -> Option<Diagnostic> {
+    let Answer { node, listener } = connection.answer()?;
+    let (setting, name) = (lacking(node, &listener)?, listener.name);
+    let asked = connection.asked.as_str();
+    let address = asked.split_once("://").map_or(asked, |(_, address)| address);
+    let message = format!(
+        "{} connects to the listener {name}, but {} does not advertise it",
+        connection.caller,
+        node.title()
+    );
+    Some(
+        Diagnostic::at(Code::KL247, connection.asked, message)
+            .label(format!("leads to {name}"))
+            .related_value(listener.entry, "opened here")
+            .related_value(setting.place(), format!("without {name}"))
+            .help(format!(
+                "The client gets no address of a broker, so it cannot read or write anything. Use a listener that is advertised, or add \
+                 {name}://{address} to advertised.listeners."
+            ))
+            .node(&node.name)
+            .key(connection.key),
+    )
+}
+
+fn published(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(service) = cx.service_of(node).filter(|_| node.stack == Stack::Container) else { return };
+    for listener in node.broker_listeners().unwrap_or_default() {
+        let Some(setting) = lacking(node, &listener) else { continue };
+        let Some(number) = listener.port() else { continue };
+        let published = service.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(number));
+        let published =
+            published.map(|p| (&p.text, format!("localhost:{}", p.published.map_or(number, |p| p.start))));
+        let by_service = || {
+            let mut ways = cx.model.service_ports_of(node).iter().filter(|way| way.is_public);
+            let way = ways.find(|way| way.target.as_str().parse() == Ok(number))?;
+            let port =
+                way.node_port.as_ref().map_or_else(|| way.port.to_string(), |port| port.as_str().to_owned());
+            Some((&way.target, format!("kafka.example.com:{port}")))
+        };
+        let Some((port, outside)) = published.or_else(by_service) else { continue };
+        let name = listener.name;
+        out.push(
+            Diagnostic::at(
+                Code::KL247,
+                port.slice(),
+                format!("{} publishes the port of {name}, but does not advertise this listener", node.title()),
+            )
+            .label(format!("leads to {name}"))
+            .related_value(listener.entry, "opened here")
+            .related_value(setting.place(), format!("without {name}"))
+            .help(format!(
+                "Clients that connect here get no address of a broker, so they cannot read or write anything. Add the address that they use, \
+                 such as {name}://{outside}, to advertised.listeners."
+            ))
+            .node(&node.name)
+            .key("advertised.listeners"),
+        );
+    }
+}

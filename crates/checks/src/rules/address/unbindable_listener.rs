@@ -1,0 +1,188 @@
+//! KL246: a listener bound to an address that its container or machine does not have.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneCluster, OneNode, Sink};
+use knowledge::kafka::address;
+use knowledge::kafka::listener::Listener;
+use model::{Node, Resolved, Stack};
+use reading::compose::{Network, Project, Service};
+use reading::hash::HashMap;
+use std::net::Ipv4Addr;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(at) = node.service.filter(|_| node.stack == Stack::Container) else { return };
+    let (Some(project), Some(service)) = (cx.model.projects.get(at.project), cx.model.service(at)) else {
+        return;
+    };
+    if !cx.model.has_own_container(at) {
+        return;
+    }
+    let listeners = node.listeners().map(|(_, all)| all).unwrap_or_default();
+    for listener in listeners.iter() {
+        let Some(host) =
+            listener.host().filter(|h| !address::is_wildcard(h) && !address::stays_on_machine(h))
+        else {
+            continue;
+        };
+        let extra = service.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host));
+        let found = match (host.parse::<Ipv4Addr>(), extra) {
+            (Ok(address), _) => lacks(project, service, address)
+                .then(|| finding(node, &listener, "the container does not have this address")),
+            (_, Some((_, to))) => {
+                let address = to.known().and_then(|to| to.parse::<Ipv4Addr>().ok());
+                let is_lost = to.as_str() == "host-gateway"
+                    || address.is_some_and(|a| !a.is_loopback() && lacks(project, service, a));
+                is_lost.then(|| {
+                    finding(node, &listener, "the container does not have the address of this name")
+                        .related_text(to, "the name means this address")
+                })
+            }
+            _ if is_own_name(service, host) => None,
+            _ => match cx.model.resolve(node, host) {
+                Resolved::Node(other) => {
+                    let finding = finding(node, &listener, "this is the name of another container");
+                    Some(finding.related(other.anchor, "this one"))
+                }
+                // Its DNS only has its own names for it, so any other name leads elsewhere or nowhere.
+                Resolved::Outside(name) if !address::is_ip(&name) && is_private(project, service) => {
+                    let label = "not a name of this container";
+                    // A name with a dot may be one of those that public DNS resolves to loopback.
+                    let severity =
+                        if cx.model.is_unknown_to(at, host) { Severity::Error } else { Severity::Warning };
+                    Some(finding(node, &listener, label).severity(severity))
+                }
+                _ => None,
+            },
+        };
+        out.extend(found);
+    }
+}
+
+/// A file that was copied from another machine, and still has that one's address in `listeners`.
+pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
+    let on_hosts = || cx.nodes(cx.cluster).filter(|node| node.service.is_none());
+    let is_machine = |host: &&str| !address::is_wildcard(host) && !address::stays_on_machine(host);
+    // The voter list says where each controller is.
+    let mut owners: HashMap<&str, &Node> = HashMap::default();
+    let mut homes = Vec::new();
+    for node in on_hosts() {
+        let own =
+            node.voters().and_then(|(_, voters)| voters.iter().find(|v| v.id.is_some() && v.id == node.id()));
+        let Some(host) = own.and_then(|voter| voter.host()).filter(is_machine) else { continue };
+        owners.insert(host, node);
+        homes.push((node, host));
+    }
+    for (node, home) in homes {
+        let listeners = node.broker_listeners().unwrap_or_default();
+        // If it advertises that host too, the voter list may be what is wrong.
+        let advertised = node.advertised().map(|(_, all)| all).unwrap_or_default();
+        let mut suspects =
+            listeners.iter().filter(|l| advertised.iter().any(|a| a.name == l.name && a.host() != l.host()));
+        let found = suspects.find_map(|l| Some((l, *owners.get(l.host().filter(|host| *host != home)?)?)));
+        // With another port than there, both names may be those of one machine.
+        let has_port = |l: &Listener<'_>, other: &Node| {
+            other.listeners().is_some_and(|(_, all)| all.iter().any(|o| o.port() == l.port()))
+        };
+        let Some((listener, other)) = found.filter(|(listener, other)| has_port(listener, other)) else {
+            continue;
+        };
+        let (name, host) = (listener.name, listener.host.as_str());
+        let message = format!(
+            "{} cannot open {name} on {host}, which is the machine of {}",
+            node.title(),
+            other.title()
+        );
+        out.push(
+            Diagnostic::at(Code::KL246, listener.entry, message)
+                .label(format!("by its voter list, this node is on {home}"))
+                .related(other.anchor, "the node on that machine")
+                .help(format!(
+                    "Kafka stops with `Cannot assign requested address`. Leave out the host: {name}://:{}.",
+                    listener.port_text.as_str()
+                ))
+                .node(&node.name)
+                .key("listeners"),
+        );
+    }
+}
+
+/// Is `host` a name of the container, maybe with its domain or network after it?
+fn is_own_name(service: &Service, host: &str) -> bool {
+    let aliases = service.networks.iter().flat_map(|n| &n.aliases);
+    let mut names =
+        [&service.name].into_iter().chain(&service.hostname).chain(&service.container_name).chain(aliases);
+    let first = host.split('.').next().unwrap_or(host);
+    names.any(|name| {
+        name.known().is_none_or(|n| n.eq_ignore_ascii_case(host) || n.eq_ignore_ascii_case(first))
+    })
+}
+
+pub(super) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Diagnostic {
+    let (name, host, port) = (listener.name, listener.host.as_str(), listener.port_text.as_str());
+    let message = format!(
+        "{} cannot open {name} on {host}, because its container does not have this address",
+        node.title()
+    );
+    let mut finding = Diagnostic::at(Code::KL246, listener.entry, message).label(label).help(format!(
+        "Kafka stops: `Socket server failed to bind to {host}:{port}: Cannot assign requested address`. Leave out the host in `listeners` \
+         ({name}://:{port}). The address that clients connect to belongs in advertised.listeners."
+    ));
+    let advertised = node.advertised().and_then(|(_, all)| all.iter().find(|l| l.name == name));
+    if let Some(advertised) = advertised {
+        finding = finding.related_value(advertised.entry, "what clients connect to");
+    }
+    finding.key("listeners")
+}
+
+/// Are all networks of the service those that Compose creates for this project, where it has no other names?
+fn is_private(project: &Project, service: &Service) -> bool {
+    let declared = |name: &str| project.networks.iter().find(|n| n.name.as_str() == name);
+    service.networks.iter().all(|a| declared(&a.name).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
+        && !service.mounts.iter().any(|m| m.target.as_str() == "/etc/hosts")
+}
+
+/// Is it certain that the container does not have this address?
+fn lacks(project: &Project, service: &Service, address: Ipv4Addr) -> bool {
+    service.networks.iter().all(|attachment| {
+        if let Some(own) = &attachment.address {
+            return own
+                .known()
+                .and_then(|own| own.trim().parse().ok())
+                .is_some_and(|own: Ipv4Addr| own != address);
+        }
+        let declared = project.networks.iter().find(|n| n.name.as_str() == attachment.name);
+        declared.map_or_else(|| !is_dynamic(address), |network| is_outside(network, address))
+    })
+}
+
+/// Is the address certainly not on this network?
+fn is_outside(network: &Network, address: Ipv4Addr) -> bool {
+    // Another project may have created it with any subnet. A driver such as macvlan gives addresses of the host's own network.
+    if network.maps_ports.is_none() || network.is_overlay || network.maps_ports == Some(false) {
+        return false;
+    }
+    match network.subnets.as_slice() {
+        [] => !is_dynamic(address),
+        subnets => subnets.iter().all(|s| s.known().and_then(|s| covers(s, address)) == Some(false)),
+    }
+}
+
+/// Docker's own choice for networks without a subnet (moby `daemon/libnetwork/ipamutils`). It uses 192.168.0.0/16 too, but only for the 16th
+/// network.
+fn is_dynamic(address: Ipv4Addr) -> bool {
+    let [a, b, ..] = address.octets();
+    a == 172 && (16..32).contains(&b)
+}
+
+/// Is the address in a subnet such as `10.5.0.0/16`?
+fn covers(subnet: &str, address: Ipv4Addr) -> Option<bool> {
+    let (base, length) = subnet.trim().split_once('/')?;
+    if base.contains(':') {
+        return Some(false);
+    }
+    let (base, length): (Ipv4Addr, u32) = (base.parse().ok()?, length.parse().ok()?);
+    let shift = 32u32.checked_sub(length)?;
+    let network = |address: Ipv4Addr| address.to_bits().checked_shr(shift).unwrap_or(0);
+    Some(network(base) == network(address))
+}

@@ -1,0 +1,142 @@
+//! A row in the table of checks. Each theme has its part of the table, `CHECKS`, beside its `mod` lines.
+//!
+//! The type of a check's function says what it sees, and [`search`] calls it accordingly.
+
+use super::Sink;
+use super::context::{Context, OneCluster, OneFile, OneNode, OneProject, WholeRun};
+use crate::diagnostic::Diagnostic;
+use crate::diagnostic::code::Code;
+pub(super) use crate::diagnostic::code::Code::*;
+use crate::settings::Settings;
+use model::{Cluster, ClusterRef, Loaded, ProjectRef};
+use reading::compose::Project;
+use reading::parallel;
+
+/// A check, and the rules that it reports. Several rules share a check if they need the same parsed values.
+pub(super) struct Check {
+    sees: Sees,
+    pub(super) rules: &'static [Code],
+}
+
+/// What a check sees.
+#[derive(Clone, Copy)]
+enum Sees {
+    Run(fn(&WholeRun<'_>, &mut Sink)),
+    File(fn(&OneFile<'_>, &mut Sink)),
+    Project(fn(&OneProject<'_>, &mut Sink)),
+    Cluster(fn(&OneCluster<'_>, &mut Sink)),
+    Clients(fn(&OneCluster<'_>, &mut Sink)),
+    Node(fn(&OneNode<'_>, &mut Sink)),
+}
+
+/// Sees everything at once, for example to compare clusters.
+pub(super) const fn run(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Run(check), rules }
+}
+
+/// Sees one properties file at a time.
+pub(super) const fn file(check: fn(&OneFile<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::File(check), rules }
+}
+
+/// Sees one project at a time.
+pub(super) const fn project(check: fn(&OneProject<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Project(check), rules }
+}
+
+/// Sees one cluster at a time.
+pub(super) const fn cluster(check: fn(&OneCluster<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Cluster(check), rules }
+}
+
+/// Like [`cluster`], and also sees the clients that belong to no cluster, as a cluster without nodes.
+pub(super) const fn cluster_or_clients(
+    check: fn(&OneCluster<'_>, &mut Sink),
+    rules: &'static [Code],
+) -> Check {
+    Check { sees: Sees::Clients(check), rules }
+}
+
+/// Sees one node at a time.
+pub(super) const fn node(check: fn(&OneNode<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Node(check), rules }
+}
+
+/// Runs all checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
+pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Sink {
+    let cx = Context::new(loaded, settings);
+    let mut found = Sink::new();
+    for check in checks.iter().copied().flatten() {
+        match check.sees {
+            Sees::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {}),
+            Sees::File(look) => {
+                for file in loaded.model.documents.iter().map(|document| OneFile::new(&cx, document)) {
+                    check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
+                }
+            }
+            Sees::Project(_) | Sees::Cluster(_) | Sees::Clients(_) | Sees::Node(_) => {}
+        }
+    }
+    let projects: Vec<_> = loaded.model.projects.entries().collect();
+    found.extend(parallel::in_parts(&projects, |part| {
+        part.chunks(BATCH).flat_map(|batch| in_projects(checks, &cx, batch)).collect()
+    }));
+    let clusters: Vec<_> = loaded.clusters.entries().collect();
+    found.extend(parallel::in_parts(&clusters, |part| {
+        part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
+    }));
+    found
+}
+
+/// How many projects or clusters a check sees before the next one runs. Both their data and its code then stay in the processor's cache.
+const BATCH: usize = 8;
+
+fn in_projects(checks: &[&[Check]], cx: &Context<'_>, projects: &[(ProjectRef, &Project)]) -> Sink {
+    let mut found = Sink::new();
+    for check in checks.iter().copied().flatten() {
+        let Sees::Project(look) = check.sees else { continue };
+        for (at, project) in projects {
+            check.run(&mut found, |out| look(&OneProject::new(cx, *at, project), out), |_| {});
+        }
+    }
+    found
+}
+
+fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &Cluster)]) -> Sink {
+    let mut all: Vec<_> =
+        clusters.iter().map(|(at, cluster)| (OneCluster::new(cx, *at, cluster), Sink::new())).collect();
+    for check in checks.iter().copied().flatten() {
+        for (one, found) in &mut all {
+            match check.sees {
+                Sees::Cluster(_) if one.cluster.nodes.is_empty() => {}
+                Sees::Cluster(look) | Sees::Clients(look) => {
+                    check.run(found, |out| look(one, out), |finding| finding.cluster = Some(one.at));
+                }
+                Sees::Node(look) => {
+                    for node in one.each() {
+                        check.run(found, |out| look(&node, out), |finding| cx.about(node.node, finding));
+                    }
+                }
+                Sees::Run(_) | Sees::File(_) | Sees::Project(_) => {}
+            }
+        }
+    }
+    all.into_iter().flat_map(|(_, found)| found).collect()
+}
+
+impl Check {
+    /// Lets the check `look`, and adds `whose` each finding is, which a check could forget. Makes sure in tests that the row names every
+    /// rule that the check reports.
+    fn run(&self, out: &mut Sink, look: impl FnOnce(&mut Sink), whose: impl Fn(&mut Diagnostic)) {
+        let start = out.len();
+        look(out);
+        for finding in out.iter_mut().skip(start) {
+            whose(finding);
+            debug_assert!(
+                self.rules.contains(&finding.code),
+                "{} is not in the row of its check",
+                finding.code.id()
+            );
+        }
+    }
+}

@@ -1,0 +1,155 @@
+//! KL860: a login in JAAS form that Java cannot read, in a file of its own, a script, a manifest, or a setting of a program.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::setting::{KafkaSettings, Setting};
+use knowledge::kafka::{class, jaas, jaas_section};
+use knowledge::neighbour::variables::bare;
+use model::Neighbour;
+use reading::compose::Service;
+use reading::hash::HashSet;
+use reading::source::{Content, FileId, Span, path};
+
+const HELP: &str = "Java reads nothing of the login, so whoever uses it stops with \"Configuration Error\" or \"Could not find a … entry\". Write the \
+                    module, the word required, the options with their values in double quotes, and one semicolon at the end.";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
+        out.append(&mut in_file(cx, file));
+    }
+    for neighbour in &cx.model.neighbours {
+        out.extend(in_settings(&|| neighbour.title(), &neighbour.settings));
+        out.extend(neighbour.settings.iter().find_map(|setting| own_module(neighbour, setting)));
+    }
+    // The file of a client is checked as a whole.
+    let of_clients = cx.model.documents.iter().filter(|document| document.node.is_none());
+    let mut seen: HashSet<FileId> = of_clients.map(|document| document.file).collect();
+    for tool in &cx.model.tools {
+        let Some(settings) = tool.file() else { continue };
+        if settings.iter().next().is_some_and(|first| seen.insert(first.name.file())) {
+            out.extend(in_settings(&|| cx.model.runner(tool).to_owned(), settings));
+            let service = tool.service().and_then(|at| cx.model.service(at));
+            out.extend(service.and_then(|service| absent(cx, service, settings)));
+        }
+    }
+}
+
+fn in_file(cx: &WholeRun<'_>, file: FileId) -> Vec<Diagnostic> {
+    const SAMPLES: [&str; 5] = ["sample", "example", "template", ".dist", ".tmpl"];
+    let source = cx.sources.file(file);
+    let Content::Text(text) = source.content() else { return Vec::new() };
+    if !text.contains("LoginMod")
+        || source.name().contains("templates/")
+        || SAMPLES.iter().any(|word| path::file_name(source.name()).contains(word))
+    {
+        return Vec::new();
+    }
+    let finding = |mistake: jaas_section::Mistake| {
+        let message = format!("in the JAAS section {}, {}", mistake.section, mistake.what);
+        Diagnostic::new(Code::KL860, Span::new(file, mistake.at), message)
+            .label("Java cannot read this")
+            .help(HELP)
+            .key("sasl.jaas.config")
+    };
+    let without_name = jaas_section::without_name(text).map(|at| {
+        Diagnostic::new(Code::KL860, Span::new(file, at), "this login module is in no JAAS section")
+            .label("Java expects the name of a section here")
+            .help("Java reads nothing of the file. Write `KafkaClient {` above it for a client, or `KafkaServer {` for a node.")
+            .key("sasl.jaas.config")
+    });
+    let is_own_file =
+        [".conf", ".config", ".jaas"].iter().any(|end| source.name().ends_with(end)) && !text.contains("{{");
+    let comment = jaas_section::hash_comment(text).filter(|_| is_own_file).map(|at| {
+        Diagnostic::new(Code::KL860, Span::new(file, at), "# does not begin a comment in a JAAS file")
+            .label("Java takes this for the name of a section")
+            .help("Java reads nothing of the file, and stops with \"Configuration Error\". Begin each comment with // instead.")
+            .key("sasl.jaas.config")
+    });
+    jaas_section::mistakes(text).into_iter().map(finding).chain(without_name).chain(comment).collect()
+}
+
+fn in_settings(who: &dyn Fn() -> String, settings: &KafkaSettings) -> impl Iterator<Item = Diagnostic> {
+    let logins = settings.iter().filter(|s| {
+        s.key().ends_with("sasl.jaas.config")
+            && !s.value.as_str().trim().trim_matches('"').is_empty()
+            && !jaas::is_open(s.value.as_str())
+    });
+    logins.filter_map(move |setting| {
+        unreadable(&who(), setting).or_else(|| incomplete(&who(), settings, setting))
+    })
+}
+
+/// Spring has a key for the module alone: `jaas.login-module`.
+fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
+    let is_it =
+        setting.value.as_str().contains("LoginMod") && bare(setting.key()).ends_with("jaasloginmodule");
+    let meant = class::meant(setting.value.known().filter(|_| is_it)?.trim())?;
+    Some(
+        Diagnostic::at(
+            Code::KL860,
+            setting.place(),
+            format!("{} names a login module that does not exist", neighbour.title()),
+        )
+        .label("no such class")
+        .help(format!("The client stops with \"No LoginModule found\". Write {meant}."))
+        .key(setting.name.as_str()),
+    )
+}
+
+/// KL815: the file of a tool asks for SASL, and nothing has a login.
+fn absent(cx: &WholeRun<'_>, service: &Service, settings: &KafkaSettings) -> Option<Diagnostic> {
+    let protocol =
+        settings.get("security.protocol").filter(|s| s.value.as_str().trim().starts_with("SASL"))?;
+    if settings.get("sasl.jaas.config").is_some()
+        || service.environment_incomplete.is_some()
+        || cx.is_mentioned_with(service.file, &["auth.login.config"])
+    {
+        return None;
+    }
+    let message =
+        format!("{} uses {}, but has no login", service.name.as_str(), protocol.value.as_str().trim());
+    let help = "The tool stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set sasl.jaas.config in this file.";
+    Some(
+        Diagnostic::at(Code::KL815, protocol.place(), message)
+            .label("needs a login")
+            .help(help)
+            .key(protocol.key()),
+    )
+}
+
+/// KL815: a login without its user or password. A callback handler may bring them, and so may the code of an application.
+fn incomplete(who: &str, settings: &KafkaSettings, setting: &Setting) -> Option<Diagnostic> {
+    let entry = jaas::parse(setting.value.as_str()).ok().filter(|entry| !entry.options.is_empty())?;
+    let option =
+        entry.lacks().filter(|_| !settings.iter().any(|s| s.key().ends_with("callback.handler.class")))?;
+    let finding = Diagnostic::at(
+        Code::KL815,
+        setting.name.slice(),
+        format!("the login of {who} has no option {option}"),
+    );
+    Some(
+        finding
+            .label("incomplete")
+            .help("The client cannot log in. Give the login module both options, username and password.")
+            .key(setting.name.as_str()),
+    )
+}
+
+fn unreadable(who: &str, setting: &Setting) -> Option<Diagnostic> {
+    let text = setting.value.as_str().trim();
+    let fault = match jaas::parse(text) {
+        Err(fault) => fault.to_owned(),
+        Ok(entry) => {
+            let meant = class::meant(&entry.module)?;
+            format!("names a login module that does not exist; {meant} does")
+        }
+    };
+    let name = setting.name.as_str();
+    let message = format!("the login of {who} cannot be read: {name} {fault}");
+    Some(
+        Diagnostic::at(Code::KL860, setting.place(), message)
+            .label("Java cannot read this")
+            .help(HELP)
+            .key(name),
+    )
+}

@@ -1,0 +1,69 @@
+//! KL834: a client that only knows one broker of a cluster that would survive without it.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::address;
+use model::connections::Connection;
+use model::{Client, ClientKind, Node};
+
+/// How many other nodes are asked whether they have the same address.
+const FEW: usize = 16;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let is_optional = |node: &Node| {
+        node.service.and_then(|at| cx.model.service(at)).is_some_and(|s| !s.profiles.is_empty())
+    };
+    let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_optional(node)).count();
+    if brokers < 2 {
+        return;
+    }
+    let is_one_list = |a: &Connection<'_>, b: &Connection<'_>| a.caller == b.caller && a.key == b.key;
+    for list in cx.connections().chunk_by(is_one_list) {
+        let [only] = list else { continue };
+        // A tool runs once, and whoever runs it sees the error.
+        let Some(answer) =
+            only.answer().filter(|_| only.tool.is_none() && only.client.is_some_and(keeps_running))
+        else {
+            continue;
+        };
+        if !is_its_alone(cx, only) || only.asked.text().as_str().trim().contains([',', ' ', '\n']) {
+            continue;
+        }
+        let (name, broker) = (only.caller, answer.node.title());
+        let message =
+            format!("{name} only knows one of {brokers} brokers, so it cannot start while {broker} is down");
+        let finding = Diagnostic::at(Code::KL834, only.asked, message)
+            .label("the only bootstrap server")
+            .related_value(answer.listener.entry, "the listener that answers")
+            .help(format!(
+                "A client learns about the other brokers from the first one that answers. Add the addresses of their listener {}, \
+                 separated by commas.",
+                answer.listener.name
+            ));
+        let severity = if cx.settings.production { Severity::Warning } else { Severity::Info };
+        out.push(finding.severity(severity).key(only.key));
+    }
+}
+
+fn keeps_running(client: &Client) -> bool {
+    client.kind != ClientKind::Admin && client.bootstrap.len() == 1
+}
+
+/// Does the address lead to one broker only? Several may share an alias or a load balancer, and a Service has all pods behind it.
+fn is_its_alone(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
+    let (Some(answer), Some(address)) = (connection.answer(), address::host_port(connection.asked)) else {
+        return false;
+    };
+    let host = address::lower(address.host.as_str());
+    let is_called =
+        |node: &Node| node.service.and_then(|at| cx.model.service(at)).is_some_and(|s| s.is_called(&host));
+    let answers_too = |node: &Node| {
+        is_called(node)
+            || node.advertised_listeners().iter().any(|a| {
+                a.listener.host().is_some_and(|own| own.eq_ignore_ascii_case(&host))
+                    && a.listener.port() == address.port()
+            })
+    };
+    !cx.model.is_pod(answer.node)
+        && !cx.nodes(cx.cluster).take(FEW).any(|node| node != answer.node && answers_too(node))
+}

@@ -1,0 +1,28 @@
+//! KL805: producers that do not wait until all replicas have a record.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneCluster, Sink};
+use model::ClientKind;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    // With a single broker, there is nobody else to wait for.
+    if cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() < 2 {
+        return;
+    }
+    for client in cx.cluster.clients.iter().filter_map(|c| cx.model.clients.get(*c)) {
+        let acks = client.settings_as(ClientKind::Producer).filter_map(|settings| settings.get("acks"));
+        for setting in acks {
+            let Some(value @ ("0" | "1")) = setting.value.known().map(str::trim) else { continue };
+            let waits = if value == "0" { "any broker" } else { "other brokers" };
+            out.push(
+                Diagnostic::at(Code::KL805, setting.place(), format!("{} does not wait for {waits}: acks={value}", client.name))
+                    .label("the default is all")
+                    .help(
+                        "If the leader fails right after it has confirmed a record, the record is lost, although the program counts it as sent. \
+                         Remove the setting unless you can lose records.",
+                    )
+                    .key(setting.key()),
+            );
+        }
+    }
+}

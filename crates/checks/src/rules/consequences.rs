@@ -1,0 +1,65 @@
+//! Cause and consequence: hides findings that only follow from another one, as `hidden-by` on their rules' pages says.
+
+use super::Sink;
+use crate::diagnostic::code::{Cause, Code, Near};
+use crate::diagnostic::{Diagnostic, Severity};
+use model::ClusterRef;
+use reading::hash::HashSet;
+use reading::source::{FileId, Sources};
+
+/// Drops the findings that only follow from others.
+pub(super) fn silence(found: &mut Sink, sources: &Sources) {
+    // A finding never hides a more severe one: that would turn a failing check into a passing one.
+    for severity in [Severity::Info, Severity::Warning, Severity::Error] {
+        hide(found, sources, severity);
+    }
+}
+
+/// Drops the findings of this severity that follow from one that is at least as severe.
+fn hide(found: &mut Sink, sources: &Sources, severity: Severity) {
+    let mut clusters: HashSet<(Code, ClusterRef)> = HashSet::default();
+    let mut nodes: HashSet<(Code, String)> = HashSet::default();
+    let mut keys: HashSet<(Code, String, String)> = HashSet::default();
+    let mut lines: HashSet<(Code, FileId, usize)> = HashSet::default();
+    let line = |d: &Diagnostic| {
+        let span = d.primary.span;
+        (span.file, sources.file(span.file).line_of(span.start))
+    };
+    // Only the findings that can hide another one matter.
+    let causes: HashSet<Code> = found
+        .iter()
+        .filter(|d| d.severity == severity)
+        .flat_map(|d| d.code.meta().hidden_by)
+        .map(|cause| cause.code)
+        .collect();
+    for d in found.iter().filter(|d| causes.contains(&d.code) && d.severity >= severity) {
+        let (file, line) = line(d);
+        lines.insert((d.code, file, line));
+        clusters.extend(d.cluster.map(|c| (d.code, c)));
+        nodes.extend(d.nodes.iter().map(|n| (d.code, n.clone())));
+        if let Some(key) = d.keys.first() {
+            keys.extend(owners(d).map(|owner| (d.code, owner, key.clone())));
+        }
+    }
+    found.retain(|d| {
+        d.severity != severity
+            || !d.code.meta().hidden_by.iter().any(|Cause { code, near, .. }| match near {
+                Near::Line => {
+                    let (file, line) = line(d);
+                    lines.contains(&(*code, file, line))
+                }
+                Near::Cluster => d.cluster.is_some_and(|c| clusters.contains(&(*code, c))),
+                Near::Key => d
+                    .keys
+                    .first()
+                    .is_some_and(|key| owners(d).any(|owner| keys.contains(&(*code, owner, key.clone())))),
+                Near::Node => d.nodes.iter().any(|n| nodes.contains(&(*code, n.clone()))),
+            })
+    });
+}
+
+/// The nodes of a finding, or its file if it is about a client.
+fn owners(d: &Diagnostic) -> impl Iterator<Item = String> {
+    let file = d.nodes.is_empty().then(|| format!("{:?}", d.primary.span.file));
+    d.nodes.iter().cloned().chain(file)
+}

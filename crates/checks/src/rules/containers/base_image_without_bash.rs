@@ -1,0 +1,32 @@
+//! KL640: Kafka is unpacked on Alpine, which has no bash for its scripts.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneNode, Sink};
+use knowledge::image::reference::Reference;
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let Some(built) = &cx.node.built else { return };
+    let base = Reference::parse(built.base.as_str());
+    let is_java = matches!(base.name, "eclipse-temurin" | "amazoncorretto" | "openjdk");
+    let is_alpine = base.name == "alpine" || is_java && base.tag.is_some_and(|tag| tag.contains("alpine"));
+    // A list of packages in a file, or a script, may bring it.
+    let may_install = |text: &Text| {
+        text.as_str().split_whitespace().any(|word| {
+            word.contains("bash")
+                || word.ends_with(".sh") && !word.ends_with("kafka-storage.sh")
+                || word == "xargs"
+                || word.starts_with("$(")
+        })
+    };
+    if !is_alpine || !matches!(base.space, "" | "library") || built.releases.iter().any(may_install) {
+        return;
+    }
+    let mut words = [&built.entrypoint, &built.command].into_iter().flatten().flat_map(|part| &part.words);
+    let Some(start) = words.find(|word| word.as_str().contains("kafka-server-start.sh")) else { return };
+    let message = format!("Kafka's scripts need bash, which {} does not have", built.base.as_str());
+    let finding = Diagnostic::at(Code::KL640, built.base.slice(), message)
+        .label("Alpine only has sh")
+        .related_text(start, "a script for bash");
+    out.push(finding.help("The script seems to be missing, although it is there. Add `RUN apk add --no-cache bash` below this line."));
+}

@@ -1,0 +1,307 @@
+//! KL609: a health check that cannot succeed, because of the way it is written, the image, or what Kafka itself uses.
+
+pub(in crate::rules) mod address;
+pub(super) mod form;
+pub(super) mod inherited;
+mod login;
+mod probe;
+mod timing;
+
+use super::health_command::{TOOLS, is_one_command, without_exit};
+use super::mounted_scripts::mounted_script;
+use super::tool_not_in_image::misnamed;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, OneNode, Sink};
+use knowledge::image::Family;
+use knowledge::image::contents::{self, Contents};
+use knowledge::image::reference::Reference;
+use knowledge::image::scripts::replaces_scripts;
+use knowledge::kafka::version::VersionSet;
+use knowledge::script::{self, Command, Script};
+use model::{Entry, Node, ServiceRef};
+use reading::compose::Service;
+use reading::container::{Variable, Words};
+use reading::source::path;
+use reading::text::{HOLE, Text};
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    out.extend(probe::check(cx, node));
+    let Some((at, service)) = node.service.and_then(|at| Some((at, cx.model.service(at)?))) else { return };
+    let built = node.built.as_ref().and_then(|b| b.health_test.as_ref()).filter(|_| !service.health_is_off);
+    let Some(test) = service.health_test.as_ref().or(built) else { return };
+    let waiting = waiting(cx, at);
+    let script = as_in_image(node).map(|_| read(test));
+    let command = script.as_ref().and_then(|script| deciding(test, script));
+    let (mut finding, then) = match fails(cx, service, test, command) {
+        Some(finding) => (finding, " and does not start"),
+        None => match may_fail(cx, service, test, command, !waiting.is_empty()) {
+            Some(finding) => (finding, ""),
+            None => return,
+        },
+    };
+    for (name, place) in waiting.into_iter().filter(|_| !form::always_succeeds(test)) {
+        finding = finding.related_text(place, format!("{name} waits for this{then}"));
+    }
+    out.push(finding.key("healthcheck"));
+}
+
+/// A check that fails on every machine. `command` decides its result, and runs in an unchanged image.
+fn fails(cx: &OneNode<'_>, service: &Service, test: &Words, command: Option<&Command>) -> Option<Diagnostic> {
+    let node = cx.node;
+    let contents = contents(service, node);
+    let in_command = || {
+        let (entry, command) = as_in_image(node).zip(command)?;
+        let missing = missing_program(service, (node, contents), &entry.rest, command);
+        if missing.is_some() || greps_errors(test) {
+            return missing;
+        }
+        inherited::port(cx, node, test, command)
+            .or_else(|| address::wrong(cx, node, service, command))
+            .or_else(|| login::missing(node, command))
+    };
+    form::fault(&node.name, test)
+        .or_else(|| {
+            node.entry
+                .as_ref()
+                .filter(|entry| entry.pristine)
+                .and_then(|_| form::dev_tcp(node, test, contents))
+        })
+        .or_else(|| missing_in_own_command(service, node, contents, test))
+        .or_else(|| not_on_loopback(node, test))
+        .or_else(in_command)
+        .or_else(|| in_script(cx, node, service, test))
+}
+
+/// A check that fails if the machine is too slow or its memory runs out.
+fn may_fail(
+    cx: &OneNode<'_>,
+    service: &Service,
+    test: &Words,
+    command: Option<&Command>,
+    is_awaited: bool,
+) -> Option<Diagnostic> {
+    let node = cx.node;
+    let in_command = || {
+        let command = command.filter(|_| !greps_errors(test))?;
+        inherited::heap(cx, node, service, test, command)
+            .or_else(|| timing::too_short(node, service, command))
+    };
+    in_command().or_else(|| timing::gives_up(node, service, test).filter(|_| is_awaited))
+}
+
+/// A derived image or a mounted start script may change anything.
+fn as_in_image(node: &Node) -> Option<&Entry> {
+    node.entry.as_deref().filter(|entry| entry.complete && entry.pristine)
+}
+
+/// `grep` may be looking for a word that is in the error message, too.
+fn greps_errors(test: &Words) -> bool {
+    !is_one_command(test) && test.words.iter().any(|word| word.as_str().contains("2>&1 |"))
+}
+
+/// A check that runs a mounted script with one command.
+fn in_script(cx: &Context<'_>, node: &Node, service: &Service, test: &Words) -> Option<Diagnostic> {
+    let (file, script) =
+        test.words.last().and_then(|word| Some((word, mounted_script(cx, service, word)?)))?;
+    let entry = node.entry.as_deref().filter(|entry| entry.complete && service.build.is_none())?;
+    let mut others =
+        service.mounts.iter().map(|mount| mount.target.as_str()).filter(|target| *target != file.as_str());
+    let contents = contents(service, node).filter(|_| !others.any(replaces_scripts))?;
+    let [only] = script.commands.as_slice() else { return None };
+    missing_program(service, (node, Some(contents)), &entry.rest, only)
+        .or_else(|| address::wrong(cx, node, service, only))
+        .or_else(|| login::missing(node, only))
+}
+
+/// The command without whose success the check fails.
+pub(super) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {
+    if is_one_command(test) {
+        return only(script);
+    }
+    let is =
+        |command: &Command, program: &str| command.words.first().is_some_and(|w| w.text.as_str() == program);
+    let text = without_exit(test);
+    // `unset KAFKA_OPTS; …` only prepares the command.
+    let after = text
+        .split_once("unset ")
+        .filter(|_| script.commands.iter().any(|c| is(c, "unset")))
+        .and_then(|(before, rest)| {
+            let (_, rest) = rest.split_once([';', '&'])?;
+            Some(rest.trim_start_matches('&')).filter(|_| !before.contains([';', '&', '|', '\n']))
+        });
+    let text = after.unwrap_or(&text);
+    if text.replace("&&", "").contains([';', '&', '`', '\n', '!', '(', HOLE]) {
+        return None;
+    }
+
+    let inverts =
+        |option: &str| option.starts_with('-') && !option.starts_with("--") && option.contains(['v', 'c']);
+    let commands: Vec<&Command> =
+        script.commands.iter().filter(|c| !c.delegates && !is(c, "unset")).collect();
+    match (text.matches('|').count(), commands.as_slice()) {
+        // `nc -z localhost 9092 && echo ok`
+        (0, [first, ..]) => Some(first),
+        // `echo | nc localhost 9092`
+        (1, [first, second, ..]) if is(first, "echo") && !text.contains('&') => Some(second),
+        // `jps | grep -q Kafka`: without the first program, `grep` finds nothing.
+        (1, [first, second, ..])
+            if is(second, "grep") && !second.words.iter().any(|w| inverts(w.text.as_str())) =>
+        {
+            Some(first)
+        }
+        _ => None,
+    }
+}
+
+/// The only command of a check. `|| exit 1` changes nothing.
+fn only(script: &Script) -> Option<&Command> {
+    let counts = |c: &&Command| {
+        !c.delegates && c.words.first().is_some_and(|w| !matches!(w.text.as_str(), "exit" | "false"))
+    };
+    let mut commands = script.commands.iter().filter(counts);
+    commands.next().filter(|_| commands.next().is_none())
+}
+
+/// A missing program in a container whose own command starts Kafka, as with Strimzi's image.
+fn missing_in_own_command(
+    service: &Service,
+    node: &Node,
+    contents: Option<&Contents>,
+    test: &Words,
+) -> Option<Diagnostic> {
+    let words = [&service.command, &service.entrypoint];
+    let installs =
+        |text: &str| ["install", "apk ", "curl ", "wget ", "PATH"].iter().any(|word| text.contains(word));
+    let is_plain = node.image.family == Family::FileOnly
+        && node.entry.is_none()
+        && contents.is_some()
+        && words.into_iter().flatten().flat_map(|w| &w.words).all(|w| !installs(w.as_str()));
+    if !is_plain {
+        return None;
+    }
+    let script = read(test);
+    let [command, ..] = script.commands.as_slice() else { return None };
+    if !is_one_command(test) || tool(command).is_some() {
+        return None;
+    }
+    missing_program(service, (node, contents), &service.environment, command)
+}
+
+/// Without KAFKA_LISTENERS, debezium/kafka listens on the container's own address only (`docker-entrypoint.sh`).
+fn not_on_loopback(node: &Node, test: &Words) -> Option<Diagnostic> {
+    const SET: [&str; 3] = ["KAFKA_LISTENERS", "HOST_NAME", "KAFKA_HOST_NAME"];
+    if node.image.family != Family::Debezium
+        || node.entry.as_ref().is_none_or(|e| !e.complete || !e.pristine)
+        || SET.iter().any(|name| node.variable(name).is_some())
+    {
+        return None;
+    }
+    let asks = |text: &str| {
+        ["localhost:9092", "127.0.0.1:9092", "/dev/tcp/localhost/9092", "/dev/tcp/127.0.0.1/9092"]
+            .iter()
+            .any(|a| text.contains(a))
+    };
+    let word = test.words.iter().find(|w| asks(w.as_str()))?;
+    let message = format!(
+        "the health check of {} asks localhost, but Kafka only listens on the container's own address",
+        node.name
+    );
+    Some(
+        Diagnostic::at(Code::KL609, word.slice(), message)
+            .label("refuses the connection")
+            .help(
+                "This is the default of debezium/kafka. Ask the name of the service instead of localhost, or set KAFKA_LISTENERS to \
+                 PLAINTEXT://0.0.0.0:9092 and the listener of the controller.",
+            ),
+    )
+}
+
+/// The services that start only when `at` is healthy.
+pub(super) fn waiting<'m>(cx: &Context<'m>, at: ServiceRef) -> Vec<(&'m str, &'m Text)> {
+    let (Some(project), Some(service)) = (cx.model.projects.get(at.project), cx.model.service(at)) else {
+        return Vec::new();
+    };
+    let waits = |s: &'m Service| {
+        let on = s.depends_on.iter().find(|d| d.service.as_str() == service.name.as_str() && d.required)?;
+        let condition = on.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))?;
+        Some((s.name.as_str(), condition))
+    };
+    project.services.iter().filter_map(waits).collect()
+}
+
+/// What is known about the inside of the image.
+fn contents(service: &Service, node: &Node) -> Option<&'static Contents> {
+    let image = match &node.built {
+        Some(built) => &built.base,
+        None => service.image.as_ref().filter(|_| service.build.is_none())?,
+    };
+    contents::of(image.as_str(), node.image.family, node.versions)
+}
+
+/// The commands of a check.
+pub(super) fn read(test: &Words) -> Script {
+    script::parse_health_test(&test.words)
+}
+
+/// The name of a Kafka tool, without `.sh`.
+pub(super) fn tool(command: &Command) -> Option<&str> {
+    let name = path::file_name(command.words.first()?.text.as_str());
+    let name = name.strip_suffix(".sh").unwrap_or(name);
+    TOOLS.contains(&name).then_some(name)
+}
+
+fn missing_program(
+    service: &Service,
+    (node, contents): (&Node, Option<&Contents>),
+    variables: &[Variable],
+    command: &Command,
+) -> Option<Diagnostic> {
+    let word = &command.words.first()?.text;
+    let program = word.known()?;
+    let mounted = service.mounts.iter().any(|m| path::is_below(program, m.target.as_str()));
+    let bare = !program.contains('/');
+    let own_path = variables.iter().any(|v| v.name.as_str() == "PATH");
+    // A relative path depends on the working directory.
+    if mounted || !bare && !program.starts_with('/') || bare && own_path {
+        return None;
+    }
+    let named = tool(command).and_then(|name| misnamed(node.image.family, name, program));
+    let is_latest =
+        service.image.as_ref().and_then(Text::known).is_some_and(|image| Reference::parse(image).is_latest());
+    let newest =
+        node.versions.newest().filter(|_| is_latest).map(|release| VersionSet::since(release.parts()));
+    let (what, help) = match (tool(command), node.image.family) {
+        (Some(_), Family::ApacheNative) => (
+            named?.0,
+            "This image contains only the server. Use apache/kafka, or only check the port of a listener: nc -z localhost 9092."
+                .to_owned(),
+        ),
+        (Some(_), _) => named?,
+        (None, family) if contents.is_some_and(|c| c.lacks(program, node.versions)) => (
+            "not in this image",
+            format!("Use a tool that the image has, with the port of a client listener: {}.", own_check(family)),
+        ),
+        (None, family) if contents.is_some_and(|c| newest.is_some_and(|newest| c.lacks(program, newest))) => (
+            "not in the newest release of this image",
+            format!("The check fails after the next pull. Use a tool that the image has, with the port of a client listener: {}.", own_check(family)),
+        ),
+        _ => return None,
+    };
+    let name = path::file_name(program);
+    let message = format!("the health check of {} runs {name}, which is not found in its image", node.name);
+    Some(Diagnostic::at(Code::KL609, word.slice(), message).label(what).help(help))
+}
+
+/// A check that works in the image if a client listener uses port 9092.
+fn own_check(family: Family) -> &'static str {
+    match family {
+        Family::Apache | Family::FileOnly | Family::Ubuntu => {
+            "/opt/kafka/bin/kafka-broker-api-versions.sh --bootstrap-server localhost:9092"
+        }
+        Family::ApacheNative => "nc -z localhost 9092",
+        Family::Debezium => "/kafka/bin/kafka-broker-api-versions.sh --bootstrap-server $$HOSTNAME:9092",
+        Family::Bitnami => "kafka-broker-api-versions.sh --bootstrap-server localhost:9092",
+        _ => "kafka-broker-api-versions --bootstrap-server localhost:9092",
+    }
+}

@@ -1,0 +1,103 @@
+//! KL619: a class that the image does not have.
+//!
+//! Sources: confluentinc/kafka-images, whose cp-kafka lacks the plugins of cp-server; the Dockerfiles of the other images, which have
+//! Kafka's own classes only.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::mounts::has_unknown_mount;
+use crate::rules::{OneNode, Sink};
+use knowledge::image::{Family, contents};
+use knowledge::kafka::list;
+use knowledge::kafka::setting::Setting;
+use reading::container::Mount;
+use reading::text::{Slice, Text};
+
+/// The settings whose classes a broker loads when it starts.
+const KEYS: [&str; 8] = [
+    "metric.reporters",
+    "kafka.metrics.reporters",
+    "authorizer.class.name",
+    "principal.builder.class",
+    "create.topic.policy.class.name",
+    "alter.config.policy.class.name",
+    "replica.selector.class",
+    "ssl.engine.factory.class",
+];
+
+/// The folders with Kafka's own jars.
+const LIBS: [&str; 3] = ["/usr/share/java/kafka/", "/opt/kafka/libs/", "/opt/bitnami/kafka/libs/"];
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let family = node.image.family;
+    let is_stock =
+        matches!(family, Family::Apache | Family::ApacheNative | Family::Confluent | Family::Bitnami);
+    let Some(entry) = node.entry.as_ref().filter(|e| is_stock && e.complete && e.pristine) else { return };
+    let Some(service) = cx.service_of(node) else { return };
+    let image = service.image.as_ref().map_or("", Text::as_str);
+    // A mounted folder may have the class, and CLASSPATH may name it.
+    let may_hold = |m: &Mount| {
+        let target = m.target.as_str();
+        // Only the jars directly in Kafka's own folder are on the class path.
+        let is_too_deep =
+            LIBS.iter().any(|libs| target.strip_prefix(libs).is_some_and(|rest| !rest.is_empty()));
+        target.ends_with(".jar")
+            || ["lib", "java", "plugin", "/opt/kafka", "/usr/share"].iter().any(|w| target.contains(w))
+                && !target.starts_with("/var/lib/kafka")
+                && !is_too_deep
+    };
+    // The older name of cp-server.
+    let is_enterprise = image.contains("enterprise");
+    if is_enterprise
+        || service.build.is_some()
+        || service.is_prepared
+        || has_unknown_mount(service)
+        || contents::of(image, family, node.versions).is_none()
+        || service.mounts.iter().any(may_hold)
+        || entry.rest.iter().any(|v| v.name.as_str() == "CLASSPATH")
+    {
+        return;
+    }
+    // The handlers of a listener that has a login.
+    let handlers = node
+        .settings
+        .iter()
+        .filter(|s| s.key().starts_with("listener.name.") && s.key().ends_with(".callback.handler.class"));
+    let is_used = |setting: &&Setting| {
+        let listener = setting.key().split('.').nth(2).unwrap_or("").to_ascii_uppercase();
+        node.listeners().is_some_and(|(_, all)| all.names().any(|name| name == listener))
+            && node.protocol_of(&listener).is_some_and(|protocol| protocol.starts_with("SASL"))
+    };
+    for setting in KEYS.iter().filter_map(|key| node.settings.get(key)).chain(handlers.filter(is_used)) {
+        let Some(class) = list::filled(setting.value.slice()).find(|c| is_foreign(*c)) else { continue };
+        let name = class.as_str();
+        let is_confluent = name.starts_with("io.confluent.");
+        let help = match family {
+            Family::Confluent if is_confluent => {
+                "Only confluentinc/cp-server has this class. Use that image, or leave out the setting."
+                    .to_owned()
+            }
+            _ => format!(
+                "Mount the jar with this class into the container and add it to CLASSPATH, or leave out {}.",
+                setting.key()
+            ),
+        };
+        out.push(
+            Diagnostic::at(
+                Code::KL619,
+                class,
+                format!("{} does not start, because {} has no class {name}", node.name, family.title()),
+            )
+            .label("not in this image")
+            .help(format!("Kafka stops with \"Class {name} cannot be found\". {help}"))
+            .key(setting.key()),
+        );
+    }
+}
+
+/// True for a class that is neither Kafka's nor Java's.
+fn is_foreign(class: Slice<'_>) -> bool {
+    const OWN: [&str; 5] = ["org.apache.kafka.", "kafka.", "java.", "javax.", "io.confluent.telemetry."];
+    let is_name = class.known().is_some_and(knowledge::kafka::class::is_name);
+    is_name && !OWN.iter().any(|package| class.as_str().starts_with(package))
+}

@@ -1,0 +1,127 @@
+//! KL627: a command in which something is left to a shell that does not run, or that only gets its first word.
+//!
+//! Source: compose-go `types/command.go`: a string is split into words, and no shell runs them. `sh -c` takes one word as the command; the
+//! others are its arguments (POSIX `sh`).
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, OneProject, Sink};
+use knowledge::image;
+use knowledge::image::scripts::mentions_entrypoint;
+use reading::compose::Service;
+use reading::container::Words;
+use reading::source::{Span, path};
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+    let services = cx.project.services.iter().filter(|s| !cx.project.is_script && !s.template);
+    out.extend(services.filter_map(|service| judge(cx, service)));
+}
+
+fn judge(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
+    let image = service.image.as_ref().filter(|_| service.build.is_none() && service.has_command())?;
+    if !image::recognise(image, &cx.settings.images).family.is_kafka() {
+        return None;
+    }
+    let own = [&service.entrypoint, &service.command].into_iter().flatten();
+    let words: Vec<&Text> = own.flat_map(|w| &w.words).collect();
+    let name = service.name.as_str();
+    let first = path::file_name(words.first()?.as_str());
+    if matches!(first, "sh" | "bash" | "ash" | "dash") {
+        // -c, -ec, -xc
+        let at = words.iter().position(|w| w.as_str().starts_with('-') && w.as_str().ends_with('c'))?;
+        // `bash run.sh -c FILE`: the option is for the script.
+        if words.iter().take(at).skip(1).any(|w| w.as_str().contains(['/', '.'])) {
+            return None;
+        }
+        // `bash -c -a 'command'`: more options may follow.
+        let mut rest = words.iter().skip(at + 1).skip_while(|w| w.as_str().starts_with(['-', '+']));
+        let (command, next) = (rest.next()?, rest.next()?);
+        if command.known()?.trim().contains([' ', '\n', '$', ';']) {
+            return cut_by_quote(
+                name,
+                command,
+                std::iter::once(next).chain(rest).copied().collect::<Vec<_>>().as_slice(),
+            );
+        }
+        let message = format!("the shell of {name} only runs `{}`, without what follows", command.as_str());
+        return Some(
+            Diagnostic::at(Code::KL627, next.slice(), message)
+                .label("not part of the command")
+                .help(
+                    "After -c, a shell takes one word as its command, and Compose splits this text into several. Write the command as a \
+                     list with a single item: `command:`, and below it `- |` with the text.",
+                ),
+        );
+    }
+    let parts = [&service.entrypoint, &service.command].into_iter().flatten();
+    if let Some(lost) = parts.filter_map(|part| lost(cx, part)).next() {
+        let message = format!("{name} only runs the first part of its command, because no shell runs it");
+        return Some(
+            Diagnostic::new(Code::KL627, lost, message)
+                .label("Compose leaves out everything from here on")
+                .help(HELP),
+        );
+    }
+    let sign = words.iter().find(|w| matches!(w.as_str(), "&&" | "||" | "|" | ";"));
+    let again = words
+        .iter()
+        .filter(|w| is_tool(w.as_str()))
+        .nth(1)
+        .filter(|_| words.first().is_some_and(|w| is_tool(w.as_str())));
+    let (sign, what) = match (sign, again) {
+        (Some(sign), _) => (sign, "only a shell understands this"),
+        (None, Some(again)) => (again, "taken as an argument of the first command"),
+        _ => return None,
+    };
+    let message = format!(
+        "{name} passes {} to {first} as an argument, because no shell runs its command",
+        sign.as_str()
+    );
+    Some(Diagnostic::at(Code::KL627, sign.slice(), message).label(what).help(HELP))
+}
+
+/// `sh -c "echo "two words"; kafka-topics …"`: the second quote ends the `command`, and the `rest` are its arguments.
+fn cut_by_quote(name: &str, command: &Text, rest: &[&Text]) -> Option<Diagnostic> {
+    let takes_them =
+        ["$@", "$*", "$0", "$1", "${@", "${0", "${1"].iter().any(|sign| command.as_str().contains(sign))
+            || rest.first().is_some_and(|word| matches!(word.as_str(), "_" | "--"));
+    let is_for_kafka = |word: &str| is_tool(word) || mentions_entrypoint(word);
+    let has_more = rest.iter().flat_map(|word| word.as_str().split_whitespace()).any(is_for_kafka);
+    let next = rest.first().filter(|_| has_more && !takes_them)?;
+    Some(
+        Diagnostic::at(Code::KL627, next.slice(), format!("the shell of {name} only runs the first part of its command"))
+            .label("from here on, no longer part of the command")
+            .help(
+                "A quote inside the text ends it early. Use the other kind of quotes inside. Or write the command as a list, with the \
+                 text as one item behind `- |`.",
+            ),
+    )
+}
+
+const HELP: &str = "Compose starts the first word as a program. To run several commands, write a list: [\"sh\", \"-c\", \"the whole text\"].";
+
+/// What Compose leaves out of a text: it stops at the first sign of the shell outside of quotes (go-shellwords).
+fn lost(cx: &Context<'_>, part: &Words) -> Option<Span> {
+    let end = part.words.last()?.span().end;
+    let rest = Span { start: end, ..part.span };
+    let text = cx.sources.text(rest);
+    let trimmed = text.trim_start_matches(['"', '\'', ' ', '\n', '\t', '\r']);
+    let start = end + u32::try_from(text.len() - trimmed.len()).ok()?;
+    let line = trimmed.lines().next()?.trim_end();
+    let is_sign = line.starts_with(['&', '|', ';']) && line.len() > 1;
+    is_sign.then(|| Span { start, end: start + u32::try_from(line.len()).unwrap_or(0), ..rest })
+}
+
+/// The name of a tool, and not that of a topic such as `kafka-events`.
+fn is_tool(word: &str) -> bool {
+    const TOOLS: [&str; 6] = [
+        "kafka-topics",
+        "kafka-configs",
+        "kafka-acls",
+        "kafka-storage",
+        "kafka-server-start",
+        "kafka-console-producer",
+    ];
+    let name = path::file_name(word);
+    TOOLS.contains(&name.strip_suffix(".sh").unwrap_or(name))
+}

@@ -1,0 +1,50 @@
+//! The shell scripts that a Dockerfile copies into an image, and that the build or the container starts.
+
+use crate::rules::Context;
+use knowledge::image::dockerfile::{Built, start_words};
+use knowledge::script;
+use reading::compose::Service;
+use reading::container::Mount;
+use reading::source::{FileId, path};
+use reading::text::Text;
+
+/// A script that is started by its path, and not by a shell before it.
+pub(in crate::rules) struct Started {
+    /// The script, before it was copied.
+    pub(in crate::rules) file: FileId,
+    /// Its path in the command.
+    pub(in crate::rules) word: Text,
+}
+
+/// The scripts of each `RUN`.
+pub(in crate::rules) fn in_build(cx: &Context<'_>, built: &Built) -> Vec<Started> {
+    let runs = built.runs.iter().filter(|run| run.text.as_str().contains(".sh"));
+    runs.flat_map(|run| started(cx, built, script::parse_words(run.text.slice()))).collect()
+}
+
+/// The scripts of the container's entrypoint and command.
+pub(in crate::rules) fn at_start(cx: &Context<'_>, service: &Service, built: &Built) -> Vec<Started> {
+    let words: Vec<Text> =
+        start_words(service, Some(built)).flat_map(|words| &words.words).cloned().collect();
+    let mut found = started(cx, built, script::parse_argv(&words));
+    found.retain(|script| {
+        !service.mounts.iter().any(|mount| path::is_below(script.word.as_str(), mount.target.as_str()))
+    });
+    found
+}
+
+fn started(cx: &Context<'_>, built: &Built, script: script::Script) -> Vec<Started> {
+    let programs = script.commands.into_iter().filter_map(|command| command.words.into_iter().next());
+    programs
+        .filter_map(|word| {
+            Some(Started { file: source(cx, &built.files, word.text.known()?)?, word: word.text })
+        })
+        .collect()
+}
+
+/// The file that is copied to `program`.
+fn source(cx: &Context<'_>, copies: &[Mount], program: &str) -> Option<FileId> {
+    let copy = copies.iter().find(|copy| path::is_below(program, copy.target.as_str()))?;
+    let below = program.strip_prefix(copy.target.as_str().trim_end_matches('/'))?.trim_start_matches('/');
+    cx.sources.find(&path::join(copy.beside()?, below)).filter(|_| program.ends_with(".sh"))
+}

@@ -1,0 +1,90 @@
+//! KL624: a container or a systemd unit that formats its storage at each start, without `--ignore-formatted`.
+//!
+//! Source: `StorageTool` and `Formatter` in Kafka. A stopped container keeps its files, so the directory is formatted when it starts again.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::storage::dirs::dirs;
+use crate::rules::{OneNode, Sink};
+use knowledge::script::{ClusterId, Format};
+use model::Node;
+use reading::container::MountSource;
+use reading::source::path;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let fails =
+        |f: &&Format| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
+    let found = node.formats.iter().filter(fails).find_map(|format| match node.service {
+        Some(_) => Some((format, severity(cx, node).filter(|_| format.is_final)?)),
+        None => (is_in_command(node, format) && !cx.is_mentioned_with(format.span.file, &[" --rm"])
+            || is_before_each_start(cx, format))
+        .then_some((format, Severity::Warning)),
+    });
+    let Some((format, severity)) = found else { return };
+    let help = match format.cluster_id {
+        Some(ClusterId::Random(_)) => {
+            "kafka-storage stops with \"already formatted\", and Kafka does not start. Run kafka-storage random-uuid once, write its \
+             result into this command as a fixed id, and add --ignore-formatted. \
+             If the node has data, use the cluster.id in its meta.properties instead."
+        }
+        _ if node.service.is_none() => {
+            "kafka-storage stops with \"already formatted\", and Kafka does not start. Add --ignore-formatted."
+        }
+        _ => {
+            "A stopped container keeps its files, and so does a volume. So kafka-storage stops with \"already formatted\", and Kafka does not start. Add \
+             --ignore-formatted."
+        }
+    };
+    out.push(
+        Diagnostic::new(
+            Code::KL624,
+            format.span,
+            format!("{} formats its storage at each start, which fails from the second one on", node.title()),
+        )
+        .label("without --ignore-formatted")
+        .help(help)
+        .key("cluster.id")
+        .severity(severity),
+    );
+}
+
+/// Is it in the `CMD` or `ENTRYPOINT` of the Dockerfile that copies the node's file?
+fn is_in_command(node: &Node, format: &Format) -> bool {
+    let mut commands = node.built.iter().flat_map(|built| built.entrypoint.iter().chain(&built.command));
+    format.is_final && commands.any(|words| words.span.contains(format.span))
+}
+
+/// Is the command in `ExecStartPre=` of a unit, where no `-` allows it to fail, or in a script that is called an entrypoint?
+fn is_before_each_start(cx: &OneNode<'_>, format: &Format) -> bool {
+    let source = cx.sources.file(format.span.file);
+    if !source.name().ends_with(".service") {
+        return format.is_final && path::file_name(source.name()).contains("entrypoint");
+    }
+    let before = source.text(0..format.span.range().start);
+    // The unit may only run once, or empty the directory first.
+    if source.text(0..source.bytes().len()).contains("Condition") || before.contains("rm -") {
+        return false;
+    }
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    line.split_once('=').is_some_and(|(key, prefix)| key.trim() == "ExecStartPre" && prefix.trim().is_empty())
+}
+
+/// How likely it is that the same container, or another one with the same data, starts again. Compose makes a new one after `down`. `None`
+/// for a container that is removed when it ends.
+fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
+    let at = node.service?;
+    let (service, project) = (cx.model.service(at)?, cx.model.projects.get(at.project)?);
+    if project.is_script {
+        let is_removed = service.command.as_ref().is_some_and(|c| cx.sources.text(c.span).contains(" --rm"));
+        return (!is_removed).then_some(Severity::Warning);
+    }
+    let dirs = dirs(node);
+    let is_kept = service.mounts.iter().any(|m| match (&m.source, &dirs) {
+        (MountSource::Volume(_), None) => true,
+        (MountSource::Volume(_) | MountSource::Bind(..), Some(dirs)) => {
+            dirs.iter().any(|d| path::is_below(d.path, m.target.as_str().trim_end_matches('/')))
+        }
+        _ => false,
+    });
+    Some(if is_kept { Severity::Warning } else { Severity::Info })
+}

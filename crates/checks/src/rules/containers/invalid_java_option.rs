@@ -1,0 +1,270 @@
+//! KL618: options with which Java does not start.
+//!
+//! Source: OpenJDK 17, which was asked for each of them; JEP 158 and 271 (Java 9), JEP 363 (Java 14).
+
+use super::{jvm, memory};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneNode, Sink, WholeRun};
+use knowledge::image::Family;
+use knowledge::kafka::placeholder;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+use reading::source::{FileId, path};
+use reading::text::{Slice, Text};
+
+/// `-XX` options that no longer exist: the first Java release with long-term support that refuses them, and the start of their names.
+const REMOVED: [(u32, &[&str]); 2] = [
+    (
+        11,
+        &[
+            "UseParNewGC",
+            "PrintGCDateStamps",
+            "PrintGCTimeStamps",
+            "PrintTenuringDistribution",
+            "PrintHeapAtGC",
+            "PrintGCApplication",
+            "PrintAdaptiveSizePolicy",
+            "PrintPromotionFailure",
+            "UseGCLogFileRotation",
+            "NumberOfGCLogFiles",
+            "GCLogFileSize",
+            "UseCGroupMemoryLimitForHeap",
+        ],
+    ),
+    (
+        17,
+        &[
+            "UseConcMarkSweepGC",
+            "CMS",
+            "UseCMS",
+            "MaxPermSize",
+            "PermSize",
+            "AggressiveOpts",
+            "UseParallelOldGC",
+            "PrintSafepointStatistics",
+        ],
+    ),
+];
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if node.image.family != Family::ApacheNative {
+        let found = jvm::variables(node).find_map(|(name, value)| judge(name, value, java_of(node)));
+        out.extend(found.or_else(|| half_heap(node)).or_else(|| jmx_port(|name| node.variable(name))));
+    }
+}
+
+pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+    for file in &cx.model.scripts {
+        let source = cx.sources.file(*file);
+        let script = cx.script(*file);
+        if script.server_starts().is_empty() {
+            continue;
+        }
+        let node = cx.started_by(*file);
+        let named = java_home(&String::from_utf8_lossy(source.bytes())).or_else(|| java_of_unit(cx, *file));
+        let java = named.or(node.map(java_of)).unwrap_or(0);
+        let mut options = script.exports().filter(|(name, _)| jvm::VARIABLES.contains(&name.as_str()));
+        let is_whole = jvm::shows_all_variables(cx, *file);
+        let variable = |name: &str| {
+            script
+                .exports()
+                .filter(|(own, _)| is_whole && own.as_str() == name)
+                .last()
+                .map(|(name, value)| (name, value))
+        };
+        out.extend(
+            options.find_map(|(name, value)| judge(name, value, java)).or_else(|| jmx_port(variable)).map(
+                |mut finding| {
+                    node.into_iter().for_each(|node| cx.about(node, &mut finding));
+                    finding
+                },
+            ),
+        );
+    }
+}
+
+/// The Java release that a systemd unit chooses for the script that it runs.
+fn java_of_unit(cx: &WholeRun<'_>, script: FileId) -> Option<u32> {
+    let name = cx.sources.name(script);
+    let program = format!("/{}", path::file_name(name));
+    let is_near = |unit: &str| unit.ends_with(".service") && cx.model.setup(unit) == cx.model.setup(name);
+    let units =
+        cx.model.all_scripts.iter().map(|file| cx.sources.file(*file)).filter(|unit| is_near(unit.name()));
+    let texts = units.map(|unit| String::from_utf8_lossy(unit.bytes()));
+    texts.filter(|text| text.contains(&program)).map(|text| java_home(&text)).min()?
+}
+
+/// The oldest Java release that the node may run with; 0 if it is unknown. The images have had Java 11 since Kafka 3.0, and Kafka 4.0
+/// needs Java 17.
+fn java_of(node: &Node) -> u32 {
+    match node.image.family {
+        _ if node.versions.within(VersionSet::since((4, 0, 0))) && !node.versions.is_empty() => 17,
+        Family::Apache => 17,
+        Family::Confluent
+        | Family::ConfluentServer
+        | Family::ConfluentLocal
+        | Family::Bitnami
+        | Family::Debezium
+            if !node.image.early && node.image_known =>
+        {
+            11
+        }
+        _ => 0,
+    }
+}
+
+/// The release in a path such as `/usr/lib/jvm/java-17-openjdk`.
+fn java_home(text: &str) -> Option<u32> {
+    let (_, rest) = text.split_once("JAVA_HOME=")?;
+    let path = rest.lines().next()?;
+    let at = path.find("java-").map(|i| i + 5).or_else(|| path.find("jdk").map(|i| i + 3))?;
+    let rest = path.get(at..)?.trim_start_matches('-');
+    let number = rest.split(|c: char| !c.is_ascii_digit()).next()?;
+    number.parse().ok()
+}
+
+/// JMX over the network asks for passwords, unless an option says otherwise. The start script only adds that option if there are no others.
+fn jmx_port<'v>(variable: impl Fn(&str) -> Option<(&'v Text, &'v Text)>) -> Option<Diagnostic> {
+    const PREFIX: &str = "-Dcom.sun.management.jmxremote.";
+    let (name, value) = variable("KAFKA_JMX_OPTS")?;
+    let options = value.known().filter(|v| v.contains(PREFIX))?;
+    let has = |part: &str| options.contains(&format!("{PREFIX}{part}"));
+    let is_set = |name: &str| variable(name).is_some_and(|(_, v)| !v.as_str().trim().is_empty());
+    let opens = has("port=") || is_set("JMX_PORT") || is_set("KAFKA_JMX_PORT");
+    let is_fine = ["authenticate=false", "password.file", "login.config"].iter().any(|part| has(part));
+    let elsewhere =
+        options.contains("management.config.file") || is_set("KAFKA_OPTS") || is_set("JAVA_TOOL_OPTIONS");
+    (opens && !is_fine && !elsewhere).then(|| {
+        let place = jvm::options(value).find(|o| o.as_str().starts_with(PREFIX)).unwrap_or(value.slice());
+        Diagnostic::at(Code::KL618, place, format!("Java does not start, because {} opens JMX without a password file", name.as_str()))
+            .label("asks for passwords by default")
+            .help(format!(
+                "Java stops with \"Password file not found: …/jmxremote.password\". In a private network, add {PREFIX}authenticate=false and \
+                 {PREFIX}ssl=false."
+            ))
+            .key(name.as_str())
+    })
+}
+
+fn judge(name: &Text, value: &Text, java: u32) -> Option<Diagnostic> {
+    // KL014 reports quotes that become part of the value.
+    if value.as_str().contains("IgnoreUnrecognizedVMOptions") || value.as_str().starts_with(['"', '\'']) {
+        return None;
+    }
+    let finding = removed(value, java).or_else(|| heap(name, value))?;
+    Some(finding.key(name.as_str()))
+}
+
+fn removed(value: &Text, java: u32) -> Option<Diagnostic> {
+    jvm::options(value).find_map(|option| {
+        let flag = option.as_str().strip_prefix("-XX:")?.trim_start_matches(['+', '-']);
+        let is_removed =
+            |(since, names): &&(u32, &[&str])| java >= *since && names.iter().any(|n| flag.starts_with(n));
+        let (since, _) = REMOVED.iter().find(is_removed)?;
+        let advice = if flag.starts_with("Print") || flag.contains("GCLog") {
+            "Leave it out. To log the garbage collector, use -Xlog:gc*:file=/path/gc.log."
+        } else {
+            "Leave it out: Java has good defaults, and Kafka's own start script chooses the collector G1."
+        };
+        Some(
+            Diagnostic::at(
+                Code::KL618,
+                option,
+                format!("Java does not start with the option {}", option.as_str()),
+            )
+            .label(format!("no longer exists in Java {since}"))
+            .help(format!("Java stops with \"Unrecognized VM option\", so Kafka never runs. {advice}")),
+        )
+    })
+}
+
+/// Sizes that Java cannot use.
+fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
+    // A template of a systemd unit need not have an ending that says so.
+    value.known().filter(|text| !placeholder::is_in(text))?;
+    let last = |prefix: &str| jvm::options(value).filter_map(|o| jvm::after(o, prefix)).last();
+    let (least, most) = (last("-Xms"), last("-Xmx"));
+    for size in [least, most].into_iter().flatten() {
+        let text = size.as_str();
+        let digits = text.trim_end_matches(['k', 'K', 'm', 'M', 'g', 'G', 't', 'T']);
+        let is_valid = text.len() - digits.len() <= 1
+            && !digits.is_empty()
+            && digits.bytes().all(|b| b.is_ascii_digit());
+        let is_tiny = is_valid && memory::bytes(text).is_some_and(|bytes| bytes < 2 << 20);
+        if is_valid && !is_tiny {
+            continue;
+        }
+        let (place, what) = match text {
+            "" => (value.slice(), "a heap option has no size"),
+            _ if is_tiny => (size, "the heap is too small: the size has no unit"),
+            _ => (size, "the size of the heap is not valid"),
+        };
+        return Some(
+            Diagnostic::at(Code::KL618, place, format!("Java does not start with {} = {}: {what}", name.as_str(), value.as_str()))
+                .label(what)
+                .help("Write the size directly after the option, with k, m or g and without a space: -Xms1g -Xmx1g."),
+        );
+    }
+    if let (Some(least), Some(most)) = (least, most) {
+        let size = |s: Slice<'_>| memory::bytes(s.as_str());
+        if size(least)? > size(most)? {
+            let message = format!(
+                "Java does not start, because its heap begins with {} (-Xms) but may only have {} (-Xmx)",
+                least.as_str(),
+                most.as_str()
+            );
+            return Some(
+                Diagnostic::at(Code::KL618, least, message)
+                    .label("more than the maximum")
+                    .related_value(most, "the maximum")
+                    .help("Java stops with \"Initial heap size set to a larger value than the maximum heap size\". Set both to the same size."),
+            );
+        }
+    }
+    let first = jvm::options(value).next()?;
+    let is_option = first.as_str().starts_with(['-', '@']);
+    (name.as_str() == "KAFKA_HEAP_OPTS" && !is_option).then(|| {
+        Diagnostic::at(
+            Code::KL618,
+            first,
+            format!("Java takes {} in KAFKA_HEAP_OPTS for the name of a class", first.as_str()),
+        )
+        .label("not an option")
+        .help("Java stops with \"Could not find or load main class\". Write options: -Xms1g -Xmx1g.")
+    })
+}
+
+/// `kafka-server-start.sh` sets `-Xmx1G -Xms1G` unless `KAFKA_HEAP_OPTS` is set, and `KAFKA_OPTS` comes after it.
+fn half_heap(node: &Node) -> Option<Diagnostic> {
+    let (name, value) = node.variable("KAFKA_OPTS")?;
+    let last = |prefix: &str| jvm::options(value).filter_map(|o| jvm::after(o, prefix)).last();
+    let most = last("-Xmx").filter(|_| last("-Xms").is_none())?;
+    let is_known =
+        node.is_complete() && node.variable("KAFKA_HEAP_OPTS").is_none() && value.known().is_some();
+    let is_less = memory::bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
+    (is_known && is_less).then(|| {
+        let message =
+            format!("Java does not start, because its heap begins with 1 GB but may only have {}", most.as_str());
+        Diagnostic::at(Code::KL618, most, message)
+            .label("less than the default of -Xms")
+            .help(
+                "Without KAFKA_HEAP_OPTS, Kafka's start script adds -Xmx1G -Xms1G. Move the heap there: KAFKA_HEAP_OPTS with both -Xms and \
+                 -Xmx.",
+            )
+            .key(name.as_str())
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn finds_java() {
+        assert_eq!(java_home("Environment=\"JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64\""), Some(17));
+        assert_eq!(java_home("export JAVA_HOME=/opt/jdk-21.0.1"), Some(21));
+        assert_eq!(java_home("JAVA_HOME=/usr/lib/jvm/java-1.8.0"), Some(1));
+        assert_eq!(java_home("JAVA_HOME=$HOME"), None);
+    }
+}

@@ -1,0 +1,126 @@
+//! KL643: a listener for which Strimzi refuses the whole cluster.
+//!
+//! Source: strimzi-kafka-operator `ListenersValidator.java`.
+
+use super::strimzi::may_be_patched;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::neighbour::variables::bare;
+use model::OperatedListener;
+use reading::text::Text;
+
+const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
+
+/// Keys below `configuration`, and the only types of listeners that may have them.
+const OPTIONS: [(&str, &[&str]); 7] = [
+    ("host", WITH_HOST),
+    ("hostTemplate", WITH_HOST),
+    ("nodePort", &["nodeport"]),
+    ("preferredNodePortAddressType", &["nodeport"]),
+    ("loadBalancerIP", &["loadbalancer"]),
+    ("class", &["ingress", "loadbalancer"]),
+    ("useServiceDnsDomain", &["internal", "cluster-ip"]),
+];
+
+/// What is wrong with a listener: the place, the end of a sentence about it, and what to do.
+type Fault<'m> = (&'m Text, String, String);
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for operated in &cx.model.operated {
+        let listeners = operated.listeners.as_deref().unwrap_or_default();
+        for (i, listener) in listeners.iter().enumerate() {
+            let Some(name) = listener.name.as_ref().filter(|name| is_plain(name) && is_plain(&listener.kind))
+            else {
+                continue;
+            };
+            let before = listeners.get(..i).unwrap_or_default();
+            let found =
+                in_name(name, before).or_else(|| in_port(listener, before)).or_else(|| in_type(listener));
+            let Some((place, what, advice)) = found else { continue };
+            let message = format!("the listener {} of {} {what}", name.as_str(), operated.name.as_str());
+            let mut finding = Diagnostic::at(Code::KL643, place.slice(), message)
+                .label("refused by Strimzi")
+                .help(format!("Strimzi neither creates nor changes the cluster. {advice}"))
+                .key("listeners");
+            if may_be_patched(cx) {
+                finding = finding.severity(Severity::Warning);
+            }
+            if let Some(node) = cx.model.node(operated.node) {
+                cx.about(node, &mut finding);
+            }
+            out.push(finding);
+        }
+    }
+}
+
+fn is_plain(text: &Text) -> bool {
+    text.known().is_some_and(|text| !text.contains(['{', '$', '<']))
+}
+
+fn in_name<'m>(name: &'m Text, before: &[OperatedListener]) -> Option<Fault<'m>> {
+    let text = name.as_str();
+    if text.len() > 11 || !text.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit()) {
+        return Some((
+            name,
+            "has an invalid name".into(),
+            "Use at most 11 lower-case letters and digits.".into(),
+        ));
+    }
+    let is_taken = before.iter().filter_map(|other| other.name.as_ref()).any(|other| other.as_str() == text);
+    is_taken
+        .then(|| (name, "has the name of another listener".into(), "Give each listener its own name.".into()))
+}
+
+fn in_port<'m>(listener: &'m OperatedListener, before: &[OperatedListener]) -> Option<Fault<'m>> {
+    let port = listener.number;
+    if port < 9092 || [9404, 9999].contains(&port) {
+        let advice = "Use a port from 9092 on. Strimzi keeps 9404 for metrics and 9999 for JMX.";
+        return Some((&listener.port, format!("may not use port {port}"), advice.into()));
+    }
+    let is_taken = before.iter().any(|other| other.number == port);
+    is_taken.then(|| {
+        (&listener.port, "has the port of another listener".into(), "Give each listener its own port.".into())
+    })
+}
+
+fn in_type(listener: &OperatedListener) -> Option<Fault<'_>> {
+    const KINDS: [&str; 7] =
+        ["cluster-ip", "ingress", "internal", "loadbalancer", "nodeport", "route", "tlsroute"];
+    let kind = listener.kind.as_str();
+    // Later releases may have more types.
+    let right = KINDS.into_iter().find(|known| bare(known) == bare(kind))?;
+    if right != kind {
+        return Some((&listener.kind, format!("has the unknown type {kind}"), format!("Write {right}.")));
+    }
+    let needs_tls = Some(&listener.kind).filter(|_| matches!(kind, "route" | "ingress"));
+    let needs_tls = needs_tls.or(listener.authentication.as_ref().filter(|how| how.as_str() == "tls"));
+    if let Some(place) = needs_tls.filter(|_| !listener.has_tls) {
+        let what = if place.as_str() == "tls" {
+            "has a login by certificate, but no TLS"
+        } else {
+            "needs TLS because of its type"
+        };
+        return Some((place, what.into(), "Set tls: true.".into()));
+    }
+    // One for the first connection, and at least one for the brokers.
+    let hosts = listener.options.iter().filter(|key| matches!(key.as_str(), "host" | "hostTemplate"));
+    if kind == "ingress" && hosts.count() < 2 {
+        let advice =
+            "Set configuration.bootstrap.host, and configuration.hostTemplate or a host for each broker.";
+        return Some((&listener.kind, "is an ingress that lacks a host".into(), advice.into()));
+    }
+    listener.options.iter().find_map(|key| {
+        let (name, kinds) =
+            OPTIONS.iter().find(|(name, kinds)| *name == key.as_str() && !kinds.contains(&kind))?;
+        let instead = if *kinds == WITH_HOST {
+            " For the name that brokers advertise, use advertisedHost below `brokers`."
+        } else {
+            ""
+        };
+        Some((
+            key,
+            format!("has the type {kind}, for which {name} is not allowed"),
+            format!("Remove it: it is only for {}.{instead}", join_names(kinds)),
+        ))
+    })
+}

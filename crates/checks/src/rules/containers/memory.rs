@@ -1,0 +1,225 @@
+//! KL615: a Java heap that does not fit into the memory limit of its container.
+
+use super::jvm;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneNode, Sink, WholeRun};
+use knowledge::image::Family;
+use knowledge::neighbour::{Parser, connect};
+use model::{Neighbour, Node};
+use reading::compose::Service;
+use reading::container::Variable;
+use reading::text::Text;
+
+pub(super) const MEBIBYTE: u64 = 1 << 20;
+
+/// What Kafka's JVM needs besides the heap, at the very least: classes, threads, buffers and the collector's own data.
+const OVERHEAD: u64 = 192 * MEBIBYTE;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let found = share(cx, cx.node).or_else(|| judge(cx, cx.node));
+    out.extend(found.map(|f| f.key("KAFKA_HEAP_OPTS")));
+}
+
+/// Connect, Schema Registry and Confluent's other programs have a start script like Kafka's, with a variable of their own.
+pub(in crate::rules) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
+    let programs =
+        cx.model.neighbours.iter().filter(|n| n.is_started_by_image && n.program.parser == Parser::Java);
+    out.extend(programs.filter_map(|program| {
+        let variable = format!("{}HEAP_OPTS", program.program.java_options.strip_suffix("OPTS")?);
+        let service = cx.model.service(program.service?)?;
+        if service.words().any(|word| word.as_str().contains("HEAP_OPTS")) {
+            return None;
+        }
+        let limit = service.memory.as_ref()?;
+        let get = |name: &str| service.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
+        let of_debezium = get("HEAP_OPTS").filter(|_| program.program.name == connect::DEBEZIUM.name);
+        let Some(set) = of_debezium.or_else(|| get(&variable)) else {
+            return default_of_worker(program, service, limit).filter(|_| connect::is_worker(program.program));
+        };
+        let (heap, most) = (heap(set.known()?)?, bytes(limit.known()?)?);
+        (0 < most && most <= heap).then(|| {
+            let help = format!("Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.", shown(heap.saturating_add(512 * MEBIBYTE)));
+            too_large(&program.title(), heap, (limit, most)).related_text(set, "the heap alone").help(help).key(&variable)
+        })
+    }));
+}
+
+/// `connect-distributed.sh` allows 2 GiB, but begins with 256 MiB. A worker in Confluent's image is reported to be killed at 1 GiB
+/// (conduktor/terraform-provider-conduktor#221). There is no such report for Debezium's, so only a lower limit counts.
+fn default_of_worker(worker: &Neighbour, service: &Service, limit: &Text) -> Option<Diagnostic> {
+    let may_set = |variable: &Variable| {
+        let name = variable.name.as_str();
+        name.ends_with("HEAP_OPTS")
+            || jvm::VARIABLES.contains(&name)
+                && variable
+                    .value
+                    .as_ref()
+                    .and_then(Text::known)
+                    .is_none_or(|v| v.contains("-Xmx") || v.contains("MaxHeapSize"))
+    };
+    let too_low = if worker.program.name == connect::DEBEZIUM.name { 512 } else { 1024 };
+    let most = bytes(limit.known()?).filter(|most| (1..=too_low * MEBIBYTE).contains(most))?;
+    (service.build.is_none() && !service.environment.iter().any(may_set)).then(|| {
+        let message = format!(
+            "{} may grow its Java heap to 2 GiB, but its memory limit is {}",
+            worker.title(),
+            shown(most)
+        );
+        Diagnostic::at(Code::KL615, limit.slice(), message)
+            .label("the limit for the whole container")
+            .related(service.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
+            .help(
+                "Linux kills the worker when the heap grows (exit code 137). Raise the limit to at least \
+                 1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\".",
+            )
+            .key("KAFKA_HEAP_OPTS")
+    })
+}
+
+/// The heap in percent that leaves Java too little of the container's memory, which the heap never gives back.
+const MOST_PERCENT: f64 = 90.0;
+
+/// `-XX:MaxRAMPercentage=100` takes the whole memory of the container for the heap.
+fn share(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    let limit = cx.model.service(node.service?)?.memory.as_ref()?;
+    let (_, value) = node.variable("KAFKA_HEAP_OPTS")?;
+    let percent = jvm::options(value).filter_map(|o| jvm::after(o, "-XX:MaxRAMPercentage=")).last()?;
+    let number: f64 = percent.known()?.trim().parse().ok()?;
+    let is_fixed = value.as_str().contains("-Xmx");
+    (!is_fixed && number >= MOST_PERCENT).then(|| {
+        let message = format!("{} may use {}% of its memory limit for the Java heap alone", node.title(), percent.as_str());
+        Diagnostic::at(Code::KL615, percent, message)
+            .label("leaves nothing for the rest of Java")
+            .related_text(limit, "the limit for the whole container")
+            .help(
+                "Kafka starts, and Linux kills it later, when the heap fills up (exit code 137). Write -XX:MaxRAMPercentage=50: Kafka also \
+                 needs memory beside the heap, and reads from the page cache.",
+            )
+    })
+}
+
+fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    let limit = cx.model.service(node.service?)?.memory.as_ref()?;
+    let most = bytes(limit.known()?).filter(|m| *m > 0)?;
+    let (heap, set) = heap_of(node)?;
+    if heap + OVERHEAD <= most {
+        return None;
+    }
+    let finding = too_large(&node.title(), heap, (limit, most));
+    let finding = match set {
+        Some(set) => finding.related_text(set, "the heap alone"),
+        None => finding.related(node.anchor, "KAFKA_HEAP_OPTS is not set; the default heap is 1 GiB"),
+    };
+    let enough = shown(heap + 512 * MEBIBYTE);
+    let smaller = match most / 2 {
+        half if half >= OVERHEAD => {
+            format!(", or set KAFKA_HEAP_OPTS to \"-Xms{0}m -Xmx{0}m\"", half / MEBIBYTE)
+        }
+        _ => String::new(),
+    };
+    Some(finding.help(format!(
+        "Kafka starts, and Linux kills it later, when the heap fills up (exit code 137). Raise the limit to at least {enough}{smaller}."
+    )))
+}
+
+fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Diagnostic {
+    let message = format!(
+        "{who} has a Java heap of {}, which {} its memory limit of {}",
+        shown(heap),
+        if heap <= most { "leaves too little room in" } else { "does not fit into" },
+        shown(most)
+    );
+    Diagnostic::at(Code::KL615, limit.slice(), message).label("the limit for the whole container")
+}
+
+/// The maximum heap of the broker, and where it is set.
+pub(super) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
+    // `HEAP_OPTS` counts in Debezium's image, and a native program has no such heap.
+    let is_plain = matches!(
+        node.image.family,
+        Family::Apache
+            | Family::Confluent
+            | Family::ConfluentServer
+            | Family::ConfluentLocal
+            | Family::Bitnami
+    );
+    if node.entry.as_ref().is_some_and(|e| !is_plain || !e.pristine) {
+        return None;
+    }
+    if let Some((_, value)) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, v)| !v.as_str().trim().is_empty())
+    {
+        return Some((heap(value.known()?)?, Some(value)));
+    }
+    let entry = node.entry.as_ref()?;
+    let others =
+        ["KAFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "KAFKA_JVM_PERFORMANCE_OPTS", "EXTRA_ARGS"];
+    let may_set =
+        |name: &&str| node.variable(name).is_some_and(|(_, v)| v.known().is_none_or(|v| v.contains("-X")));
+    let is_set =
+        !entry.complete || others.iter().any(may_set) || entry.rest.iter().any(|v| v.name.known().is_none());
+    (!is_set).then_some((1024 * MEBIBYTE, None))
+}
+
+/// The size in `-Xmx…`; the last one counts.
+pub(super) fn heap(options: &str) -> Option<u64> {
+    let mut sizes =
+        options.split_whitespace().filter_map(|o| o.trim_matches(['"', '\'']).strip_prefix("-Xmx"));
+    bytes(sizes.next_back()?)
+}
+
+/// A size such as `512m`, `1.5g`, `2GB` or `1Gi`, in bytes (docker/go-units `RAMInBytes`).
+pub(super) fn bytes(size: &str) -> Option<u64> {
+    let size = size.trim().to_ascii_lowercase();
+    let end = size.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(size.len());
+    let (number, unit) = size.split_at_checked(end)?;
+    let factor: u64 = match unit.trim() {
+        "" | "b" => 1,
+        "k" | "kb" | "ki" | "kib" => 1 << 10,
+        "m" | "mb" | "mi" | "mib" => MEBIBYTE,
+        "g" | "gb" | "gi" | "gib" => 1 << 30,
+        "t" | "tb" | "ti" | "tib" => 1 << 40,
+        _ => return None,
+    };
+    match number.split_once('.') {
+        None => number.parse::<u64>().ok()?.checked_mul(factor),
+        Some((whole, part)) => {
+            let part = part.get(..part.len().min(3))?;
+            let scale = 10u64.pow(u32::try_from(part.len()).ok()?);
+            let rest = if part.is_empty() { 0 } else { part.parse::<u64>().ok()? };
+            let whole = if whole.is_empty() { 0 } else { whole.parse::<u64>().ok()? };
+            Some(whole.checked_mul(factor)?.checked_add(rest.checked_mul(factor)? / scale)?)
+        }
+    }
+}
+
+/// `1.5 GiB`, `768 MiB`.
+pub(super) fn shown(bytes: u64) -> String {
+    let mebibytes = bytes / MEBIBYTE;
+    match mebibytes {
+        0 => format!("{bytes} bytes"),
+        m if m < 1024 => format!("{m} MiB"),
+        m if m % 1024 == 0 => format!("{} GiB", m / 1024),
+        m => format!("{}.{} GiB", m / 1024, m % 1024 * 10 / 1024),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reads_sizes() {
+        for (size, expected) in [
+            ("512m", Some(512)),
+            ("1.5g", Some(1536)),
+            ("2GB", Some(2048)),
+            ("1Gi", Some(1024)),
+            ("x", None),
+            ("1e9", None),
+        ] {
+            assert_eq!(bytes(size), expected.map(|m| m * MEBIBYTE), "{size}");
+        }
+        assert_eq!(heap("-Xms256m -Xmx1G"), Some(1024 * MEBIBYTE));
+        assert_eq!(shown(2560 * MEBIBYTE), "2.5 GiB");
+    }
+}

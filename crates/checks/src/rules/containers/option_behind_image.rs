@@ -1,0 +1,20 @@
+//! KL639: options of `docker run` that stand behind the image, where they are the container's command.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::script::late_option;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for service in cx.model.projects.iter().filter(|p| p.is_script).flat_map(|p| &p.services) {
+        let option = service.command.as_ref().and_then(|command| late_option(&command.words));
+        let Some((option, image)) = option.zip(service.image.as_ref()) else { continue };
+        let message = format!(
+            "Docker does not read {} and what follows, because it stands behind the image",
+            option.as_str()
+        );
+        let finding = Diagnostic::at(Code::KL639, option.slice(), message)
+            .label("taken as the container's command")
+            .related_text(image, "the image");
+        out.push(finding.help("The container gets none of these variables and ports. Move the image behind the last option.").key(service.name.as_str()));
+    }
+}

@@ -1,0 +1,184 @@
+//! KL622: options that Kafka's command-line tools no longer have, or never had, and tools whose class has moved.
+//!
+//! Source: the upgrade notes of 3.0 (`--zookeeper`) and 4.0 (KIP-499: `--broker-list`; `--whitelist`); the classes in each release.
+
+use super::broken_healthcheck;
+use super::health_command::TOOLS;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneProject, Sink, WholeRun};
+use knowledge::image;
+use knowledge::kafka::mention;
+use knowledge::kafka::version::{Parts, VersionSet};
+use knowledge::script::{self, Script};
+use knowledge::spelling::is_near;
+use reading::source::path;
+use reading::text::{Slice, Text};
+
+/// The tools, the option, the first release without it, and what to write instead.
+type Row = (&'static [&'static str], &'static str, Parts, &'static str);
+
+const REMOVED: [Row; 3] = [
+    (
+        &["kafka-topics", "kafka-reassign-partitions", "kafka-consumer-groups", "kafka-console-consumer"],
+        "--zookeeper",
+        (3, 0, 0),
+        "--bootstrap-server with the address of a broker",
+    ),
+    (
+        &[
+            "kafka-console-producer",
+            "kafka-get-offsets",
+            "kafka-verifiable-producer",
+            "kafka-verifiable-consumer",
+        ],
+        "--broker-list",
+        (4, 0, 0),
+        "--bootstrap-server",
+    ),
+    (&["kafka-console-consumer"], "--whitelist", (4, 0, 0), "--include"),
+];
+
+/// Classes that people name for `kafka-run-class`, the first release without each, and its name below `org.apache.kafka.tools`.
+const MOVED: [(&str, Parts, &str); 5] = [
+    ("kafka.tools.GetOffsetShell", (3, 7, 0), "GetOffsetShell"),
+    ("kafka.admin.TopicCommand", (3, 7, 0), "TopicCommand"),
+    ("kafka.admin.ConsumerGroupCommand", (3, 8, 0), "consumer.group.ConsumerGroupCommand"),
+    ("kafka.tools.ConsoleConsumer", (3, 8, 0), "consumer.ConsoleConsumer"),
+    ("kafka.tools.JmxTool", (4, 0, 0), "JmxTool"),
+];
+
+pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+    for service in &cx.project.services {
+        let is_suspect = service.words().any(has_option);
+        let test = service.health_test.as_ref().filter(|test| test.words.iter().any(has_option));
+        let Some(image) = service.image.as_ref().filter(|_| service.build.is_none()) else { continue };
+        if !is_suspect && test.is_none() {
+            continue;
+        }
+        let image = image::recognise(image, &cx.settings.images);
+        if !image.family.is_kafka() || image.early || image.versions.is_empty() {
+            continue;
+        }
+        let words: Vec<Text> = service.words().cloned().collect();
+        let mut scripts = [script::parse_argv(&words)].into_iter().chain(test.map(broken_healthcheck::read));
+        let found = scripts.find_map(|script| judge(&script, image.versions));
+        out.extend(found.map(|finding| finding.related(service.name.span(), "in this container")));
+    }
+}
+
+/// The tools of a script are those of the release that it names, or else of the nodes beside it.
+pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+    for id in cx.sources.ids().filter(|id| cx.sources.name(*id).ends_with(".sh")) {
+        let text = String::from_utf8_lossy(cx.sources.file(id).bytes());
+        if !names_option(&text) {
+            continue;
+        }
+        let nodes = || cx.nodes_near(id);
+        let named = mention::releases(&text);
+        let versions = match named.is_empty() {
+            true if nodes().all(|n| n.is_kraft() && !n.is_early()) => {
+                nodes().fold(VersionSet::NONE, |all, n| all.or(n.versions))
+            }
+            true => continue,
+            false if named.iter().any(|m| m.named.early) => continue,
+            false => named.iter().fold(VersionSet::NONE, |all, m| all.or(m.named.versions)),
+        };
+        if !versions.is_empty() {
+            out.extend(judge(&cx.script(id), versions));
+        }
+    }
+}
+
+fn has_option(word: &Text) -> bool {
+    names_option(word.as_str()) || meant(word.as_str()).is_some()
+}
+
+/// Does a text have one of the options or classes, whatever the tool?
+fn names_option(text: &str) -> bool {
+    let names_class = || text.contains("kafka.") && MOVED.iter().any(|(class, ..)| text.contains(class));
+    names_class()
+        || text.contains("--")
+            && (REMOVED.iter().any(|(_, option, ..)| text.contains(option))
+                || text.contains("kafka-")
+                    && text.split([' ', '\t', '\n', '"', '\'']).any(|word| meant(word).is_some()))
+}
+
+fn judge(script: &Script, versions: VersionSet) -> Option<Diagnostic> {
+    script.commands.iter().filter(|c| !c.delegates).find_map(|command| {
+        let (first, rest) = command.words.split_first()?;
+        let name = path::file_name(first.text.as_str());
+        let tool = name.strip_suffix(".sh").unwrap_or(name);
+        if tool == "kafka-run-class" {
+            return rest.iter().find_map(|word| moved(&word.text, versions));
+        }
+        let mut words = rest
+            .iter()
+            .filter(|_| TOOLS.contains(&tool) || matches!(tool, "kafka-acls" | "kafka-console-consumer"));
+        if let Some(found) = words.find_map(|word| misspelt(tool, &word.text)) {
+            return Some(found);
+        }
+        REMOVED.iter().find_map(|(tools, option, since, instead)| {
+            let word = rest.iter().map(|w| &w.text).find(|w| is_option(w, option))?;
+            let is_gone = tools.contains(&tool) && versions.within(VersionSet::since(*since));
+            is_gone.then(|| finding(tool, word.slice(), option, *since, instead))
+        })
+    })
+}
+
+fn moved(word: &Text, versions: VersionSet) -> Option<Diagnostic> {
+    let (class, since, name) = MOVED.iter().find(|(class, ..)| *class == word.as_str())?;
+    versions.within(VersionSet::since(*since)).then(|| {
+        Diagnostic::at(Code::KL622, word.slice(), format!("Kafka no longer has the class {class}"))
+            .label(format!("moved in Kafka {}.{}", since.0, since.1))
+            .help(format!(
+                "Java stops with \"Could not find or load main class\". Write org.apache.kafka.tools.{name}."
+            ))
+    })
+}
+
+/// The option that a word nearly is. The tools take any beginning of a name for the whole.
+fn meant(word: &str) -> Option<&'static str> {
+    const COMMON: [&str; 6] = [
+        "--bootstrap-server",
+        "--command-config",
+        "--from-beginning",
+        "--if-not-exists",
+        "--partitions",
+        "--replication-factor",
+    ];
+    word.strip_prefix("--")?;
+    let name = word
+        .split('=')
+        .next()
+        .filter(|name| name.bytes().all(|b| b.is_ascii_alphabetic() || b"-_.".contains(&b)))?;
+    COMMON.into_iter().find(|right| !right.starts_with(name) && is_near(name, right))
+}
+
+fn misspelt(tool: &str, word: &Text) -> Option<Diagnostic> {
+    let (right, name) = (meant(word.as_str())?, word.as_str().split('=').next()?);
+    let right =
+        if (tool, right) == ("kafka-console-consumer", "--partitions") { "--partition" } else { right };
+    let finding = Diagnostic::at(
+        Code::KL622,
+        word.slice().range(0..name.len()),
+        format!("{tool} has no option {name}"),
+    );
+    Some(
+        finding
+            .label("unknown option")
+            .help(format!("The tool stops without doing anything. Write {right}.")),
+    )
+}
+
+fn is_option(word: &Text, option: &str) -> bool {
+    word.as_str().strip_prefix(option).is_some_and(|rest| rest.is_empty() || rest.starts_with('='))
+}
+
+fn finding(tool: &str, word: Slice<'_>, option: &str, (major, minor, _): Parts, instead: &str) -> Diagnostic {
+    Diagnostic::at(Code::KL622, word, format!("{tool} has no option {option}"))
+        .label(format!("removed in Kafka {major}.{minor}"))
+        .help(format!(
+            "The tool stops with \"{} is not a recognized option\". Write {instead}.",
+            option.trim_start_matches('-')
+        ))
+}

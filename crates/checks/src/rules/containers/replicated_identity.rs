@@ -1,0 +1,45 @@
+//! KL608: a service or pod with a fixed node id that runs several times.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, OneNode, Sink};
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(if cx.model.is_pod(cx.node) { several_pods(cx, cx.node) } else { scaled(cx, cx.node) });
+}
+
+/// All pods of a StatefulSet or Deployment get the same variables.
+fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let pod = cx.model.pod(node)?;
+    let replicas = pod.count.as_ref().filter(|_| !pod.may_change(node))?;
+    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
+    let (id, setting) = (node.id()?, node.id_setting()?);
+    let message = format!("node id {id} is used by all {count} pods of {}", node.name);
+    let finding = Diagnostic::at(Code::KL608, setting.value.slice().trim(), message)
+        .label("each pod gets this id")
+        .related_value(replicas.slice().trim(), format!("{count} pods"))
+        .help(
+            "Every node of a cluster needs its own id and address. In a StatefulSet, let the start script take the id from the end of the \
+             pod's name, as in `KAFKA_NODE_ID=${HOSTNAME##*-}`.",
+        )
+        .key(setting.key());
+    Some(finding)
+}
+
+/// All containers of a service get the same environment.
+fn scaled(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let replicas = cx.model.service(node.service?)?.replicas.as_ref()?;
+    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
+    let id = node.id()?;
+    let setting = node.id_setting()?;
+    let message = format!("node id {id} is used by all {count} containers of {}", node.name);
+    let finding = Diagnostic::at(Code::KL608, setting.value.slice().trim(), message)
+        .label("each container gets this id")
+        .related_value(replicas.slice().trim(), format!("{count} containers of one service"))
+        .help(
+            "Every node of a cluster needs its own id, address and data directory, but Compose gives all containers of a \
+             service the same settings. Write a separate service for each node.",
+        )
+        .key(setting.key());
+    Some(finding)
+}

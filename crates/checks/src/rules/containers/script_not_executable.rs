@@ -1,0 +1,88 @@
+//! KL017: a container that runs a mounted or copied script which nobody may execute.
+//!
+//! Source: execve(2), `EACCES`. A mounted or copied file keeps the mode that it has on the host.
+
+use super::mounted_scripts::mounted_file;
+use super::{broken_healthcheck, copied_scripts};
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Sink, WholeRun};
+use knowledge::image::dockerfile::Built;
+use knowledge::{image, script};
+use model::ServiceRef;
+use reading::compose::Service;
+use reading::source::{Content, path};
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    if cx.model.not_executable.is_empty() {
+        return;
+    }
+    let mut found = Vec::new();
+    for (project, p) in cx.model.projects.entries() {
+        for (service, s) in p.services.iter().enumerate().filter(|(_, s)| !s.template && s.build.is_none()) {
+            let is_kafka = |image| image::recognise(image, &cx.settings.images).family.is_kafka();
+            if s.image.as_ref().is_some_and(is_kafka)
+                || cx.model.neighbour_of(ServiceRef { project, service }).is_some()
+            {
+                found.extend(judge(cx, s));
+            }
+        }
+    }
+    found.extend(cx.model.nodes.iter().filter_map(|node| {
+        Some(copied(cx, &node.name, cx.service_of(node)?, node.built.as_deref()?)?.node(&node.name))
+    }));
+    found.extend(cx.model.builds.iter().filter_map(|(at, built)| {
+        let service = cx.model.service(*at)?;
+        copied(cx, service.name.as_str(), service, built)
+    }));
+    out.extend(
+        found.into_iter().filter(|finding| !cx.is_mentioned_with(finding.primary.span.file, &["chmod"])),
+    );
+}
+
+/// Does a script in another folder change the mode of this file, as `chmod +x ../kafka/*.sh` does?
+fn is_changed_from_outside(cx: &WholeRun<'_>, file: &str) -> bool {
+    cx.model.all_scripts.iter().any(|script| {
+        let Content::Text(text) = cx.sources.file(*script).content() else { return false };
+        let words = text.lines().filter(|line| line.contains("chmod")).flat_map(str::split_whitespace);
+        words.map(|word| word.trim_matches(['"', '\''])).filter(|word| word.starts_with("../")).any(|word| {
+            let fixed = word.split_once(['*', '$']).map_or(word, |(start, _)| path::parent(start));
+            path::is_below(file, &path::join(path::parent(cx.sources.name(*script)), fixed))
+        })
+    })
+}
+
+fn judge(cx: &WholeRun<'_>, service: &Service) -> Option<Diagnostic> {
+    let words: Vec<Text> = service.words().cloned().collect();
+    let scripts =
+        [Some(script::parse_argv(&words)), service.health_test.as_ref().map(broken_healthcheck::read)];
+    scripts.iter().flatten().flat_map(|script| &script.commands).find_map(|command| {
+        let word = &command.words.first()?.text;
+        let file = mounted_file(cx, service, word).filter(|file| cx.model.not_executable.contains(file))?;
+        let name = Some(cx.sources.name(file)).filter(|name| !is_changed_from_outside(cx, name))?;
+        let message = format!(
+            "{} cannot run {}, because {name} is not executable",
+            service.name.as_str(),
+            word.as_str()
+        );
+        let help = format!("A mounted file keeps its mode. Run `chmod +x {name}` and commit the change.");
+        Some(Diagnostic::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
+    })
+}
+
+fn copied(cx: &WholeRun<'_>, who: &str, service: &Service, built: &Built) -> Option<Diagnostic> {
+    if cx.file_says(built.base.file(), "chmod") {
+        return None;
+    }
+    let mut scripts =
+        copied_scripts::in_build(cx, built).into_iter().chain(copied_scripts::at_start(cx, service, built));
+    let script = scripts.find(|script| cx.model.not_executable.contains(&script.file))?;
+    let name = Some(cx.sources.name(script.file)).filter(|name| !is_changed_from_outside(cx, name))?;
+    let message = format!("{who} cannot run {}, because {name} is not executable", script.word.as_str());
+    let finding = Diagnostic::at(Code::KL017, script.word.slice(), message)
+        .label("permission denied")
+        .help(format!("A copied file keeps its mode, unless the image is built on Windows. Run `chmod +x {name}` and commit the change."));
+    // If no script is executable, the files may come from Windows or from an archive.
+    let has_modes = cx.model.all_scripts.iter().any(|file| !cx.model.not_executable.contains(file));
+    Some(finding.severity(if has_modes { Severity::Warning } else { Severity::Info }))
+}

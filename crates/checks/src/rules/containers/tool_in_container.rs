@@ -1,0 +1,203 @@
+//! KL226, KL626, KL628, KL801: Kafka tools that a script runs in the container of a node: `docker exec`, `docker compose exec`, `docker compose run` and `kubectl exec`.
+//!
+//! Sources: `docker compose run --help`; apache/kafka `bin/kafka-run-class.sh`, which reads the same variables for tools and for the server.
+
+use super::broken_healthcheck::address::{Asked, asked, only_on_host};
+use super::broken_healthcheck::inherited::{Taken, taken};
+use super::broken_healthcheck::tool;
+use super::tool_not_in_image::misnamed;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::kafka::address;
+use knowledge::kafka::listener::Listener;
+use knowledge::script::Command;
+use model::{Node, Resolved, Stack};
+use reading::hash::HashSet;
+use reading::source::{FileId, Span, path};
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let runs_tool = |file: &&FileId| cx.file_says(**file, "kafka-");
+    for file in cx.model.all_scripts.iter().filter(runs_tool) {
+        let script = cx.script(*file);
+        let mut calls = script.docker_calls().filter(|(command, ..)| tool(command).is_some()).peekable();
+        while let Some((command, container, call)) = calls.next() {
+            // `… || docker exec …`, with another name for the tool.
+            let has_fallback =
+                calls.peek().is_some_and(|(next, ..)| next.is_conditional && tool(next) == tool(command));
+            let may_find = has_fallback || call.words.iter().any(|word| word.text.as_str().contains("PATH="));
+            let Some(node) = node_of(cx, container) else { continue };
+            let found = match call.docker_verb().or(is_kubectl(call).then_some("exec")) {
+                Some("run") => in_new_container(node, command),
+                Some("exec") => not_found(node, command)
+                    .filter(|_| {
+                        is_kubectl(call) == cx.model.is_pod(node) && !may_find && !has_any_image(cx, node)
+                    })
+                    .or_else(|| no_listener(node, command))
+                    .or_else(|| port_again(node, call, command))
+                    .or_else(|| sent_to_host(cx, node, command)),
+                _ => None,
+            };
+            out.extend(found.map(|mut finding| {
+                cx.about(node, &mut finding);
+                finding
+            }));
+        }
+    }
+}
+
+/// A tool in the start script of a node.
+pub(in crate::rules) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut told = HashSet::default();
+    for tool in cx.model.tools.iter().filter(|tool| !tool.asks_own_node && tool.call.file_option != "-F") {
+        let Some(node) = tool.service().and_then(|at| cx.model.node_of(at)) else { continue };
+        let source = cx.sources.file(tool.call.span.file);
+        let is_script = source.name().ends_with(".sh");
+        let says = |name: &str| {
+            cx.file_says(tool.call.span.file, name)
+                || cx.is_mentioned_with(tool.call.span.file, &[&format!("unset {name}")])
+        };
+        let is_kafkas = cx.sources.text(tool.call.span).contains("kafka-")
+            && !says("docker exec")
+            && !says("compose exec")
+            && !says("kubectl")
+            && !says("oc exec");
+        let Some(taken) = taken(node, |name| !says(name))
+            .filter(|_| is_script && is_kafkas && told.insert(tool.call.span.file))
+        else {
+            continue;
+        };
+        let finding = inherits(node, tool.call.span, &taken, "env");
+        out.push(finding.node(&node.name));
+    }
+}
+
+/// `image: ${IMAGE:-apache/kafka}`: a script may be for another image.
+fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
+    cx.image_of(node).is_some_and(|image| {
+        let written = cx.sources.text(image.place());
+        written.trim_start_matches(['"', '\'']).starts_with('$') && !written.contains("}/")
+    })
+}
+
+fn is_kubectl(call: &Command) -> bool {
+    call.words.first().is_some_and(|word| matches!(word.text.as_str(), "kubectl" | "oc"))
+}
+
+/// The only node near the script whose service or container has this name.
+fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
+    let (file, name) = (name.file(), name.known()?);
+    let is_it = |node: &&Node| {
+        let service = node.service.and_then(|at| cx.model.service(at));
+        service.is_some_and(|s| {
+            s.name.as_str() == name
+                || s.container_name.as_ref().is_some_and(|n| n.as_str() == name)
+                || cx.model.is_pod(node) && is_pod_of(name, s.name.as_str())
+        })
+    };
+    let mut found = cx.nodes_near(file).filter(is_it);
+    found.next().filter(|_| found.next().is_none()).filter(|node| node.stack == Stack::Container)
+}
+
+/// `kafka-0` or `statefulset/kafka`.
+fn is_pod_of(pod: &str, workload: &str) -> bool {
+    let numbered = pod.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok());
+    numbered.is_some_and(|(name, _)| name == workload)
+        || pod.split_once('/').is_some_and(|(_, name)| name == workload)
+}
+
+/// The image has the tool under another name, or not in its PATH.
+fn not_found(node: &Node, command: &Command) -> Option<Diagnostic> {
+    const FOLDERS: [&str; 5] = ["/bin", "/usr/bin", "/kafka/bin", "/opt/kafka/bin", "/opt/bitnami/kafka/bin"];
+    node.entry
+        .as_ref()
+        .filter(|entry| entry.pristine && entry.complete && node.variable("PATH").is_none())?;
+    let word = &command.words.first().filter(|_| !command.is_conditional)?.text;
+    let program =
+        word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
+    let (label, advice) = misnamed(node.image.family, tool(command)?, program)?;
+    let message = format!("a script runs {program} in {}, where it is not found", node.name);
+    Some(
+        Diagnostic::at(Code::KL626, word.slice(), message)
+            .label(label)
+            .help(format!("The command fails: `executable file not found`. {advice}")),
+    )
+}
+
+fn own<'c>(command: &'c Command) -> Option<Asked<'c>> {
+    let mut all = asked(command)?;
+    let one = all.pop().filter(|_| all.is_empty())?;
+    address::is_loopback(one.host).then_some(one)
+}
+
+fn in_new_container(node: &Node, command: &Command) -> Option<Diagnostic> {
+    let asked = own(command)?;
+    let message = format!(
+        "the tool looks for Kafka at {}:{}, but it runs in a new container, and not in that of {}",
+        asked.host, asked.port, node.name
+    );
+    Some(Diagnostic::at(Code::KL801, asked.place, message).label("the new container itself").help(
+        "`docker compose run` starts a second container of the service, in which no Kafka runs. Use `docker compose exec`, which runs the \
+         command in the first one.",
+    ))
+}
+
+fn no_listener(node: &Node, command: &Command) -> Option<Diagnostic> {
+    let asked = own(command)?;
+    let (setting, listeners) = node.listeners()?;
+    if listeners.incomplete || listeners.iter().any(|l| l.port().is_none_or(|p| p == 0 || p == asked.port)) {
+        return None;
+    }
+    let message =
+        format!("the tool asks port {} in the container of {}, where no listener is", asked.port, node.name);
+    Some(
+        Diagnostic::at(Code::KL801, asked.place, message)
+            .label("no listener has this port")
+            .related_value(setting.place(), "its listeners")
+            .help("The command runs inside the container, where published ports do not exist. Use the port of one of the listeners."),
+    )
+}
+
+fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diagnostic> {
+    let asked = own(command).filter(|_| cx.model.alone_in_stack(node))?;
+    let advertised = only_on_host(cx, node, command, &asked)?;
+    let message = format!(
+        "a tool in {} asks {}:{} and is sent to port {}, which only the host has",
+        node.name,
+        asked.host,
+        asked.port,
+        advertised.port_text.as_str()
+    );
+    let is_for_containers = |l: &Listener<'_>| {
+        l.host()
+            .is_some_and(|host| !address::is_loopback(host) && cx.model.resolve(node, host) == Resolved::Own)
+            && node.protocol_of(l.name) == node.protocol_of(advertised.name)
+    };
+    let advice = match node.advertised_listeners().into_iter().map(|a| a.listener).find(is_for_containers) {
+        Some(other) => format!("Ask {}:{} instead.", other.host.as_str(), other.port_text.as_str()),
+        None => "Add a listener that advertises the name of the service, and ask that one.".to_owned(),
+    };
+    Some(
+        Diagnostic::at(Code::KL226, asked.place, message)
+            .label("the listener for programs on the host")
+            .related_value(advertised.entry, "nothing listens here in the container")
+            .help(format!("Only the first connection works, and the tool then times out. {advice}")),
+    )
+}
+
+fn port_again(node: &Node, call: &Command, command: &Command) -> Option<Diagnostic> {
+    let says = |name: &str| call.words.iter().any(|w| w.text.as_str().contains(name));
+    let how = if is_kubectl(call) { "kubectl exec POD -- env" } else { "docker exec -e" };
+    Some(inherits(node, command.words.first()?.text.span(), &taken(node, |name| !says(name))?, how))
+}
+
+/// `how`: the command that clears a variable.
+fn inherits(node: &Node, tool: Span, taken: &Taken, how: &str) -> Diagnostic {
+    let Taken { name, value, what, stops } = taken;
+    let message = format!("the tool tries to open {what} that {} already uses", node.name);
+    Diagnostic::new(Code::KL628, tool, message)
+        .label(format!("inherits {}", name.as_str()))
+        .related_text(value, "used by Kafka and by each tool in its container")
+        .help(format!("The tool stops with {stops}. Clear the variable for it: {how} {}= …", name.as_str()))
+        .key(name.as_str())
+}

@@ -1,0 +1,217 @@
+//! KL626: a container that runs a Kafka tool under a name that its image does not know.
+//!
+//! Source: the build files of the images. apache/kafka and debezium/kafka do not add Kafka's `bin` folder to the PATH; Confluent's packages
+//! install the tools without `.sh`.
+
+use super::mounted_scripts::mounted_script;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Context, OneNode, OneProject, Sink};
+use knowledge::image::dockerfile::Run;
+use knowledge::image::reference::Reference;
+use knowledge::image::{self, Family, contents};
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::library::is_line;
+use knowledge::script::{self, Command, Script};
+use model::Node;
+use reading::compose::Service;
+use reading::source::path;
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+    let services = cx.project.services.iter().filter(|s| s.build.is_none() && !s.template);
+    out.extend(services.filter_map(|service| judge(cx, service).or_else(|| waits_without_nc(cx, service))));
+}
+
+pub(in crate::rules) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(install(cx.node));
+}
+
+/// A `RUN` with the package manager of another distribution, or without the rights for it.
+fn install(node: &Node) -> Option<Diagnostic> {
+    const MANAGERS: [&str; 7] = ["apk", "apt", "apt-get", "dnf", "install_packages", "microdnf", "yum"];
+    let built = node.built.as_deref()?;
+    let (own, user): (&[&str], _) = match node.image.family {
+        Family::Apache | Family::ApacheNative => (&["apk"], "appuser"),
+        Family::Confluent | Family::ConfluentServer => (&["microdnf", "yum", "dnf"], "appuser"),
+        Family::Bitnami => (&["apt-get", "apt", "install_packages"], "1001"),
+        _ => return None,
+    };
+    let first = own.first()?;
+    if !Reference::parse(built.base.as_str()).is_official() {
+        return None;
+    }
+    // From 8.3 on, Confluent's images have no package manager at all (confluentinc/common-docker `base-java-micro`).
+    let is_bare = matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+        && node.versions.within(VersionSet::since((4, 3, 0)));
+    built.runs.iter().find_map(|Run { text: run, user: as_user, .. }| {
+        let script = script::parse_words(run.slice());
+        let mut words = script.commands.iter().flat_map(|c| &c.words);
+        let word = words.find(|w| MANAGERS.contains(&w.text.as_str()))?;
+        let name = word.text.as_str();
+        // It first looks for the program, or has a second choice.
+        let (before, _) = run.as_str().split_once(name)?;
+        let is_other = |other: &str| other != name && MANAGERS.contains(&other);
+        if ["command -v", "which ", "if "].iter().any(|sign| before.contains(sign))
+            || run.as_str().contains("||") && words.any(|w| is_other(w.text.as_str()))
+        {
+            return None;
+        }
+        if is_bare {
+            let message = format!(
+                "the image of {} cannot be built: {name} is not found in {}",
+                node.name,
+                built.base.as_str()
+            );
+            return Some(
+                Diagnostic::new(Code::KL626, word.span, message)
+                    .label("no package manager from 8.3 on")
+                    .help("Copy the program from another stage with COPY --from, or build on an earlier release.")
+                    .key(name),
+            );
+        }
+        if !own.contains(&name) {
+            let message = format!(
+                "the image of {} cannot be built: {name} is not found in {}",
+                node.name,
+                built.base.as_str()
+            );
+            return Some(
+                Diagnostic::new(Code::KL626, word.span, message)
+                    .label("another distribution's")
+                    .help(format!(
+                        "This image has {first}. Write USER root before it, and USER {user} after it."
+                    ))
+                    .key(name),
+            );
+        }
+        let message =
+            format!("the image of {} cannot be built: {name} needs root, but runs as {user}", node.name);
+        as_user.is_none().then(|| {
+            Diagnostic::new(Code::KL626, word.span, message)
+                .label("not allowed to install anything")
+                .related_text(&built.base, "its user is not root")
+                .help(format!("Write USER root before this line, and USER {user} after it."))
+                .key(name)
+        })
+    })
+}
+
+fn judge(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
+    let image = service.image.as_ref().filter(|_| service.has_command())?;
+    let family = image::recognise(image, &cx.settings.images).family;
+    if !family.is_kafka() || service.environment.iter().any(|v| v.name.as_str() == "PATH") {
+        return None;
+    }
+    let words: Vec<Text> = service.words().cloned().collect();
+    let own = script::parse_argv(&words);
+    let mounted = words.iter().filter_map(|word| mounted_script(cx, service, word));
+    let (command, word, name) =
+        [own].into_iter().chain(mounted).find_map(|script| wrong_call(service, &script, family))?;
+    let (what, help) = misnamed(family, &name, word.as_str())?;
+    let file = path::file_name(word.as_str());
+    let message = format!("{} runs {file}, which is not found in its image", service.name.as_str());
+    // A copy of the image may have more, and a branch may be there for another image.
+    let is_certain = Reference::parse(image.as_str()).is_official() && !command.is_conditional;
+    Some(
+        Diagnostic::at(Code::KL626, word.slice(), message)
+            .severity(if is_certain { Severity::Error } else { Severity::Warning })
+            .label(what)
+            .related_text(image, "the image")
+            .help(help)
+            .key(name),
+    )
+}
+
+/// `until nc -z kafka 9092; do …` in an image without `nc`.
+fn waits_without_nc(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
+    let (word, at) = service.words().find_map(|word| {
+        let at = ["until nc ", "while ! nc "]
+            .iter()
+            .find_map(|head| Some(word.as_str().find(head)? + head.len() - "nc ".len()))?;
+        is_line(word.as_str(), at).then_some((word, at))
+    })?;
+    let image = service.image.as_ref()?;
+    let known = image::recognise(image, &cx.settings.images);
+    let installs = ["install", "apk ", "||", "PATH", "command -v", "which "]
+        .iter()
+        .any(|sign| word.as_str().contains(sign));
+    contents::of(image.as_str(), known.family, known.versions)
+        .filter(|has| has.lacks("nc", known.versions) && !installs)?;
+    let message = format!("{} waits with nc, which is not found in its image", service.name.as_str());
+    Some(
+        Diagnostic::at(Code::KL626, word.slice().range(at..at + "nc".len()), message)
+            .severity(Severity::Warning)
+            .label("fails each time, so the loop never ends")
+            .related_text(image, "the image")
+            .help("Ask the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")
+            .key("nc"),
+    )
+}
+
+/// The first call of a tool under a wrong name: the command, its first word, and the name of the tool.
+fn wrong_call(service: &Service, script: &Script, family: Family) -> Option<(Command, Text, String)> {
+    let sets_path = |name: &Text| name.as_str() == "PATH";
+    if script.commands.iter().flat_map(|c| &c.assignments).any(|(name, _)| sets_path(name)) {
+        return None;
+    }
+    // Confluent's images have no such script in any folder, unless one is mounted or unpacked.
+    let unpacks = |c: &Command| c.words.first().is_some_and(|w| w.text.as_str() == "tar");
+    let is_nowhere = matches!(family, Family::Confluent | Family::ConfluentServer)
+        && service.mounts.is_empty()
+        && !script.commands.iter().any(unpacks);
+    let mut calls = script.commands.iter().filter(|c| !c.delegates && c.hosts.is_empty());
+    calls.find_map(|command| {
+        let word = command.words.first()?;
+        let program = word.text.known()?;
+        let file = path::file_name(program);
+        let name = file.strip_suffix(".sh").unwrap_or(file);
+        let is_optional = command.is_conditional && is_looked_up(script, program);
+        let is_tool = name.strip_prefix("kafka-").is_some_and(|rest| !rest.is_empty())
+            && !script.functions.contains(file)
+            && !is_optional
+            // The user's own script.
+            && !service.mounts.iter().any(|m| path::is_below(program, m.target.as_str()))
+            // A relative path depends on the working directory.
+            && (!program.contains('/') || program.starts_with('/') || is_nowhere);
+        (is_tool && misnamed(family, name, program).is_some())
+            .then(|| (command.clone(), word.text.clone(), name.to_owned()))
+    })
+}
+
+/// `command -v kafka-topics`: the script knows that the image may not have it.
+fn is_looked_up(script: &Script, program: &str) -> bool {
+    script.commands.iter().any(|command| match command.words.as_slice() {
+        [first, .., last] => {
+            matches!(first.text.as_str(), "command" | "which" | "type") && last.text.as_str() == program
+        }
+        _ => false,
+    })
+}
+
+/// Why an image does not find the tool `name` as `program`, and what to write.
+pub(super) fn misnamed(family: Family, name: &str, program: &str) -> Option<(&'static str, String)> {
+    let (bare, shell) = (!program.contains('/'), program.ends_with(".sh"));
+    Some(match family {
+        Family::ApacheNative => (
+            "apache/kafka-native has no command-line tools",
+            "This image contains only the server. Use apache/kafka for the tools.".to_owned(),
+        ),
+        Family::Apache if bare || !shell && program.starts_with("/opt/kafka/") => (
+            "not found in apache/kafka under this name",
+            format!("Write the full path: /opt/kafka/bin/{name}.sh."),
+        ),
+        Family::Debezium if bare => (
+            "not found in debezium/kafka under this name",
+            format!("Write the full path: /kafka/bin/{name}.sh."),
+        ),
+        Family::Confluent | Family::ConfluentServer if shell => (
+            "has another name in Confluent's images",
+            format!("In this image the tools do not end in .sh. Write {name}."),
+        ),
+        Family::Bitnami if !shell => (
+            "has another name in the Bitnami image",
+            format!("In this image the tools end in .sh. Write {name}.sh."),
+        ),
+        _ => return None,
+    })
+}

@@ -1,0 +1,71 @@
+//! KL636: a container that runs as a user who may not write Kafka's configuration, or whom the image does not have.
+//!
+//! Sources: the Dockerfiles of the images (`engine/src/image/contents.rs`); moby `daemon/oci_linux.go`.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::mounts::is_at_or_below;
+use crate::rules::{OneNode, Sink};
+use knowledge::image::Family;
+use knowledge::image::contents;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(service) = cx.service_of(node).filter(|s| s.build.is_none() && !s.is_prepared) else { return };
+    let (Some(user), Some(image)) = (&service.user, &service.image) else { return };
+    if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
+        return;
+    }
+    let Some(contents) = contents::of(image.as_str(), node.image.family, node.versions) else { return };
+    let Some(config) = contents.config else { return };
+    let Some((name, group)) = user.known().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), ""))) else {
+        return;
+    };
+    let own = match node.image.family {
+        Family::Bitnami => "1001",
+        _ => "appuser",
+    };
+    // These are the users of Kafka images.
+    if ["kafka", "appuser", "confluent", "bitnami"].contains(&name) && name != own {
+        let message = format!("{} runs as {name}, a user that its image does not have", node.title());
+        out.push(
+            Diagnostic::at(Code::KL636, user.slice(), message)
+                .label("the user of another image")
+                .help(format!(
+                    "Docker does not start the container: \"unable to find user {name}\". Remove this line: the image runs Kafka as {own}."
+                ))
+                .key("user"),
+        );
+        return;
+    }
+    let Ok(number) = name.parse() else { return };
+    let group = match group {
+        "" => None,
+        "root" => Some(0),
+        group => match group.parse() {
+            Ok(group) => Some(group),
+            Err(_) => return,
+        },
+    };
+    let is_mounted = service.mounts.iter().any(|m| is_at_or_below(config.folder, m.target.as_str()));
+    let has_more_groups = || cx.is_mentioned_near(node, &["group_add", "--group-add", "supplementalGroups"]);
+    if is_mounted || !config.denies(number, group) || has_more_groups() {
+        return;
+    }
+    let lines = if cx.model.is_pod(node) { "runAsUser and runAsGroup" } else { "this line" };
+    let message = format!(
+        "{} runs as user {}, who may not write to {}",
+        node.title(),
+        user.as_str().trim(),
+        config.folder
+    );
+    out.push(
+        Diagnostic::at(Code::KL636, user.slice(), message)
+            .label("not the user of the image")
+            .help(format!(
+                "The image's start script writes Kafka's configuration there, so the container stops before Kafka starts. Remove {lines}: the \
+                 image runs Kafka as user {}.",
+                contents.user
+            ))
+            .key("user"),
+    );
+}

@@ -1,0 +1,312 @@
+//! What a check sees: the whole run, one cluster, one node, one Compose project or one properties file.
+//!
+//! Each view leads to a [`Context`], in which everything can be looked up but other clusters.
+
+use std::cell::OnceCell;
+use std::collections::BTreeSet;
+use std::ops::Deref;
+use std::sync::{Mutex, PoisonError};
+
+use super::calls::{Call, Side};
+use super::voter_lists::Listed;
+use super::{calls, links, voter_lists};
+use crate::diagnostic::Diagnostic;
+use crate::settings::Settings;
+use knowledge::script::{self, Script};
+use memchr::memmem;
+use model::connections::{self, Connection};
+use model::file_note::FileNote;
+use model::{
+    Cluster, ClusterRef, Clusters, Document, Loaded, Model, Neighbour, Node, NodeRef, ProjectRef, ServiceRef,
+    Table, cluster_of,
+};
+use reading::compose::{Project, Service};
+use reading::hash::HashMap;
+use reading::source::{FileId, Sources, path};
+use reading::text::Text;
+
+/// Folders; see [`Model::setup`].
+type Setups = BTreeSet<String>;
+
+/// What all checks can look up.
+pub(crate) struct Context<'m> {
+    pub(crate) sources: &'m Sources,
+    pub(crate) model: &'m Model,
+    pub(crate) settings: &'m Settings,
+    cluster_of: Table<NodeRef, Option<ClusterRef>>,
+    mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
+    /// The words that checks have looked for, and the setups of the files that have them.
+    mentioned: Mutex<HashMap<String, Setups>>,
+}
+
+impl<'m> Context<'m> {
+    pub(super) fn new(loaded: &'m Loaded, settings: &'m Settings) -> Context<'m> {
+        let Loaded { sources, model, clusters, .. } = loaded;
+        let cluster_of = cluster_of(clusters, model);
+        let mut cx = Context {
+            sources,
+            model,
+            settings,
+            cluster_of,
+            mirrors: HashMap::default(),
+            mentioned: Mutex::default(),
+        };
+        cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
+        cx
+    }
+
+    /// The cluster of a node.
+    pub(crate) fn cluster_of(&self, node: &Node) -> Option<ClusterRef> {
+        self.cluster_of.get(node.at).copied().flatten()
+    }
+
+    /// The service of a node.
+    pub(super) fn service_of(&self, node: &Node) -> Option<&'m Service> {
+        let at = node.service?;
+        self.model.projects.get(at.project)?.services.get(at.service)
+    }
+
+    /// The image that a node names.
+    pub(super) fn image_of(&self, node: &Node) -> Option<&'m Text> {
+        self.service_of(node)?.image.as_ref()
+    }
+
+    /// The commands of a script, systemd unit or makefile.
+    pub(crate) fn script(&self, file: FileId) -> Script {
+        script::parse_source(self.sources, file, &self.model.drop_ins)
+    }
+
+    /// May a drop-in file have changed one of these settings of a unit?
+    pub(super) fn has_drop_in_with(&self, unit: FileId, keys: &[&str]) -> bool {
+        let mut files = self.model.drop_ins.get(&unit).into_iter().flatten();
+        files.any(|file| script::unit_sets(*file, self.sources.file(*file).bytes(), keys))
+    }
+
+    /// The node that a script or systemd unit starts with its file.
+    pub(crate) fn started_by(&self, file: FileId) -> Option<&'m Node> {
+        self.model.nodes.iter().find(|n| n.starts.iter().any(|s| s.span.file == file))
+    }
+
+    /// Does any file that was read contain one of these words?
+    pub(crate) fn is_mentioned(&self, words: &[&str]) -> bool {
+        self.search(words, |setups| !setups.is_empty())
+    }
+
+    /// The same for the files that concern this node.
+    pub(crate) fn is_mentioned_near(&self, node: &Node, words: &[&str]) -> bool {
+        self.is_mentioned_around(&node.folder, words)
+    }
+
+    /// The same for the files that concern this file or folder.
+    pub(crate) fn is_mentioned_around(&self, place: &str, words: &[&str]) -> bool {
+        self.search(words, |setups| path::upwards(place).chain([""]).any(|folder| setups.contains(folder)))
+    }
+
+    /// The same for the files in the setup of this one, above it or below it, but not in the setups beside it.
+    pub(crate) fn is_mentioned_with(&self, file: FileId, words: &[&str]) -> bool {
+        let own = self.model.setup(self.sources.name(file));
+        let has_one_below = |setups: &Setups| {
+            setups.range(format!("{own}/")..).next().is_some_and(|next| path::is_below(next, own))
+        };
+        match own {
+            "" => self.is_mentioned(words),
+            _ => self.is_mentioned_around(own, words) || self.search(words, has_one_below),
+        }
+    }
+
+    /// May the container of a program get a key that contains `part` in another way: as an option for Java, or in a variable whose value
+    /// comes from the shell?
+    pub(super) fn may_get(&self, program: &Neighbour, part: &str) -> bool {
+        let Some(service) = program.service.and_then(|at| self.model.service(at)) else { return false };
+        service.environment.iter().any(|variable| match &variable.value {
+            Some(value) => {
+                variable.name.as_str() == program.program.java_options && value.as_str().contains(part)
+            }
+            None => program.program.key(variable.name.as_str()).is_some_and(|key| key.contains(part)),
+        })
+    }
+
+    /// Does a script other than `file` contain the word? It may change that file before it is used.
+    pub(super) fn is_in_other_script(&self, file: FileId, word: &str) -> bool {
+        self.is_mentioned_with(file, &[word])
+            && self.model.all_scripts.iter().any(|script| *script != file && self.file_says(*script, word))
+    }
+
+    /// Does this file contain the word?
+    pub(crate) fn file_says(&self, file: FileId, word: &str) -> bool {
+        memmem::find(self.sources.file(file).bytes(), word.as_bytes()).is_some()
+    }
+
+    /// May this file be about the node? See [`Model::setup`].
+    pub(crate) fn concerns(&self, file: FileId, node: &Node) -> bool {
+        self.model.concerns(self.sources.name(file), node)
+    }
+
+    /// The nodes that this file may be about.
+    pub(crate) fn nodes_near(&self, file: FileId) -> impl Iterator<Item = &'m Node> + Clone + use<'m> {
+        self.model.nodes_near(self.sources.name(file))
+    }
+
+    fn search(&self, words: &[&str], counts: impl Fn(&Setups) -> bool) -> bool {
+        let search = |word: &String| {
+            let finder = memmem::Finder::new(word);
+            let files = self.sources.ids().map(|file| self.sources.file(file));
+            files
+                .filter(|file| finder.find(file.bytes()).is_some())
+                .map(|file| self.model.setup(file.name()).to_owned())
+                .collect()
+        };
+        let mut known = self.mentioned.lock().unwrap_or_else(PoisonError::into_inner);
+        words.iter().any(|word| counts(known.entry((*word).to_owned()).or_insert_with_key(search)))
+    }
+
+    /// Makes a finding one about this node.
+    pub(crate) fn about(&self, node: &Node, finding: &mut Diagnostic) {
+        finding.add_node(&node.name);
+        finding.cluster = self.cluster_of(node);
+    }
+
+    /// The nodes of a cluster.
+    pub(crate) fn nodes(&self, cluster: &'m Cluster) -> impl Iterator<Item = &'m Node> + use<'m> {
+        let model = self.model;
+        cluster.nodes.iter().filter_map(|n| model.node(*n))
+    }
+}
+
+/// The whole run: every file, and the clusters next to each other.
+pub(crate) struct WholeRun<'m> {
+    context: &'m Context<'m>,
+    clusters: &'m Clusters,
+    /// How each file was used.
+    pub(crate) notes: &'m [FileNote],
+}
+
+impl<'m> WholeRun<'m> {
+    pub(super) fn new(context: &'m Context<'m>, loaded: &'m Loaded) -> WholeRun<'m> {
+        WholeRun { context, clusters: &loaded.clusters, notes: &loaded.notes }
+    }
+
+    /// The clusters that have nodes.
+    pub(crate) fn clusters(&self) -> impl Iterator<Item = (ClusterRef, &'m Cluster)> + use<'m> {
+        self.clusters.entries().filter(|(_, c)| !c.nodes.is_empty())
+    }
+}
+
+/// One cluster.
+pub(crate) struct OneCluster<'m> {
+    context: &'m Context<'m>,
+    pub(crate) at: ClusterRef,
+    pub(crate) cluster: &'m Cluster,
+    listed: Vec<Listed<'m>>,
+    connections: Vec<Connection<'m>>,
+    calls: [OnceCell<Vec<Call<'m>>>; 2],
+}
+
+impl<'m> OneCluster<'m> {
+    pub(super) fn new(context: &'m Context<'m>, at: ClusterRef, cluster: &'m Cluster) -> OneCluster<'m> {
+        let listed = voter_lists::listed(context.nodes(cluster));
+        let connections = connections::of(context.model, cluster);
+        OneCluster { context, at, cluster, listed, connections, calls: Default::default() }
+    }
+
+    /// Its nodes that have a static voter list, with the list.
+    pub(crate) fn listed(&self) -> &[Listed<'m>] {
+        &self.listed
+    }
+
+    /// The MirrorMakers that connect to it.
+    pub(super) fn mirrors(&self) -> impl Iterator<Item = &'m Neighbour> {
+        self.context.mirrors.get(&self.at).into_iter().flatten().copied()
+    }
+
+    /// Every connection to it.
+    pub(crate) fn connections(&self) -> &[Connection<'m>] {
+        &self.connections
+    }
+
+    /// Does a container with the user's own program connect to it? Its variables may override the files of that program.
+    pub(crate) fn has_application(&self) -> bool {
+        const FEW: usize = 32;
+        let programs = self.connections.iter().take(FEW).filter(|c| c.call().is_none());
+        programs
+            .filter_map(|c| c.client?.service)
+            .any(|at| self.model.neighbour_of(at).is_none_or(|known| !known.is_complete))
+    }
+
+    /// How its nodes connect to the controllers or to the brokers, as far as that is known.
+    pub(super) fn calls(&self, side: Side) -> &[Call<'m>] {
+        let [controllers, brokers] = &self.calls;
+        let known = if side == Side::Controllers { controllers } else { brokers };
+        known.get_or_init(|| calls::calls(self.nodes(self.cluster), side))
+    }
+
+    /// Does a file that concerns one of its nodes contain one of these words?
+    pub(crate) fn mentions(&self, words: &[&str]) -> bool {
+        self.nodes(self.cluster).any(|node| self.is_mentioned_near(node, words))
+    }
+
+    /// Each of its nodes.
+    pub(super) fn each(&self) -> impl Iterator<Item = OneNode<'m>> {
+        let context = self.context;
+        context.nodes(self.cluster).map(move |node| OneNode { context, node })
+    }
+}
+
+/// One node.
+pub(crate) struct OneNode<'m> {
+    context: &'m Context<'m>,
+    pub(crate) node: &'m Node,
+}
+
+/// One Compose project, or the containers of a script, a workflow or some manifests.
+pub(crate) struct OneProject<'m> {
+    context: &'m Context<'m>,
+    pub(crate) at: ProjectRef,
+    pub(crate) project: &'m Project,
+}
+
+impl<'m> OneProject<'m> {
+    pub(super) fn new(context: &'m Context<'m>, at: ProjectRef, project: &'m Project) -> OneProject<'m> {
+        OneProject { context, at, project }
+    }
+
+    /// Each of its services.
+    pub(crate) fn services(&self) -> impl Iterator<Item = (ServiceRef, &'m Service)> + use<'m> {
+        let project = self.at;
+        self.project.services.iter().enumerate().map(move |(service, s)| (ServiceRef { project, service }, s))
+    }
+}
+
+/// One properties file.
+pub(crate) struct OneFile<'m> {
+    context: &'m Context<'m>,
+    pub(crate) document: &'m Document,
+}
+
+impl<'m> OneFile<'m> {
+    pub(super) fn new(context: &'m Context<'m>, document: &'m Document) -> OneFile<'m> {
+        OneFile { context, document }
+    }
+
+    /// Makes a finding one about what the file configures.
+    pub(super) fn about_it(&self, finding: &mut Diagnostic) {
+        finding.client = self.document.client;
+        if let Some(node) = self.document.node.and_then(|n| self.model.node(n)) {
+            self.about(node, finding);
+        }
+    }
+}
+
+macro_rules! leads_to_context {
+    ($($view:ident)*) => {$(
+        impl<'m> Deref for $view<'m> {
+            type Target = Context<'m>;
+
+            fn deref(&self) -> &Context<'m> {
+                self.context
+            }
+        }
+    )*};
+}
+
+leads_to_context!(WholeRun OneCluster OneNode OneProject OneFile);

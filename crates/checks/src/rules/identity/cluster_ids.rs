@@ -1,0 +1,38 @@
+//! The cluster id that a node ends up with, where it comes from, and how ids are compared.
+
+use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use knowledge::kafka::placeholder;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+/// Where the id comes from, as findings put it.
+pub(super) fn source(id: &ClusterId) -> &'static str {
+    match id.source {
+        IdSource::Variable => "the environment",
+        IdSource::Image => "the image's default",
+        IdSource::Format => "the format command",
+        IdSource::Meta => "meta.properties",
+    }
+}
+
+/// The id in the form in which it is compared: releases up to 3.6 store the canonical form.
+pub(super) fn comparable(id: &ClusterId, versions: VersionSet) -> Option<String> {
+    let IdValue::Known(text) = &id.value else { return None };
+    let text = text.known()?.trim();
+    if placeholder::is_blanked(text) {
+        return None;
+    }
+    if id.source != IdSource::Meta && versions.meets(cluster_id::checking_releases()) {
+        return Some(cluster_id::canonical(text).unwrap_or_else(|_| text.to_owned()));
+    }
+    Some(text.to_owned())
+}
+
+/// The id that the node ends up with: the one on its disk, else the one it is formatted with.
+pub(super) fn effective(node: &Node) -> Option<&ClusterId> {
+    let of = |source: IdSource| node.cluster_ids.iter().find(|id| id.source == source);
+    of(IdSource::Meta)
+        .or_else(|| of(IdSource::Format))
+        .or_else(|| of(IdSource::Variable))
+        .or_else(|| of(IdSource::Image))
+}

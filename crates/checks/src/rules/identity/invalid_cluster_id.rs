@@ -1,0 +1,100 @@
+//! KL132: an id that is not a 16-byte UUID in URL-safe base64. `kafka-storage format` checks this up to 3.6.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::{OneCluster, Sink, refusal};
+use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use knowledge::kafka::placeholder::is_blanked;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+use reading::container::{Mount, MountSource};
+use reading::text::Slice;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    for node in cx.nodes(cluster) {
+        for id in &node.cluster_ids {
+            judge(cx, Some(node), node.versions, id, out);
+        }
+    }
+    let versions = cx.nodes(cluster).fold(VersionSet::NONE, |all, n| all.or(n.versions));
+    for id in &cluster.ids {
+        let only = cx.nodes(cluster).next().filter(|_| cluster.nodes.len() == 1);
+        judge(cx, only, versions, id, out);
+    }
+}
+
+/// The last letter of an id has bits that a UUID does not have. Up to 3.6, Kafka drops them when it formats a directory; later releases
+/// compare the id as it is. That only matters for data of an earlier release, which a volume from elsewhere may hold.
+fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &str) -> Option<Diagnostic> {
+    let at = node.service?;
+    let (project, service) = (cx.model.projects.get(at.project)?, cx.model.service(at)?);
+    let named = |mount: &Mount| match &mount.source {
+        MountSource::Volume(name) => Some(name.as_str().to_owned()),
+        _ => None,
+    };
+    let used: Vec<String> = service.mounts.iter().filter_map(named).collect();
+    let volume = project
+        .volumes
+        .iter()
+        .find(|v| !v.starts_empty && used.iter().any(|name| name == v.name.as_str()))?;
+    let is_new = !node.versions.is_empty() && !node.versions.meets(cluster_id::checking_releases());
+    let message = format!("Kafka 3.6 and earlier store the cluster id `{}` as `{stored}`", id.as_str());
+    is_new.then(|| {
+        Diagnostic::at(Code::KL132, id, message)
+            .label("the last letter differs")
+            .related(volume.name.span(), "may hold data of an earlier release")
+            .help(format!(
+                "{} compares the two, and does not start with data that an earlier release formatted: \"Invalid cluster.id\". In that case, set \
+                 the id to {stored}.",
+                node.title()
+            ))
+            .node(&node.name)
+            .severity(Severity::Info)
+            .effect(Effect::RefusesStart, Some(RefusedBy::Format))
+            .key("cluster.id")
+    })
+}
+
+fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &ClusterId, out: &mut Sink) {
+    if !matches!(id.source, IdSource::Variable | IdSource::Format) {
+        return;
+    }
+    let IdValue::Known(text) = &id.value else { return };
+    // The scripts of the image decide what happens to spaces around a variable's value.
+    let value = if id.source == IdSource::Variable { text.slice().trim() } else { text.slice() };
+    let Some(known) = value.known().filter(|v| !is_blanked(v)) else { return };
+    let why = match cluster_id::canonical(known) {
+        Err(why) => why,
+        Ok(stored) => {
+            let node = node.filter(|_| stored != known && id.source == IdSource::Variable);
+            out.extend(node.and_then(|node| stored_otherwise(cx, node, value, &stored)));
+            return;
+        }
+    };
+    let message = format!("the cluster id `{known}` is not a base64 UUID: it {why}");
+    let checking = cluster_id::checking_releases();
+    // While a later release is possible, the id may work.
+    let is_refused = versions.within(checking) && !versions.is_empty();
+    let finding = Diagnostic::at(Code::KL132, value, message)
+        .label("not a 16-byte UUID in URL-safe base64")
+        .help(if is_refused {
+            "Up to Kafka 3.6, kafka-storage format refuses such an id. Generate one with kafka-storage random-uuid, and use it on \
+             every node."
+        } else if versions.meets(checking) {
+            "Up to Kafka 3.6, kafka-storage format refuses such an id; later releases accept any text. If you run 3.6 or earlier, set \
+             --kafka-version and generate an id with kafka-storage random-uuid."
+        } else {
+            "Kafka 3.7 and later accept any text, so this works if every node has the same id. Do not change the id of a cluster \
+             that is already formatted. For a new cluster, kafka-storage random-uuid generates an id that all releases accept."
+        })
+        .key("cluster.id");
+    if !is_refused {
+        let finding = node.map_or(finding.clone(), |n| finding.node(&n.name));
+        out.push(finding.severity(Severity::Info).effect(Effect::Hygiene, None));
+        return;
+    }
+    match node {
+        Some(node) => out.extend(refusal(node, checking, RefusedBy::Format, finding)),
+        None => out.push(finding),
+    }
+}

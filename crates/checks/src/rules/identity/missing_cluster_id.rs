@@ -1,0 +1,178 @@
+//! KL131: a container without a cluster id. Its image generates a random one for each node, or stops.
+
+use std::cell::OnceCell;
+
+use super::cluster_ids::effective;
+use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
+use crate::rules::{OneCluster, Sink, join_names, new_lines};
+use knowledge::image::{Family, MissingId};
+use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let lacking = |wanted: MissingId| -> Vec<&Node> {
+        let nodes = cx.nodes(cluster);
+        nodes
+            .filter(|n| {
+                // An image that needs the variable does not look at other format commands.
+                let is_given = |id: &ClusterId| {
+                    id.source != IdSource::Format
+                        || wanted == MissingId::Random
+                        || wanted == MissingId::Empty && skips_format(cx, n)
+                };
+                n.missing_id == wanted
+                    && !n.cluster_ids.iter().any(is_given)
+                    && n.is_kraft()
+                    && n.roles().is_some()
+            })
+            .collect()
+    };
+    let id = OnceCell::new();
+    let set = |nodes: &[&Node], finding: Diagnostic| {
+        let Some(id) = id.get_or_init(|| id_for(cx)) else { return finding };
+        let mut edits: Vec<Edit> = Vec::new();
+        for node in nodes {
+            let Some(edit) = new_lines::variable(cx, node, variable(node), id) else { return finding };
+            // Services may share their variables.
+            if !edits.contains(&edit) {
+                edits.push(edit);
+            }
+        }
+        let message = format!("set the cluster id {id}");
+        finding.fix(Fix { safety: Safety::Unsafe, message, edits })
+    };
+    for node in lacking(MissingId::Refused) {
+        let message = format!("{} has no CLUSTER_ID, and its image does not start without one", node.name);
+        let finding = Diagnostic::new(Code::KL131, node.anchor, message)
+            .label("CLUSTER_ID is not set")
+            .effect(Effect::RefusesStart, Some(RefusedBy::Image))
+            .node(&node.name)
+            .key("cluster.id");
+        let finding = with_misnamed(node, finding);
+        let help = "Set CLUSTER_ID to the same id on every node of the cluster. kafka-storage random-uuid generates one.";
+        out.push(set(&[node], finding.help(help)));
+    }
+    for node in lacking(MissingId::Empty) {
+        let others = cx.nodes(cluster).filter(|other| *other != node);
+        let finding =
+            match std::iter::once(node).chain(others).find_map(|other| Some((other, effective(other)?))) {
+                Some((other, id)) if other == node => formatted_twice(node, id),
+                Some((other, id)) => rejected(node, other, id),
+                None => empty(node),
+            };
+        out.push(set(
+            &[node],
+            with_misnamed(node, finding).label("CLUSTER_ID is not set").node(&node.name).key("cluster.id"),
+        ));
+    }
+    let random = lacking(MissingId::Random);
+    let voters = || random.iter().filter_map(|node| node.voters()).map(|(_, voters)| voters);
+    let is_sure = cluster.nodes.len() > 1 || voters().any(|voters| voters.len() > 1);
+    let several = is_sure || voters().any(|voters| voters.incomplete);
+    let Some(first) = random.first().filter(|_| several && cluster.ids.is_empty()) else { return };
+    let variable = variable(first);
+    let names: Vec<&str> = random.iter().map(|n| n.name.as_str()).collect();
+    let mut finding = Diagnostic::new(
+        Code::KL131,
+        first.anchor,
+        format!(
+            "no cluster id is set for {}: the image generates a random one for each node, and the nodes reject each other",
+            join_names(&names)
+        ),
+    )
+    .label(format!("{variable} is not set"))
+    .help(format!(
+        "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID). Set {variable} to the same id on every node; \
+         kafka-storage.sh random-uuid generates one. Nodes that have already started keep their random id."
+    ))
+    .key("cluster.id");
+    // An unknown list of voters may have only this node.
+    if !is_sure {
+        finding = finding.severity(Severity::Info);
+    }
+    for node in &random {
+        finding = finding.node(&node.name);
+        if !std::ptr::eq(*node, *first) {
+            finding = finding.related(node.anchor, format!("not set on {} either", node.name));
+        }
+    }
+    out.push(set(&random, finding));
+}
+
+/// Kafka 4.1.0 and 4.2.0 format their directories with an empty id, and start.
+fn empty(node: &Node) -> Diagnostic {
+    let (severity, older) = match node.versions.within(VersionSet::since((4, 1, 0))) {
+        true => (Severity::Info, ""),
+        false => (Severity::Warning, "Up to 8.0, the image does not start without it. "),
+    };
+    Diagnostic::new(Code::KL131, node.anchor, format!("{} has no CLUSTER_ID, so its cluster id is empty", node.name))
+        .severity(severity)
+        .effect(Effect::Misbehaves, None)
+        .help(format!(
+            "{older}Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set CLUSTER_ID to the same id on every node; \
+             kafka-storage random-uuid generates one."
+        ))
+}
+
+/// Does its command launch Kafka without the script of Confluent's image that formats?
+fn skips_format(cx: &OneCluster<'_>, node: &Node) -> bool {
+    let runs = |script: &str| {
+        cx.service_of(node).is_some_and(|s| s.words().any(|word| word.as_str().contains(script)))
+    };
+    runs("docker/launch") && !runs("docker/ensure") && !runs("docker/run")
+}
+
+fn formatted_twice(node: &Node, id: &ClusterId) -> Diagnostic {
+    Diagnostic::new(Code::KL131, node.anchor, format!("{} has no CLUSTER_ID, and its image does not take the id of its own format command", node.name))
+        .related(id.span, "not the id that the image uses")
+        .effect(Effect::RefusesStart, Some(RefusedBy::Image))
+        .help("The image formats the directories itself, and the container stops at the second id. Set CLUSTER_ID, and remove your own format command.")
+}
+
+fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Diagnostic {
+    Diagnostic::new(Code::KL131, node.anchor, format!("{} has no CLUSTER_ID, but {} has one", node.name, other.name))
+        .related(id.span, format!("the id of {}", other.name))
+        .help("The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). Set CLUSTER_ID to the same id on every node.")
+}
+
+/// Points at an id in the variable of another image.
+fn with_misnamed(node: &Node, finding: Diagnostic) -> Diagnostic {
+    let others = cluster_id::OTHER_VARIABLES.iter().filter_map(|name| node.variable(name));
+    others.fold(finding, |finding, (name, _)| {
+        finding.related_text(name, "this image does not read the id here")
+    })
+}
+
+/// The id that all other nodes have, or else one made from the files: always the same for them, and another one for other files. `None` if
+/// the cluster may have an id that the files do not show.
+fn id_for(cx: &OneCluster<'_>) -> Option<String> {
+    let nodes = || cx.nodes(cx.cluster);
+    let is_settled = nodes()
+        .any(|node| effective(node).is_some_and(|id| node.is_controller() || id.source == IdSource::Meta));
+    let may_have_data = |node: &Node| cx.service_of(node).is_none_or(|service| !service.mounts.is_empty());
+    let is_hidden =
+        !cx.cluster.complete || nodes().any(|node| effective(node).is_none() && may_have_data(node));
+    if is_hidden && !is_settled {
+        return None;
+    }
+    let mut ids = nodes().filter_map(effective).chain(&cx.cluster.ids).map(|id| match &id.value {
+        IdValue::Known(text) => text.known().map(str::trim).filter(|id| !id.is_empty()),
+        _ => None,
+    });
+    let Some(first) = ids.next() else {
+        let files = nodes().flat_map(|node| &node.files);
+        return Some(cluster_id::made_from(files.map(|file| cx.sources.file(*file).bytes())));
+    };
+    first.filter(|_| ids.all(|id| id == first)).map(str::to_owned)
+}
+
+fn variable(node: &Node) -> &'static str {
+    let late = node.versions.within(VersionSet::since((4, 0, 0)));
+    match node.image.family {
+        Family::Bitnami if late => "KAFKA_CLUSTER_ID",
+        Family::Bitnami => "KAFKA_KRAFT_CLUSTER_ID",
+        _ => "CLUSTER_ID",
+    }
+}

@@ -1,0 +1,89 @@
+//! KL133: format commands that each generate a new cluster id.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy};
+use crate::rules::{Context, OneCluster, Sink, refusal};
+use knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+use reading::container::MountSource;
+use reading::source::{Span, path};
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let is_random = |id: &&ClusterId| matches!(id.value, IdValue::Random);
+    let mut random: Vec<(Option<&Node>, Span)> = Vec::new();
+    for node in cx.nodes(cluster) {
+        random.extend(node.cluster_ids.iter().filter(is_random).map(|id| (Some(node), id.span)));
+    }
+    random.extend(cluster.ids.iter().filter(is_random).map(|id| (None, id.span)));
+    let Some((node, span)) = random.first().copied() else { return };
+    // A variable that holds a random id and is used for all nodes is one id.
+    let mut places: Vec<Span> = random.iter().map(|r| r.1).collect();
+    places.sort();
+    places.dedup();
+    let own_each = random.iter().filter(|(n, _)| n.is_some_and(|n| n.service.is_some())).count();
+    let folder = |place: &Span| path::parent(cx.sources.name(place.file));
+    // With a single node, the scripts in two folders are alternatives.
+    let has_choice = cluster.nodes.len() == 1
+        && places.windows(2).all(|pair| matches!(pair, [a, b] if folder(a) != folder(b)));
+    let is_alone = || cx.nodes(cluster).all(|node| node.voters().is_none_or(|(_, voters)| voters.len() < 2));
+    let is_repeated = node.is_some_and(|node| {
+        cx.model.copies(node).is_some_and(|copies| copies > 1)
+            || node.is_for_each_voter() && node.anchor.file == span.file
+    });
+    let mut formats = cx.nodes(cluster).flat_map(|node| &node.formats).chain(&cluster.formats);
+    let is_in_loop = formats.any(|format| format.draws_again) && !is_alone();
+    if is_in_loop || places.len() > 1 && !(has_choice && is_alone()) || own_each > 1 || is_repeated {
+        let mut finding = Diagnostic::new(
+            Code::KL133,
+            span,
+            "several nodes are each formatted with their own random cluster id",
+        )
+        .label("a new id each time")
+        .help(
+            "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage random-uuid once, and give \
+             its result to every node as the cluster id. If a node has data, use the cluster.id in its meta.properties instead.",
+        )
+        .key("cluster.id");
+        for (node, span) in &random {
+            finding = finding.related(*span, "another random id");
+            if let Some(node) = node {
+                finding = finding.node(&node.name);
+            }
+        }
+        out.push(finding);
+        return;
+    }
+    // A script that checks for meta.properties first formats only once.
+    let formats_again = |n: &&Node| !n.formats.iter().any(|f| f.looks_for_meta) && keeps_data(cx, n);
+    let Some(node) = node.filter(formats_again) else { return };
+    let finding = Diagnostic::new(
+        Code::KL133,
+        span,
+        format!("{} gets a new random cluster id at each start, but keeps its data directory", node.name),
+    )
+    .label("a new id at each start")
+    .help(
+        "At the second start the new id does not match the one in the directory, and kafka-storage format stops. Use a fixed id \
+         and --ignore-formatted. If the directory is already formatted, take the id from its meta.properties; otherwise generate \
+         one with kafka-storage random-uuid.",
+    )
+    .key("cluster.id")
+    .effect(Effect::RefusesStart, Some(RefusedBy::Format));
+    out.extend(refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding));
+}
+
+/// Whether the node keeps its data on a mount that outlives the container.
+fn keeps_data(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(service) = node.service.and_then(|at| cx.model.service(at)) else { return false };
+    let Some(dirs) = node.lookup("log.dirs").known().or_else(|| node.lookup("log.dir").known()) else {
+        return false;
+    };
+    dirs.split(',').map(str::trim).any(|dir| {
+        service.mounts.iter().any(|m| {
+            let target = m.target.as_str().trim_end_matches('/');
+            let kept = matches!(m.source, MountSource::Volume(_) | MountSource::Bind(..));
+            kept && !target.is_empty() && reading::source::path::is_below(dir, target)
+        })
+    })
+}

@@ -1,0 +1,206 @@
+//! KL134: a formatted directory whose `meta.properties` does not match its node.
+//!
+//! Sources: `BrokerMetadataCheckpoint` (up to 3.6), `MetaPropertiesEnsemble` (3.7 and later), and booted clusters.
+
+use super::cluster_ids::source;
+use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::quorum::format_command;
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::kafka::cluster_id::{IdSource, IdValue};
+use knowledge::kafka::list;
+use knowledge::kafka::version::VersionSet;
+use model::{Meta, Node};
+use reading::source::Span;
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    for (i, meta) in node.metas.iter().enumerate() {
+        one(node, meta, out);
+        for other in node.metas.iter().take(i) {
+            two(node, other, meta, out);
+        }
+    }
+    // A format command with --ignore-formatted formats the missing directories.
+    let completes = node.formats.iter().any(|f| f.ignore_formatted.is_some());
+    for dir in node.unformatted.iter().filter(|_| !completes) {
+        missing(node, dir, out);
+    }
+}
+
+fn is_v0(meta: &Meta) -> bool {
+    meta.version.as_ref().is_none_or(|v| v.as_str().trim() == "0")
+}
+
+fn push(out: &mut Sink, node: &Node, refusing: VersionSet, finding: Diagnostic) {
+    // If a format command in the files refuses the directory, the finding is reported there.
+    let refusing = refusing.without(format_command::notices(node));
+    out.extend(refusal(node, refusing, RefusedBy::Broker, finding));
+}
+
+fn one(node: &Node, meta: &Meta, out: &mut Sink) {
+    if !node.is_kraft() {
+        return;
+    }
+    let start = Span { file: meta.file, start: 0, end: 0 };
+    let help = "The directory was formatted for another node or cluster. Point the node to its own directory, or correct the setting. \
+                Empty and reformat the directory only if it holds no data.";
+    // A file without any of these keys may be something else.
+    let says = [&meta.version, &meta.node_id, &meta.broker_id].into_iter().any(Option::is_some);
+    if meta.cluster_id.is_none() && says {
+        push(
+            out,
+            node,
+            VersionSet::all(),
+            Diagnostic::new(Code::KL134, start, "meta.properties has no cluster.id")
+                .label("cluster.id is missing")
+                .help("Kafka refuses a directory without a cluster id. Add the line cluster.id= with the id of the cluster.")
+                .key("cluster.id"),
+        );
+    }
+    let v0 = is_v0(meta);
+    let stored = if v0 { meta.broker_id.as_ref().or(meta.node_id.as_ref()) } else { meta.node_id.as_ref() };
+    if let (Some(stored), Some(setting)) = (stored, node.id_setting())
+        && let (Some(a), Some(b)) = (stored.known(), setting.value.known())
+        && a.trim() != b.trim()
+    {
+        push(
+            out,
+            node,
+            VersionSet::all(),
+            Diagnostic::at(
+                Code::KL134,
+                stored.slice().trim(),
+                format!(
+                    "this directory was formatted for node {}, but {} is node {}",
+                    a.trim(),
+                    node.name,
+                    b.trim()
+                ),
+            )
+            .label("written when the directory was formatted")
+            .related_value(setting.value.slice().trim(), "the configured id")
+            .help(help)
+            .key("node.id"),
+        );
+        return;
+    }
+    // A broker migrated from ZooKeeper keeps its version 0 file, which 3.4 and later accept.
+    if v0 && meta.broker_id.is_some() && node.roles().is_some() {
+        let span = meta.version.as_ref().map_or(start, Text::span);
+        push(
+            out,
+            node,
+            VersionSet::before((3, 4, 0)),
+            Diagnostic::new(Code::KL134, span, "meta.properties has version 0, so it belongs to a ZooKeeper-mode broker")
+                .label("KRaft nodes up to 3.3 need version 1")
+                .help(
+                    "If the directory holds no data, empty it and format it with kafka-storage format. Otherwise upgrade first: only \
+                     Kafka 3.4 to 3.9 can migrate a broker from ZooKeeper.",
+                )
+                .key("version"),
+        );
+    }
+    let configured = node.cluster_ids.iter().find(|id| id.source == IdSource::Variable);
+    // Bitnami's scripts use the id on the disk and ignore the variable.
+    let configured = configured.filter(|_| node.image.family != knowledge::image::Family::Bitnami);
+    if let (Some(stored), Some(id)) = (&meta.cluster_id, configured)
+        && let (Some(a), IdValue::Known(value)) = (stored.known(), &id.value)
+    {
+        let wanted = value.known().map(str::trim);
+        let canonical = wanted.and_then(|w| knowledge::kafka::cluster_id::canonical(w).ok());
+        if wanted.is_some_and(|w| w != a.trim()) && canonical.as_deref() != Some(a.trim()) {
+            // The format command of the image compares the ids, not the server. `format_command` covers commands in the files.
+            let finding = Diagnostic::at(
+                Code::KL134,
+                stored.slice().trim(),
+                format!(
+                    "this directory was formatted for cluster {}, but {} is set to use {}",
+                    a.trim(),
+                    node.name,
+                    wanted.unwrap_or("")
+                ),
+            )
+            .label("written when the directory was formatted")
+            .related_value(value.slice().trim(), source(id))
+            .help(help)
+            .key("cluster.id");
+            out.extend(refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding));
+        }
+    }
+}
+
+fn missing(node: &Node, dir: &str, out: &mut Sink) {
+    let keys = ["log.dirs", "log.dir", "metadata.log.dir"];
+    let found = keys.iter().filter_map(|k| node.settings.get(k)).find_map(|s| {
+        let element = list::filled(s.value.slice()).find(|e| e.as_str().trim_end_matches('/') == dir)?;
+        Some((s.key(), element))
+    });
+    let Some((key, element)) = found else { return };
+    let mut finding = Diagnostic::at(
+        Code::KL134,
+        element,
+        format!("the log directory {dir} of {} is not formatted, although another one is", node.name),
+    )
+    .label("has no meta.properties")
+    .help(
+        "Kafka refuses to start if one of its log directories has no meta.properties. Run the node's kafka-storage format command \
+         again with --ignore-formatted added, or remove the directory from the list.",
+    )
+    .key(key);
+    if let Some(id) = node.metas.first().and_then(|m| m.cluster_id.as_ref()) {
+        finding = finding.related_value(id.slice().trim(), "a formatted directory of the same node");
+    }
+    push(out, node, VersionSet::all(), finding);
+}
+
+fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
+    if let (Some(x), Some(y)) = (&a.cluster_id, &b.cluster_id)
+        && let (Some(s), Some(t)) = (x.known(), y.known())
+        && s.trim() != t.trim()
+    {
+        push(
+            out,
+            node,
+            VersionSet::all(),
+            Diagnostic::at(
+                Code::KL134,
+                y.slice().trim(),
+                format!(
+                    "two log directories of {} belong to different clusters, {} and {}",
+                    node.name,
+                    s.trim(),
+                    t.trim()
+                ),
+            )
+            .label("a different cluster id")
+            .related_value(x.slice().trim(), "the other directory")
+            .help(
+                "Kafka refuses to start unless all log directories of a node have the same cluster id. Remove the directory of the \
+                 other cluster from log.dirs. If it holds no data, you can also empty it and format it again.",
+            )
+            .key("cluster.id"),
+        );
+    }
+    if let (Some(x), Some(y)) = (&a.directory_id, &b.directory_id)
+        && x.known().is_some_and(|s| Some(s.trim()) == y.known().map(str::trim))
+    {
+        push(
+                out,
+                node,
+                VersionSet::since((3, 7, 0)),
+                Diagnostic::at(
+                    Code::KL134,
+                    y.slice().trim(),
+                    format!("two log directories of {} have the same directory.id", node.name),
+                )
+                .label("the same id")
+                .related_value(x.slice().trim(), "the other directory")
+                .help(
+                    "Kafka refuses to start, because one directory is a copy of the other. If the copy has no partitions in it, delete its \
+                     directory.id line, and Kafka generates a new one. Otherwise remove the copy from log.dirs.",
+                )
+                .key("directory.id"),
+            );
+    }
+}

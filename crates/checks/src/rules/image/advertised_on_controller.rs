@@ -1,0 +1,79 @@
+//! KL222: advertised listeners on a node that is only a controller.
+
+use super::node_settings::is_blank;
+use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::image::Family;
+use knowledge::kafka::list;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let only = node.roles().is_some_and(|r| r.controller && !r.broker);
+    let Some(setting) = node.settings.get("advertised.listeners").filter(|_| only) else { return };
+    // A value that is empty only because a variable is unknown is not a finding.
+    if setting.value.slice().is_all_hole() && !setting.value.as_str().is_empty() {
+        return;
+    }
+    let by_image = by_image(node, setting).filter(|_| !is_blank(&setting.value));
+    out.extend(by_image.or_else(|| by_kafka(node, setting)));
+}
+
+fn by_image(node: &Node, setting: &Setting) -> Option<Diagnostic> {
+    let pristine = node.entry.as_ref().is_some_and(|e| e.pristine);
+    // The script compares the value literally.
+    let exact = node.settings.get("process.roles").is_some_and(|s| s.value.known() == Some("controller"));
+    let refusing = node.image.family.refuses_advertised_on_controller();
+    if !pristine || !exact || setting.name.as_str() != "KAFKA_ADVERTISED_LISTENERS" {
+        return None;
+    }
+    let image = node.image.family.title();
+    let finding = finding(node, setting, format!("{image} does not start a pure controller with KAFKA_ADVERTISED_LISTENERS"))
+        .label("refused by the image's script")
+        .help(
+            "The script stops with \"KAFKA_ADVERTISED_LISTENERS is not supported on a KRaft controller.\", on every release. \
+             Remove the variable: brokers find the controllers through controller.quorum.voters.",
+        );
+    refusal(node, refusing, RefusedBy::Image, finding)
+}
+
+fn by_kafka(node: &Node, setting: &Setting) -> Option<Diagnostic> {
+    // Up to 3.3.1 an empty value counts as not set.
+    let none = list::filled(setting.value.slice()).next().is_none();
+    let since = if none { (3, 3, 2) } else { (3, 1, 0) };
+    let refusing = VersionSet::since(since).and(VersionSet::before((3, 9, 0)));
+    let stops = match node.versions.within(VersionSet::before((3, 3, 2))) {
+        true => "This release stops with any value, even one for the controller listener.",
+        false => {
+            "Kafka up to 3.8 stops with \"The advertised.listeners config must be empty when process.roles=controller\"."
+        }
+    };
+    let is_demanded = matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+        && node.versions.within(VersionSet::before((3, 4, 0)));
+    let upgrade = match is_demanded {
+        true => " Also upgrade the image to 7.4 or later, because older ones require the variable.",
+        false => "",
+    };
+    let finding =
+        finding(node, setting, format!("{} is only a controller, but sets advertised.listeners", node.name))
+            .label("not allowed on a controller")
+            .help(format!(
+                "{stops} Remove it: brokers find the controllers through controller.quorum.voters.{upgrade}"
+            ));
+    let mut finding = refusal(node, refusing, RefusedBy::Config, finding)?;
+    // Kafka 3.9 and later allow it, so do not warn while the release is unknown.
+    finding.quiet = !node.versions.within(refusing);
+    Some(finding)
+}
+
+fn finding(node: &Node, setting: &Setting, message: String) -> Diagnostic {
+    let mut finding = Diagnostic::at(Code::KL222, setting.place(), message)
+        .key("advertised.listeners")
+        .key("process.roles");
+    if let Some(roles) = node.settings.get("process.roles") {
+        finding = finding.related_text(&roles.value, "not a broker");
+    }
+    finding
+}

@@ -1,0 +1,87 @@
+//! KL602, KL612, KL801: variables that confluentinc/confluent-local reads in another way than Confluent's other images.
+//!
+//! Source: `local/include/etc/confluent/docker` in confluentinc/kafka-images; `ub.go` in confluentinc/common-docker.
+
+use super::node_settings::{is_blank, is_partly_known};
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneNode, Sink};
+use knowledge::image::Family;
+use knowledge::kafka::address;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let is_vendors = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
+    if node.image.family == Family::ConfluentLocal && is_vendors {
+        out.extend([jmx_port(cx, node), two_options(node), rest_proxy(cx, node)].into_iter().flatten());
+    }
+}
+
+/// The start script has no part for JMX.
+fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    let (name, port) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
+    let message = format!("{} has no effect: confluent-local reads JMX_PORT", name.as_str());
+    let port = port.as_str().trim();
+    let is_used = cx.model.projects.get(node.service?.project)?.services.iter().any(|service| {
+        let others = service.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
+        let texts = others.filter_map(|v| v.value.as_ref()).chain(service.words());
+        texts.chain(service.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
+    });
+    Some(
+        Diagnostic::at(Code::KL602, name.slice(), message)
+            .severity(if is_used { Severity::Warning } else { Severity::Info })
+            .label("read by Confluent's other images")
+            .help("Kafka opens no port for JMX. Rename the variable to JMX_PORT.")
+            .key(name.as_str()),
+    )
+}
+
+/// Up to 8.0, the script that waits for Kafka passes the whole value to Java as one option.
+fn two_options(node: &Node) -> Option<Diagnostic> {
+    let (name, value) = node.variable("KAFKA_OPTS")?;
+    let several = value.known()?.split_whitespace().filter(|word| word.starts_with('-')).count() > 1;
+    if !several || !node.versions.within(VersionSet::before((4, 1, 0))) {
+        return None;
+    }
+    let message =
+        format!("confluent-local takes the options in {} of {} for a single one", name.as_str(), node.name);
+    Some(
+        Diagnostic::at(Code::KL612, value.slice(), message)
+            .label("several options")
+            .severity(Severity::Warning)
+            .help(
+                "The script that waits for Kafka fails, for example with \"Invalid maximum heap size\". Put the heap into KAFKA_HEAP_OPTS, and \
+                 other options into JAVA_TOOL_OPTIONS.",
+            )
+            .key(name.as_str()),
+    )
+}
+
+/// The REST proxy in the same container asks localhost:29092, unless it is told otherwise.
+fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    const NAME: &str = "KAFKA_REST_BOOTSTRAP_SERVERS";
+    let (name, value) = node.variable("KAFKA_LISTENERS").filter(|(_, value)| !is_blank(value))?;
+    let (_, listeners) = node.listeners()?;
+    let is_known = !is_partly_known(value) && !listeners.incomplete;
+    let answers = listeners.iter().any(|l| {
+        let host = l.host.known().unwrap_or("");
+        l.port() == Some(29092) && (address::is_wildcard(host) || address::is_loopback(host))
+    });
+    // Otherwise, nobody seems to use the proxy.
+    let is_used = cx.service_of(node).is_some_and(|s| s.ports.iter().any(|p| p.target.covers(8082)));
+    if !is_known || !is_used || answers || node.variable(NAME).is_some() {
+        return None;
+    }
+    let message =
+        format!("the REST proxy in {} asks localhost:29092, where Kafka no longer listens", node.name);
+    Some(
+        Diagnostic::at(Code::KL801, name.slice(), message)
+            .label("replaces the image's own listeners")
+            .help(format!(
+                "confluent-local also starts a REST proxy. Set {NAME} to the address of one of these listeners, or keep a listener at port 29092."
+            ))
+            .severity(Severity::Warning)
+            .key(NAME),
+    )
+}

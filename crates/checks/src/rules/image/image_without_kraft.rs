@@ -1,0 +1,77 @@
+//! KL605: an image without KRaft mode, or with KRaft mode switched off.
+
+use super::node_settings::has;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneNode, Sink};
+use knowledge::image::Family;
+use knowledge::image::reference::Reference;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(entry) = node.entry.as_deref() else { return };
+    let Some(roles) = node.settings.get("process.roles").filter(|_| has(node, "process.roles")) else {
+        return;
+    };
+    let Some(image) = cx.image_of(node).filter(|_| entry.pristine && entry.complete) else { return };
+    if has(node, "zookeeper.connect") {
+        return;
+    }
+    let reference = Reference::parse(image.as_str());
+    let Some((what, help, severity)) = judge(node, &reference) else { return };
+    out.push(finding(node, roles, what, help, severity, image));
+}
+
+type Judgement = (&'static str, &'static str, Severity);
+
+fn judge(node: &Node, reference: &Reference<'_>) -> Option<Judgement> {
+    let numbers = reference.numbers();
+    match node.image.family {
+        Family::Wurstmeister => Some((
+            "wurstmeister/kafka does not support KRaft mode",
+            "Its script stops with \"missing mandatory config: KAFKA_ZOOKEEPER_CONNECT\". The image is no longer maintained; its \
+             last release has Kafka 2.8.1. Use apache/kafka.",
+            Severity::Error,
+        )),
+        Family::Confluent | Family::ConfluentServer => {
+            let old = node.is_early() || node.versions.within(VersionSet::before((3, 4, 0)));
+            old.then_some((
+                "Confluent images before 7.4 only start in ZooKeeper mode",
+                "The image's script stops with \"KAFKA_ZOOKEEPER_CONNECT is required.\" Use 7.4 or later, and set CLUSTER_ID: \
+                 these images require it in KRaft mode.",
+                Severity::Error,
+            ))
+        }
+        Family::Bitnami => {
+            let switched = node.variable("KAFKA_ENABLE_KRAFT");
+            let opt_in =
+                matches!(numbers.as_slice(), [2, ..] | [3, 0 | 1, ..] | [3, 2, 0..=2] | [3, 3, 0 | 1]);
+            let revision = matches!(numbers.as_slice(), [_, _, _]);
+            (opt_in && revision && switched.is_none()).then_some((
+                "this Bitnami image starts in ZooKeeper mode because KAFKA_ENABLE_KRAFT is not set",
+                "The image sets zookeeper.connect itself and does not format the storage. Use a newer one, such as \
+                 bitnamilegacy/kafka:3.9.0. To keep an image from 3.1 on, set KAFKA_ENABLE_KRAFT=yes and KAFKA_BROKER_ID.",
+                Severity::Warning,
+            ))
+        }
+        _ => None,
+    }
+}
+
+fn finding(
+    node: &Node,
+    roles: &Setting,
+    what: &str,
+    help: &'static str,
+    severity: Severity,
+    image: &reading::text::Text,
+) -> Diagnostic {
+    Diagnostic::at(Code::KL605, image.slice(), format!("{what}, so {} does not start", node.name))
+        .label("no KRaft mode in this image")
+        .related_text(&roles.value, "KRaft mode is requested here")
+        .help(help)
+        .severity(severity)
+        .key("process.roles")
+}

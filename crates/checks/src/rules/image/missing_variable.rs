@@ -1,0 +1,244 @@
+//! KL603: a variable that the image's entrypoint requires.
+
+use super::node_settings::{has, is_blank};
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::{OneNode, Sink, join_names, refusal};
+use knowledge::image::Family;
+use knowledge::image::demand::{Demand, When};
+use knowledge::kafka::version::VersionSet;
+use model::{Entry, Node};
+use reading::source::Span;
+use reading::text::Text;
+
+/// What Confluent's images need in KRaft mode.
+const KRAFT: &str = "KAFKA_PROCESS_ROLES, KAFKA_NODE_ID, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_CONTROLLER_LISTENER_NAMES, \
+                     KAFKA_LISTENERS and CLUSTER_ID";
+
+type Why = Option<(Span, &'static str)>;
+
+struct Missing<'d> {
+    demands: Vec<&'d Demand>,
+    why: Why,
+    versions: VersionSet,
+}
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    out.extend(program_logs(cx, node));
+    let Some(entry) = node.entry.as_deref() else { return };
+    if !entry.pristine || !entry.complete {
+        return;
+    }
+    let bitnami = node.image.family == Family::Bitnami;
+    // Its scripts skip all checks when a server.properties is mounted.
+    if bitnami && entry.file.is_some() {
+        return;
+    }
+    if bitnami && cx.service_of(node).and_then(|s| s.image.as_ref()).is_some_and(is_first_revision) {
+        return;
+    }
+    // Variables that are required for the same reason share one finding.
+    let mut told: Vec<Missing<'_>> = Vec::new();
+    for demand in node.image.family.demands() {
+        let versions = demand.versions();
+        if !node.versions.meets(versions) || is_given(node, entry, demand) {
+            continue;
+        }
+        let Some(why) = applies(node, demand.when) else { continue };
+        match told.iter_mut().find(|m| m.why.is_some() && m.why == why && m.versions == versions) {
+            Some(missing) => missing.demands.push(demand),
+            None => told.push(Missing { demands: vec![demand], why, versions }),
+        }
+    }
+    for missing in &told {
+        let found = refusal(node, missing.versions, RefusedBy::Image, finding(node, missing));
+        out.extend(found);
+    }
+}
+
+/// The first revisions of 3.5.1 still had defaults for all variables (bitnami/containers#43120).
+fn is_first_revision(image: &Text) -> bool {
+    let revision = image.as_str().split_once(":3.5.1-debian-11-r").map(|(_, revision)| revision);
+    revision.is_some_and(|r| r.len() == 1 && r < "7")
+}
+
+/// Strimzi's image leaves the folder for the logs of the program at `/opt/kafka/logs`, where its user may not write
+/// (strimzi-kafka-operator `docker-images`, apache/kafka `bin/kafka-run-class.sh`).
+fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    let service = cx.service_of(node).filter(|s| s.build.is_none() && s.user.is_none())?;
+    let image = service.image.as_ref()?;
+    if node.image.family != Family::FileOnly || !image.as_str().contains("strimzi/kafka") {
+        return None;
+    }
+    let sets =
+        |text: &str| ["LOG_DIR", "KAFKA_GC_LOG_OPTS", "EXTRA_ARGS"].iter().any(|name| text.contains(name));
+    let words = [&service.command, &service.entrypoint].into_iter().flatten().flat_map(|w| &w.words);
+    let is_set = service.environment.iter().any(|v| sets(v.name.as_str()))
+        || words.into_iter().any(|w| sets(w.as_str()))
+        || service.environment_incomplete.is_some()
+        || service.mounts.iter().any(|m| m.target.as_str().starts_with("/opt/kafka"));
+    if is_set {
+        return None;
+    }
+    let message = format!("{} may not write its own log files, because LOG_DIR is not set", node.name);
+    Some(
+        Diagnostic::at(Code::KL603, image.slice(), message)
+            .label("the user of this image may not write to /opt/kafka/logs")
+            .help("Java stops with \"Invalid -Xlog option\", so Kafka never runs. Set LOG_DIR: /tmp/logs.")
+            .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
+            .severity(Severity::Warning)
+            .key("LOG_DIR"),
+    )
+}
+
+fn is_given(node: &Node, entry: &Entry, demand: &Demand) -> bool {
+    let given = |name: &str| match node.variable(name) {
+        // Confluent's newer tool only checks that the variable exists. For apache/kafka, this is not certain.
+        Some((_, value)) => {
+            !is_blank(value)
+                || node.image.family != Family::Bitnami && node.versions.meets(VersionSet::since((4, 1, 0)))
+        }
+        None => false,
+    };
+    let from_file =
+        |name: &str| entry.rest.iter().any(|v| v.name.as_str().strip_suffix("_FILE") == Some(name));
+    std::iter::once(&demand.variable).chain(demand.others).any(|name| given(name) || from_file(name))
+}
+
+/// Where the condition is met, and why the variable is required.
+fn applies(node: &Node, when: When) -> Option<Why> {
+    let roles = || node.settings.get("process.roles").filter(|s| !is_blank(&s.value));
+    let advertised = || node.variable("KAFKA_ADVERTISED_LISTENERS");
+    match when {
+        When::Always => Some(None),
+        When::Roles => roles().map(|s| Some((s.value.span(), "KRaft mode is selected here"))),
+        When::Controller => {
+            let roles = roles().filter(|s| s.value.as_str().contains("controller"))?;
+            Some(Some((roles.value.span(), "this node is a controller")))
+        }
+        When::NotController => {
+            let roles = roles()?.value.known().filter(|r| *r != "controller")?;
+            (roles.contains("broker") || has(node, "listeners")).then_some(None)
+        }
+        When::Ssl => {
+            let (_, value) = advertised().filter(|(_, v)| v.as_str().contains("SSL://"))?;
+            Some(Some((value.span(), "a listener with SSL is advertised")))
+        }
+        When::SslClients => {
+            let (_, value) = advertised().filter(|(_, v)| v.as_str().contains("SSL://"))?;
+            let (_, auth) = node.variable("KAFKA_SSL_CLIENT_AUTH")?;
+            let asks = auth.as_str().contains("required") || auth.as_str().contains("requested");
+            asks.then_some(Some((value.span(), "a listener with SSL is advertised")))
+        }
+        When::ControllerSsl => {
+            let (_, map) = node.variable("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP")?;
+            let is_secured =
+                ["CONTROLLER:SSL", "CONTROLLER:SASL_SSL"].iter().any(|entry| map.as_str().contains(entry));
+            let is_told = advertised().is_some_and(|(_, v)| v.as_str().contains("SSL://"));
+            (is_secured && !is_told && roles().is_some())
+                .then_some(Some((map.span(), "the listener CONTROLLER has TLS")))
+        }
+        When::Sasl => {
+            let (_, value) = advertised()?;
+            // The script's pattern: SASL_, and :// anywhere after it.
+            let sasl = value.as_str().split_once("SASL_").is_some_and(|(_, rest)| rest.contains("://"));
+            sasl.then_some(Some((value.span(), "a listener with SASL is advertised")))
+        }
+    }
+}
+
+fn finding(node: &Node, missing: &Missing<'_>) -> Diagnostic {
+    let names: Vec<&str> = missing.demands.iter().map(|d| d.variable).collect();
+    let image = node.image.family.title();
+    let listed = join_names(&names);
+    let are = if names.len() == 1 { "is" } else { "are" };
+    let zookeeper = |demand: &Demand| {
+        let is_lost = demand.key == "process.roles" && demand.others.iter().all(|o| !o.contains("ZOOKEEPER"));
+        node.settings.get("zookeeper.connect").filter(|_| is_lost)
+    };
+    let message = match missing.demands.iter().find_map(|demand| zookeeper(demand)) {
+        Some(_) => format!(
+            "{} is set up for ZooKeeper, but from Kafka 4.0 on, {image} needs {listed} to start",
+            node.name
+        ),
+        None => format!("{} has no value for {listed}, which {image} needs to start", node.name),
+    };
+    let mut finding =
+        Diagnostic::new(Code::KL603, node.anchor, message).label(format!("{listed} {are} not set"));
+    for demand in &missing.demands {
+        let help = match zookeeper(demand) {
+            Some(_) => no_zookeeper(node.image.family),
+            _ if demand.key == "process.roles" && has_no_mode(node) => choose_mode(node),
+            _ => help(demand).to_owned(),
+        };
+        finding = finding.help(help).key(demand.key);
+        if let Some((given, _)) = node.variable(demand.variable) {
+            finding = finding.related(given.span(), "set, but empty");
+        }
+    }
+    if let Some((span, what)) = missing.why {
+        finding = finding.related(span, what);
+    }
+    finding
+}
+
+/// Confluent's image without any setting of KRaft mode, where the roles alone would not be enough.
+fn has_no_mode(node: &Node) -> bool {
+    matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+        && ["node.id", "controller.quorum.voters", "controller.listener.names"]
+            .iter()
+            .all(|key| !has(node, key))
+}
+
+fn choose_mode(node: &Node) -> String {
+    let zookeeper = match node.versions.within(VersionSet::before((4, 0, 0))) {
+        true => " For ZooKeeper mode, set KAFKA_ZOOKEEPER_CONNECT instead.",
+        false => "",
+    };
+    format!("The image has no default configuration, so its script stops. Set {KRAFT}.{zookeeper}")
+}
+
+/// For a ZooKeeper-mode broker on an image that only has KRaft mode.
+fn no_zookeeper(family: Family) -> String {
+    if family == Family::Bitnami {
+        "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, such as bitnamilegacy/kafka:3.9.0. If the broker has data, migrate it to KRaft with \
+             that image before you upgrade. Otherwise you can replace KAFKA_CFG_ZOOKEEPER_CONNECT with the settings of KRaft mode: KAFKA_CFG_PROCESS_ROLES, KAFKA_CFG_NODE_ID, \
+         KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES and KAFKA_CFG_LISTENERS.".to_owned()
+    } else {
+        format!(
+            "This image has Kafka 4, which no longer has a ZooKeeper mode. Use an older image, up to 7.9. If the broker has data, migrate it to KRaft with \
+             7.9 before you upgrade. Otherwise you can replace KAFKA_ZOOKEEPER_CONNECT with the settings of KRaft mode: {KRAFT}."
+        )
+    }
+}
+
+fn help(demand: &Demand) -> &'static str {
+    match demand.when {
+        _ if demand.variable == "KAFKA_LISTENERS" => {
+            "From 8.1 on, the image derives an invalid value from KAFKA_ADVERTISED_LISTENERS, and Kafka does not start. Set \
+             KAFKA_LISTENERS with an entry for each advertised listener (PLAINTEXT://:9092); a node that is also a controller needs \
+             its controller listener there too (CONTROLLER://:9093)."
+        }
+        _ if demand.variable == "KAFKA_CFG_PROCESS_ROLES" => {
+            "The image's script stops without it. Set it to controller,broker for a node that is both. The node also needs \
+             KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES and KAFKA_CFG_LISTENERS."
+        }
+        _ if demand.variable.ends_with("_CONTROLLER_QUORUM_VOTERS") => {
+            "The image's script stops without it. Set it to the id, host and controller port of each controller, such as 1@kafka:9093."
+        }
+        When::Ssl | When::SslClients => {
+            "The image's script sees SSL:// in KAFKA_ADVERTISED_LISTENERS and stops without these variables, even if you set ssl.… \
+             yourself. Set each to the name of a file in /etc/kafka/secrets."
+        }
+        When::ControllerSsl => {
+            "The image's script sees that CONTROLLER has TLS and stops without these variables, even if you set ssl.… yourself. Set each \
+             to the name of a file in /etc/kafka/secrets."
+        }
+        When::Sasl => {
+            "The image's script sees SASL_ in KAFKA_ADVERTISED_LISTENERS and stops without KAFKA_OPTS. Set it to \
+             -Djava.security.auth.login.config=FILE. If the credentials come from elsewhere, set a harmless JVM option, such as \
+             -Djava.awt.headless=true."
+        }
+        _ => "The image's script checks this variable before it starts Kafka, and stops without it. Set it.",
+    }
+}

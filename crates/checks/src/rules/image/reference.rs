@@ -1,0 +1,163 @@
+//! KL606, KL607, KL613: the image that a node or a program beside it names.
+
+use reading::hash::HashMap;
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::storage::keeper;
+use crate::rules::{OneProject, Sink};
+use knowledge::image::reference::Reference;
+use knowledge::image::{self, Family};
+use model::Node;
+use reading::text::{HOLE, Holes as _, Text};
+
+pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+    // Each image of a project gets one finding per rule.
+    let mut told: HashMap<(Code, &str), usize> = HashMap::default();
+    let pulled = cx.project.services.iter().filter(|service| service.build.is_none());
+    out.extend(pulled.filter_map(|service| withdrawn(service.image.as_ref()?)));
+    for node in cx.model.nodes_of(cx.at) {
+        if let Some(built) = &node.built {
+            let base = Reference::parse(built.base.as_str());
+            let family = image::recognise(&built.base, &cx.settings.images).family;
+            if let Some(mut finding) = unavailable(node, family, &built.base, &base) {
+                cx.about(node, &mut finding);
+                out.push(finding);
+                continue;
+            }
+        }
+        let Some(text) = cx.image_of(node) else { continue };
+        let built = cx.service_of(node).is_some_and(|s| s.build.is_some());
+        let reference = Reference::parse(text.as_str());
+        if built || !node.image.family.is_kafka() {
+            continue;
+        }
+        // An image that cannot be pulled needs another name anyway, so its missing version does not matter.
+        let pulled =
+            unavailable(node, node.image.family, text, &reference).or_else(|| unpinned(text, &reference));
+        // Only the image's own script writes the wrong id, and only a volume carries it to another release.
+        let is_kept = || cx.service_of(node).is_some_and(|service| keeper::may_keep_data(node, service));
+        let broken = broken(text, &reference)
+            .filter(|_| node.entry.is_some() && (is_kept() || is_among_others(cx, node)));
+        for finding in [pulled, broken] {
+            let Some(mut finding) = finding else { continue };
+            cx.about(node, &mut finding);
+            let place = (finding.code, text.as_str());
+            match told.get(&place).and_then(|i| out.get_mut(*i)) {
+                Some(known) => *known = known.clone().related(text.span(), "and here").node(&node.name),
+                None => {
+                    told.insert(place, out.len());
+                    out.push(finding);
+                }
+            }
+        }
+    }
+}
+
+/// Does another node of the cluster run another release, which has the right cluster id?
+fn is_among_others(cx: &OneProject<'_>, node: &Node) -> bool {
+    let own = cx.cluster_of(node);
+    let mut others = cx.model.nodes.iter().filter(|n| own.is_some() && cx.cluster_of(n) == own);
+    others.any(|n| n.image.tagged && !n.versions.meets(node.versions))
+}
+
+fn unpinned(text: &Text, reference: &Reference<'_>) -> Option<Diagnostic> {
+    if reference.digest || text.as_str().has_hole() {
+        return None;
+    }
+    let what = match reference.tag {
+        None => format!("{} has no version, so the newest one runs", text.as_str()),
+        Some("latest") => format!("{} can be a different version at every pull", text.as_str()),
+        _ => return None,
+    };
+    Some(
+        Diagnostic::at(Code::KL607, text.slice(), what)
+            .label("no version")
+            .help(
+                "Nodes that pull at different times run different releases, and a new major release can drop settings. Put the version \
+                 that you run now into the tag.",
+            ),
+    )
+}
+
+/// The last release in `bitnamilegacy/kafka`.
+const LAST_OF_BITNAMI: &str = "4.0.0";
+
+/// The last one there that has a ZooKeeper mode.
+const LAST_WITH_ZOOKEEPER: &str = "3.9.0";
+
+fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'_>) -> Option<Diagnostic> {
+    let tag = reference.tag.filter(|t| !t.is_empty() && !t.has_hole());
+    if !reference.is_of_docker_hub() || reference.digest || text.as_str().starts_with(HOLE) {
+        return None;
+    }
+    let numbers = reference.numbers();
+    let before = |first: [u32; 2]| numbers.len() >= 2 && numbers.get(..2).is_some_and(|n| n < &first[..]);
+    let (message, help) = match (family, reference.space, reference.name) {
+        (Family::Apache, "apache", "kafka") if before([3, 7]) => (
+            format!("{} does not exist: the first apache/kafka image is 3.7.0", text.as_str()),
+            "Use 3.7.1 or later. For an older Kafka there are confluentinc/cp-kafka (7.6 has Kafka 3.6) and bitnamilegacy/kafka.".to_owned(),
+        ),
+        (Family::ApacheNative, "apache", "kafka-native") if before([3, 8]) => (
+            format!("{} does not exist: the first apache/kafka-native image is 3.8.0", text.as_str()),
+            "Use 3.8.0 or later, or apache/kafka.".to_owned(),
+        ),
+        (_, "apache", "kafka" | "kafka-native") | (_, "confluentinc", "cp-kafka" | "cp-server")
+            if numbers.len() == 2 && tag.is_some_and(|tag| tag.bytes().all(|b| b.is_ascii_digit() || b == b'.')) =>
+        {
+            (
+                format!("{} does not exist: the tags of this image have three numbers", text.as_str()),
+                format!("Docker says `manifest unknown`. Name a whole release, such as {}.0.", text.as_str()),
+            )
+        }
+        (Family::Bitnami, "bitnami", "kafka") if !numbers.is_empty() || matches!(reference.tag, None | Some("latest")) => {
+            let is_newer = numbers.get(..2).is_some_and(|n| n > &[4, 0][..]);
+            let last = tag.filter(|t| *t != "latest" && !is_newer).unwrap_or(match node.settings.get("zookeeper.connect") {
+                Some(_) => LAST_WITH_ZOOKEEPER,
+                None => LAST_OF_BITNAMI,
+            });
+            (
+                format!("{} can no longer be pulled: Bitnami removed its free Kafka images in 2025", text.as_str()),
+                format!(
+                    "The old images are still available as bitnamilegacy/kafka:{last}, but get no more fixes. To get updates, move to \
+                     apache/kafka or confluentinc/cp-kafka, where the prefix of the variables is KAFKA_, not KAFKA_CFG_. \
+             There, set KAFKA_LOG_DIRS to a folder on a volume. If the node has data, first follow the steps in `kraftlint explain KL606`."
+                ),
+            )
+        }
+        _ => return None,
+    };
+    Some(Diagnostic::at(Code::KL606, text.slice(), message).label("cannot be pulled").help(help))
+}
+
+/// Bitnami's images of programs beside Kafka.
+fn withdrawn(text: &Text) -> Option<Diagnostic> {
+    let reference = Reference::parse(text.known().filter(|image| image.contains("bitnami/"))?);
+    let instead = match reference.name {
+        "kafka-exporter" => "bitnami/kafka-exporter-archived",
+        "schema-registry" => "bitnamilegacy/schema-registry",
+        _ => return None,
+    };
+    let message = format!("{} can no longer be pulled: Bitnami removed it in 2025", text.as_str());
+    let finding = Diagnostic::at(Code::KL606, text.slice(), message)
+        .label("cannot be pulled")
+        .help(format!("The old images are still available as {instead}, but get no more fixes."));
+    (reference.is_of_docker_hub() && !reference.digest).then_some(finding)
+}
+
+fn broken(text: &Text, reference: &Reference<'_>) -> Option<Diagnostic> {
+    // 3.7.0 without and with a suffix; 3.7.1 has the fix.
+    let hit = reference.space == "apache" && reference.name == "kafka" && reference.numbers() == [3, 7, 0];
+    hit.then(|| {
+        Diagnostic::at(
+            Code::KL613,
+            text.slice(),
+            "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)",
+        )
+        .label("use 3.7.1 or later")
+        .help(
+            "It stores Some(ID) instead of ID, so any other release stops with \"Invalid cluster.id\", also after an upgrade. Use \
+             3.7.1 or later. For storage that is already formatted, set CLUSTER_ID to the exact cluster.id from meta.properties, \
+             with Some( and ).",
+        )
+    })
+}

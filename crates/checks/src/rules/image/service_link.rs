@@ -1,0 +1,31 @@
+//! KL612 in Kubernetes: a Service whose name becomes a variable that an image refuses.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::image::reference::Reference;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for link in &cx.model.service_links {
+        let (variable, service) = (&link.variable, link.service.as_str());
+        let image = Reference::parse(link.image.as_str()).name;
+        let why = match link.is_port {
+            true => format!(
+                "It expects its port in {variable}, but Kubernetes sets that to an address, `tcp://…`, because of the name."
+            ),
+            false => format!(
+                "Its script refuses {variable}, which Kubernetes sets because of that name, and stops."
+            ),
+        };
+        out.push(
+            Diagnostic::at(
+                Code::KL612,
+                link.service.slice(),
+                format!("{image} does not start if a Service is called {service}"),
+            )
+            .label(format!("becomes {variable} in every pod"))
+            .related_text(&link.image, if link.is_port { "its port" } else { "this image refuses the variable" })
+            .help(format!("{why} Set enableServiceLinks: false in the spec of the pod, or give the Service another name."))
+            .key(variable.as_str()),
+        );
+    }
+}

@@ -1,0 +1,234 @@
+//! KL601: a variable with the prefix of another image, or spelt differently.
+
+use super::node_settings::{has, is_blank, lacking};
+use crate::diagnostic::{Code, Diagnostic, Effect, Fix, RefusedBy, Safety, Severity};
+use crate::rules::{OneNode, Sink, join_names};
+use knowledge::image::{Family, variable};
+use knowledge::kafka::catalog::{self, Scope};
+use knowledge::kafka::version::VersionSet;
+use knowledge::spelling::is_slip;
+use model::{Entry, Node};
+use reading::container::Variable;
+use reading::text::Text;
+
+/// A variable that does not become the setting that its name suggests.
+struct Lost<'m> {
+    name: &'m Text,
+    value: &'m Text,
+    key: String,
+    /// Its name for this image.
+    right: String,
+}
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(entry) = node.entry.as_deref() else { return };
+    if node.image.family == Family::Bitnami && entry.pristine && !node.image.early {
+        out.extend(entry.rest.iter().filter_map(|variable| near_own(cx, variable)));
+    }
+    let lost = match node.image.family {
+        Family::Bitnami if entry.file.is_none() => plain(node, entry),
+        Family::Apache
+        | Family::ApacheNative
+        | Family::Confluent
+        | Family::ConfluentServer
+        | Family::ConfluentLocal
+        | Family::Wurstmeister
+        | Family::Debezium => configured(node),
+        _ => return,
+    };
+    let lost = if lost.is_empty() { misspelt(node, entry) } else { lost };
+    if lost.is_empty() {
+        return;
+    }
+    let fatal = fatal(node, entry);
+    let rank = |l: &Lost<'_>| fatal.iter().position(|k| *k == l.key).unwrap_or(fatal.len());
+    let mut lost = lost;
+    // The keys that the node needs come first.
+    lost.sort_by_key(rank);
+    let needed: Vec<&str> = lost.iter().map(|l| l.key.as_str()).filter(|k| fatal.contains(k)).collect();
+    out.extend(finding(node, &lost, &needed));
+}
+
+/// A typo in one of the variables that only Bitnami's scripts read (`kafka-env.sh`).
+fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Diagnostic> {
+    const OWN: [&str; 11] = [
+        "KAFKA_CLIENT_USERS",
+        "KAFKA_CLIENT_PASSWORDS",
+        "KAFKA_CLIENT_LISTENER_NAME",
+        "KAFKA_INTER_BROKER_USER",
+        "KAFKA_INTER_BROKER_PASSWORD",
+        "KAFKA_CONTROLLER_USER",
+        "KAFKA_CONTROLLER_PASSWORD",
+        "KAFKA_CERTIFICATE_PASSWORD",
+        "KAFKA_TLS_CLIENT_AUTH",
+        "KAFKA_INITIAL_CONTROLLERS",
+        "KAFKA_KRAFT_CLUSTER_ID",
+    ];
+    let name = variable.name.as_str();
+    // An env file may have variables for other programs.
+    let plain = Some(name.replacen("_CFG_", "_", 1))
+        .filter(|_| !variable.from_file && !OWN.contains(&name.trim()))?;
+    let right = OWN.into_iter().find(|own| is_slip(&plain, own) && cx.node.variable(own).is_none())?;
+    // A command or a health check may use it.
+    if cx.is_mentioned_near(cx.node, &[&format!("$${name}"), &format!("$${{{name}}}")]) {
+        return None;
+    }
+    let finding = Diagnostic::at(
+        Code::KL601,
+        variable.name.slice(),
+        format!("the Bitnami image reads {right}, not {name}"),
+    )
+    .label(format!("should be {right}"))
+    .help("The image silently ignores this variable, and uses its default instead. Correct the name.")
+    .key(name);
+    let edits = Vec::from_iter(variable.name.edit(0..name.len(), right));
+    Some(if edits.is_empty() {
+        finding
+    } else {
+        finding.fix(Fix { safety: Safety::Unsafe, message: format!("rename it to {right}"), edits })
+    })
+}
+
+/// `KAFKA_CFG_…` on another image, which turns it into `cfg.…`.
+fn configured(node: &Node) -> Vec<Lost<'_>> {
+    let cfg =
+        node.settings.iter().filter(|s| s.mapped.is_some() && s.name.as_str().starts_with("KAFKA_CFG_"));
+    cfg.filter_map(|setting| {
+        let right = format!("KAFKA_{}", setting.name.as_str().strip_prefix("KAFKA_CFG_")?);
+        lost(node, &setting.name, &setting.value, right)
+    })
+    .collect()
+}
+
+/// `KAFKA_…` that Bitnami's scripts ignore. Their own image variables are not Kafka keys, so [`lost`] leaves them out.
+fn plain<'m>(node: &'m Node, entry: &'m Entry) -> Vec<Lost<'m>> {
+    // The scripts copy these to KAFKA_CFG_… too; the last one from 4.1 on.
+    const COPIED: [&str; 2] = ["AUTO_CREATE_TOPICS_ENABLE", "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"];
+    let plain = entry.rest.iter().filter_map(|v| {
+        let name = v.name.as_str().strip_prefix("KAFKA_").filter(|n| !n.starts_with("CFG_"))?;
+        let value = v.value.as_ref().filter(|_| !COPIED.contains(&name))?;
+        lost(node, &v.name, value, format!("KAFKA_CFG_{name}"))
+    });
+    plain.collect()
+}
+
+/// `kafka_cfg_listeners`, `KAFKA_CFG_NODE.ID`: the images only know names in capitals with underscores.
+fn misspelt<'m>(node: &'m Node, entry: &'m Entry) -> Vec<Lost<'m>> {
+    let start = if node.image.family == Family::Bitnami { "KAFKA_CFG_" } else { "KAFKA_" };
+    let lost = entry.rest.iter().filter_map(|v| {
+        let right = v.name.as_str().to_ascii_uppercase().replace(['.', '-'], "_");
+        let is_other = right != v.name.as_str() && right.starts_with(start);
+        lost(node, &v.name, v.value.as_ref().filter(|_| is_other)?, right)
+    });
+    lost.collect()
+}
+
+/// A variable whose name stands for a Kafka key, unless the right variable has the same value.
+fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Option<Lost<'m>> {
+    let family = if right.starts_with("KAFKA_CFG_") { Family::Bitnami } else { Family::Apache };
+    let key = variable::property(family, &right, node.versions)?;
+    let known =
+        !catalog::defs(Scope::Server, &key).is_empty() || catalog::strip_listener_prefix(&key).is_some();
+    let twin = node.settings.get(&key).is_some_and(|s| s.value.as_str() == value.as_str());
+    (known && !twin && !is_blank(value)).then_some(Lost { name, value, key, right })
+}
+
+/// The keys without which this node certainly does not start.
+fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
+    let sure = entry.pristine && entry.complete && !has(node, "zookeeper.connect");
+    match node.image.family {
+        Family::Apache | Family::ApacheNative | Family::Confluent | Family::ConfluentServer
+            if sure && node.incomplete.is_none() =>
+        {
+            lacking(node)
+        }
+        // Its scripts copy the others that the node needs.
+        Family::Bitnami
+            if sure && node.versions.within(VersionSet::since((3, 6, 0))) && node.is_controller() =>
+        {
+            lacking(node).into_iter().filter(|k| *k == "controller.listener.names").collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Diagnostic> {
+    let (first, more) = lost.split_first()?;
+    let image = node.image.family.title();
+    let name = first.name.as_str();
+    let is_misspelt = name.contains(|c: char| c.is_ascii_lowercase() || matches!(c, '.' | '-'));
+    let what = match more.len() {
+        0 => format!("{image} reads {}, not {name}", first.right),
+        n => {
+            let how = if is_misspelt { "spelt like this" } else { "with the wrong prefix" };
+            format!("{image} reads {}, not {name} (and {n} more {how})", first.right)
+        }
+    };
+    let message = if needed.is_empty() {
+        what
+    } else {
+        format!("{what}; without {} the node does not start", join_names(needed))
+    };
+    let mut finding = Diagnostic::at(Code::KL601, first.name.slice(), message)
+        .label(format!("should be {}", first.right))
+        .help(if is_misspelt {
+            "The image only reads variables in capitals and with underscores, and silently ignores all others. Correct the name."
+        } else {
+            help(node.image.family)
+        });
+    if let Some(key) = needed.first() {
+        let confluent = matches!(node.image.family, Family::Confluent | Family::ConfluentServer);
+        let image = node.image.family == Family::Bitnami || confluent && *key == "process.roles";
+        let by = if image { RefusedBy::Image } else { RefusedBy::Config };
+        finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
+    }
+    // The node has these values anyway.
+    if lost
+        .iter()
+        .all(|l| l.value.known().is_some_and(|value| node.lookup(&l.key).known() == Some(value.trim())))
+    {
+        finding = finding.severity(Severity::Info);
+    }
+    for lost in lost {
+        finding = finding.key(lost.key.as_str());
+    }
+    for lost in more.iter().take(6) {
+        finding = finding.related(lost.name.span(), "not used either");
+    }
+    for lost in lost.iter().take(6) {
+        if let Some(set) = node.settings.get(&lost.key).filter(|s| s.value.span() != lost.value.span()) {
+            finding = finding.related_text(&set.value, "the value that the node uses");
+        }
+    }
+    Some(with_fix(finding, lost))
+}
+
+/// Adds a fix that renames the variables, if all of their names can be edited.
+fn with_fix(finding: Diagnostic, lost: &[Lost<'_>]) -> Diagnostic {
+    let edits: Option<Vec<_>> =
+        lost.iter().map(|l| l.name.known().and_then(|name| l.name.edit(0..name.len(), &l.right))).collect();
+    match edits {
+        Some(edits) => {
+            let message = match lost {
+                [one] => format!("rename it to {}", one.right),
+                all => format!("rename all {}", all.len()),
+            };
+            finding.fix(Fix { safety: Safety::Unsafe, message, edits })
+        }
+        None => finding,
+    }
+}
+
+fn help(family: Family) -> &'static str {
+    match family {
+        Family::Bitnami => {
+            "The Bitnami image turns KAFKA_CFG_… into settings. It also knows a fixed list of KAFKA_… variables, and silently ignores \
+             all others. Change the prefix to KAFKA_CFG_."
+        }
+        _ => {
+            "KAFKA_CFG_ is the prefix of the Bitnami image. Other images turn it into a setting cfg.…, which Kafka silently \
+             ignores. Remove CFG_ from the name."
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! The parts of a finding about a key: its place, its name in the text, and the edit that renames it.
+
+use super::owner::Owner;
+use crate::diagnostic::Diagnostic;
+use knowledge::image::{Family, variable};
+use knowledge::kafka::catalog;
+use knowledge::kafka::setting::Setting;
+use reading::text::Edit;
+
+/// A finding about a setting's key.
+pub(super) fn at(code: crate::diagnostic::Code, setting: &Setting, message: String) -> Diagnostic {
+    Diagnostic::at(code, setting.name.slice(), message).key(setting.key())
+}
+
+/// The key as the file has it. For a variable: its name, then the key.
+pub(super) fn shown(setting: &Setting) -> String {
+    match &setting.mapped {
+        Some(key) => format!("{} ({key})", setting.name.as_str()),
+        None => setting.key().to_owned(),
+    }
+}
+
+/// The edit that gives a setting another key, if there is one: to a property's key, or to a variable's name.
+pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<Edit> {
+    // It would not be read either.
+    let is_overruled = key == "log.dir" && owner.settings.get("log.dirs").is_some();
+    // One letter apart, but either may be meant.
+    let swaps =
+        |from: &str, to: &str| setting.key().split('.').zip(key.split('.')).any(|words| words == (from, to));
+    let is_guess =
+        swaps("ssl", "sasl") || swaps("sasl", "ssl") || !catalog::units::is_stated(setting.key(), key);
+    if owner.settings.get(key).is_some() || is_overruled || is_guess {
+        return None;
+    }
+    let name = &setting.name;
+    match owner.node.filter(|_| setting.mapped.is_some()) {
+        Some(node) => {
+            let names = std::iter::once(name.as_str());
+            let style = variable::style(node.image.family, names).unwrap_or(Family::Apache);
+            let new = variable::variable(style, key, node.versions)?;
+            name.edit(0..name.as_str().len(), &new)
+        }
+        None => name.edit(0..name.as_str().len(), key),
+    }
+}

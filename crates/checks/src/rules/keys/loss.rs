@@ -1,0 +1,125 @@
+//! What it costs that a setting has no effect. If the program does the same without it, the setting is a leftover and only worth a
+//! hint. If a limit, a retention time or a guarantee differs from what the file says, people may rely on it.
+
+use super::owner::Owner;
+use knowledge::kafka::catalog::{self, Nearest, Scope};
+use knowledge::kafka::setting::Setting;
+use model::Node;
+
+/// What the program does instead of what the ignored setting asks for. `None` if that is the same, or unknown.
+pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
+    let wanted = setting.value.known().map(str::trim).filter(|v| !v.is_empty())?;
+    let key = setting.key();
+    if is_guarantee(key, wanted) {
+        return owner.node.map(|_| format!("Only clients that set {key} themselves get this guarantee."));
+    }
+    // A default that is written out asks for nothing special.
+    let is_default =
+        |scope: Scope| catalog::defs(scope, key).iter().any(|def| def.default.value() == Some(wanted));
+    if Scope::ALL.into_iter().any(is_default) {
+        return None;
+    }
+    // A consumer gets every message, whatever this limit is, and it is set in the consumer's own configuration.
+    if key == "max.partition.fetch.bytes" {
+        return None;
+    }
+    let meant = meant(owner, key)?;
+    let actual = actual(owner, meant)?;
+    let differs = match (wanted.parse::<i64>(), actual.parse::<i64>()) {
+        // More than a limit allows will fail; less always fits.
+        (Ok(wanted), Ok(actual)) if is_size(key) => wanted > actual,
+        (Ok(wanted), Ok(actual)) => wanted != actual,
+        // Not a valid number: another rule reports that.
+        (Err(_), Ok(_)) => false,
+        _ => !wanted.eq_ignore_ascii_case(&actual),
+    };
+    differs.then(|| format!("On this {}, {meant} is {actual}.", owner.what))
+}
+
+/// Does anything change because Kafka does not know this key? `near` is the one that was probably meant.
+pub(super) fn by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> bool {
+    // What people rely on, even if it is unclear which key they meant.
+    const RELIED_ON: [&str; 8] =
+        ["retention", "cleanup", "partitions", "dir", "dirs", "listeners", "voters", "acks"];
+    let (key, wanted) = (setting.key(), setting.value.as_str().trim());
+    if wanted.is_empty() {
+        return false;
+    }
+    let exceeds = |limit: Option<u64>| {
+        wanted.parse::<u64>().ok().zip(limit).is_none_or(|(wanted, limit)| wanted > limit)
+    };
+    let limit = || actual(owner, "message.max.bytes")?.parse().ok();
+    let has = |words: &[&str]| key.split('.').any(|word| words.contains(&word));
+    match (owner.node, near.filter(|near| owner.scopes.contains(&near.scope))) {
+        (Some(node), _) if key == "create.topics" => !are_created_anyway(node, wanted),
+        (Some(_), _) if key == "fetch.message.max.bytes" => exceeds(limit()),
+        (Some(node), Some(near)) if is_unused(node, near.key) => false,
+        (_, Some(near)) => actual(owner, near.key).is_none_or(|actual| !actual.eq_ignore_ascii_case(wanted)),
+        // Producers keep their default, whatever the broker accepts.
+        (_, None) if key.ends_with("request.size") => exceeds(Some(1 << 20)),
+        (_, None) if has(&["bytes", "size"]) && has(&["message", "fetch"]) => exceeds(limit()),
+        // One replica is what a cluster has at least.
+        (_, None) if has(&["replication", "replicas", "isr"]) => exceeds(Some(1)),
+        (_, None) => has(&RELIED_ON),
+    }
+}
+
+/// Is it a key for SASL or TLS, which no listener of the node speaks?
+fn is_unused(node: &Node, key: &str) -> bool {
+    let Some((_, part)) =
+        [("sasl.", "SASL"), ("ssl.", "SSL")].into_iter().find(|(start, _)| key.starts_with(start))
+    else {
+        return false;
+    };
+    let lacks_it = |name: &str| node.protocol_of(name).is_some_and(|protocol| !protocol.contains(part));
+    node.listeners()
+        .is_some_and(|(_, all)| !all.incomplete && all.iter().all(|listener| lacks_it(listener.name)))
+        && node.controller_names().is_none_or(|(_, names)| names.iter().all(|name| lacks_it(name.as_str())))
+}
+
+/// Does the broker create these `topics` (`name:partitions:replicas`) in the same way when a client first asks for them?
+fn are_created_anyway(node: &Node, topics: &str) -> bool {
+    let defaults = ["num.partitions", "default.replication.factor", "log.cleanup.policy"];
+    let is_usual = |topic: &str| {
+        topic.split(':').skip(1).zip(defaults).all(|(own, key)| node.lookup(key).known() == Some(own.trim()))
+    };
+    node.lookup("auto.create.topics.enable").known() == Some("true") && topics.split(',').all(is_usual)
+}
+
+/// Is it a guarantee that only a client can give? On a server the setting does nothing.
+fn is_guarantee(key: &str, value: &str) -> bool {
+    matches!(
+        (key, value.to_ascii_lowercase().as_str()),
+        ("acks", "all" | "-1") | ("enable.idempotence", "true") | ("isolation.level", "read_committed")
+    )
+}
+
+fn is_size(key: &str) -> bool {
+    const SIZES: [&str; 4] =
+        ["max.request.size", "max.message.bytes", "message.max.bytes", "fetch.max.bytes"];
+    SIZES.contains(&key)
+}
+
+/// The key that has the same effect here as `key` has elsewhere.
+fn meant(owner: &Owner<'_>, key: &str) -> Option<&'static str> {
+    if owner.node.is_some() {
+        return if is_size(key) { Some("message.max.bytes") } else { catalog::broker_default(key) };
+    }
+    (key == "message.max.bytes" && owner.scopes == [Scope::Producer]).then_some("max.request.size")
+}
+
+/// The value that applies without the setting.
+fn actual(owner: &Owner<'_>, key: &str) -> Option<String> {
+    let Some(node) = owner.node else {
+        let set = owner.settings.get(key).map(|s| s.value.known());
+        let default = || catalog::defs(*owner.scopes.first()?, key).last()?.default.value();
+        return set.unwrap_or_else(default).map(|v| v.trim().to_owned());
+    };
+    if key == "log.retention.ms" {
+        // The smallest unit that is set wins.
+        let number = |key: &str| node.lookup(key).known()?.parse::<i64>().ok();
+        let ms = number(key).or_else(|| number("log.retention.minutes")?.checked_mul(60_000));
+        return ms.or_else(|| number("log.retention.hours")?.checked_mul(3_600_000)).map(|ms| ms.to_string());
+    }
+    node.lookup(key).known().map(str::to_owned)
+}

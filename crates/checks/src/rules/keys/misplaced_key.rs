@@ -1,0 +1,42 @@
+//! KL506: a key of another kind of program, which has no effect here.
+
+use super::finding::{at, shown};
+use super::loss;
+use super::owner::Owner;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use knowledge::kafka::catalog::{self, Scope};
+use knowledge::kafka::setting::Setting;
+
+pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> {
+    let key = setting.key();
+    let known = |scope: Scope| !catalog::defs(scope, key).is_empty();
+    let scopes: Vec<Scope> = Scope::ALL.into_iter().filter(|s| known(*s)).collect();
+    let kind = match scopes.as_slice() {
+        [] => return None,
+        [Scope::Server] => "server",
+        [Scope::Topic] => "topic",
+        [Scope::Producer] => "producer",
+        [Scope::Consumer] => "consumer",
+        [Scope::Server, Scope::Topic] => "server or topic",
+        scopes if scopes.contains(&Scope::Server) => "server",
+        _ => "client",
+    };
+    let help = match (kind, owner.what) {
+        ("topic", "server") => match catalog::broker_default(key) {
+            Some(broker) => format!(
+                "Topic settings are given when a topic is created or altered. For a default for all topics, set {broker} here."
+            ),
+            None => "Topic settings are given when a topic is created or altered. Remove it here.".to_owned(),
+        },
+        (_, "server") => "A server does not read it. Move it to the configuration of the clients.".to_owned(),
+        _ => format!("A {} does not read it. Set it on the {kind} instead.", owner.what),
+    };
+    let article = if matches!(owner.what, "server" | "producer" | "consumer" | "client") { "a" } else { "" };
+    let message =
+        format!("{} is a {kind} setting and has no effect on {article} {}", shown(setting), owner.what);
+    let finding = at(Code::KL506, setting, message).label(format!("only for a {kind}"));
+    Some(match loss::instead(owner, setting) {
+        Some(instead) => finding.help(format!("{help} {instead}")).severity(Severity::Warning),
+        None => finding.help(help),
+    })
+}

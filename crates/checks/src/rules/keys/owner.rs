@@ -1,0 +1,27 @@
+//! The node or client whose keys are checked.
+
+use knowledge::kafka::catalog::Scope;
+use knowledge::kafka::setting::KafkaSettings;
+use knowledge::kafka::version::VersionSet;
+use model::{Lookup, Node};
+
+/// The program whose settings are checked.
+pub(super) struct Owner<'m> {
+    pub(super) what: &'static str,
+    pub(super) scopes: &'static [Scope],
+    pub(super) versions: VersionSet,
+    pub(super) node: Option<&'m Node>,
+    pub(super) settings: &'m KafkaSettings,
+    /// There may be unseen settings.
+    pub(super) is_incomplete: bool,
+    /// The releases are known from the files or the command line, not assumed.
+    pub(super) is_told: bool,
+}
+
+/// True for a node that certainly runs in KRaft mode.
+pub(super) fn runs_kraft(node: &Node) -> bool {
+    match node.lookup("process.roles") {
+        Lookup::Set(setting) => setting.value.known().is_some_and(|roles| !roles.trim().is_empty()),
+        _ => false,
+    }
+}

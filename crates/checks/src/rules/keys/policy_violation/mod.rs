@@ -1,0 +1,144 @@
+//! KL904: a setting that breaks a rule of the user's own.
+
+mod value;
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::policy::{Comparison, Demand, Policy};
+use crate::rules::{Context, OneCluster, OneNode, Sink};
+use knowledge::kafka::catalog::{self, Scope};
+use knowledge::kafka::listener::PROTOCOLS;
+use knowledge::kafka::role::Roles;
+use knowledge::kubernetes::is_dropped;
+use model::{ClientKind, Lookup, Node};
+use reading::source::Span;
+use value::Value;
+
+pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    for policy in policies(cx) {
+        let Some(key) = key_of_nodes(&policy.key) else { continue };
+        let operated = cx.model.operated_of(node);
+        // Strimzi's one node stands for all of them, and it leaves most defaults alone.
+        let roles = operated.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
+        let lookup = |key: &str| match node.lookup(key) {
+            Lookup::Unknown(_) if operated.is_some_and(|o| o.is_final) && !is_dropped(key, node.versions) => {
+                Lookup::default_of(Scope::Server, key, node.versions)
+            }
+            lookup => lookup,
+        };
+        let wanted = policy.roles;
+        let has_role = |own: Roles| wanted.broker && own.broker || wanted.controller && own.controller;
+        if !wanted.broker && !wanted.controller || roles.is_some_and(has_role) {
+            let mut values = values(node, key, &policy.demand, lookup).into_iter();
+            out.extend(values.find_map(|value| judge(policy, &node.title(), node.anchor, value)));
+        }
+    }
+}
+
+/// Keys that no server has are for clients, such as `acks`, or for topics, such as `retention.ms`.
+pub(in crate::rules) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
+    for policy in policies(cx).filter(|policy| !has(Scope::Server, &policy.key)) {
+        let key = policy.key.as_str();
+        for client in cx.cluster.clients.iter().filter_map(|at| cx.model.clients.get(*at)) {
+            for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
+                let Some(scope) = kind.scope().filter(|scope| has(*scope, key)) else { continue };
+                // A program may set more in its code.
+                let is_whole = client.kind == kind && client.incomplete.is_none();
+                let default = || is_whole.then(|| Lookup::default_of(scope, key, client.releases()));
+                let found =
+                    client.settings_as(kind).filter_map(|own| own.get(key).map(Lookup::Set).or_else(default));
+                let values =
+                    found.filter(|_| !client.is_to_fill(key)).filter_map(|found| Value::of(key, found));
+                out.extend(values.filter_map(|value| judge(policy, &client.name, client.anchor, value)));
+            }
+        }
+        for topic in cx.cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at)) {
+            let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == key);
+            let title =
+                topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
+            out.extend(
+                set.and_then(|(_, set)| judge(policy, &title, topic.span, Value::written(set.slice())?)),
+            );
+        }
+    }
+}
+
+fn policies<'m>(cx: &Context<'m>) -> impl Iterator<Item = &'m Policy> + use<'m> {
+    let production = cx.settings.production;
+    cx.settings
+        .policies
+        .iter()
+        .filter(move |p| p.is_enabled && p.production.is_none_or(|only| only == production))
+}
+
+fn has(scope: Scope, key: &str) -> bool {
+    !catalog::defs(scope, key).is_empty()
+}
+
+/// For the key of a topic, that of its default. A key that Kafka does not know may be for a plugin of the nodes.
+fn key_of_nodes(key: &str) -> Option<&str> {
+    match Scope::ALL.into_iter().find(|scope| has(*scope, key)) {
+        None | Some(Scope::Server) => Some(key),
+        Some(Scope::Topic) => catalog::broker_default(key),
+        Some(_) => None,
+    }
+}
+
+/// What must meet the demand: the protocol of each listener if it names one, or else the effective value.
+fn values<'m>(
+    node: &'m Node,
+    key: &str,
+    demand: &Demand,
+    lookup: impl Fn(&str) -> Lookup<'m>,
+) -> Vec<Value<'m>> {
+    let protocols = match demand {
+        Demand::Is(_, wanted) if PROTOCOLS.contains(&wanted.as_str()) => value::protocols(node, key),
+        // To demand that a key is empty, or that it is not, is to ask whether it is set.
+        Demand::Is(_, wanted) if wanted.is_empty() => {
+            return Value::of(key, lookup(key)).into_iter().collect();
+        }
+        Demand::Matches(any)
+            if matches!(any.as_str().trim_matches(['^', '$']), "." | ".+" | r"\S" | r"\S+") =>
+        {
+            return Value::of(key, lookup(key)).into_iter().collect();
+        }
+        _ => None,
+    };
+    protocols.unwrap_or_else(|| value::effective(node, key, &lookup).into_iter().collect())
+}
+
+fn is_met(policy: &Policy, value: &str) -> bool {
+    let demand = &policy.demand;
+    let is_retention = policy.key.trim_start_matches("log.").starts_with("retention.");
+    match (demand, value) {
+        // Without a limit, it is above any bound. `> 0` and `>= 1` are the usual ways to demand a limit.
+        (Demand::Is(_, bound), "-1") if is_retention && bound.parse().is_ok_and(|bound: f64| bound > 1.0) => {
+            demand.is_met_by("inf")
+        }
+        // Two names for the same thing.
+        (Demand::Is(how @ (Comparison::Equal | Comparison::Different), wanted), "all" | "-1")
+            if policy.key == "acks" =>
+        {
+            matches!(wanted.as_str(), "all" | "-1") == (*how == Comparison::Equal)
+        }
+        _ => demand.is_met_by(value),
+    }
+}
+
+fn judge(policy: &Policy, title: &str, anchor: Span, value: Value<'_>) -> Option<Diagnostic> {
+    let Policy { key, demand, name, .. } = policy;
+    if is_met(policy, &value.text) {
+        return None;
+    }
+    let message = match &policy.message {
+        Some(message) => format!("{title}: {message}"),
+        None => format!("{title}: {key} {demand}"),
+    };
+    let finding = match value.place {
+        Some(place) => Diagnostic::at(Code::KL904, place, message),
+        None => Diagnostic::new(Code::KL904, anchor, message),
+    };
+    let label = value.origin.map_or_else(|| demand.to_string(), |origin| format!("{origin}; it {demand}"));
+    let help = format!("This is the rule `{name}` in your settings.");
+    Some(finding.label(label).key(key).severity(policy.severity).help(help).policy(name))
+}

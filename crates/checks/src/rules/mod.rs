@@ -1,0 +1,214 @@
+//! The rules and their engine.
+//!
+//! A rule reads the [`Model`] and reports what is wrong; it knows nothing about output. [`CHECKS`] has the function that finds
+//! each rule, and a page without one does not compile. `consequences` hides what only follows from another finding, after the
+//! verdicts on the nodes are computed.
+
+pub mod log;
+
+mod address;
+mod calls;
+mod check;
+mod clients;
+mod consequences;
+mod containers;
+mod context;
+mod existing_data;
+mod filled_in;
+mod health;
+mod identity;
+mod image;
+mod key_spelling;
+mod keys;
+mod links;
+mod mounts;
+mod neighbours;
+mod new_lines;
+mod numbers;
+mod outside;
+mod passed_secrets;
+mod quorum;
+mod reading;
+mod refusal;
+mod replication;
+mod report;
+mod routes;
+mod samples;
+mod security;
+mod service_names;
+mod sizes;
+mod startup;
+mod storage;
+mod suppression;
+mod tolerance;
+mod voter_lists;
+
+pub(crate) use context::{Context, OneCluster, OneFile, OneNode, OneProject, WholeRun};
+pub use health::Health;
+pub use passed_secrets::hide_secrets_of;
+pub use refusal::refusal;
+pub(crate) use refusal::refusal_of_client;
+
+use check::Check;
+
+use crate::diagnostic::code::{self, Code};
+use crate::diagnostic::{self, Diagnostic, Severity, Suppressions};
+use crate::report::{Report, Suppressed};
+use crate::settings::{Detail, Settings};
+use ::reading::source::Sources;
+use model::{Loaded, Model};
+
+/// Where rules put their findings.
+pub(crate) type Sink = Vec<Diagnostic>;
+
+/// The table of checks, a part for each theme.
+const CHECKS: [&[Check]; 14] = [
+    reading::CHECKS,
+    quorum::CHECKS,
+    identity::CHECKS,
+    address::CHECKS,
+    startup::CHECKS,
+    security::CHECKS,
+    storage::CHECKS,
+    replication::CHECKS,
+    sizes::CHECKS,
+    keys::CHECKS,
+    image::CHECKS,
+    containers::CHECKS,
+    clients::CHECKS,
+    neighbours::CHECKS,
+];
+
+/// These run after all others, when it is known which comments were used.
+const ABOUT_COMMENTS: &[Code] = &[Code::KL901, Code::KL902];
+
+/// Stops the build if a rule has a page but no check, and names the rule.
+#[expect(clippy::indexing_slicing, reason = "runs in the compiler")]
+const _: () = {
+    const fn has(rules: &[Code], rule: Code) -> bool {
+        let mut i = 0;
+        while i < rules.len() && rules[i] as usize != rule as usize {
+            i += 1;
+        }
+        i < rules.len()
+    }
+    let mut rule = 0;
+    while rule < code::META.len() {
+        let mut is_checked = has(ABOUT_COMMENTS, code::META[rule].code);
+        let mut theme = 0;
+        while theme < CHECKS.len() {
+            let mut check = 0;
+            while check < CHECKS[theme].len() {
+                is_checked |= has(CHECKS[theme][check].rules, code::META[rule].code);
+                check += 1;
+            }
+            theme += 1;
+        }
+        if !is_checked {
+            panic!("{}", code::META[rule].id); // has no row in the `CHECKS` of its theme
+        }
+        rule += 1;
+    }
+};
+
+/// Runs every rule on what was loaded. Gives the report, and the model behind it. No fix is safe here: only `lint` has the files
+/// to try them on.
+#[must_use]
+pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
+    let (mut report, model, _) = examine(loaded, settings);
+    report
+        .diagnostics
+        .iter_mut()
+        .flat_map(|d| &mut d.fixes)
+        .for_each(|fix| fix.safety = diagnostic::Safety::Unsafe);
+    (report, model)
+}
+
+/// The same with the fixes as the rules propose them.
+#[must_use]
+pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
+    let mut found = check::search(&CHECKS, &loaded, settings);
+    let clusters = report::clusters(&loaded, &found, settings.detail);
+    let Loaded { mut sources, notes, model, .. } = loaded;
+    if !found.is_empty() || settings.detail >= Detail::Settings {
+        passed_secrets::hide(&model, &mut sources);
+    }
+    refusal::settle(&mut found, &model);
+    found.retain(|d| !d.quiet);
+    let health = Health::of(&found, &model, &sources);
+    consequences::silence(&mut found, &sources);
+    filled_in::silence(&mut found, &model, &sources);
+    let health = health.with_causes(&found, &sources);
+    existing_data::warn(&mut found);
+    samples::explain(&mut found, &model);
+    // A rule of the user's own was switched off before.
+    found.retain(|d| d.policy.is_some() || settings.wants(d.code));
+    found.retain(|d| !ignored_here(d, &sources, settings));
+    let mut suppressions = Suppressions::read(&model.comments, &sources, settings.require_reason);
+    let (mut suppressed, mut found): (Sink, Sink) =
+        found.into_iter().partition(|d| suppressions.cover(d, &sources));
+    suppression::check(&suppressions, &sources, settings, &mut found);
+    if let Some(file) = settings.file.as_ref().filter(|f| !f.unknown_rules.is_empty()) {
+        let id = sources.add(&file.name, file.text.as_str());
+        suppression::unknown_in_settings(id, file, &mut found);
+    }
+    found.retain(|d| !ignored_here(d, &sources, settings));
+    for d in &mut found {
+        d.severity = severity(d, settings);
+    }
+    for all in [&mut suppressed, &mut found] {
+        diagnostic::finish(all, &sources, &settings.path_base);
+    }
+    let report = Report {
+        sources,
+        clusters,
+        unread: found.iter().filter(|d| d.code == Code::KL903).cloned().collect(),
+        diagnostics: found,
+        suppressed: Suppressed { by_comments: suppressed.len(), ..Suppressed::default() },
+        files: notes,
+    };
+    (report, model, health)
+}
+
+/// Do the settings ignore this finding for one of its files or nodes?
+fn ignored_here(d: &Diagnostic, sources: &Sources, settings: &Settings) -> bool {
+    settings.node_ignores.iter().any(|i| d.nodes.iter().any(|node| i.covers(d, node)))
+        || settings.path_ignores.iter().any(|i| {
+            d.labels().any(|(l, _)| i.covers(d, &settings.path_base.path(sources.name(l.span.file))))
+        })
+}
+
+/// The severity from the settings, or else the finding's own.
+fn severity(d: &Diagnostic, settings: &Settings) -> Severity {
+    if settings.strict && d.code == Code::KL903 {
+        return Severity::Error;
+    }
+    let set = settings.severity.iter().find(|(rules, _)| rules.covers(d));
+    set.map_or(d.severity, |(_, severity)| *severity)
+}
+
+/// `1 node`, `3 nodes`.
+pub(crate) fn count(n: usize, what: &str) -> String {
+    if n == 1 { format!("1 {what}") } else { format!("{n} {what}s") }
+}
+
+/// `a`, `a and b`, `a, b and c`; long lists are shortened.
+pub fn join_names<S: AsRef<str>>(names: &[S]) -> String {
+    match names.split_at_checked(5) {
+        Some((shown, more @ [_, ..])) => {
+            let shown: Vec<&str> = shown.iter().map(AsRef::as_ref).collect();
+            format!("{} and {} more", shown.join(", "), more.len())
+        }
+        _ => join_all(names),
+    }
+}
+
+/// The same for advice, where every name is needed.
+fn join_all<S: AsRef<str>>(names: &[S]) -> String {
+    let names: Vec<&str> = names.iter().map(AsRef::as_ref).collect();
+    match names.split_last() {
+        Some((last, [])) => (*last).to_owned(),
+        Some((last, rest)) => format!("{} and {last}", rest.join(", ")),
+        None => String::new(),
+    }
+}

@@ -1,0 +1,23 @@
+//! Which mount of a service covers a path.
+
+use reading::compose::Service;
+use reading::container::{Mount, MountKind, MountSource};
+
+/// The mount over `path` that counts: the longest target.
+pub(super) fn mount<'m>(service: &'m Service, path: &str) -> Option<&'m Mount> {
+    let over = service.mounts.iter().filter(|m| is_at_or_below(path, m.target.as_str()));
+    over.max_by_key(|m| m.target.as_str().trim_end_matches('/').len())
+}
+
+pub(super) fn is_at_or_below(path: &str, folder: &str) -> bool {
+    let folder = folder.trim_end_matches('/');
+    path.strip_prefix(folder).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+}
+
+/// True when a mount's target or source is not known.
+pub(super) fn has_unknown_mount(service: &Service) -> bool {
+    service.mounts.iter().any(|m| {
+        m.target.slice().has_hole()
+            || matches!((&m.source, m.kind), (MountSource::Other, MountKind::Volume(None)))
+    })
+}

@@ -1,0 +1,34 @@
+//! Which programs and connections belong to a cluster.
+
+use crate::rules::OneCluster;
+use crate::rules::links::clusters_at;
+use model::{Link, Neighbour};
+use reading::hash::HashSet;
+
+/// The programs beside the brokers of a cluster.
+pub(super) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
+    let model = cx.model;
+    cx.cluster.neighbours.iter().filter_map(move |n| model.neighbours.get(*n))
+}
+
+/// The programs in containers whose brokers are not in the files, if `cx` has their clients.
+pub(super) fn of_absent_brokers<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
+    let (model, is_absent) = (cx.model, cx.cluster.nodes.is_empty());
+    let clients =
+        cx.cluster.clients.iter().filter(move |_| is_absent).filter_map(move |i| model.clients.get(*i));
+    let mut seen = HashSet::default();
+    clients
+        .filter_map(|client| client.service)
+        .filter(move |at| seen.insert(*at))
+        .filter_map(move |at| model.neighbour_of(at))
+}
+
+/// The brokers that the program itself asks, if they are known.
+pub(super) fn servers(neighbour: &Neighbour) -> Option<&str> {
+    neighbour.links().find(|link| link.connection.who.is_none())?.servers.value.known()
+}
+
+/// Does a connection lead to this cluster?
+pub(super) fn leads_to(cx: &OneCluster<'_>, neighbour: &Neighbour, link: &Link<'_>) -> bool {
+    clusters_at(cx.model, neighbour, link, |node| cx.cluster_of(node)).contains(&cx.at)
+}

@@ -1,0 +1,98 @@
+//! KL871, KL872: converters of connectors and serializers of Spring, without the registry or the schema that they need.
+//!
+//! Sources: `Worker.java` of Kafka Connect, in which a connector with its own converter gets none of the worker's settings for it;
+//! `AbstractKafkaAvroSerDeConfig`; `PreparedStatementBinder` and `RecordValidator` of the JDBC sink.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use model::Connector;
+use reading::text::Text;
+use std::cell::LazyCell;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    // Another module, a ConfigMap or a script may have it for any application.
+    let is_given = LazyCell::new(|| {
+        cx.is_mentioned(&[
+            "schema.registry.url",
+            "PROPERTIES_SCHEMA_REGISTRY_URL",
+            "PROPERTIES_SCHEMAREGISTRYURL",
+        ])
+    });
+    out.extend(cx.model.without_registry.iter().filter(|_| !*is_given).map(of_spring));
+    for connector in &cx.model.connectors {
+        out.extend(without_schema(cx, connector));
+        out.extend(
+            ["key.converter", "value.converter"]
+                .iter()
+                .filter_map(|key| without_registry(cx, connector, key)),
+        );
+    }
+}
+
+fn of_spring(class: &Text) -> Diagnostic {
+    const KEY: &str = "spring.kafka.properties.schema.registry.url";
+    Diagnostic::at(
+        Code::KL871,
+        class.slice(),
+        "this class needs schema.registry.url, which the application does not set",
+    )
+    .label("asks a registry for its schemas")
+    .help(format!("Spring cannot create the producer or consumer. Set {KEY} to the URL of the registry."))
+    .key(KEY)
+}
+
+fn without_registry(cx: &WholeRun<'_>, connector: &Connector, key: &str) -> Option<Diagnostic> {
+    let class = connector.settings.get(key)?;
+    let needed = format!("{key}.schema.registry.url");
+    const KINDS: [&str; 3] =
+        ["io.confluent.connect.avro.", "io.confluent.connect.json.", "io.confluent.connect.protobuf."];
+    if !KINDS.iter().any(|kind| class.as_str().starts_with(kind)) || !connector.settings.lacks(&needed) {
+        return None;
+    }
+    // A script may add it before it sends the connector.
+    if cx
+        .model
+        .all_scripts
+        .iter()
+        .any(|script| cx.file_says(*script, "jq ") && cx.file_says(*script, &needed))
+    {
+        return None;
+    }
+    Some(
+        Diagnostic::at(Code::KL871, class.slice(), format!("this converter needs {needed}"))
+            .label("does not get the worker's settings")
+            .help(format!(
+                "A connector with its own converter gets none of the settings that the worker has for its converters, so the task fails. Add \
+                 {needed} here, or remove {key} to use the worker's converter."
+            ))
+            .key(needed),
+    )
+}
+
+/// A JDBC sink makes its columns from the schema of a record.
+fn without_schema(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
+    const KEY: &str = "value.converter.schemas.enable";
+    let settings = &connector.settings;
+    // A transformation may add a schema.
+    if !connector.class.as_str().ends_with(".JdbcSinkConnector") || !settings.lacks("transforms") {
+        return None;
+    }
+    let of_worker = |key: &str| Some(&cx.model.neighbour_of(connector.worker?)?.get(key)?.value);
+    // Only this converter reads the setting.
+    let class = settings.get("value.converter").or_else(|| of_worker("value.converter"));
+    if class.is_some_and(|class| !class.as_str().trim().ends_with("JsonConverter")) {
+        return None;
+    }
+    let switch = settings.get(KEY).or_else(|| of_worker(KEY).filter(|_| settings.lacks("value.converter")));
+    let place = switch.filter(|value| value.known().is_some_and(|value| value.trim() == "false"))?.span();
+    Some(
+        Diagnostic::new(Code::KL872, place, "the JDBC sink needs records with a schema, but this turns schemas off")
+            .label("no schema")
+            .related_text(&connector.class, "makes its columns from the schema")
+            .help(
+                "The task fails with its first record. Set it to true, which needs messages with a schema inside, or use a converter with a \
+                 schema registry.",
+            )
+            .key(KEY),
+    )
+}

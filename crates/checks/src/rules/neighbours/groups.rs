@@ -1,0 +1,66 @@
+//! Programs that can be members of the same group, because they are of one kind and run together.
+
+use super::beside::{beside, of_absent_brokers, servers};
+use crate::rules::{Context, OneCluster};
+use knowledge::neighbour::{Group, karapace};
+use model::Neighbour;
+use std::collections::BTreeMap;
+
+/// Two programs that can be members of one kind of group, if both run at the same time.
+pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Group); 2]> {
+    let mut together: BTreeMap<_, Vec<(&Neighbour, &Group)>> = BTreeMap::new();
+    for neighbour in beside(cx).chain(of_absent_brokers(cx)).filter(|n| !is_proxy(cx, n)) {
+        let Some(group) = &neighbour.program.group else { continue };
+        // Without nodes, only the same address in one project shows that two programs have the same brokers.
+        let brokers = match cx.cluster.nodes.is_empty() {
+            true => match neighbour.service.zip(servers(neighbour)) {
+                Some((at, servers)) => Some((at.project, servers)),
+                None => continue,
+            },
+            false => None,
+        };
+        together.entry(brokers).or_default().push((neighbour, group));
+    }
+    let mut pairs = Vec::new();
+    for all in together.values() {
+        for (i, a) in all.iter().enumerate() {
+            for b in all.iter().skip(i + 1) {
+                if a.1.what.eq_ignore_ascii_case(b.1.what) && run_together(cx, a.0, b.0) {
+                    pairs.push([*a, *b]);
+                }
+            }
+        }
+    }
+    pairs
+}
+
+/// Karapace has two programs in one image.
+fn is_proxy(cx: &Context<'_>, neighbour: &Neighbour) -> bool {
+    let service = neighbour.service.and_then(|at| cx.model.service(at));
+    let command = service.into_iter().flat_map(|s| s.words()).map(|word| word.as_str());
+    let is_on = |key: &str| neighbour.get(key).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("true"));
+    neighbour.program.name == karapace::PROGRAM.name && karapace::is_only_proxy(command, is_on)
+}
+
+/// Services with different profiles are alternatives, and so are those of one name in one folder.
+pub(super) fn run_together(cx: &Context<'_>, a: &Neighbour, b: &Neighbour) -> bool {
+    let (Some(x), Some(y)) = (a.service, b.service) else { return true };
+    let (Some(one), Some(other)) = (cx.model.service(x), cx.model.service(y)) else { return true };
+    if x.project != y.project {
+        return a.folder != b.folder || one.name.as_str() != other.name.as_str();
+    }
+    one.profiles.is_empty()
+        || other.profiles.is_empty()
+        || one.profiles.iter().any(|p| other.profiles.iter().any(|q| p.as_str() == q.as_str()))
+}
+
+/// The value of a key with a default; `None` if it is unknown.
+pub(super) fn value<'n>(
+    neighbour: &'n Neighbour,
+    (key, default): (&str, Option<&'n str>),
+) -> Option<&'n str> {
+    match neighbour.get(key) {
+        Some(setting) => setting.value.known().map(str::trim),
+        None => default.filter(|_| neighbour.is_complete),
+    }
+}

@@ -1,0 +1,381 @@
+//! KL815: a user or password is set, but not the switch that makes the program use it.
+
+use super::unread_login_setting::{is_misspelt, lookalike};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::kafka::setting::{Origin, Setting};
+use knowledge::neighbour::login::{Login, Own, Used};
+use knowledge::neighbour::{Scheme, connect, fits};
+use model::{Connector, Link, Neighbour};
+use reading::source::path;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
+            match &link.connection.login {
+                Login::Own(own) if !neighbour.has_other_files => {
+                    out.extend(switched_off(neighbour, &link, own))
+                }
+                Login::Kafka(prefixes) => {
+                    out.extend(without_protocol(neighbour, &link, prefixes));
+                    out.extend(without_login(cx, neighbour, &link, prefixes));
+                    out.extend(
+                        only_itself(cx, neighbour, &link)
+                            .or_else(|| of_connectors(cx, neighbour, &link))
+                            .or_else(|| only_one_kind(cx, neighbour, &link)),
+                    );
+                }
+                _ => {}
+            }
+        }
+        out.extend(ignored(cx, neighbour));
+        out.extend(in_no_profile(neighbour));
+        out.extend(stores_of_spring(cx, neighbour));
+    }
+}
+
+/// The program needs a switch, which is not set. If it is set to false, that is on purpose.
+fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Diagnostic> {
+    let is_unset = |key: &str| !key.is_empty() && neighbour.get(&format!("{}{key}", link.base)).is_none();
+    // Vector's `librdkafka_options` can set the protocol instead of a switch.
+    if neighbour.settings.iter().any(|s| {
+        s.key().starts_with(link.base)
+            && s.key().contains("librdkafka_options")
+            && s.key().contains("security.protocol")
+    }) {
+        return Vec::new();
+    }
+    let login = own.set_for_login(link.base, &neighbour.settings);
+    // A mechanism alone is no login.
+    let has_user = login.iter().any(|s| !s.key().ends_with(own.mechanism.0));
+    let mut out = Vec::new();
+    if let Some(first) = login.first().filter(|_| has_user && is_unset(own.switch)) {
+        out.push(without(neighbour, link, first, own.switch, "does not log in"));
+    }
+    // Without a switch, the user decides. KL862 reports a misspelt one.
+    if let Some(password) =
+        neighbour.get(&format!("{}{}", link.base, own.password)).filter(|_| own.switch.is_empty())
+        && neighbour.get(&format!("{}{}", link.base, own.user)).is_none()
+        && lookalike(neighbour, link, own.user).is_none()
+    {
+        let user = format!("{}{}", link.base, own.user);
+        let message = format!("{} does not log in, because {user} is not set", neighbour.title());
+        out.push(
+            Diagnostic::at(Code::KL815, password.name.slice(), message)
+                .label("has no effect without a user")
+                .help(format!("Set {user}, or remove the password if the listener needs no login."))
+                .key(password.name.as_str()),
+        );
+    }
+    let tls = own.set_for_tls(link.base, &neighbour.settings);
+    if let Some(first) = tls.first().filter(|_| is_unset(own.tls_switch)) {
+        out.push(without(neighbour, link, first, own.tls_switch, "does not encrypt its connections"));
+    }
+    out
+}
+
+fn without(neighbour: &Neighbour, link: &Link<'_>, set: &Setting, switch: &str, effect: &str) -> Diagnostic {
+    let switch = format!("{}{switch}", link.base);
+    let name = match set.mapped.is_some() && !neighbour.program.takes_options && set.origin != Origin::File {
+        true => neighbour.program.variable(&switch),
+        false if neighbour.program.takes_options => format!("--{switch}"),
+        false => switch,
+    };
+    let message = format!("{} {effect}, because {name} is not set", neighbour.title());
+    let advice = if name.starts_with("--") {
+        format!("Add {name}, without a value.")
+    } else {
+        format!("Set {name} to true.")
+    };
+    Diagnostic::at(Code::KL815, set.name.slice(), message)
+        .label("has no effect alone")
+        .help(format!("The program ignores {} without this switch. {advice}", set.name.as_str()))
+        .key(set.name.as_str())
+}
+
+/// A Kafka client has a login, but uses PLAINTEXT, which is the default.
+fn without_protocol(neighbour: &Neighbour, link: &Link<'_>, prefixes: &[&str]) -> Option<Diagnostic> {
+    const LOGIN: [&str; 4] = ["sasl.jaas.config", "sasl.username", "sasl.plain.username", "sasl.password"];
+    if !matches!(neighbour.credentials_of(link).protocol, Used::Default(_)) {
+        return None;
+    }
+    let get =
+        |prefix: &str| LOGIN.iter().find_map(|key| neighbour.get(&format!("{}{prefix}{key}", link.base)));
+    let (prefix, set) = prefixes.iter().find_map(|prefix| Some((prefix, get(prefix)?)))?;
+    // KL862 reports that.
+    if is_misspelt(neighbour, link, prefix, "security.protocol") {
+        return None;
+    }
+    let key = format!("{}{prefix}security.protocol", link.base);
+    let name = if neighbour.service.is_some() { neighbour.program.variable(&key) } else { key };
+    Some(
+        Diagnostic::at(
+            Code::KL815,
+            set.name.slice(),
+            format!("{} does not log in, because {name} is not set", neighbour.title()),
+        )
+        .label("has no effect with PLAINTEXT")
+        .help(format!("Without a protocol, Kafka's client connects with PLAINTEXT. Set {name} to SASL_PLAINTEXT or SASL_SSL."))
+        .key(set.name.as_str()),
+    )
+}
+
+/// Spring's settings for stores do not turn TLS on (`KafkaProperties.Ssl`).
+fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+    const KEY: &str = "spring.kafka.security.protocol";
+    let is_store = |s: &&Setting| {
+        s.key().starts_with("spring.kafka.")
+            && !s.key().contains(".properties.")
+            && ["ssl.trust-store-location", "ssl.key-store-location"].iter().any(|end| s.key().ends_with(end))
+            && s.value.known().is_some_and(|path| !path.trim().is_empty() && !path.contains("${"))
+    };
+    let store = neighbour.settings.iter().find(is_store).filter(|_| !neighbour.names_protocol())?;
+    let has_login = neighbour.settings.iter().any(|s| s.key().contains(".sasl."));
+    if has_login
+        || cx.is_mentioned_with(
+            neighbour.anchor.file,
+            &["security.protocol", " security:", "KAFKA_SECURITY_PROTOCOL", "SECURITY_PROTOCOL_CONFIG"],
+        )
+    {
+        return None;
+    }
+    let message = format!("{} does not encrypt its connections, because {KEY} is not set", neighbour.title());
+    let finding = Diagnostic::at(Code::KL815, store.name.slice(), message)
+        .label("has no effect with PLAINTEXT")
+        .help(format!("A trust store or key store alone does not turn on TLS. Set {KEY} to SSL."));
+    Some(finding.key(store.name.as_str()))
+}
+
+/// A Kafka client in Java is to use SASL, but neither a setting nor a file that it reads has its login.
+fn without_login(
+    cx: &WholeRun<'_>,
+    neighbour: &Neighbour,
+    link: &Link<'_>,
+    prefixes: &[&str],
+) -> Option<Diagnostic> {
+    let read = neighbour.program.java_options;
+    let Used::Set(protocol) = neighbour.credentials_of(link).protocol else { return None };
+    let key = |prefix: &str| format!("{}{prefix}sasl.jaas.config", link.base);
+    let is_certain = neighbour.is_complete && neighbour.is_started_by_image;
+    // Only Fluent Bit uses librdkafka, and Karapace a library for Python.
+    let is_java = prefixes.iter().all(|prefix| !prefix.starts_with("rdkafka"))
+        && neighbour.program.scheme != Scheme::Unknown;
+    if !is_certain
+        || !is_java
+        || neighbour.login_file.is_some()
+        || neighbour.settings.iter().any(|s| s.key().ends_with(".jaas.path"))
+        || prefixes.iter().any(|prefix| is_misspelt(neighbour, link, prefix, "sasl.jaas.config"))
+        || prefixes
+            .iter()
+            .any(|prefix| neighbour.get(&format!("{}{prefix}sasl.username", link.base)).is_some())
+        || !protocol.value.to_ascii_uppercase().starts_with("SASL")
+        || prefixes.iter().any(|prefix| neighbour.settings.get(&key(prefix)).is_some())
+    {
+        return None;
+    }
+    let service = cx.model.service(neighbour.service?)?;
+    let options = service.environment.iter().filter(|v| v.name.as_str().contains("OPT"));
+    let names_file = |text: &&str| text.contains("java.security.auth.login.config");
+    let with_file =
+        options.clone().filter(|v| v.value.as_ref().and_then(|v| v.known()).filter(names_file).is_some());
+    let with_file = with_file.min_by_key(|v| v.name.as_str() == "KAFKA_OPTS");
+    let name = neighbour.program.variable(&key(prefixes.last()?));
+    if let Some(variable) = with_file {
+        let other = variable.name.as_str();
+        return (other == "KAFKA_OPTS" && read != other && !read.is_empty()).then(|| {
+            Diagnostic::at(
+                Code::KL815,
+                variable.name.slice(),
+                format!("{} does not read {other}, so it has no login", neighbour.title()),
+            )
+            .label("has no effect on this program")
+            .related_value(protocol.setting.place(), "needs a login")
+            .help(format!("It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Use {read} instead."))
+            .key(other)
+        });
+    }
+    if options.clone().any(|v| v.value.as_ref().is_none_or(|value| value.known().is_none())) {
+        return None;
+    }
+    Some(
+        Diagnostic::at(
+            Code::KL815,
+            protocol.setting.place(),
+            format!("{} uses {}, but has no login", neighbour.title(), protocol.value),
+        )
+        .label("needs a login")
+        .help(format!(
+            "It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set {name}."
+        ))
+        .key(protocol.setting.name.as_str()),
+    )
+}
+
+/// A worker with a whole login, and half of one for its producers or consumers. Each connector may bring the rest.
+fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Diagnostic> {
+    worker.credentials_of(main).user.known().filter(|_| connect::is_worker(worker.program))?;
+    let found = worker.links().filter(|link| link.connection.who.is_some()).find_map(|link| {
+        let Login::Kafka(prefixes) = link.connection.login else { return None };
+        without_protocol(worker, &link, prefixes).or_else(|| without_login(cx, worker, &link, prefixes))
+    });
+    found.filter(|_| {
+        worker.get("connector.client.config.override.policy").is_none()
+            && !cx.is_mentioned_with(worker.anchor.file, &[".override.s"])
+    })
+}
+
+/// A worker has a login for its producers or its consumers, and runs a connector that needs the other one.
+fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Diagnostic> {
+    let Used::Set(protocol) = worker.credentials_of(main).protocol else { return None };
+    let is_secured = connect::is_worker(worker.program) && !protocol.value.eq_ignore_ascii_case("PLAINTEXT");
+    let service = worker.service.filter(|_| is_secured)?;
+    let mut connectors = cx.model.connectors.iter().filter(|c| c.worker == Some(service));
+    let lacks = |kind: &str, connector: &Connector| {
+        let is_its = |key: &str| {
+            [".security.protocol", ".bootstrap.servers"].iter().any(|end| key.strip_prefix(kind) == Some(end))
+        };
+        worker.is_complete
+            && !worker.settings.iter().any(|s| is_its(s.key()))
+            && connector.settings.lacks(&format!("{kind}.override."))
+    };
+    let (kind, connector) = connectors.find_map(|connector| {
+        let writes =
+            connector.is_source() || connector.settings.get("errors.deadletterqueue.topic.name").is_some();
+        let kinds = [("consumer", connector.is_sink()), ("producer", writes)];
+        kinds
+            .into_iter()
+            .find(|(kind, is_used)| *is_used && lacks(kind, connector))
+            .map(|(kind, _)| (kind, connector))
+    })?;
+    let name = worker.program.variable(&format!("{kind}.security.protocol"));
+    let message = format!(
+        "{} uses {}, but PLAINTEXT for the {kind}s of its connectors",
+        worker.title(),
+        protocol.value
+    );
+    Some(
+        Diagnostic::at(Code::KL815, protocol.setting.place(), message)
+            .label("this is not for all of its clients")
+            .related_text(&connector.class, format!("needs a {kind}"))
+            .help(format!("The connector's tasks never reach a broker. Set {name}, and the SASL or SSL settings in the same way."))
+            .key(protocol.setting.name.as_str()),
+    )
+}
+
+/// The program itself logs in, but none of the clients inside it that have settings of their own.
+fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Option<Diagnostic> {
+    let own = neighbour.credentials_of(main);
+    let Used::Set(protocol) = &own.protocol else { return None };
+    if protocol.value.eq_ignore_ascii_case("PLAINTEXT") {
+        return None;
+    }
+    let inner: Vec<Link<'_>> = neighbour.links().filter(|link| link.connection.who.is_some()).collect();
+    let is_plain = |link: &Link<'_>| matches!(neighbour.credentials_of(link).protocol, Used::Default(_));
+    // They may ask another listener, and each connector may have a login of its own.
+    let asks_elsewhere = ["producer.bootstrap.servers", "consumer.bootstrap.servers"]
+        .iter()
+        .any(|key| neighbour.get(key).is_some());
+    if inner.is_empty()
+        || !inner.iter().all(is_plain)
+        || asks_elsewhere
+        || cx.is_mentioned_with(neighbour.anchor.file, &[".override.security.protocol"])
+    {
+        return None;
+    }
+    let mut who: Vec<&str> = inner.iter().filter_map(|link| link.connection.who).collect();
+    who.dedup();
+    let names: Vec<String> = inner
+        .iter()
+        .filter_map(|link| {
+            let Login::Kafka(prefixes) = &link.connection.login else { return None };
+            let key = format!("{}security.protocol", prefixes.last()?);
+            Some(if neighbour.service.is_some() { neighbour.program.variable(&key) } else { key })
+        })
+        .collect();
+    Some(
+        Diagnostic::at(
+            Code::KL815,
+            protocol.setting.place(),
+            format!("{} uses {}, but PLAINTEXT for {}", neighbour.title(), protocol.value, join_names(&who)),
+        )
+        .label("this is not for all of its clients")
+        .help(format!(
+            "Each client inside the program needs the protocol and the login under its own prefix. Set {}, and the SASL or SSL settings in the same way.",
+            join_names(&names)
+        ))
+        .key(protocol.setting.name.as_str()),
+    )
+}
+
+/// Settings that look like the login's, but that the program does not read.
+fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+    for (mark, instead) in neighbour.program.ignored {
+        let found = neighbour.settings.iter().find_map(|s| Some((s, after(mark, s.key())?)));
+        let Some((setting, (base, rest))) = found else { continue };
+        let right = match instead.ends_with('.') {
+            true => format!("{base}{instead}{rest}"),
+            false => format!("{base}{instead}"),
+        };
+        // The application's own file may take the variable: `${NAME:default}`.
+        let built = neighbour.service.and_then(|at| cx.model.service(at)?.build.as_ref()?.folder.as_deref());
+        let reference = format!("${{{}", setting.name.as_str());
+        let takes_it = |other: &Neighbour| {
+            other.service.is_none()
+                && built.is_none_or(|folder| path::is_below(&other.folder, folder))
+                && other.settings.iter().any(|s| s.value.as_str().contains(&reference))
+        };
+        if neighbour.get(&right).is_some() || cx.model.neighbours.iter().any(takes_it) {
+            continue;
+        }
+        let name = neighbour.written_like(setting, &right);
+        return Some(
+            Diagnostic::at(
+                Code::KL815,
+                setting.name.slice(),
+                format!("{} does not read {}", neighbour.title(), setting.name.as_str()),
+            )
+            .label("has no effect")
+            .help(format!("The program connects without this part of the login. Use {name} instead."))
+            .key(setting.name.as_str()),
+        );
+    }
+    None
+}
+
+/// If `key` is one that `mark` describes: its part up to the `*`, with the dot behind it, and the part behind the mark.
+fn after<'k>(mark: &str, key: &'k str) -> Option<(&'k str, &'k str)> {
+    let Some((above, below)) = mark.split_once("*.") else {
+        return fits(key, mark).then(|| ("", key.strip_prefix(mark).unwrap_or_default()));
+    };
+    let dot = above.len() + key.strip_prefix(above)?.find('.')?;
+    let (base, own) = key.split_at(dot + 1);
+    fits(own, below).then(|| (base, own.strip_prefix(below).unwrap_or_default()))
+}
+
+/// A login of Burrow that no client profile names: `[sasl.shop]`.
+fn in_no_profile(neighbour: &Neighbour) -> Option<Diagnostic> {
+    if neighbour.program.name != "Burrow" {
+        return None;
+    }
+    ["sasl", "tls"].into_iter().find_map(|kind| {
+        let pattern = format!("client-profile.*.{kind}");
+        let named: Vec<&str> = neighbour.all(&pattern).map(|s| s.value.as_str().trim()).collect();
+        let section = |s: &Setting| {
+            s.key().strip_prefix(kind)?.strip_prefix('.')?.split_once('.').map(|(n, _)| n.to_owned())
+        };
+        let (setting, name) = neighbour.settings.iter().find_map(|s| Some((s, section(s)?)))?;
+        // Keys are in lower case.
+        named.iter().all(|own| !own.eq_ignore_ascii_case(&name)).then(|| {
+            let message = format!(
+                "{} does not use [{kind}.{name}], because no client profile names it",
+                neighbour.title()
+            );
+            Diagnostic::at(Code::KL815, setting.name.slice(), message)
+                .label("has no effect alone")
+                .help(format!(
+                    "Burrow connects without it. Add {kind}=\"{name}\" to the client profile of the cluster."
+                ))
+                .key(setting.name.as_str())
+        })
+    })
+}

@@ -1,0 +1,166 @@
+//! KL825: a program that asks a broker for its metrics, but gets none.
+
+use super::beside::beside;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::containers::jvm;
+use crate::rules::{OneCluster, Sink};
+use knowledge::image::Family;
+use knowledge::kafka::address;
+use knowledge::neighbour::KAFKA_EXPORTER;
+use model::{Node, Resolved, ServiceRef, Through};
+use reading::text::Slice;
+
+/// A program that asks for metrics.
+struct Caller<'m> {
+    name: &'m str,
+    service: ServiceRef,
+    /// Where the port is written.
+    place: Slice<'m>,
+    key: &'m str,
+    port: u16,
+    is_http: bool,
+}
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let model = cx.model;
+    let brokers = || cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.service.is_some());
+    // kafka-ui asks every broker at the same port.
+    for neighbour in beside(cx) {
+        for setting in neighbour.all("kafka.clusters.*.metrics.port") {
+            let kind = setting.key().replace("metrics.port", "metrics.type");
+            let is_http =
+                neighbour.get(&kind).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
+            let port = setting.value.known().and_then(|port| port.trim().parse().ok());
+            let Some((service, port)) = neighbour.service.zip(port) else { continue };
+            let (name, place, key) = (neighbour.name.as_str(), setting.place(), setting.name.as_str());
+            let caller = Caller { name, service, place, key, port, is_http };
+            out.extend(brokers().find_map(|node| finding(cx, &caller, node)));
+        }
+    }
+    for scrape in &model.scrapes {
+        let asked = scrape.address.slice();
+        let Some((host, port)) = asked.as_str().rsplit_once(':') else { continue };
+        let (Some(service), Ok(port)) = (model.service(scrape.service), port.parse()) else { continue };
+        let node = match model.resolve_from(Some(scrape.service), host) {
+            Resolved::Node(node) => node,
+            Resolved::Own if model.has_own_container(scrape.service) => {
+                let name = service.name.as_str();
+                let found = brokers().find_map(|node| itself(cx, name, asked, port, node));
+                out.extend(found.or_else(|| exporter(cx, scrape.service, asked, port)));
+                continue;
+            }
+            _ => continue,
+        };
+        if cx.cluster_of(node) != Some(cx.at) {
+            continue;
+        }
+        let name = service.name.as_str();
+        let (service, is_http) = (scrape.service, scrape.is_http);
+        let caller = Caller { name, service, place: asked, key: "targets", port, is_http };
+        out.extend(finding(cx, &caller, node));
+    }
+}
+
+/// The program looks for the broker's metrics in its own container.
+fn itself(cx: &OneCluster<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node) -> Option<Diagnostic> {
+    let inside = match cx.model.through(node, port) {
+        Through::To(_, target) => target,
+        _ => port,
+    };
+    let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
+    let broker = node.title();
+    let message =
+        format!("{name} asks {} for the metrics of {broker}, which is its own container", asked.as_str());
+    Some(
+        Diagnostic::at(Code::KL825, asked, message)
+            .label("not the broker")
+            .related_value(place, "the broker opens this port")
+            .help("There are no metrics, only `Connection refused`. Use the name of the broker's container and its port inside the container.")
+            .key("targets")
+            .node(&node.name),
+    )
+}
+
+/// The same for kafka_exporter at its usual port.
+fn exporter(cx: &OneCluster<'_>, at: ServiceRef, asked: Slice<'_>, port: u16) -> Option<Diagnostic> {
+    let exporter =
+        beside(cx).find(|n| n.program.name == KAFKA_EXPORTER && n.get("web.listen-address").is_none())?;
+    let own = exporter.service.filter(|own| {
+        exporter.program.web_port == Some(port)
+            && own.project == at.project
+            && cx.model.has_own_container(*own)
+    })?;
+    let (name, right) = (cx.model.service(at)?.name.as_str(), cx.model.service(own)?.name.as_str());
+    let message = format!(
+        "{name} looks for the metrics of {} at {}, which is its own container",
+        exporter.title(),
+        asked.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL825, asked, message)
+            .label("not the exporter")
+            .related(exporter.anchor, "the exporter")
+            .help(format!("There are no metrics, only `Connection refused`. Write {right}:{port}."))
+            .key("targets"),
+    )
+}
+
+fn finding<'m>(cx: &OneCluster<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<Diagnostic> {
+    let (name, port, broker) = (caller.name, caller.port, node.title());
+    if !cx.model.has_own_container(caller.service) || node.service == Some(caller.service) {
+        return None;
+    }
+    let opened = jvm::ports(node);
+    let at =
+        |message: String| Diagnostic::at(Code::KL825, caller.place, message).key(caller.key).node(&node.name);
+    match opened.iter().find(|(_, opened, ..)| *opened == port) {
+        Some((place, _, "JMX", key)) if caller.is_http => Some(
+            at(format!("{name} asks {broker} for metrics at its JMX port {port}"))
+                .label("asked over HTTP")
+                .related_value(*place, format!("{key} opens this port for JMX"))
+                .help("JMX does not speak HTTP, so the target is down: `EOF` or `Empty reply from server`. Add the Java agent of the JMX \
+                       exporter to EXTRA_ARGS, which Kafka's tools do not read, and ask its port."),
+        ),
+        Some((_, _, "JMX", _)) => {
+            let (place, key) = rmi_host(node)?;
+            let host = place.as_str().trim();
+            let (whose, effect) = match cx.model.resolve_from(Some(caller.service), host) {
+                _ if address::is_loopback(host) || host == "0.0.0.0" => (format!("{name} itself"), format!("There are no metrics: `Connection refused to host: {host}`.")),
+                Resolved::Node(other) if other.at != node.at && cx.service_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
+                _ => return None,
+            };
+            Some(
+                at(format!("{name} asks {broker} for metrics over JMX, and is sent to {host}, which is {whose}"))
+                    .label("only the first connection works")
+                    .related_value(place, format!("{key}: what JMX tells its clients"))
+                    .help(format!("{effect} Set {key} to the name of the broker's \
+                                   container.")),
+            )
+        }
+        Some(_) => None,
+        // Something else may open a port, unless everything about the container is known.
+        None if opened.is_empty() && !caller.is_http && node.entry.as_ref().is_some_and(|e| e.complete && e.pristine) => Some(
+            at(format!("{name} asks {broker} for metrics at port {port}, but it has no JMX port"))
+                .label("nothing listens there")
+                .related(node.anchor, "the broker")
+                .help(format!("There are no metrics, only `Connection refused`. Set JMX_PORT to {port} for the broker, or remove this setting.")),
+        ),
+        None => None,
+    }
+}
+
+/// The host name that JMX gives its clients, if it is set, and the variable that sets it.
+fn rmi_host(node: &Node) -> Option<(Slice<'_>, &str)> {
+    let is_launched =
+        matches!(node.image.family, Family::Apache | Family::Confluent | Family::ConfluentServer);
+    if is_launched && node.variable("KAFKA_JMX_PORT").is_some() {
+        // The start script adds this host name, or the container's address, behind the user's options. Java takes the last one.
+        let (name, value) = node.variable("KAFKA_JMX_HOSTNAME")?;
+        return Some((value.slice(), name.as_str()));
+    }
+    jvm::variables(node).find_map(|(name, value)| {
+        let host =
+            jvm::options(value).find_map(|option| jvm::after(option, "-Djava.rmi.server.hostname="))?;
+        Some((value.slice().range(host.bounds()), name.as_str()))
+    })
+}

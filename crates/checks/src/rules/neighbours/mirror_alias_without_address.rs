@@ -1,0 +1,88 @@
+//! KL874: MirrorMaker has the name of a cluster in its list or in a flow, but no address for it.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::containers::strimzi::may_be_patched;
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::kafka::list;
+use knowledge::neighbour::mirror_maker;
+use model::{Neighbour, OperatedMirror};
+use reading::text::Slice;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mirrors = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
+    out.extend(mirrors.filter_map(without_address));
+    out.extend(cx.model.operated_mirrors.iter().filter_map(of_strimzi).filter(|_| !may_be_patched(cx)));
+}
+
+/// Strimzi refuses a resource that uses an alias which is not in its list.
+fn of_strimzi(mirror: &OperatedMirror) -> Option<Diagnostic> {
+    let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
+    let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
+    // Flux or envsubst fill these in.
+    all.iter().chain([&unknown.as_str()]).all(|alias| !alias.contains('$')).then_some(())?;
+    let message = format!("this KafkaMirrorMaker2 has no cluster with the alias {}", unknown.as_str());
+    let finding =
+        Diagnostic::at(Code::KL874, unknown.slice(), message).label("not in spec.clusters").help(format!(
+            "Strimzi does not start MirrorMaker. Use an alias from spec.clusters, which has {}.",
+            join_names(&all)
+        ));
+    Some(finding.severity(Severity::Error).key("alias"))
+}
+
+fn without_address(mirror: &Neighbour) -> Option<Diagnostic> {
+    let clusters = mirror.get("clusters").filter(|s| s.value.known().is_some_and(|v| !v.contains('$')))?;
+    let aliases: Vec<Slice<'_>> = list::filled(clusters.value.slice()).collect();
+    let known: Vec<&str> = mirror.links().map(|link| link.base.trim_end_matches('.')).collect();
+    let lacking = aliases.iter().find(|alias| !known.contains(&alias.as_str()));
+    let is_listed = |name: &&&str| aliases.iter().any(|alias| alias.as_str() == **name);
+    let others: Vec<&str> = known.iter().filter(|name| !is_listed(name)).copied().collect();
+    if let Some(alias) = lacking {
+        // Without any address, the file is only a part.
+        mirror.links().next()?;
+        let name = alias.as_str();
+        let mut finding = Diagnostic::at(
+            Code::KL874,
+            *alias,
+            format!("{} has no address for its cluster {name}", mirror.title()),
+        )
+        .label(format!("{name}.bootstrap.servers is not set"))
+        .key("clusters")
+        .help(match others.as_slice() {
+            [] => format!("MirrorMaker then asks localhost:9092. Set {name}.bootstrap.servers."),
+            _ => format!(
+                "MirrorMaker then asks localhost:9092. Use one name for the cluster everywhere: the file also has {}.",
+                join_names(&others)
+            ),
+        });
+        for link in mirror.links().filter(|link| others.contains(&link.base.trim_end_matches('.'))) {
+            finding = finding.related_value(link.servers.name.slice(), "this cluster is not in the list");
+        }
+        return Some(finding);
+    }
+    // Flows: `main->dr.enabled`.
+    let flows = mirror.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
+    flows.filter_map(|s| Some((s, s.key().strip_suffix(".enabled")?.split_once("->")?))).find_map(
+        |(setting, (from, to))| {
+            // A flow has more switches: `main->dr.emit.checkpoints.enabled`.
+            let is_known = |name: &str| {
+                aliases
+                    .iter()
+                    .filter_map(|a| name.trim().strip_prefix(a.as_str()))
+                    .any(|rest| rest.is_empty() || rest.starts_with('.'))
+            };
+            let name = [from, to].into_iter().find(|name| !is_known(name))?.split('.').next()?;
+            let all: Vec<&str> = aliases.iter().map(|alias| alias.as_str()).collect();
+            let message = format!("{} mirrors nothing here: it has no cluster {name}", mirror.title());
+            Some(
+                Diagnostic::at(Code::KL874, setting.name.slice(), message)
+                    .label("this flow has no effect")
+                    .related_value(clusters.place(), "the clusters")
+                    .help(format!(
+                        "MirrorMaker only looks at flows between the clusters in its list: {}.",
+                        join_names(&all)
+                    ))
+                    .key(setting.key()),
+            )
+        },
+    )
+}

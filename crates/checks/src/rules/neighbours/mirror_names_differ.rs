@@ -1,0 +1,104 @@
+//! KL819: two MirrorMakers that mirror each other's topics, but call a cluster by different names; and one that has two names for the same cluster.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::{address, list, placeholder};
+use knowledge::neighbour::mirror_maker;
+use model::{Link, Neighbour};
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let all = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
+    out.extend(all.filter_map(|mirror| flows(mirror).iter().find_map(|flow| into_itself(mirror, flow))));
+    // Other replication policies give the copies other names.
+    let is_mirror = |n: &&Neighbour| {
+        let policy = n.get("replication.policy.class").map_or("", |s| s.value.as_str().trim());
+        n.program.name == mirror_maker::PROGRAM.name
+            && (policy.is_empty() || policy.ends_with(".DefaultReplicationPolicy"))
+    };
+    let mirrors: Vec<&Neighbour> = cx.model.neighbours.iter().filter(is_mirror).collect();
+    let flows: Vec<Vec<Flow<'_>>> = mirrors.iter().map(|mirror| flows(mirror)).collect();
+    for (i, (a, ours)) in mirrors.iter().zip(&flows).enumerate() {
+        for (b, theirs) in mirrors.iter().zip(&flows).skip(i + 1) {
+            out.extend(ours.iter().find_map(|x| theirs.iter().find_map(|y| loops(a, b, x, y))));
+        }
+    }
+}
+
+/// A flow that is enabled: `a->b`.
+struct Flow<'n> {
+    from: Link<'n>,
+    to: Link<'n>,
+}
+
+fn flows(mirror: &Neighbour) -> Vec<Flow<'_>> {
+    let enabled = mirror.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
+    let enabled = enabled.filter_map(|s| s.key().strip_suffix(".enabled")?.split_once("->"));
+    let link = |alias: &str| mirror.links().find(|link| name(link) == alias);
+    enabled.filter_map(|(from, to)| Some(Flow { from: link(from.trim())?, to: link(to.trim())? })).collect()
+}
+
+fn name<'n>(link: &Link<'n>) -> &'n str {
+    link.base.trim_end_matches('.')
+}
+
+fn into_itself(mirror: &Neighbour, Flow { from, to }: &Flow<'_>) -> Option<Diagnostic> {
+    let message = format!(
+        "{} mirrors a cluster into itself: {} and {} have the same broker",
+        mirror.name,
+        name(from),
+        name(to)
+    );
+    (name(from) != name(to) && is_same(from, to, true)).then(|| {
+        Diagnostic::at(Code::KL819, to.servers.place(), message)
+            .label("the target")
+            .related_value(from.servers.place(), "the source")
+            .help("The copies end up beside their originals, and no other cluster gets them. Give each name the brokers of its own cluster.")
+            .key(to.servers.name.as_str())
+    })
+}
+
+/// The flows lead in opposite directions between the same clusters, with different names for one of them.
+fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Diagnostic> {
+    let is_near = a.folder == b.folder;
+    if !is_same(&x.from, &y.to, is_near) || !is_same(&x.to, &y.from, is_near) {
+        return None;
+    }
+    let pairs = [(&x.to, &y.from), (&x.from, &y.to)];
+    let (ours, theirs) = pairs.into_iter().find(|(ours, theirs)| name(ours) != name(theirs))?;
+    let message = format!(
+        "{} and {} mirror each other, but call the same cluster {} and {}",
+        a.name,
+        b.name,
+        name(ours),
+        name(theirs)
+    );
+    Some(
+        Diagnostic::at(Code::KL819, ours.servers.name.slice(), message)
+            .label(format!("this cluster is {} here", name(ours)))
+            .related_value(theirs.servers.name.slice(), format!("and {} here", name(theirs)))
+            .help(
+                "MirrorMaker recognises topics that it has already mirrored only by the cluster's name in front of them, so it mirrors \
+                 the copies back. Use the same name for each cluster in both files.",
+            )
+            .key(ours.servers.name.as_str()),
+    )
+}
+
+/// Do both connect to one cluster? A plain name such as `kafka` can be another host on each machine.
+fn is_same(a: &Link<'_>, b: &Link<'_>, is_near: bool) -> bool {
+    let known = |text: &reading::text::Text| -> Vec<String> {
+        let entries = list::filled(text.slice()).filter_map(|entry| {
+            let address = address::host_port(entry)?;
+            // Clusters in Confluent Cloud may share an address.
+            let host = address
+                .host
+                .known()
+                .filter(|host| !placeholder::is_in(host) && !host.ends_with(".confluent.cloud"))?;
+            let is_unique = !address::is_loopback(host) && (is_near || host.contains(['.', ':']));
+            Some(format!("{}:{}", host.to_lowercase(), address.port().filter(|_| is_unique)?))
+        });
+        entries.collect()
+    };
+    let others = known(&b.servers.value);
+    known(&a.servers.value).iter().any(|server| others.contains(server))
+}

@@ -1,0 +1,136 @@
+//! KL880: the connectors of MirrorMaker 2 on a Connect worker, without what MirrorMaker's own program would set for them.
+//!
+//! Source: `MirrorSourceTask.convertRecord`, which hands on bytes.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::kafka::{address, list};
+use knowledge::neighbour::connect;
+use model::{Connector, Neighbour};
+use reading::hash::HashMap;
+use reading::source::path;
+use reading::text::Text;
+use std::cell::LazyCell;
+
+const BYTES: &str = "org.apache.kafka.connect.converters.ByteArrayConverter";
+const POLICY: &str = "replication.policy.class";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let of_class = |class: &'static str| {
+        cx.model
+            .connectors
+            .iter()
+            .filter(move |c| c.class.as_str().ends_with(class) && c.settings.is_complete)
+    };
+    let flow = |connector: &'_ Connector| {
+        let alias = |key: &str| connector.settings.get(key).map(|alias| alias.as_str().to_owned());
+        let folder = path::parent(cx.sources.name(connector.class.file()));
+        (folder, alias("source.cluster.alias"), alias("target.cluster.alias"))
+    };
+    let mut workers = cx.model.neighbours.iter().filter(|n| connect::is_worker(n.program));
+    let only_worker = workers.next().filter(|_| workers.next().is_none());
+    let has_other_worker = LazyCell::new(|| has_other_worker(cx));
+    let mut sources: HashMap<_, Vec<&Connector>> = HashMap::default();
+    for source in of_class("MirrorSourceConnector") {
+        sources.entry(flow(source)).or_default().push(source);
+        let worker = source
+            .worker
+            .and_then(|at| cx.model.neighbour_of(at))
+            .or(only_worker)
+            .filter(|_| !*has_other_worker);
+        out.extend(worker.and_then(|worker| on_source_side(source, worker)));
+        out.extend(converters(source, worker));
+    }
+    for checkpoint in of_class("MirrorCheckpointConnector") {
+        if let Some([source]) = sources.get(&flow(checkpoint)).map(Vec::as_slice) {
+            out.extend(other_policy(source, checkpoint));
+        }
+    }
+}
+
+/// Does a script send connectors to another machine?
+fn has_other_worker(cx: &WholeRun<'_>) -> bool {
+    cx.model.all_scripts.iter().any(|file| {
+        let text = String::from_utf8_lossy(cx.sources.file(*file).bytes());
+        let urls = text.split("://").skip(1).filter_map(|rest| rest.split_whitespace().next());
+        let mut hosts =
+            urls.filter(|url| url.contains("/connectors")).filter_map(|url| url.split([':', '/']).next());
+        hosts.any(|host| host.contains('.') && !address::stays_on_machine(host))
+    })
+}
+
+/// A source connector writes to the cluster of its worker.
+fn on_source_side(connector: &Connector, worker: &Neighbour) -> Option<Diagnostic> {
+    const OVERRIDE: &str = "producer.override.bootstrap.servers";
+    let own =
+        worker.get("bootstrap.servers").filter(|_| worker.get("producer.bootstrap.servers").is_none())?;
+    let is_own = |servers: &Text| {
+        list::filled(servers.slice())
+            .any(|one| list::filled(own.value.slice()).any(|own| own.as_str() == one.as_str()))
+    };
+    let side = |key: &str| connector.settings.get(key).filter(|servers| servers.known().is_some());
+    let (source, target) =
+        (side("source.cluster.bootstrap.servers")?, side("target.cluster.bootstrap.servers")?);
+    (is_own(source) && !is_own(target) && connector.settings.lacks(OVERRIDE)).then(|| {
+        Diagnostic::at(Code::KL880, target.slice(), "this mirror writes its copies back to the source cluster")
+            .label("gets no records")
+            .related_value(own.place(), "the worker writes here, which is the source")
+            .help("A source connector writes to the cluster of its worker. Run it on a worker of the target cluster.")
+            .key(OVERRIDE)
+    })
+}
+
+/// Keys, values and headers arrive as bytes. These converters turn them into text.
+fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Diagnostic> {
+    // A transformation may make something else of the bytes.
+    connector.settings.lacks("transforms").then_some(())?;
+    let changes = |key: &&str| {
+        let own = connector.settings.get(key);
+        match own.or_else(|| Some(&worker?.get(key)?.value)) {
+            Some(class) => [".JsonConverter", ".StringConverter", ".SimpleHeaderConverter"]
+                .iter()
+                .any(|end| class.as_str().trim().ends_with(end)),
+            None => *key == "header.converter" && worker.is_some_and(|worker| worker.is_complete),
+        }
+    };
+    let wrong: Vec<&str> =
+        ["value.converter", "key.converter", "header.converter"].into_iter().filter(changes).collect();
+    let first = wrong.first()?;
+    let what = first.trim_end_matches(".converter");
+    let finding = Diagnostic::at(
+        Code::KL880,
+        connector.class.slice(),
+        format!("this mirror changes the {what}s of the records that it copies"),
+    )
+    .label(format!("its {first} does not keep bytes as they are"))
+    .help(format!(
+        "The {what}s of the copies differ from the originals. In this connector, set {} to {BYTES}.",
+        join_names(&wrong)
+    ))
+    .key(*first);
+    // Many records have no headers.
+    Some(if what == "header" { finding.severity(Severity::Info) } else { finding })
+}
+
+/// Checkpoints are for the topics whose names the policy gives.
+fn other_policy(source: &Connector, checkpoint: &Connector) -> Option<Diagnostic> {
+    let class = |connector: &'_ Connector| match connector.settings.get(POLICY) {
+        Some(class) => class.known().map(|class| class.trim().to_owned()),
+        None => Some("org.apache.kafka.connect.mirror.DefaultReplicationPolicy".to_owned()),
+    };
+    let place = |connector: &Connector| connector.settings.get(POLICY).unwrap_or(&connector.class).span();
+    let wanted = class(source)?;
+    (class(checkpoint)? != wanted).then(|| {
+        Diagnostic::new(
+            Code::KL880,
+            place(checkpoint),
+            "this connector translates offsets for topics that the mirror does not write",
+        )
+        .label(format!("has a different {POLICY}"))
+        .related(place(source), "names the copies")
+        .help(format!(
+            "Consumers that move to the target cluster find no offsets. Set {POLICY} to {wanted} here, too."
+        ))
+        .key(POLICY)
+    })
+}

@@ -1,0 +1,82 @@
+//! KL876: a setting for the clients of connectors, under a key that they do not read.
+//!
+//! Source: `Worker.baseProducerConfigs`, `baseConsumerConfigs` and `connectorClientConfigOverrides` of Kafka Connect, and its package
+//! `connector.policy`.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::catalog::{self, Scope};
+use knowledge::neighbour::connect::{self, has_own_clients};
+use model::{Connector, Neighbour};
+
+/// Settings that people give to a worker for the sake of its connectors. Without a prefix, they only reach the worker's own topics.
+const FOR_CONNECTORS: [(Scope, &str); 4] = [
+    (Scope::Producer, "max.request.size"),
+    (Scope::Consumer, "max.poll.records"),
+    (Scope::Consumer, "max.poll.interval.ms"),
+    (Scope::Consumer, "auto.offset.reset"),
+];
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.connectors.iter().filter_map(of_connector));
+    out.extend(cx.model.connectors.iter().filter_map(|connector| forbidden(cx, connector)));
+    for worker in cx.model.neighbours.iter().filter(|n| connect::is_worker(n.program)) {
+        out.extend(FOR_CONNECTORS.iter().filter_map(|(kind, key)| of_worker(worker, *kind, key)));
+    }
+}
+
+fn of_worker(worker: &Neighbour, kind: Scope, key: &str) -> Option<Diagnostic> {
+    let right = format!("{}.{key}", kind.name());
+    let setting = worker.get(key).filter(|_| worker.get(&right).is_none() && !worker.has_other_files)?;
+    let (name, right) = (setting.name.as_str(), worker.written_like(setting, &right));
+    let message = format!("{name} does not reach the connectors of {}", worker.title());
+    let finding =
+        Diagnostic::at(Code::KL876, setting.name.slice(), message).label("only for the worker's own topics");
+    Some(
+        finding
+            .help(format!("The {}s of the connectors keep their default. Set {right}.", kind.name()))
+            .key(name),
+    )
+}
+
+/// `producer.linger.ms`, as in a worker, instead of `producer.override.linger.ms`.
+fn of_connector(connector: &Connector) -> Option<Diagnostic> {
+    connector.class.known().filter(|class| !has_own_clients(class))?;
+    let mut ignored = connector.settings.members.iter().filter_map(|(key, _)| {
+        let (prefix, rest) = key.as_str().split_once('.')?;
+        let kind = [Scope::Producer, Scope::Consumer].into_iter().find(|kind| kind.name() == prefix)?;
+        let right = format!("{prefix}.override.{rest}");
+        let is_ignored = !catalog::defs(kind, rest).is_empty() && connector.settings.get(&right).is_none();
+        is_ignored.then_some((key, right))
+    });
+    let (key, right) = ignored.next()?;
+    let finding =
+        Diagnostic::at(Code::KL876, key.slice(), format!("{} has no effect in a connector", key.as_str()))
+            .label("only a worker reads this key")
+            .help(format!("The connector keeps the value of its worker. Write {right}."))
+            .key(key.as_str());
+    Some(ignored.fold(finding, |finding, (key, right)| finding.related_text(key, format!("must be {right}"))))
+}
+
+/// `producer.override.linger.ms`, although the worker allows no such setting.
+fn forbidden(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
+    let worker = cx.model.neighbour_of(connector.worker?)?;
+    let policy = worker.get("connector.client.config.override.policy")?;
+    let allowed: &[&str] = match policy.value.known()?.trim() {
+        "None" => &[],
+        "Principal" => &["security.protocol", "sasl.jaas.config", "sasl.mechanism"],
+        _ => return None,
+    };
+    let (key, _) = connector.settings.members.iter().find(|(key, _)| {
+        let parts = key.known().and_then(|key| key.split_once(".override."));
+        parts.is_some_and(|(kind, rest)| {
+            matches!(kind, "producer" | "consumer" | "admin") && !allowed.contains(&rest)
+        })
+    })?;
+    let message = format!("{} does not allow {} in a connector", worker.title(), key.as_str());
+    let finding = Diagnostic::at(Code::KL876, key.slice(), message)
+        .label("refused by the worker")
+        .related_value(policy.place(), "forbids it")
+        .help(format!("The worker refuses to create the connector. Set {} to All.", policy.name.as_str()));
+    Some(finding.key(key.as_str()))
+}

@@ -1,0 +1,123 @@
+//! Programs beside the brokers: Connect, Schema Registry, user interfaces, exporters and others. The facts about them are in
+//! [`knowledge::neighbour`].
+
+mod address_without_port;
+mod beside;
+mod client_too_old_for_broker;
+mod component_without_brokers;
+mod connect_not_shown;
+mod connector_converters;
+mod connector_topics;
+mod databases;
+mod default_consumer_group;
+mod groups;
+mod hosted_topics;
+mod invalid_connector_json;
+mod invalid_connector_setting;
+mod kerberos_without_service;
+mod login_not_used;
+mod metrics_out_of_reach;
+mod mirror_alias_without_address;
+mod mirror_names_differ;
+mod mirrors_without_rest;
+mod misconfigured_mirror_connector;
+mod misplaced_connect_setting;
+mod missing_connector_setting;
+mod missing_jaas_section;
+mod missing_program_variable;
+mod old_library;
+mod old_scram;
+mod plugin_not_installed;
+mod plugins_of_kafka;
+mod plugins_outside_plugin_path;
+mod postgres_not_ready;
+mod program_needs_zookeeper;
+mod program_starts_too_early;
+mod program_topics_exceed_brokers;
+mod program_topics_out_of_sync;
+mod provider_of_connector;
+mod quoted_connector_value;
+mod refused_connector_request;
+mod registry_login_missing;
+mod renamed_program_variable;
+mod scheme_in_bootstrap_servers;
+mod setting_of_another_client;
+mod shared_program_group;
+mod shared_strimzi_group;
+mod spring_listeners;
+mod spring_topics;
+mod topic_not_created;
+mod topics_created_elsewhere;
+mod unknown_client_setting;
+mod unknown_program_address;
+mod unreachable_database;
+mod unreachable_program;
+mod unread_login_setting;
+mod unset_variable_in_program_file;
+mod unsuitable_program_topic;
+mod unusable_http_login;
+mod url_without_scheme;
+mod value_changed_on_its_way;
+mod variable_not_read;
+
+use super::check::*;
+
+pub(super) const CHECKS: &[Check] = &[
+    run(missing_program_variable::check, &[KL810]),
+    run(component_without_brokers::check, &[KL810]),
+    cluster(program_needs_zookeeper::check, &[KL811]),
+    cluster(program_topics_exceed_brokers::check, &[KL812]),
+    cluster_or_clients(hosted_topics::check, &[KL822]),
+    cluster(connector_topics::check, &[KL812]),
+    cluster(spring_topics::check, &[KL812]),
+    cluster(program_topics_out_of_sync::check, &[KL311]),
+    cluster_or_clients(shared_program_group::check, &[KL813]),
+    cluster(default_consumer_group::check, &[KL813]),
+    cluster_or_clients(unknown_program_address::check, &[KL814]),
+    run(unknown_program_address::of_replicas, &[KL814]),
+    run(mirrors_without_rest::check, &[KL814]),
+    run(login_not_used::check, &[KL815]),
+    cluster(client_too_old_for_broker::check, &[KL816]),
+    cluster_or_clients(old_library::check, &[KL801, KL816, KL817]),
+    cluster(old_scram::check, &[KL816]),
+    run(scheme_in_bootstrap_servers::check, &[KL817]),
+    run(value_changed_on_its_way::check, &[KL818]),
+    run(mirror_names_differ::check, &[KL819]),
+    run(address_without_port::check, &[KL804]),
+    run(unknown_client_setting::check, &[KL501]),
+    run(unreachable_program::check, &[KL609, KL820]),
+    run(connect_not_shown::check, &[KL820]),
+    run(plugins_outside_plugin_path::check, &[KL821]),
+    cluster(unsuitable_program_topic::check, &[KL822]),
+    run(unsuitable_program_topic::used_twice, &[KL822]),
+    run(renamed_program_variable::check, &[KL823]),
+    cluster(metrics_out_of_reach::check, &[KL825]),
+    run(missing_jaas_section::check, &[KL861]),
+    run(unread_login_setting::check, &[KL862]),
+    run(registry_login_missing::check, &[KL863]),
+    run(unusable_http_login::check, &[KL864]),
+    run(kerberos_without_service::check, &[KL810]),
+    run(provider_of_connector::check, &[KL509]),
+    run(plugin_not_installed::check, &[KL826]),
+    run(plugins_of_kafka::check, &[KL826]),
+    cluster(program_starts_too_early::check, &[KL827]),
+    cluster(topic_not_created::check, &[KL828]),
+    run(shared_strimzi_group::check, &[KL813]),
+    run(variable_not_read::check, &[KL829]),
+    run(setting_of_another_client::check, &[KL830]),
+    run(topics_created_elsewhere::check, &[KL831]),
+    run(spring_listeners::check, &[KL832, KL833]),
+    run(url_without_scheme::check, &[KL870]),
+    run(connector_converters::check, &[KL871, KL872]),
+    run(missing_connector_setting::check, &[KL873]),
+    run(mirror_alias_without_address::check, &[KL874]),
+    run(unset_variable_in_program_file::check, &[KL875]),
+    run(misplaced_connect_setting::check, &[KL876]),
+    run(invalid_connector_json::check, &[KL877]),
+    run(unreachable_database::check, &[KL878]),
+    run(postgres_not_ready::check, &[KL879]),
+    run(misconfigured_mirror_connector::check, &[KL880]),
+    run(refused_connector_request::check, &[KL881]),
+    run(invalid_connector_setting::check, &[KL882]),
+    run(quoted_connector_value::check, &[KL014]),
+];

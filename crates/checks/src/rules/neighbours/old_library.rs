@@ -1,0 +1,200 @@
+//! KL816, KL817, KL801: what the library of an application does not do, according to the files beside its source code.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::list;
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::Scheme;
+use knowledge::neighbour::library::SPRING_BOOT;
+use knowledge::neighbour::release::{is_since, numbers};
+use model::{Client, UsedLibrary};
+use reading::hash::HashSet;
+use reading::source::{Content, Span, path};
+use reading::text::Slice;
+use regex::Regex;
+use std::sync::LazyLock;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
+    let kafka_4 = VersionSet::since((4, 0, 0));
+    let is_kafka_4 = brokers.peek().is_some() && brokers.all(|node| node.versions.within(kafka_4));
+    let is_4_0_0 = is_kafka_4
+        && cx.nodes(cx.cluster).filter(|n| n.is_broker()).all(|node| node.versions.within(first_of_4()));
+    let mut told = HashSet::default();
+    for client in cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i)) {
+        let is_its = |used: &&UsedLibrary| match client.service {
+            Some(_) => used.service == client.service,
+            // The settings of an application, below the file that names its libraries.
+            None => {
+                let top = path::parent(cx.sources.name(used.text.span().file));
+                !client.folder.is_empty() && path::is_below(&client.folder, top)
+            }
+        };
+        if is_kafka_4 {
+            out.extend(old_protocol(cx, client).filter(|finding| told.insert(finding.primary.span)));
+        }
+        for used in cx.model.libraries.iter().filter(is_its) {
+            if is_kafka_4 {
+                // An application is a client both as its container and as its file.
+                out.extend(
+                    too_old(client, used).filter(|_| client.service.is_some() || used.service.is_none()),
+                );
+            }
+            if is_4_0_0 {
+                out.extend(without_groups(client, used));
+            }
+            out.extend(scheme(cx, client, used));
+            // Another file of the application may have the right key, or its code may take the value.
+            let is_used = || {
+                cx.is_mentioned_with(
+                    client.anchor.file,
+                    &["bootstrap-servers", "\"${spring.kafka.properties.bootstrap"],
+                )
+            };
+            out.extend(not_read(client, used).filter(|_| used.service.is_some() || !is_used()));
+        }
+    }
+}
+
+fn too_old(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
+    let lowest = used.facts.for_kafka_4;
+    let (name, release) = (used.facts.name, used.text.as_str().trim_end_matches('.'));
+    let is_old = used.is_exact && is_since(&numbers(release), lowest) == Some(false);
+    let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
+    let message = format!(
+        "{} uses {name} {release}, which is too old for these brokers, which run Kafka 4",
+        client.name
+    );
+    is_old.then(|| {
+        Diagnostic::at(Code::KL816, used.text.slice(), message)
+            .label("its requests are too old")
+            .severity(Severity::Warning)
+            .related(client.anchor, "the service that is built with it")
+            .help(format!(
+                "From 4.0 on, brokers close the connection when they get requests that old. Use release {} or later.",
+                numbers.join(".")
+            ))
+            .key(name)
+    })
+}
+
+/// Code that tells kafka-python or sarama to speak as Kafka before 0.11 did, whose requests Kafka 4 has dropped (KIP-896).
+fn old_protocol(cx: &OneCluster<'_>, client: &Client) -> Option<Diagnostic> {
+    static OLD: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new(r"(?m)^[^#/\n]*?(\bapi_version ?= ?\( ?0, ?(?:8|9|10)\b[, 0-9]*\)|\.Version = sarama\.V0_(?:8|9|10)_[0-9_]+)").ok()
+    });
+    let mut files = client.bootstrap.iter().map(|(_, servers)| servers.file());
+    let (file, found) = files.find_map(|file| {
+        let source = Some(cx.sources.file(file))
+            .filter(|source| source.name().ends_with(".py") || source.name().ends_with(".go"))?;
+        let Content::Text(text) = source.content() else { return None };
+        let found = OLD.as_ref()?.captures(text)?.get(1)?.range();
+        let is_in_docstring = text.get(..found.start)?.matches("\"\"\"").count() % 2 == 1;
+        (!is_in_docstring).then_some((file, found))
+    })?;
+    let message =
+        format!("{} speaks a protocol that is too old for these brokers, which run Kafka 4", client.name);
+    Some(
+        Diagnostic::new(Code::KL816, Span::new(file, found), message)
+            .label("older than Kafka 0.11")
+            .severity(Severity::Warning)
+            .help("From 4.0 on, brokers close the connection when they get requests that old. Set version 2.1 or later here.")
+            .key("version"),
+    )
+}
+
+/// Kafka 4.0.0.
+fn first_of_4() -> VersionSet {
+    VersionSet::since((4, 0, 0)).and(VersionSet::before((4, 0, 1)))
+}
+
+/// Consumer groups that only Kafka 4.0.0 does not let in.
+fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
+    let lowest = used.facts.for_groups_of_4_0_0;
+    let (name, release) = (used.facts.name, used.text.as_str());
+    let is_old = used.is_exact && is_since(&numbers(release), lowest) == Some(false);
+    let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
+    (is_old && !lowest.is_empty()).then(|| {
+        let message = format!("consumer groups of {} do not work: Kafka 4.0.0 does not answer {name} {release}", client.name);
+        Diagnostic::at(Code::KL816, used.text.slice(), message)
+            .label("joins groups with a request that is too old")
+            .severity(Severity::Warning)
+            .related(client.anchor, "the service that is built with it")
+            .help(format!(
+                "Only Kafka 4.0.0 lacks version 1 of JoinGroup. Run 4.0.1 or later, or use {name} {} or later.",
+                numbers.join(".")
+            ))
+            .key(name)
+    })
+}
+
+/// Most libraries do not skip a scheme.
+fn scheme(cx: &OneCluster<'_>, client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
+    if used.facts.scheme != Scheme::Invalid {
+        return None;
+    }
+    let (key, (scheme, place)) = client.bootstrap.iter().find_map(|(key, value)| {
+        Some((key, list::filled(value.slice()).find_map(|entry| scheme_of(cx, entry))?))
+    })?;
+    let (name, key) = (used.facts.name, key.as_str());
+    let message = format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", client.name);
+    Some(
+        Diagnostic::new(Code::KL817, place, message)
+            .label("only Kafka's own clients skip a scheme")
+            .severity(Severity::Warning)
+            .related_text(&used.text, "the library")
+            .help(
+                "It takes the scheme for a part of the address, so it never connects. Write only host and port, such as `kafka:9092`, \
+                 unless the program itself removes the scheme.",
+            )
+            .key(key),
+    )
+}
+
+/// The protocol before an address, and its place. An address that was found in code begins behind it.
+fn scheme_of<'a>(cx: &'a OneCluster<'_>, entry: Slice<'a>) -> Option<(&'a str, Span)> {
+    const KNOWN: [&str; 4] = ["SASL_PLAINTEXT://", "SASL_SSL://", "PLAINTEXT://", "SSL://"];
+    if let Some(end) = entry.as_str().find("://") {
+        let scheme = entry.range(0..end + 3);
+        let is_known = KNOWN.iter().any(|known| known.eq_ignore_ascii_case(scheme.as_str()));
+        return is_known.then(|| (scheme.as_str(), scheme.span()));
+    }
+    let (file, end) = (entry.span().file, entry.span().start as usize);
+    let Content::Text(text) = cx.sources.file(file).content() else { return None };
+    let before = text.get(..end)?;
+    let scheme = KNOWN.into_iter().find(|known| before.ends_with(known))?;
+    Some((scheme, Span::new(file, end - scheme.len()..end)))
+}
+
+/// From Spring Boot 3.1 on, the servers have a setting of their own, whose default wins over `spring.kafka.properties`.
+fn not_read(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
+    const IGNORED: [(&str, &str); 2] = [
+        ("SPRING_KAFKA_PROPERTIES_BOOTSTRAP_SERVERS", "SPRING_KAFKA_BOOTSTRAP_SERVERS"),
+        ("spring.kafka.properties.bootstrap.servers", "spring.kafka.bootstrap-servers"),
+    ];
+    let is_new = used.facts.name == SPRING_BOOT
+        && used.is_exact
+        && is_since(&numbers(used.text.as_str()), &[3, 1]) == Some(true);
+    let (key, (ignored, right)) = client
+        .bootstrap
+        .iter()
+        .filter(|_| is_new)
+        .find_map(|(key, _)| Some((key, IGNORED.iter().find(|(name, _)| key.as_str() == *name)?)))?;
+    // Outside a container, the default may be right.
+    let is_default = client.bootstrap.iter().any(|(_, value)| {
+        ["localhost:9092", "127.0.0.1:9092", "${"].iter().any(|part| value.as_str().contains(part))
+    });
+    let only = client.bootstrap.len() == 1 && (used.service.is_some() || !is_default);
+    only.then(|| {
+        let message = format!(
+            "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",
+            client.name,
+            used.text.as_str()
+        );
+        Diagnostic::at(Code::KL801, key.slice(), message)
+            .label("has no effect from Spring Boot 3.1 on")
+            .related_text(&used.text, "the release")
+            .help(format!("The program keeps trying to connect to that default. Use {right} instead."))
+            .key(*ignored)
+    })
+}

@@ -1,0 +1,142 @@
+//! KL821: connectors that are mounted or installed where the Connect worker does not look for them.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::neighbour::connect;
+use model::Neighbour;
+use reading::compose::Service;
+use reading::container::{Mount, MountSource};
+use reading::source::path;
+use reading::text::{Slice, Text};
+
+/// Confluent's start script puts the jars there on the class path.
+const ON_CLASS_PATH: &str = "/etc/kafka-connect/jars";
+
+/// Where `confluent-hub` puts connectors in Confluent's images.
+const FROM_HUB: &str = "/usr/share/confluent-hub-components";
+
+/// What folders with connectors are called.
+const PLUGINS: [&str; 3] = ["plugin", "connector", "jars"];
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        let Some(service) = neighbour.service.and_then(|at| cx.model.service(at)) else { continue };
+        let Some((folders, is_set)) = folders(neighbour, service) else { continue };
+        let is_found = |target: &str| {
+            let target = target.trim_end_matches('/');
+            folders.iter().any(|folder| path::is_below(target, folder) || path::is_below(folder, target))
+        };
+        // Its command may copy them, and a variable may put them on the class path.
+        let of_java = service.environment.iter().filter(|v| !v.name.as_str().contains("PLUGIN"));
+        let words = || service.words().chain(of_java.clone().filter_map(|v| v.value.as_ref()));
+        let is_used = |mount: &&Mount| words().any(|word| word.as_str().contains(mount.target.as_str()));
+        let mut astray = service.mounts.iter().filter(|mount| {
+            has_plugins(mount)
+                && !is_found(mount.target.as_str())
+                && !is_used(mount)
+                && !has_requests(cx, mount, !installs(neighbour, service).is_empty())
+        });
+        let mounted =
+            astray.next().map(|mount| (mount.target.slice(), mount.target.as_str(), "Mount the folder"));
+        let installed = || {
+            let (place, folder) =
+                installs(neighbour, service).into_iter().find(|(_, folder)| !is_found(folder))?;
+            Some((place, folder, "Install it"))
+        };
+        let Some((place, target, put)) = mounted.or_else(installed) else { continue };
+        let variable = neighbour.program.variable("plugin.path");
+        let message = format!("{} does not look for connectors in {target}", neighbour.title());
+        let mut finding = Diagnostic::at(Code::KL821, place, message)
+            .label(format!("not below {}", join_names(&folders)))
+            .help(format!(
+                "A request to create such a connector fails: `Failed to find any class that implements Connector`. {put} \
+                 below one of these, or add {target} to {variable}."
+            ))
+            .key(variable.as_str());
+        if let Some(setting) = neighbour.get("plugin.path").filter(|_| is_set) {
+            finding = finding.related_value(setting.place(), "the folders with connectors");
+        }
+        out.push(finding);
+    }
+}
+
+/// Where `confluent-hub install` puts connectors, in the Dockerfile or the command: the place that says so, and the folder.
+fn installs<'m>(worker: &'m Neighbour, service: &'m Service) -> Vec<(Slice<'m>, &'m str)> {
+    const TOOL: &str = "confluent-hub install";
+    let scripts: Vec<&Text> = worker.build_steps.iter().chain(service.words()).collect();
+    let moves =
+        |script: &&Text| script.as_str().split_whitespace().any(|word| matches!(word, "cp" | "mv" | "ln"));
+    if scripts.iter().any(moves) {
+        return Vec::new();
+    }
+    let install = |script: &'m Text, start: usize| {
+        let command = script.as_str().get(start..)?.split(['&', ';', '\n', '|']).next()?;
+        let Some((_, rest)) = command.split_once("--component-dir") else {
+            let is_whole =
+                worker.program.name == connect::CONNECT.name && !command.trim_end().ends_with('\\');
+            return is_whole.then(|| (script.slice().range(start..start + TOOL.len()), FROM_HUB));
+        };
+        let rest = rest.trim_start_matches([' ', '=', '"', '\'']);
+        let folder = rest.split([' ', '"', '\'']).next()?;
+        let from = start + command.len() - rest.len();
+        let is_plain = folder.starts_with('/') && !folder.contains('$');
+        Some((script.slice().range(from..from + folder.len()), folder))
+            .filter(|(place, _)| is_plain && !place.has_hole())
+    };
+    let each = |script: &'m Text| {
+        script.as_str().match_indices(TOOL).filter_map(move |(start, _)| install(script, start))
+    };
+    scripts.into_iter().flat_map(each).collect()
+}
+
+/// Where the worker looks for connectors, and whether that is set.
+fn folders(neighbour: &Neighbour, service: &Service) -> Option<(Vec<String>, bool)> {
+    let is_debezium = neighbour.program.name == connect::DEBEZIUM.name;
+    if !is_debezium && neighbour.program.name != connect::CONNECT.name {
+        return None;
+    }
+    let set = neighbour.get("plugin.path");
+    let list = |text: &str| text.split(',').map(|f| f.trim().trim_end_matches('/').to_owned()).collect();
+    let mut folders: Vec<String> = match set {
+        Some(setting) => list(setting.value.known()?),
+        None if is_debezium && neighbour.is_complete => {
+            let own = service.environment.iter().find(|v| v.name.as_str() == "KAFKA_CONNECT_PLUGINS_DIR");
+            list(own.map_or(Some("/kafka/connect"), |v| v.value.as_ref()?.known())?)
+        }
+        // `ENV CONNECT_PLUGIN_PATH` of kafka-connect-base.
+        None if neighbour.is_complete => {
+            vec!["/usr/share/java".to_owned(), FROM_HUB.to_owned()]
+        }
+        None => return None,
+    };
+    folders.retain(|folder| !folder.is_empty());
+    if !is_debezium {
+        folders.push(ON_CLASS_PATH.to_owned());
+    }
+    Some((folders, set.is_some()))
+}
+
+/// A folder called `connectors` often has the requests that create them, and no code. `is_installed`: the worker gets code from elsewhere.
+fn has_requests(cx: &WholeRun<'_>, mount: &Mount, is_installed: bool) -> bool {
+    let MountSource::Bind(_, Some(folder)) = &mount.source else { return false };
+    let files = || cx.model.mounted_files.iter().filter(|file| path::is_below(file, folder));
+    let has_json = files().any(|file| path::parent(file) == folder && file.ends_with(".json"));
+    (has_json || is_installed && path::file_name(folder) == "connectors")
+        && !files().any(|file| file.ends_with(".jar"))
+}
+
+/// Is this a folder with connectors, by its name in the container or on the host?
+fn has_plugins(mount: &Mount) -> bool {
+    let target = mount.target.as_str().trim_end_matches('/');
+    let is_source = |text: &str| PLUGINS.iter().any(|part| text.to_ascii_lowercase().contains(part));
+    let last = path::file_name(target);
+    let source = match &mount.source {
+        MountSource::Bind(written, _) => path::file_name(written.as_str().trim_end_matches('/')),
+        _ => return false,
+    };
+    let is_file = |name: &str| name.trim_start_matches('.').contains('.');
+    let is_config = ["config", "conf", "secrets", "data", "scripts"]
+        .iter()
+        .any(|other| last.contains(other) || source.contains(other));
+    !is_file(last) && !is_file(source) && !is_config && (is_source(last) || is_source(source))
+}

@@ -1,0 +1,103 @@
+//! KL879: Debezium reads from a PostgreSQL that is not set up for it.
+//!
+//! Sources: `checkWalLevel` in `PostgresConnectorTask` and `PLUGIN_NAME` in `PostgresConnectorConfig` of debezium/debezium.
+
+use super::databases::asked;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::image::reference::Reference;
+use model::Connector;
+use reading::compose::Service;
+use reading::container::MountSource;
+use reading::hash::HashSet;
+use reading::text::Text;
+
+const PLUGIN: &str = "plugin.name";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut seen = HashSet::default();
+    for connector in &cx.model.connectors {
+        let Some((database, image)) = official_database(cx, connector) else { continue };
+        let is_streaming = connector
+            .settings
+            .get("snapshot.mode")
+            .is_none_or(|mode| !mode.as_str().eq_ignore_ascii_case("initial_only"));
+        if is_streaming {
+            out.extend(without_plugin(connector, image));
+            out.extend(
+                without_level(cx, connector, database, image).filter(|_| seen.insert(database.name.span())),
+            );
+        }
+    }
+}
+
+/// The service that a connector for PostgreSQL asks, and its image, if that is the official one.
+fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m Service, &'m Text)> {
+    if connector.class.as_str() != "io.debezium.connector.postgresql.PostgresConnector" {
+        return None;
+    }
+    let database =
+        cx.model.service(cx.model.service_at(connector.worker?.project, asked(connector)?.host.known()?)?)?;
+    let image =
+        database.image.as_ref().filter(|_| database.build.is_none() && database.entrypoint.is_none())?;
+    let reference = Reference::parse(image.as_str());
+    let is_official = reference.name == "postgres" && matches!(reference.space, "" | "library" | "docker.io");
+    is_official.then_some((database, image))
+}
+
+fn without_plugin(connector: &Connector, image: &Text) -> Option<Diagnostic> {
+    let (place, label) = match connector.settings.get(PLUGIN) {
+        Some(plugin) if plugin.as_str() == "decoderbufs" => (plugin, "not a part of PostgreSQL"),
+        None if connector.settings.lacks(PLUGIN) => {
+            (&connector.class, "without plugin.name, it uses decoderbufs")
+        }
+        _ => return None,
+    };
+    Some(
+        Diagnostic::at(
+            Code::KL879,
+            place.slice(),
+            "this connector needs the plugin decoderbufs, which its database does not have",
+        )
+        .label(label)
+        .related_text(image, "only has pgoutput")
+        .help("Its task fails with `could not access file \"decoderbufs\"`. Set plugin.name to pgoutput.")
+        .key(PLUGIN),
+    )
+}
+
+fn without_level(
+    cx: &Context<'_>,
+    connector: &Connector,
+    database: &Service,
+    image: &Text,
+) -> Option<Diagnostic> {
+    // A mounted file or a script may set it, and so may the data in a folder of the host.
+    let is_plain =
+        database.mounts.iter().all(|m| matches!(m.source, MountSource::Volume(_) | MountSource::Anonymous))
+            && database.words().all(|word| word.known().is_some())
+            && database.environment_incomplete.is_none();
+    let is_off = database.words().any(|word| word.as_str().ends_with("wal_level=replica"));
+    let file = cx.sources.name(image.file());
+    if !is_plain || !is_off && cx.is_mentioned_around(file, &["wal_level", "wal-level", "config_file"]) {
+        return None;
+    }
+    let is_pod = cx.model.projects.get(connector.worker?.project)?.is_manifest;
+    let help = match (is_off, database.has_command(), is_pod) {
+        (true, ..) => "Change wal_level=replica to wal_level=logical.",
+        (_, true, _) => "Add `-c wal_level=logical` to the arguments of postgres.",
+        (_, _, true) => "Give the container these args: [\"-c\", \"wal_level=logical\"].",
+        _ => "Give the service this command: [\"postgres\", \"-c\", \"wal_level=logical\"].",
+    };
+    let message = format!(
+        "Debezium cannot read the changes of {}, because its wal_level is not logical",
+        database.name.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL879, image.slice(), message)
+            .label("starts with wal_level=replica")
+            .related_text(&connector.class, "the connector")
+            .help(help)
+            .key("wal_level"),
+    )
+}

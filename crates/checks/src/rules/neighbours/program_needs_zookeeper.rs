@@ -1,0 +1,101 @@
+//! KL811: a program that looks for Kafka through ZooKeeper, beside a cluster in KRaft mode.
+
+use super::beside::beside;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::links::hosts;
+use crate::rules::{Context, OneCluster, Sink};
+use knowledge::kafka::setting::Setting;
+use knowledge::neighbour::{Parser, ZooKeeper, login};
+use model::{Neighbour, Resolved};
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let is_kraft = |node: &model::Node| {
+        node.roles().is_some_and(|r| r.broker || r.controller)
+            && node.settings.get("zookeeper.connect").is_none()
+    };
+    if !cx.nodes(cx.cluster).all(is_kraft) {
+        return;
+    }
+    for neighbour in beside(cx) {
+        // The first release that fits counts, so an unknown one leads to one finding.
+        let mut needs = neighbour.program.zookeeper.iter();
+        out.extend(needs.find_map(|need| judge(cx, neighbour, need)));
+    }
+}
+
+fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Diagnostic> {
+    let counts = need.releases.has(&neighbour.release);
+    if counts == Some(false) {
+        return None;
+    }
+    let setting = match need.key {
+        Some(key) => Some(
+            neighbour
+                .all(key)
+                .find(|s| !s.value.as_str().trim().is_empty())
+                .filter(|s| s.value.known() != Some("false"))?,
+        ),
+        None => None,
+    };
+    let protocol = need.unless_secured.and_then(|key| neighbour.get(key));
+    if protocol.is_some_and(|s| s.value.known().map(str::trim) != Some("PLAINTEXT")) {
+        return None;
+    }
+    let has_servers = neighbour.links().next().is_some();
+    if need.is_content_with_any && has_servers && may_have_zookeeper(cx, neighbour, setting) {
+        return None;
+    }
+    let image = neighbour.service.and_then(|at| cx.model.service(at)?.image.as_ref());
+    let message = format!("{} needs ZooKeeper, but this cluster runs without it", neighbour.title());
+    let finding = match (setting, image) {
+        (Some(setting), _) => Diagnostic::at(
+            Code::KL811,
+            setting.place(),
+            format!(
+                "{} looks for ZooKeeper because of {}, but this cluster runs without it",
+                neighbour.title(),
+                setting.name.as_str()
+            ),
+        )
+        .label("there is no ZooKeeper")
+        .key(setting.name.as_str()),
+        (None, Some(image)) => Diagnostic::at(Code::KL811, image.slice(), message).label("needs ZooKeeper"),
+        (None, None) => Diagnostic::new(Code::KL811, neighbour.anchor, message).label("needs ZooKeeper"),
+    };
+    // What the table says about containers and variables does not fit a file.
+    let servers = neighbour
+        .program
+        .connections
+        .first()
+        .filter(|_| neighbour.service.is_none() && neighbour.program.parser == Parser::Java);
+    let help = match servers {
+        Some(connection) => format!(
+            "A KRaft cluster has no ZooKeeper. Remove it, and set {} to the brokers' address.",
+            connection.servers
+        ),
+        None => format!("{} {}", need.effect, need.instead),
+    };
+    let is_certain = counts == Some(true)
+        && (need.key.is_none() || neighbour.is_started_by_image || neighbour.program.takes_options);
+    Some(finding.severity(if is_certain { Severity::Error } else { Severity::Warning }).help(help))
+}
+
+/// May there be a ZooKeeper where the program looks for it?
+fn may_have_zookeeper(cx: &Context<'_>, neighbour: &Neighbour, setting: Option<&Setting>) -> bool {
+    if let Some(setting) = setting {
+        return hosts(&setting.value).any(|host| {
+            match host.as_deref().map(|h| cx.model.resolve_from(neighbour.service, h)) {
+                Some(Resolved::Outside(host)) => host.contains(['.', ':']),
+                Some(Resolved::Node(_) | Resolved::Own) => false,
+                _ => true,
+            }
+        });
+    }
+    let Some(project) = neighbour.service.and_then(|at| cx.model.projects.get(at.project)) else {
+        return true;
+    };
+    let is_zookeeper = |image: &str| image.to_ascii_lowercase().contains("zookeeper");
+    project.services.iter().any(|s| s.image.as_ref().is_some_and(|image| is_zookeeper(image.as_str())))
+        || login::filled(&neighbour.settings, "zookeeper.servers")
+            .is_some_and(|s| s.value.as_str().contains('.'))
+}

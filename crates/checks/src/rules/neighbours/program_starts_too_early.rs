@@ -1,0 +1,78 @@
+//! KL827: a program that ends if Kafka does not answer yet, beside a broker that starts at the same time.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneCluster, Sink};
+use model::{Client, ServiceRef};
+use reading::compose::{Dependency, Service};
+use reading::hash::HashSet;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut seen: HashSet<ServiceRef> = HashSet::default();
+    for connection in cx.connections() {
+        let (Some(client), Some(answer)) = (connection.client, connection.answer()) else { continue };
+        let (Some(at), Some(broker)) = (client.service, answer.node.service) else { continue };
+        let is_together = at.project == broker.project
+            && cx.model.projects.get(at.project).is_some_and(|p| !p.fragment && !p.is_script);
+        let (Some(service), Some(broker)) = (cx.model.service(at), cx.model.service(broker)) else {
+            continue;
+        };
+        if is_together && seen.insert(at) && ends_for_good(service) {
+            out.extend(finding(cx, client, at, service, broker));
+        }
+    }
+}
+
+fn finding(
+    cx: &OneCluster<'_>,
+    client: &Client,
+    at: ServiceRef,
+    service: &Service,
+    broker: &Service,
+) -> Option<Diagnostic> {
+    let neighbour = cx.model.neighbour_of(at).filter(|n| !n.program.gives_up.is_empty());
+    let library = || {
+        cx.model
+            .libraries
+            .iter()
+            .find(|l| l.service == Some(at) && !l.facts.gives_up.is_empty() && !l.is_patient)
+    };
+    let (what, says) = match neighbour {
+        Some(neighbour) => (neighbour.program.name, neighbour.program.gives_up),
+        None => library().map(|library| (library.facts.name, library.facts.gives_up))?,
+    };
+    // Without this, nobody expects the program to wait.
+    let dependency = service.depends_on.iter().find(|d| d.service.as_str() == broker.name.as_str())?;
+    let (has_check, broker) = (broker.health_test.is_some(), broker.name.as_str());
+    let wait = if has_check {
+        format!("Wait for {broker}")
+    } else {
+        format!("Give {broker} a health check and wait for it")
+    };
+    let message = format!("{} starts before {broker} answers, and then ends for good", client.name);
+    Some(
+        Diagnostic::at(Code::KL827, dependency.service.slice(), message)
+            .label("only waits until the container has started")
+            .help(format!(
+                "{what} gives up at once: `{says}`. {wait} with condition: service_healthy, or set \
+                 restart: on-failure for {}.",
+                service.name.as_str()
+            ))
+            .key("depends_on"),
+    )
+}
+
+/// Does nothing wait for the broker, and nothing start the program again?
+fn ends_for_good(service: &Service) -> bool {
+    const WAITING: [&str; 7] = ["wait", "sleep", "until", "dockerize", "nc ", "while", "-f /dev/null"];
+    let waits = |d: &Dependency| d.condition.as_ref().is_some_and(|c| c.known() != Some("service_started"));
+    let words = service.words();
+    let restarts =
+        service.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));
+    !restarts
+        && service.swarm.is_none()
+        && service.profiles.is_empty()
+        && !service.depends_on.iter().any(waits)
+        && !words
+            .into_iter()
+            .any(|word| word.as_str() == "tail" || WAITING.iter().any(|part| word.as_str().contains(part)))
+}

@@ -1,0 +1,95 @@
+//! KL823: a variable that this release of a program no longer reads, because it has another name.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::setting::{Origin, Setting};
+use knowledge::neighbour::release::Releases;
+use knowledge::neighbour::{Renamed, connect};
+use model::Neighbour;
+use reading::compose::Service;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        let Some(service) = neighbour.service.and_then(|at| cx.model.service(at)) else { continue };
+        out.extend(of_connector(cx, neighbour));
+        let gone = |renamed: &&Renamed| renamed.releases.has(&neighbour.release) == Some(true);
+        let renamed = neighbour.program.renamed.iter().filter(gone);
+        out.extend(renamed.filter_map(|renamed| {
+            finding(neighbour, service, renamed).or_else(|| in_file(neighbour, renamed))
+        }));
+    }
+}
+
+/// The settings of a connector that is written for release 1 of Debezium, but runs in a later one.
+fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+    let is_new = neighbour.program.name == connect::DEBEZIUM.name
+        && Releases::since(&[2]).has(&neighbour.release) == Some(true);
+    let mut old = cx.model.old_settings.iter().filter(|old| is_new && Some(old.worker) == neighbour.service);
+    let first = old.next()?;
+    let mut finding = Diagnostic::at(
+        Code::KL823,
+        first.key.slice(),
+        format!("the connectors of {} do not read {}", neighbour.title(), first.key.as_str()),
+    )
+    .label(format!("now called {}", first.now))
+    .help(
+        "From release 2 on, Debezium ignores the old name. The connector then lacks the setting: `A value is required`. Write the new \
+         name.",
+    )
+    .key(first.key.as_str());
+    for other in old.take(4) {
+        finding = finding.related_text(&other.key, format!("now called {}", other.now));
+    }
+    Some(finding)
+}
+
+/// The same setting in the program's own file, where it stops the program.
+fn in_file(neighbour: &Neighbour, renamed: &Renamed) -> Option<Diagnostic> {
+    let key = |name: &str| name.to_lowercase().replace('_', ".");
+    let (from, to) = (key(renamed.from), key(renamed.to));
+    let is_old = |s: &&Setting| s.origin == Origin::File && s.key().starts_with(&from) && from.ends_with('.');
+    let old = neighbour.settings.iter().find(is_old)?;
+    let message = format!("{} does not know {}", neighbour.title(), from.trim_end_matches('.'));
+    let (when, other) = if is_ahead(renamed) { ("still", "a newer") } else { ("now", "an older") };
+    Some(
+        Diagnostic::at(Code::KL823, old.name.slice(), message)
+            .severity(Severity::Error)
+            .effect(Effect::RefusesStart, None)
+            .label(format!("{when} called {}", to.trim_end_matches('.')))
+            .help(format!("This release does not start with settings that it does not know. Rename this part of the file, or use {other} release."))
+            .key(old.name.as_str()),
+    )
+}
+
+/// Is it the name that only later releases read?
+fn is_ahead(renamed: &Renamed) -> bool {
+    renamed.releases.has(&[u32::MAX]) == Some(false)
+}
+
+fn finding(neighbour: &Neighbour, service: &Service, renamed: &Renamed) -> Option<Diagnostic> {
+    let new = |name: &str| match renamed.from.ends_with('_') {
+        true => Some(format!("{}{}", renamed.to, name.strip_prefix(renamed.from)?)),
+        false => (name == renamed.from).then(|| renamed.to.to_owned()),
+    };
+    let is_set = |name: &str| service.environment.iter().any(|v| v.name.as_str() == name);
+    // Both names together serve several releases.
+    let mut old = service.environment.iter().filter_map(|v| Some((&v.name, new(v.name.as_str())?)));
+    let (first, right) = old.find(|(_, right)| !is_set(right))?;
+    let is_new = is_ahead(renamed);
+    let mut finding = Diagnostic::at(
+        Code::KL823,
+        first.slice(),
+        format!("{} does not read {}", neighbour.title(), first.as_str()),
+    )
+    .label(format!("{} {right}", if is_new { "still called" } else { "now called" }))
+    .help(if is_new {
+        "This release ignores the name, which only later ones know, and uses its default. Write the old name, or use a newer release."
+    } else {
+        "This release ignores the old name without a message, and uses its default. Write the new name, or use an older release."
+    })
+    .key(first.as_str());
+    for (name, _) in old.filter(|(_, right)| !is_set(right)).take(4) {
+        finding = finding.related(name.span(), "not read either");
+    }
+    Some(finding)
+}

@@ -1,0 +1,51 @@
+//! KL817: `PLAINTEXT://kafka:9092` for a program that does not accept a scheme there.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::list;
+use knowledge::neighbour::Scheme;
+use model::{Link, Neighbour};
+use reading::text::Slice;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
+            let entries = list::filled(link.servers.value.slice());
+            let found = entries.filter_map(|entry| {
+                let end = entry.as_str().find("://")?;
+                judge(neighbour, &link, entry.range(0..end), entry.range(0..end + 3))
+            });
+            out.extend(found.take(1));
+        }
+    }
+}
+
+fn judge(neighbour: &Neighbour, link: &Link<'_>, scheme: Slice<'_>, prefix: Slice<'_>) -> Option<Diagnostic> {
+    let (name, title) = (scheme.known()?, neighbour.title());
+    let setting = link.servers.name.as_str();
+    let (message, label, help) = match neighbour.program.scheme {
+        Scheme::Skipped | Scheme::Unknown => return None,
+        Scheme::Invalid => (
+            format!("{title} does not accept the scheme {name}:// in {setting}"),
+            "only Kafka's own clients skip a scheme".to_owned(),
+            "It takes the scheme for a part of the address, so it never connects. Write only host and port, such as `kafka:9092`.".to_owned(),
+        ),
+        Scheme::MustMatch => {
+            let credentials = neighbour.credentials_of(link);
+            let protocol = credentials.protocol.known()?;
+            // One address that it keeps is enough.
+            let kept = format!("{}://", protocol.to_ascii_uppercase());
+            if list::filled(link.servers.value.slice()).any(|entry| entry.as_str().to_ascii_uppercase().starts_with(&kept)) {
+                return None;
+            }
+            (
+                format!("{title} ignores the addresses in {setting} with {name}://, because its protocol is {protocol}"),
+                format!("must be {protocol}"),
+                "It drops each address whose scheme is not its own security protocol. Write only host and port, or set the \
+                 protocol that the listener has."
+                    .to_owned(),
+            )
+        }
+    };
+    Some(Diagnostic::at(Code::KL817, prefix, message).label(label).help(help).key(setting))
+}

@@ -1,0 +1,47 @@
+//! KL813: two resources `KafkaConnect` of Strimzi with the same group.
+//!
+//! Source: Strimzi's documentation, "Configuring Kafka Connect for multiple instances".
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::containers::may_be_patched;
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::placeholder;
+use model::OperatedWorker;
+use reading::hash::HashMap;
+use reading::source::path;
+use reading::text::Text;
+
+/// The group of a resource that names none.
+const DEFAULT: &str = "connect-cluster";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut first: HashMap<_, &OperatedWorker> = HashMap::default();
+    for worker in &cx.model.operated_workers {
+        let Some(servers) = &worker.servers else { continue };
+        let group = worker.group.as_ref().map_or(DEFAULT, Text::as_str);
+        let folder = path::parent(cx.sources.name(worker.name.file()));
+        let other = *first.entry((folder, &worker.namespace, servers.as_str(), group)).or_insert(worker);
+        // Files with the same name for it are alternatives, and so are those for different stages.
+        let (name, others) = (worker.name.as_str(), other.name.as_str());
+        let is_for_stage =
+            |name: &str| name.split('-').any(|word| matches!(word, "dev" | "prod" | "staging" | "test"));
+        if name == others
+            || is_for_stage(name)
+            || is_for_stage(others)
+            || placeholder::is_in(group)
+            || may_be_patched(cx)
+        {
+            continue;
+        }
+        let message =
+            format!("{name} and {others} become one Connect cluster, because both have the group {group}");
+        out.push(
+            Diagnostic::at(Code::KL813, worker.group.as_ref().unwrap_or(&worker.name).slice(), message)
+                .label(if worker.group.is_some() { "the same group" } else { "has Strimzi's default" })
+                .related_text(other.group.as_ref().unwrap_or(&other.name), "the other one")
+                .severity(Severity::Warning)
+                .help("Each runs the connectors of the other, and Strimzi deletes them again. Give each its own group.id and its own three storage topics.")
+                .key("group.id"),
+        );
+    }
+}

@@ -1,0 +1,61 @@
+//! KL832, KL833: a listener of a Spring application that has no consumer group, or cannot create its messages.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use model::{Neighbour, SpringListener};
+use reading::hash::HashSet;
+
+const JSON: [&str; 2] = ["serializer.JsonDeserializer", "serializer.JacksonJsonDeserializer"];
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut seen = HashSet::default();
+    for listener in &cx.model.spring_listeners {
+        let Some(application) = cx.model.neighbours.iter().find(|n| n.anchor.file == listener.settings)
+        else {
+            continue;
+        };
+        if listener.lacks_group {
+            out.push(without_group(application, listener));
+        }
+        out.extend(untrusted(application, listener).filter(|_| seen.insert(listener.settings)));
+    }
+}
+
+fn without_group(application: &Neighbour, listener: &SpringListener) -> Diagnostic {
+    Diagnostic::at(
+        Code::KL832,
+        listener.annotation.slice(),
+        format!("a listener of {} has no consumer group", application.name),
+    )
+    .label("no groupId")
+    .related(application.anchor, "no group-id here either")
+    .help(
+        "The application stops with `No group.id found in consumer config`. Set spring.kafka.consumer.group-id, or groupId in the \
+         annotation.",
+    )
+    .key("spring.kafka.consumer.group-id")
+}
+
+fn untrusted(application: &Neighbour, listener: &SpringListener) -> Option<Diagnostic> {
+    let (class, package) = listener.class.as_ref()?;
+    let deserializer = application.settings.iter().find(|setting| {
+        let is_it = JSON.iter().any(|class| setting.value.as_str().trim().ends_with(class));
+        is_it && setting.key().contains("value")
+    })?;
+    let name = class.as_str();
+    Some(
+        Diagnostic::at(
+            Code::KL833,
+            deserializer.place(),
+            format!("{} does not accept messages of the class {name}", application.name),
+        )
+        .label("only creates classes of trusted packages")
+        .related_text(class, "the listener expects this class")
+        .help(format!(
+            "Every message fails with `The class '{package}.{name}' is not in the trusted packages`. Set \
+             spring.kafka.consumer.properties.spring.json.trusted.packages to {package}. If another framework sends the messages, set \
+             spring.json.value.default.type to the class instead."
+        ))
+        .key("spring.json.trusted.packages"),
+    )
+}

@@ -1,0 +1,188 @@
+//! KL828: a topic that a program uses, but that nothing creates.
+
+use super::beside::beside;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneCluster, Sink};
+use model::{Connector, Lookup, Node, Topic};
+use reading::container::Variable;
+use reading::source::{Content, FileId};
+use reading::text::{Slice, Text};
+
+const AUTOMATIC: &str = "auto.create.topics.enable";
+
+/// A file with one of these may create topics.
+const MAKERS: [&str; 6] =
+    ["--create", "KafkaTopic", "KAFKA_CREATE_TOPICS", "NewTopic", "create_topics", "topic create"];
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
+    let Some(first) = brokers.peek().copied() else { return };
+    let is_off = |lookup: Lookup<'_>| match lookup {
+        Lookup::Set(setting) => setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false")),
+        _ => false,
+    };
+    if !brokers.all(|node| is_off(node.lookup(AUTOMATIC))) {
+        return;
+    }
+    out.extend(of_connectors(cx, first));
+    out.extend(of_tool(cx, first));
+    let commands = Commands::new(cx);
+    if commands.have("xargs")
+        || cx.is_mentioned_near(first, &["createTopics(", "CreateTopics(", "create_topics("])
+    {
+        return;
+    }
+    let used = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let used = used.filter_map(|client| Some((client, cx.model.service(client.service?)?)));
+    // A program that is known creates its own topics.
+    let used = used.filter(|(client, _)| !cx.model.neighbours.iter().any(|n| n.service == client.service));
+    for (client, service) in used {
+        let project = client.service.and_then(|at| cx.model.projects.get(at.project));
+        let mut named: Vec<(&Variable, Slice<'_>)> = service.environment.iter().flat_map(topics).collect();
+        named.retain(|(variable, _)| !project.is_some_and(|project| project.shares(variable)));
+        // Programs may also create their topics themselves; those that the commands create show that this one does not.
+        if !named.iter().any(|(_, topic)| commands.have(topic.as_str())) {
+            continue;
+        }
+        let Some((variable, topic)) = named.iter().find(|(_, topic)| !commands.have(topic.as_str())) else {
+            continue;
+        };
+        let message = format!("{} uses the topic {}, which nothing creates", client.name, topic.as_str());
+        let mut finding = Diagnostic::at(Code::KL828, *topic, message)
+            .label("no command creates it")
+            .help(format!(
+                "Brokers with {AUTOMATIC}=false do not create it either, so the program fails with UNKNOWN_TOPIC_OR_PARTITION. Add it to \
+                 the commands that create the other topics."
+            ))
+            .key(variable.name.as_str());
+        if let Some(setting) = first.settings.get(AUTOMATIC) {
+            finding = finding.related_value(setting.place(), "no topics by themselves");
+        }
+        if let Some(other) = cx.cluster.topics.iter().find_map(|i| cx.model.topics.get(*i)) {
+            finding = finding.related(other.span, "creates other topics");
+        }
+        out.push(finding);
+    }
+}
+
+/// Source connectors that do not create their topics (KIP-158), where nothing else creates any.
+fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Diagnostic> {
+    let workers = beside(cx).filter(|worker| worker.service.is_some());
+    let connectors = workers.flat_map(|w| cx.model.connectors.iter().filter(move |c| c.worker == w.service));
+    let without = connectors.filter(|c| c.is_source() && c.settings.lacks("topic.creation."));
+    let Some(setting) = broker.settings.get(AUTOMATIC).filter(|_| cx.cluster.topics.is_empty()) else {
+        return Vec::new();
+    };
+    let finding = |connector: &Connector| {
+        Diagnostic::at(Code::KL828, connector.class.slice(), "nothing creates the topics of this connector")
+            .label("has no topic.creation settings")
+            .related_value(setting.place(), "no topics by themselves")
+            .help(
+                "The connector looks healthy, but only logs UNKNOWN_TOPIC_OR_PARTITION. Set topic.creation.default.partitions and \
+                 topic.creation.default.replication.factor in it; -1 takes the brokers' default.",
+            )
+            .key("connector.class")
+    };
+    without
+        .filter(|_| {
+            !cx.is_mentioned_near(broker, &MAKERS) && !cx.is_mentioned_near(broker, &["kafka-topics"])
+        })
+        .map(finding)
+        .collect()
+}
+
+/// A console producer or consumer in a container, where no command creates any topic, and no program could.
+fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Diagnostic> {
+    let tools = cx.cluster.tools.iter().filter_map(|i| cx.model.tools.get(*i));
+    let mut used = tools.filter_map(|tool| Some((tool, tool.service()?, tool.call.topic.as_ref()?)));
+    let (tool, at, topic) =
+        used.find(|(.., topic)| topic.known().is_some_and(|name| !name.starts_with('_')))?;
+    let mut clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    if !cx.cluster.topics.is_empty()
+        || clients.any(|client| client.service != Some(at))
+        || cx.is_mentioned_near(broker, &MAKERS)
+    {
+        return None;
+    }
+    let message =
+        format!("{} uses the topic {}, which nothing creates", cx.model.runner(tool), topic.as_str());
+    Some(
+        Diagnostic::at(Code::KL828, topic.slice(), message)
+            .label("no command creates it")
+            .related_value(broker.settings.get(AUTOMATIC)?.place(), "no topics by themselves")
+            .help(format!(
+                "Brokers with {AUTOMATIC}=false do not create it either. Run kafka-topics --create first."
+            ))
+            .key("--topic"),
+    )
+}
+
+/// The texts of all commands that create topics. A loop may have their names in another line.
+struct Commands<'m>(Vec<&'m str>);
+
+impl<'m> Commands<'m> {
+    fn new(cx: &OneCluster<'m>) -> Commands<'m> {
+        let projects = &cx.model.projects;
+        let is_compose = |file: FileId| projects.iter().any(|project| project.files.contains(&file));
+        let texts = |topic: &'m Topic| {
+            let service = topic.service.and_then(|at| cx.model.service(at));
+            let words = service.into_iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten();
+            let mut texts: Vec<&str> = words.flat_map(|words| &words.words).map(Text::as_str).collect();
+            let file = topic.span.file;
+            if let (false, Content::Text(text)) = (is_compose(file), cx.sources.file(file).content()) {
+                texts.push(text);
+            }
+            texts
+        };
+        Commands(cx.cluster.topics.iter().filter_map(|i| cx.model.topics.get(*i)).flat_map(texts).collect())
+    }
+
+    fn have(&self, topic: &str) -> bool {
+        self.0.iter().any(|text| text.split(|c: char| !is_of_topic(c)).any(|word| word == topic))
+    }
+}
+
+/// The topics that a variable names.
+fn topics(variable: &Variable) -> impl Iterator<Item = (&Variable, Slice<'_>)> {
+    const OTHER: [&str; 24] = [
+        "REPLICA",
+        "PARTITION",
+        "FACTOR",
+        "RETENTION",
+        "PREFIX",
+        "SUFFIX",
+        "PATTERN",
+        "CREATE",
+        "CONFIG",
+        "COUNT",
+        "SIZE",
+        "ENABLE",
+        "POLICY",
+        "STRATEGY",
+        "TYPE",
+        "SEPARATOR",
+        "DELIMITER",
+        // Topics of other systems.
+        "MQTT",
+        "SNS",
+        "PUBSUB",
+        "NTFY",
+        "FCM",
+        "RABBIT",
+        "PULSAR",
+    ];
+    let name = variable.name.as_str().to_ascii_uppercase();
+    let counts = name.contains("TOPIC") && !OTHER.iter().any(|other| name.contains(other));
+    let value = variable.value.as_ref().filter(|_| counts);
+    let names = value.into_iter().flat_map(|value| value.slice().split(b','));
+    let names = names.map(|name| name.trim()).filter(|name| {
+        let is_name =
+            |name: &str| name.chars().all(is_of_topic) && name.contains(|c: char| c.is_ascii_alphabetic());
+        name.known().is_some_and(|name| name.len() > 2 && is_name(name) && !matches!(name, "true" | "false"))
+    });
+    names.map(move |name| (variable, name))
+}
+
+fn is_of_topic(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
+}

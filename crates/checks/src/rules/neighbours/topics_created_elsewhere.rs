@@ -1,0 +1,56 @@
+//! KL831: a Spring application whose producers and consumers know the brokers, but not the admin client that creates its topics.
+//!
+//! Source: Spring Boot's `PropertiesKafkaConnectionDetails` and `KafkaAutoConfiguration.kafkaAdmin`.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::address;
+use knowledge::kafka::setting::Setting;
+use knowledge::neighbour::SPRING;
+use knowledge::neighbour::variables::bare;
+use model::Neighbour;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    // Of a service, only the variables are known.
+    let springs: Vec<&Neighbour> = cx.model.neighbours.iter().filter(|n| n.program.name == SPRING).collect();
+    for neighbour in springs.iter().filter(|n| n.service.is_none()) {
+        // Other profiles of the application, and the variables of containers, may have the address for all.
+        let others = springs.iter().filter(|n| n.service.is_some() || n.folder == neighbour.folder);
+        let is_for_all = |n: &&&Neighbour| {
+            ["", "admin.properties.", "properties."].iter().any(|part| servers(n, part).is_some())
+        };
+        if others.clone().any(|n| is_for_all(&n)) {
+            continue;
+        }
+        let makes_topics = cx.model.topic_makers.iter().any(|maker| maker.settings == neighbour.anchor.file);
+        out.extend(finding(neighbour, makes_topics));
+    }
+}
+
+/// The brokers' addresses in a part of the settings.
+fn servers<'n>(neighbour: &'n Neighbour, part: &str) -> Option<&'n Setting> {
+    let wanted = bare(&format!("spring.kafka.{part}bootstrap.servers"));
+    neighbour.settings.iter().find(|s| bare(s.key()) == wanted)
+}
+
+fn finding(neighbour: &Neighbour, makes_topics: bool) -> Option<Diagnostic> {
+    let known = servers(neighbour, "producer.").or_else(|| servers(neighbour, "consumer."))?;
+    let is_local = known.value.known().is_none_or(|value| {
+        let host = address::host_of(value.split(',').next().unwrap_or_default().trim());
+        value.contains("${") || address::is_loopback(host)
+    });
+    if is_local {
+        return None;
+    }
+    let message = format!("{} creates its topics at localhost:9092", neighbour.title());
+    Some(
+        Diagnostic::at(Code::KL831, known.name.slice(), message)
+            .label("only for this client")
+            .help(
+                "The admin client does not know this address and uses the default. Set spring.kafka.bootstrap-servers, which holds for \
+                 all clients.",
+            )
+            .severity(if makes_topics { Severity::Warning } else { Severity::Info })
+            .key(known.key()),
+    )
+}

@@ -1,0 +1,111 @@
+//! KL878: a connector that looks for its database at an address that does not lead there from its worker.
+
+use std::borrow::Cow;
+use std::cell::LazyCell;
+
+use super::databases::{Asked, asked};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::kafka::address;
+use model::{Connector, ServiceRef};
+use reading::compose::Service;
+use reading::hash::{HashMap, HashSet};
+use reading::source::path;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let names = LazyCell::new(|| -> HashSet<String> {
+        let services = cx.model.projects.iter().flat_map(|project| &project.services);
+        services.flat_map(Service::names).map(str::to_ascii_lowercase).collect()
+    });
+    let scripts = LazyCell::new(|| rewriting_scripts(cx));
+    for connector in &cx.model.connectors {
+        let file = cx.sources.name(connector.class.file());
+        let may_be_rewritten = || {
+            let mut near = path::upwards(file).filter_map(|folder| scripts.get(folder)).flatten();
+            near.any(|text| text.contains(path::file_name(file)))
+        };
+        out.extend(judge(cx, connector, &|host| names.contains(host)).filter(|_| !may_be_rewritten()));
+    }
+}
+
+/// `exists`: does any project have a container with this name?
+fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool) -> Option<Diagnostic> {
+    let worker = connector.worker.filter(|at| cx.model.has_own_container(*at) && !cx.model.is_joined(*at))?;
+    let asked = asked(connector)?;
+    let is_name =
+        |host: &&str| host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'));
+    let host = asked.host.known().filter(is_name)?;
+    let port = asked.port.map_or(Some(asked.kind.port), |port| port.known()?.parse().ok())?;
+    let services = &cx.model.projects.get(worker.project)?.services;
+    let found = match services.iter().find(|service| service.is_called(host)) {
+        Some(database) => port_of_host(&asked, port, database),
+        None => {
+            let databases: Vec<&Service> =
+                services.iter().filter(|service| asked.kind.is_in(service)).collect();
+            let published =
+                databases.iter().find(|database| database.ports.iter().any(|p| p.publishes(port)));
+            let only = databases.first().filter(|_| databases.len() == 1);
+            let database = published.filter(|_| address::is_loopback(host)).or(only)?;
+            other_host(cx, worker, &asked, database).filter(|_| address::is_loopback(host) || !exists(host))
+        }
+    };
+    Some(found?.key(asked.key.as_str()))
+}
+
+/// The scripts that change texts or settings, by the folder that they are about.
+fn rewriting_scripts<'m>(cx: &Context<'m>) -> HashMap<&'m str, Vec<Cow<'m, str>>> {
+    let mut found: HashMap<_, Vec<_>> = HashMap::default();
+    for script in cx.model.all_scripts.iter().map(|file| cx.sources.file(*file)) {
+        let text = String::from_utf8_lossy(script.bytes());
+        if ["sed ", "database.", "connection."].iter().any(|sign| text.contains(sign)) {
+            found.entry(cx.model.setup(script.name())).or_default().push(text);
+        }
+    }
+    found
+}
+
+/// `localhost`, or a name that no container has.
+fn other_host(
+    cx: &Context<'_>,
+    worker: ServiceRef,
+    asked: &Asked<'_>,
+    database: &Service,
+) -> Option<Diagnostic> {
+    let (host, title, name) = (asked.host.as_str(), asked.kind.title, database.name.as_str());
+    // A script or a person replaces `DB_HOST` and `change-me`.
+    let is_meant = !host.contains(|c: char| c.is_ascii_uppercase())
+        && (host.contains("db") || asked.kind.is_named_in(host));
+    let is_elsewhere = || cx.is_mentioned(&[&format!("--name {host}"), &format!(" {host}:\n")]);
+    let (why, label) = match address::is_loopback(host) {
+        true => (
+            "which is the container of its worker".to_owned(),
+            "in a container, this is the container itself",
+        ),
+        false if cx.model.is_unknown_to(worker, host) && is_meant && !is_elsewhere() => {
+            (format!("but the service of the database is called {name}"), "no container has this name")
+        }
+        false => return None,
+    };
+    Some(
+        Diagnostic::at(Code::KL878, asked.host, format!("this connector looks for {title} at `{host}`, {why}"))
+            .label(label)
+            .related_text(&database.name, "the database")
+            .help(format!("The worker connects from inside its container, and fails. Use the host {name} and the port inside that container.")),
+    )
+}
+
+/// The port under which the host knows the database.
+fn port_of_host(asked: &Asked<'_>, port: u16, database: &Service) -> Option<Diagnostic> {
+    let (own, name) = (asked.kind.port, database.name.as_str());
+    let published = database.ports.iter().find(|p| p.target_of(port) == Some(own))?;
+    if port == own || !asked.kind.is_in(database) || database.ports.iter().any(|p| p.target.covers(port)) {
+        return None;
+    }
+    let message = format!("this connector asks {name} at port {port}, which is its port on the host only");
+    Some(
+        Diagnostic::at(Code::KL878, asked.port?, message)
+            .label("nothing listens there in the container")
+            .related_text(&published.text, "the published port")
+            .help(format!("Between containers, published ports do not count. Use port {own}.")),
+    )
+}

@@ -1,0 +1,177 @@
+//! A program that listens where its published port, its health check or other containers do not get.
+
+use super::{Web, old_port, port_setting, urls};
+use crate::diagnostic::{Code, Diagnostic};
+use knowledge::kafka::address;
+use knowledge::neighbour::Parser;
+use model::{Action, Model, Neighbour};
+use reading::container::Port;
+
+/// Its published port leads to another one than that on which it listens.
+pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Diagnostic> {
+    // Others are for metrics.
+    const FOR_WEB: [u16; 9] = [80, 3000, 8080, 8081, 8082, 8083, 8088, 9000, 9021];
+    let targets =
+        |port: &Port| (port.target.start..=port.target.end).any(|target| web.ports.contains(&target));
+    let service = web.service;
+    if !web.neighbour.is_complete || service.ports_incomplete || service.ports.iter().any(targets) {
+        return None;
+    }
+    let old = old_port(web.neighbour);
+    let is_for_web = |port: u16| match FOR_WEB.contains(&port) {
+        _ if old.is_some_and(|old| old.value.as_str().parse() == Ok(port)) => true,
+        true => !service.names_number(port),
+        false => (8000..9100).contains(&port) && service.ports.len() == 1 && web.lacks(port),
+    };
+    let port = service.ports.iter().find(|p| is_for_web(p.target.start))?;
+    let (own, target) = (web.ports.first()?, port.target.start);
+    let message =
+        format!("{} listens at port {own}, but its published port leads to {target}", web.neighbour.title());
+    let setting = port_setting(web.neighbour);
+    let mut finding = Diagnostic::at(Code::KL820, port.text.slice(), message)
+        .label(format!("nothing listens at port {target} of the container"))
+        .help(format!("Programs on the host get no answer. Write {own} after the colon."))
+        .key("ports");
+    if let Some(old) = old {
+        finding = finding.related_text(&old.name, "has no effect from release 7.0 on").help(format!(
+            "Programs on the host get no answer. Set CONNECT_LISTENERS to http://0.0.0.0:{target}."
+        ));
+    }
+    if let Some(setting) = setting {
+        finding = finding.related_value(setting.place(), "the port of the program");
+    }
+    Some(finding)
+}
+
+/// It accepts connections from its own container only.
+pub(super) fn deaf(web: &Web<'_>) -> Option<Diagnostic> {
+    // Karapace has its host alone.
+    let Some(setting) = web.neighbour.get("listeners").or_else(|| web.neighbour.get("host")) else {
+        return by_default(web);
+    };
+    let host = |entry: &'_ str| -> Option<String> {
+        let host =
+            entry.trim().split_once("://").map_or(Some(entry), |(_, rest)| Some(rest.rsplit_once(':')?.0));
+        host.map(|host| host.trim().to_owned())
+    };
+    let hosts: Option<Vec<String>> = setting.value.known()?.split(',').map(host).collect();
+    let hosts =
+        hosts.filter(|hosts| !hosts.is_empty() && hosts.iter().all(|host| address::is_loopback(host)))?;
+    let message = format!(
+        "{} listens on {} only, so nothing outside its container can reach it",
+        web.neighbour.title(),
+        hosts.first()?
+    );
+    let port = web.ports.first()?;
+    let right = if setting.key() == "host" { "0.0.0.0".to_owned() } else { format!("http://0.0.0.0:{port}") };
+    Some(
+        Diagnostic::at(Code::KL820, setting.place(), message)
+            .label("its own container only")
+            .help(format!(
+                "Other containers get `Connection refused`, and a published port leads nowhere. Set {} to {right}.",
+                setting.name.as_str()
+            ))
+            .key(setting.name.as_str()),
+    )
+}
+
+/// The same, because nothing says otherwise.
+fn by_default(web: &Web<'_>) -> Option<Diagnostic> {
+    let (variable, host) = web.neighbour.program.own_host?;
+    let may_be_set = web.service.environment.iter().any(|v| v.name.as_str().ends_with("_HOST"));
+    (web.neighbour.is_complete && !may_be_set).then(|| {
+        let message = format!("{} listens on {host} only, because {variable} is not set", web.neighbour.title());
+        Diagnostic::new(Code::KL820, web.neighbour.anchor, message)
+            .label("its own container only")
+            .help(format!("Other containers get `Connection refused`, and a published port leads nowhere. Set {variable} to 0.0.0.0."))
+            .key(variable)
+    })
+}
+
+/// KL609: its health check asks a port that it does not have. AKHQ and others have a second port for that.
+pub(super) fn never_healthy(web: &Web<'_>) -> Option<Diagnostic> {
+    let test = web.service.health_test.as_ref().filter(|_| web.neighbour.program.parser == Parser::Java)?;
+    let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
+    let (host, port) = url.known()?.rsplit_once(':')?;
+    let own = web.ports.first()?;
+    let message =
+        format!("the health check of {} asks port {port}, but it listens at {own}", web.neighbour.title());
+    let help =
+        format!("The container never becomes healthy. The check runs inside of it, so ask {host}:{own}.");
+    let is_wrong =
+        (address::is_loopback(host) || web.service.is_called(host)) && web.lacks(port.parse().ok()?);
+    is_wrong.then(|| {
+        Diagnostic::at(Code::KL609, url, message).label("nothing listens there").help(help).key("healthcheck")
+    })
+}
+
+/// KL609: it listens on the address of its container alone, but its health check asks `localhost`.
+pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Diagnostic> {
+    let (test, setting) = (web.service.health_test.as_ref()?, web.neighbour.get("listeners")?);
+    let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
+    let [(_, own)] = urls(&setting.value).try_into().ok()?;
+    let ((asked, port), (host, own_port)) = (url.known()?.rsplit_once(':')?, own.known()?.rsplit_once(':')?);
+    let has_fallback =
+        test.words.iter().any(|word| word.as_str().replace("|| exit 1", "").contains(['|', ';']));
+    (address::is_loopback(asked)
+        && port == own_port
+        && web.service.is_called(host)
+        && !address::is_loopback(host)
+        && !has_fallback)
+        .then(|| {
+            let message = format!(
+                "the health check of {} asks {asked}, but it only listens on {host}",
+                web.neighbour.title()
+            );
+            Diagnostic::at(Code::KL609, url, message)
+                .label("refuses the connection")
+                .related_value(own, "the address of the container, not its loopback")
+                .help(format!(
+                    "The container never becomes healthy. Ask {host}:{port}, or listen on 0.0.0.0."
+                ))
+                .key("healthcheck")
+        })
+}
+
+/// KL609: the same for a probe in Kubernetes.
+pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Diagnostic> {
+    let pod = model
+        .pod_of(web.at)
+        .filter(|_| web.neighbour.program.parser == Parser::Java && !model.is_joined(web.at))?;
+    let port = pod.probes.iter().find_map(|probe| match &probe.action {
+        Action::Connect(port) | Action::Get(port) => web.lacks(port.known()?.parse().ok()?).then_some(port),
+        Action::Run(_) => None,
+    })?;
+    let own = web.ports.first()?;
+    let message =
+        format!("a probe of {} asks port {}, but it listens at {own}", web.neighbour.title(), port.as_str());
+    let help = format!("The pod never becomes ready, or is restarted again and again. Ask port {own}.");
+    Some(
+        Diagnostic::at(Code::KL609, port.slice(), message)
+            .label("nothing listens there")
+            .help(help)
+            .key("healthcheck"),
+    )
+}
+
+/// Schema Registry wants a listener with HTTP for its other instances, even if there are none (`KafkaSchemaRegistry.getInterInstanceListener`).
+pub(super) fn only_https(registry: &Neighbour) -> Option<Diagnostic> {
+    let listeners = registry
+        .get("listeners")
+        .filter(|_| registry.program.name == "Schema Registry" && registry.is_complete)?;
+    let is_chosen = registry.settings.iter().any(|s| s.key().contains("inter.instance"));
+    if is_chosen || !listeners.value.known()?.split(',').all(|entry| entry.trim().starts_with("https://")) {
+        return None;
+    }
+    let name = registry.written_like(listeners, "inter.instance.protocol");
+    let message =
+        format!("{} only listens with https, but expects other instances to use http", registry.title());
+    let help =
+        format!("It stops with \"No listener configured with requested scheme\". Set {name} to https.");
+    Some(
+        Diagnostic::at(Code::KL820, listeners.place(), message)
+            .label(format!("{name} is not set"))
+            .help(help)
+            .key(name),
+    )
+}

@@ -1,0 +1,338 @@
+//! KL820: programs beside the brokers that ask each other over HTTP at an address that does not lead there.
+
+mod listening;
+mod request;
+mod services;
+
+use crate::diagnostic::Diagnostic;
+use crate::rules::{Sink, WholeRun};
+use knowledge::certificate;
+use knowledge::image::Family;
+use knowledge::image::reference::Reference;
+use knowledge::kafka::setting::{Origin, Setting};
+use knowledge::neighbour::connect::CONNECT;
+use knowledge::neighbour::library::is_line;
+use knowledge::neighbour::login::is_on;
+use knowledge::spelling::is_near;
+use listening::{deaf, never_healthy, never_ready, not_on_loopback, published_elsewhere};
+use model::{Connector, Neighbour, Node, ServiceRef};
+use reading::compose::Service;
+use reading::container::Variable;
+use reading::hash::{HashMap, HashSet};
+use reading::text::{Slice, Text};
+use request::{astray, other_scheme, without_port};
+
+/// How the names of images begin that call none of these programs.
+const SERVERS: [&str; 14] = [
+    "clickhouse",
+    "cp-zookeeper",
+    "elasticsearch",
+    "grafana",
+    "mariadb",
+    "minio",
+    "mongo",
+    "mysql",
+    "pgadmin",
+    "postgres",
+    "prometheus",
+    "rabbitmq",
+    "redis",
+    "zookeeper",
+];
+
+/// Parts of names of variables whose address is for a browser, for others, or for the program itself.
+const NOT_ASKED: [&str; 16] = [
+    "PUBLIC",
+    "EXTERNAL",
+    "ADVERTISED",
+    "BROWSER",
+    "VITE",
+    "REACT",
+    "ORIGIN",
+    "CORS",
+    "LISTENER",
+    "REDIRECT",
+    "FRONTEND",
+    "CALLBACK",
+    "BASE_URL",
+    "ROOT_URL",
+    "HEALTH",
+    "PROXY",
+];
+
+/// Pages that run in the browser, and the default of their variable PROXY. With it, their container asks the other program; otherwise the
+/// browser does (`docker/run.sh` of each in lensesio).
+const PAGES: [(&str, bool); 3] =
+    [("schema-registry-ui", false), ("kafka-topics-ui", false), ("kafka-connect-ui", true)];
+
+/// The setting by which console tools find Schema Registry.
+const REGISTRY_URL: &str = "schema.registry.url";
+
+/// The port of an agent for metrics, which many images have beside their program.
+const JOLOKIA: u16 = 8778;
+
+/// The ports of the proxy that Istio adds to a pod, for probes and metrics.
+const OF_ISTIO: [u16; 3] = [15020, 15021, 15090];
+
+/// Parts of paths that say that a connector is for another place than the containers beside it.
+const ELSEWHERE: [&str; 6] = ["prod", "staging", "local", "k8s", "kubernetes", "cloud"];
+
+/// A program with a web interface.
+struct Web<'m> {
+    neighbour: &'m Neighbour,
+    at: ServiceRef,
+    service: &'m Service,
+    ports: Vec<u16>,
+}
+
+impl Web<'_> {
+    /// Does the name of a host suggest this program?
+    fn is_like(&self, host: &str) -> bool {
+        let program = self.neighbour.program.name.to_lowercase();
+        is_near(self.service.name.as_str(), host)
+            || ["registry", "connect", "ksql"]
+                .iter()
+                .any(|word| host.contains(word) && program.contains(word))
+    }
+
+    /// How its URLs begin.
+    fn scheme(&self) -> &'static str {
+        let has_tls =
+            port_setting(self.neighbour).is_some_and(|s| s.value.as_str().trim().starts_with("https"));
+        if has_tls { "https" } else { "http" }
+    }
+
+    /// Can nothing in its container have this port: no variable names it, and there is no file or command that could?
+    fn lacks(&self, port: u16) -> bool {
+        let service = self.service;
+        self.neighbour.is_complete
+            && service.build.is_none()
+            && service.mounts.iter().map(|mount| mount.target.as_str()).all(has_no_settings)
+            && !service.has_command()
+            && !self.ports.contains(&port)
+            && port != JOLOKIA
+            && !OF_ISTIO.contains(&port)
+            && !service.names_number(port)
+    }
+}
+
+/// Is this the path of something that neither configures a program nor adds to it?
+fn has_no_settings(target: &str) -> bool {
+    const PARTS: [&str; 6] = ["data", "localtime", "log", "logs", "secrets", "timezone"];
+    certificate::is_store(target)
+        || !target.contains('.') && target.split('/').any(|part| PARTS.contains(&part))
+}
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let all: Vec<Web<'_>> = cx.model.neighbours.iter().filter_map(|n| web(cx, n)).collect();
+    out.extend(all.iter().filter_map(|web| deaf(web).or_else(|| published_elsewhere(web))));
+    out.extend(all.iter().filter_map(|web| {
+        never_healthy(web).or_else(|| not_on_loopback(web)).or_else(|| never_ready(cx.model, web))
+    }));
+    out.extend(all.iter().filter_map(|web| services::leads_elsewhere(cx, web)));
+    out.extend(cx.model.neighbours.iter().filter_map(listening::only_https));
+    let mut tools: HashMap<ServiceRef, Vec<&Text>> = HashMap::default();
+    for (at, url) in cx.model.tools.iter().filter_map(|tool| tool.service().zip(tool.call.registry.as_ref()))
+    {
+        tools.entry(at).or_default().push(url);
+    }
+    let mut sent: HashMap<ServiceRef, Vec<(&str, &Text)>> = HashMap::default();
+    for (at, name, url) in sent_urls(cx) {
+        sent.entry(at).or_default().push((name, url));
+    }
+    for here in all.chunk_by(|a, b| a.at.project == b.at.project) {
+        let Some(project) = here.first().map(|web| web.at.project) else { continue };
+        let Some(p) = cx.model.projects.get(project) else { continue };
+        let here: Vec<&Web<'_>> = here.iter().collect();
+        for (service, s) in p.services.iter().enumerate() {
+            let at = ServiceRef { project, service };
+            if s.template || !cx.model.has_own_container(at) || is_in_browser(s) {
+                continue;
+            }
+            out.extend(tools.get(&at).into_iter().flatten().find_map(|url| of_tool(cx, &here, at, url)));
+            let sent = sent.get(&at).into_iter().flatten();
+            let sent = sent.flat_map(|(name, value)| urls(value).into_iter().map(|url| (*name, url)));
+            // A file in a variable shows its URLs twice: as a part of the variable, and as settings.
+            let mut seen = HashSet::default();
+            let is_new = |(_, (_, url)): &(&str, Url<'_>)| {
+                seen.insert((url.span().file, url.span().end, url.as_str().to_owned()))
+            };
+            for (name, (scheme, url)) in asked(cx, at, s).into_iter().chain(sent).filter(is_new) {
+                out.extend(astray(cx, &here, at, name, url).or_else(|| {
+                    other_scheme(&here, s, scheme, url)
+                        .or_else(|| without_port(&here, s, scheme, url).filter(|_| !p.is_manifest))
+                        .map(|found| found.key(name))
+                }));
+            }
+        }
+    }
+}
+
+/// The URLs that a container asks, although they are not in its own settings: those of a worker's connectors, and those in its scripts or its image.
+fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ServiceRef, &'m str, &'m Text)> {
+    let is_as_sent = |connector: &&Connector| {
+        let mut parts = cx.sources.name(connector.class.file()).rsplitn(5, ['/', '.', '-', '_']).take(4);
+        !parts.any(|part| ELSEWHERE.contains(&part))
+            && !cx.is_mentioned_with(connector.class.file(), &["sed -", "sed '", "sed \"", "sed s"])
+    };
+    let connectors: Vec<&Connector> = cx.model.connectors.iter().filter(is_as_sent).collect();
+    let of_connectors = connectors.into_iter().flat_map(|connector| {
+        // Kafka's own converters need no registry.
+        let is_used = |converter: &str| {
+            connector
+                .settings
+                .get(converter)
+                .is_none_or(|class| !class.as_str().starts_with("org.apache.kafka."))
+        };
+        let urls =
+            connector.settings.members.iter().filter(move |(key, _)| {
+                key.as_str().strip_suffix(".schema.registry.url").is_some_and(is_used)
+            });
+        urls.filter_map(|(key, url)| Some((connector.worker?, key.as_str(), url)))
+    });
+    // A script that looks for this file also runs on the host.
+    let requests =
+        cx.model.requests.iter().filter(|(_, request)| !cx.file_says(request.url.file(), "/.dockerenv"));
+    of_connectors
+        .chain(requests.filter_map(|(at, request)| Some(((*at)?, "command", &request.url))))
+        .chain(cx.model.built_in_urls.iter().map(|(at, key, url)| (*at, key.as_str(), url)))
+}
+
+/// A console tool that runs in this container, and asks Schema Registry at `url`.
+fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ServiceRef, url: &Text) -> Option<Diagnostic> {
+    let is_default = cx.sources.text(url.span()).contains("-console-");
+    // The addresses in its own command are looked at anyway.
+    let is_seen = !is_default && cx.model.service(at)?.words().any(|word| word.span().contains(url.span()));
+    let (_, address) = urls(url).into_iter().next().filter(|_| !is_seen)?;
+    let finding = astray(cx, here, at, REGISTRY_URL, address)?;
+    if !is_default {
+        return Some(finding);
+    }
+    let registry = here.iter().find(|web| web.neighbour.program.name.ends_with("Schema Registry"))?;
+    let (name, port) = (registry.service.name.as_str(), registry.ports.first()?);
+    let scheme = registry.scheme();
+    let help =
+        format!("The tool gets `Connection refused`. Add --property {REGISTRY_URL}={scheme}://{name}:{port}");
+    Some(finding.label(format!("has no {REGISTRY_URL}")).help(help))
+}
+
+fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
+    let at = neighbour.service.filter(|at| cx.model.has_own_container(*at))?;
+    let set = port_setting(neighbour);
+    let mut ports: Vec<u16> = match set {
+        Some(setting) => {
+            let ends = setting.value.known()?.split(',').filter_map(|entry| {
+                let end = entry.trim().trim_end_matches('/').rsplit(':').next()?;
+                end.parse().ok()
+            });
+            ends.collect()
+        }
+        None => vec![neighbour.program.web_port?],
+    };
+    // It may be a release that no longer reads this key.
+    if set.is_some_and(|s| s.key() == "rest.port")
+        && (neighbour.release.is_empty() || neighbour.program.name != CONNECT.name)
+    {
+        ports.extend(neighbour.program.web_port);
+    }
+    Some(Web { neighbour, at, service: cx.model.service(at)?, ports })
+        .filter(|_| neighbour.program.web_port.is_some())
+}
+
+/// Connect lost `rest.port` with Kafka 3.0, which is in Confluent's 7.0 (KAFKA-12482).
+fn old_port(neighbour: &Neighbour) -> Option<&Setting> {
+    neighbour.get("rest.port").filter(|_| {
+        neighbour.program.name == CONNECT.name && neighbour.release.first().is_some_and(|major| *major >= 7)
+    })
+}
+
+fn port_setting(neighbour: &Neighbour) -> Option<&Setting> {
+    neighbour
+        .get("listeners")
+        .or_else(|| neighbour.get("rest.port").filter(|_| old_port(neighbour).is_none()))
+        .or_else(|| neighbour.get("port"))
+}
+
+fn is_in_browser(service: &Service) -> bool {
+    let name = service.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    PAGES.iter().find(|(page, _)| *page == name).is_some_and(|(_, by_default)| {
+        let proxy = service.environment.iter().find(|v| v.name.as_str() == "PROXY");
+        !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_on))
+    })
+}
+
+/// The URLs that a service may ask, each with the name of its setting: in variables, its command, and the files of a known program.
+fn asked<'m>(cx: &WholeRun<'m>, at: ServiceRef, service: &'m Service) -> Vec<(&'m str, Url<'m>)> {
+    // Several services often share an env file, and a database, say, reads nothing of it that is for Kafka.
+    let image = service.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    let is_bystander = service.build.is_none()
+        && (cx.model.node_of(at).is_some() || SERVERS.iter().any(|server| image.starts_with(server)));
+    // Only Confluent Server asks the registry.
+    let is_plain = |node: &Node| node.image_known && node.image.family != Family::ConfluentServer;
+    // Kafka's own converters need no registry.
+    let is_for_plain_converter = |name: &str| {
+        let converter = name.strip_suffix("_SCHEMA_REGISTRY_URL").filter(|name| name.ends_with("_CONVERTER"));
+        let class = service
+            .environment
+            .iter()
+            .find(|v| Some(v.name.as_str()) == converter)
+            .and_then(|v| v.value.as_ref());
+        class.is_some_and(|class| class.as_str().starts_with("org.apache.kafka."))
+    };
+    let is_unread = |name: &str| {
+        name.starts_with("KAFKA_CONFLUENT_") && cx.model.node_of(at).is_some_and(is_plain)
+            || is_for_plain_converter(name)
+    };
+    let variables =
+        service.environment.iter().filter(|v| (!is_bystander || !v.from_file) && !is_unread(v.name.as_str()));
+    // If another service needs another value, the one in the file is for the host.
+    let is_for_host = |v: &Variable| {
+        let overrides = |s: &Service| {
+            s.environment.iter().any(|own| !own.from_file && own.name.as_str() == v.name.as_str())
+        };
+        let project =
+            cx.model.projects.get(at.project).filter(|_| v.from_file && cx.model.neighbour_of(at).is_none());
+        project.is_some_and(|p| p.services.iter().any(overrides) && p.shares(v))
+    };
+    let has_url = |v: &&Variable| {
+        v.value.as_ref().is_some_and(|value| value.as_str().contains("://")) && !is_for_host(v)
+    };
+    let variables = variables.filter(has_url).filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
+    let neighbours = cx.model.neighbour_of(at).into_iter();
+    let files = neighbours.flat_map(|n| n.settings.iter()).filter(|s| s.origin == Origin::File);
+    // The program fills in `${NAME:-default}` from its variables.
+    let files = files.filter(|s| !s.value.as_str().contains("${")).map(|s| (s.name.as_str(), &s.value));
+    let words = service.words();
+    let counts = |name: &str| {
+        let name = name.to_ascii_uppercase();
+        !NOT_ASKED.iter().any(|part| name.contains(part))
+    };
+    variables
+        .chain(files)
+        .filter(|(name, _)| counts(name))
+        .chain(words.map(|word| ("command", word)))
+        .flat_map(|(name, value)| urls(value).into_iter().map(move |url| (name, url)))
+        .collect()
+}
+
+/// The scheme of a URL, and its `host:port` or host.
+type Url<'t> = (&'t str, Slice<'t>);
+
+fn urls<'t>(value: &'t Text) -> Vec<Url<'t>> {
+    let text = value.as_str();
+    let after = |(start, scheme): (usize, &'t str)| {
+        let start = start + scheme.len();
+        let rest = text.get(start..)?;
+        let end = rest
+            .find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '-' | '_' | ':'))
+            .unwrap_or(rest.len());
+        // An unknown part behind the host may be its port.
+        (rest.get(..end)?.contains(':') || rest.get(end..)?.is_empty())
+            .then(|| (scheme, value.slice().range(start..start + end)))
+    };
+    text.match_indices("http://")
+        .chain(text.match_indices("https://"))
+        .filter(|(start, _)| is_line(text, *start))
+        .filter_map(after)
+        .collect()
+}

@@ -1,0 +1,233 @@
+//! One request of a container, and why it does not arrive: the host, the port or the scheme is wrong.
+
+use super::{JOLOKIA, REGISTRY_URL, Web, services};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::WholeRun;
+use knowledge::kafka::address;
+use knowledge::neighbour::Parser;
+use knowledge::neighbour::variables::bare;
+use knowledge::spelling::is_slip;
+use model::{Neighbour, Resolved, ServiceRef};
+use reading::compose::Service;
+use reading::text::Slice;
+
+/// A request, with the programs that it may be for.
+struct Request<'r> {
+    cx: &'r WholeRun<'r>,
+    here: &'r [&'r Web<'r>],
+    /// Who asks.
+    at: ServiceRef,
+    caller: &'r Service,
+    /// The setting that has the URL.
+    name: &'r str,
+    url: Slice<'r>,
+    host: &'r str,
+    port: u16,
+}
+
+/// A host or port at which the program that is meant does not answer.
+pub(super) fn astray(
+    cx: &WholeRun<'_>,
+    here: &[&Web<'_>],
+    at: ServiceRef,
+    name: &str,
+    url: Slice<'_>,
+) -> Option<Diagnostic> {
+    let (host, port) = url.known()?.rsplit_once(':')?;
+    let (caller, port) = (cx.model.service(at)?, port.parse().ok()?);
+    let request = Request { cx, here, at, caller, name, url, host, port };
+    let found = if address::is_loopback(host) {
+        request.for_moved_port().or_else(|| request.for_own_container())
+    } else {
+        services::astray(cx, here, caller.name.as_str(), url, (host, port)).or_else(|| {
+            match here.iter().find(|web| web.service.is_called(host)) {
+                Some(web) => request.for_wrong_port(web),
+                None => request.for_unknown_name(),
+            }
+        })
+    };
+    found.map(|finding| finding.key(name))
+}
+
+impl Request<'_> {
+    /// A tool in the program's own container asks its default port.
+    fn for_moved_port(&self) -> Option<Diagnostic> {
+        let Self { at, port, .. } = *self;
+        let has_moved =
+            |web: &&&Web<'_>| web.at == at && web.neighbour.program.web_port == Some(port) && web.lacks(port);
+        let own = self
+            .here
+            .iter()
+            .find(has_moved)
+            .filter(|_| self.name == REGISTRY_URL && !self.cx.model.is_joined(at))?;
+        let (caller, listens) = (self.caller.name.as_str(), *own.ports.first()?);
+        let message = format!("a command in {caller} asks its port {port}, but it listens at {listens}");
+        Some(
+            self.finding(own, message, "It gets `Connection refused`.", listens)
+                .label("nothing listens there"),
+        )
+    }
+
+    fn for_own_container(&self) -> Option<Diagnostic> {
+        let web = self.meant_by_port().or_else(|| self.meant_registry())?;
+        let right = self
+            .published(web)
+            .or(Some(self.port).filter(|port| web.ports.contains(port)))
+            .or(web.ports.first().copied())?;
+        let message = format!(
+            "{} looks for {} at `{}`, which is its own container",
+            self.caller.name.as_str(),
+            web.neighbour.title(),
+            self.url.as_str()
+        );
+        let help = "It gets `Connection refused`: `localhost` is right only for programs on the host, outside of containers.";
+        Some(self.finding(web, message, help, right).label("in a container, this is the container itself"))
+    }
+
+    /// The other program that has this port, in its container or on the host.
+    fn meant_by_port(&self) -> Option<&Web<'_>> {
+        let Self { at, port, .. } = *self;
+        // The caller may have such a program itself.
+        if self.caller.ports.iter().any(|p| p.target.covers(port))
+            || self.here.iter().any(|web| web.at == at && web.ports.contains(&port))
+        {
+            return None;
+        }
+        // On the host, the port may be that of another service, which is then meant, unless the name says otherwise.
+        let services = &self.cx.model.projects.get(at.project)?.services;
+        let is_free = !services.iter().any(|s| s.ports.iter().any(|p| p.publishes(port)));
+        let is_named = |web: &Web<'_>| web.is_like(&self.name.to_ascii_lowercase());
+        let fits = |web: &Web<'_>| {
+            web.ports.contains(&port) && (is_free || is_named(web)) || self.published(web).is_some()
+        };
+        self.here.iter().copied().filter(|web| web.at != at && fits(web)).min_by_key(|web| !is_named(web))
+    }
+
+    /// A known program that is no registry has none in its container, whatever the port.
+    fn meant_registry(&self) -> Option<&Web<'_>> {
+        let model = self.cx.model;
+        let is_registry = |n: &Neighbour| n.program.name.ends_with("Schema Registry");
+        let asks_registry = bare(self.name).ends_with("schemaregistryurl")
+            && model.neighbour_of(self.at).is_some_and(|n| n.is_started_by_image && !is_registry(n))
+            && !model.is_joined(self.at);
+        self.here.iter().copied().find(|web| asks_registry && web.at != self.at && is_registry(web.neighbour))
+    }
+
+    fn for_unknown_name(&self) -> Option<Diagnostic> {
+        let Self { cx, at, host, port, .. } = *self;
+        let is_meant = |web: &Web<'_>| {
+            web.is_like(host) && web.at != at && web.ports.contains(&port) && cx.model.is_unknown_to(at, host)
+        };
+        // With a number, it may be one more of that kind.
+        let is_numbered = host.ends_with(|c: char| matches!(c, '1'..='9'));
+        let web = self.here.iter().find(|web| {
+            let name = web.service.name.as_str();
+            bare(name) == bare(host) || is_meant(web) && (!is_numbered || is_slip(name, host))
+        })?;
+        let is_unknown = matches!(cx.model.resolve_from(Some(at), host), Resolved::Outside(name) if cx.model.is_nobodys(at.project, &name));
+        let right = *web.ports.first().filter(|_| is_unknown)?;
+        let message = format!(
+            "{} asks `{}`, but {} is called {}",
+            self.caller.name.as_str(),
+            self.url.as_str(),
+            web.neighbour.program.name,
+            web.service.name.as_str()
+        );
+        Some(
+            self.finding(web, message, "It cannot resolve the name.", right)
+                .label("no container has this name"),
+        )
+    }
+
+    fn for_wrong_port(&self, web: &Web<'_>) -> Option<Diagnostic> {
+        let (caller, port) = (self.caller.name.as_str(), self.port);
+        if web.ports.contains(&port) || port == JOLOKIA || services::explains(self.cx, web, port) {
+            return None;
+        }
+        let (title, listens) = (web.neighbour.title(), *web.ports.first()?);
+        Some(match self.published(web) {
+            Some(right) => {
+                let message =
+                    format!("{caller} asks {title} at port {port}, which is its port on the host only");
+                let help =
+                    format!("Between containers, published ports do not count: it listens at {right}.");
+                self.finding(web, message, &help, right).label("nothing listens there in the container")
+            }
+            None => {
+                let message = format!("{caller} asks {title} at port {port}, but it listens at {listens}");
+                self.finding(web, message, "It gets `Connection refused`.", listens)
+                    .label("nothing listens there")
+            }
+        })
+    }
+
+    /// The port of the program that is published as the one that is asked.
+    fn published(&self, web: &Web<'_>) -> Option<u16> {
+        let mut ports = web.service.ports.iter().filter(|p| p.publishes(self.port));
+        ports.find_map(|p| p.target_of(self.port)).filter(|target| web.ports.contains(target))
+    }
+
+    /// `right`: the port to use instead.
+    fn finding(&self, web: &Web<'_>, message: String, help: &str, right: u16) -> Diagnostic {
+        let (to, right) = services::address(self.cx, web).unwrap_or((web.service.name.as_str(), right));
+        Diagnostic::at(Code::KL820, self.url, message)
+            .related(web.neighbour.anchor, "this program")
+            .help(format!("{help} Use {}://{to}:{right}.", web.scheme()))
+    }
+}
+
+/// `https://` for a listener without TLS, or the other way round.
+pub(super) fn other_scheme(
+    here: &[&Web<'_>],
+    caller: &Service,
+    scheme: &str,
+    url: Slice<'_>,
+) -> Option<Diagnostic> {
+    let (host, port) = url.known()?.rsplit_once(':')?;
+    let neighbour = here.iter().find(|web| web.service.is_called(host))?.neighbour;
+    let setting = neighbour.get("listeners");
+    let right = match setting {
+        Some(setting) => {
+            let listener = setting
+                .value
+                .known()?
+                .split(',')
+                .map(str::trim)
+                .find(|l| l.rsplit(':').next() == Some(port))?;
+            ["http://", "https://"].into_iter().find(|scheme| listener.starts_with(scheme))?
+        }
+        None => (neighbour.is_started_by_image && neighbour.program.parser == Parser::Java)
+            .then_some("http://")?,
+    };
+    let message = format!(
+        "{} asks {} with {scheme}, but it listens with {right}",
+        caller.name.as_str(),
+        neighbour.title()
+    );
+    let finding = Diagnostic::at(Code::KL820, url, message)
+        .label("only one of the two uses TLS")
+        .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "this program");
+    (scheme != right).then(|| finding.help(format!("Every request fails. Use {right}{host}:{port}.")))
+}
+
+/// `http://registry` means port 80. An application may add the port from another variable.
+pub(super) fn without_port(
+    here: &[&Web<'_>],
+    caller: &Service,
+    scheme: &str,
+    host: Slice<'_>,
+) -> Option<Diagnostic> {
+    let port = if scheme == "http://" { 80 } else { 443 };
+    let web = here.iter().find(|web| web.service.is_called(host.as_str()) && web.lacks(port))?;
+    let is_known =
+        here.iter().any(|other| other.at != web.at && other.service.name.span() == caller.name.span());
+    let right = web.ports.first().filter(|_| is_known)?;
+    let message = format!(
+        "{} asks {} at port {port}, but it listens at {right}",
+        caller.name.as_str(),
+        web.neighbour.title()
+    );
+    let finding =
+        Diagnostic::at(Code::KL820, host, message).label(format!("without a port, this means {port}"));
+    Some(finding.help(format!("It gets `Connection refused`. Write {}:{right}.", host.as_str())))
+}

@@ -1,0 +1,80 @@
+//! KL875: the file of a program takes the brokers' address from a variable that its container does not have.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::spelling;
+use model::Neighbour;
+use reading::compose::Service;
+use reading::source::Content;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        let service = neighbour.service.and_then(|at| cx.model.service(at));
+        // A Dockerfile or a script may set it.
+        let is_whole = |s: &&Service| {
+            s.environment_incomplete.is_none() && s.build.is_none() && s.entrypoint.is_none() && !s.template
+        };
+        if let Some(service) = service.filter(is_whole) {
+            out.extend(unset(cx, neighbour, service));
+        }
+    }
+}
+
+fn unset(cx: &WholeRun<'_>, neighbour: &Neighbour, service: &Service) -> Vec<Diagnostic> {
+    let mut out = Vec::new();
+    for link in neighbour.links().filter(|link| link.servers.value.file() != service.file) {
+        // Fluent Bit: `env:` in YAML, and `@SET` in its own format.
+        let in_file = |name: &str| {
+            let Content::Text(text) = cx.sources.file(link.servers.value.file()).content() else {
+                return false;
+            };
+            text.lines().any(|line| {
+                let rest = line.trim_start().trim_start_matches("@SET ").strip_prefix(name);
+                rest.is_some_and(|rest| rest.trim_start().starts_with([':', '=']))
+            })
+        };
+        let is_set =
+            |name: &str| service.environment.iter().any(|v| v.name.as_str() == name) || in_file(name);
+        let Some(name) = variables(link.servers.value.as_str()).find(|name| !is_set(name)) else { continue };
+        let message =
+            format!("{} takes the brokers' address from {name}, which is not set", neighbour.title());
+        let mut finding = Diagnostic::at(Code::KL875, link.servers.place(), message)
+            .label("not set in the container")
+            .help(format!(
+                "Without an address, the program finds no broker. Set {name} under `environment` of the service, or write the name of a \
+                 variable that it has."
+            ))
+            .key(link.servers.name.as_str());
+        let is_like = |other: &str| {
+            other.contains("KAFKA") || other.contains("BROKER") || spelling::is_near(other, name)
+        };
+        for other in service.environment.iter().filter(|v| is_like(v.name.as_str())).take(2) {
+            finding = finding.related_text(&other.name, "the container has this one");
+        }
+        out.push(finding);
+    }
+    out
+}
+
+/// The variables without a default: `${NAME}`, and `${env:NAME}` in OpenTelemetry.
+fn variables(text: &str) -> impl Iterator<Item = &str> {
+    text.split("${").skip(1).filter_map(|rest| {
+        let (name, _) = rest.split_once('}')?;
+        let name = name.strip_prefix("env:").unwrap_or(name);
+        let is_name = !name.is_empty() && name.chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+        // Every container has this one.
+        (is_name && name != "HOSTNAME").then_some(name)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::variables;
+
+    #[test]
+    fn finds_variables_without_a_default() {
+        let all = |text| variables(text).collect::<Vec<_>>();
+        assert_eq!(all("${A},${env:B}:9092"), ["A", "B"]);
+        assert!(all("${A:-kafka:9092} $B ${file:/x:a} ${HOSTNAME}").is_empty());
+    }
+}

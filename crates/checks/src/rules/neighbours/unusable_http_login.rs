@@ -1,0 +1,100 @@
+//! KL864: a program that demands a login for HTTP, but cannot check one.
+//!
+//! Sources: see the rule's page.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::kafka::jaas;
+use knowledge::kafka::setting::Setting;
+use knowledge::neighbour::connect;
+use knowledge::neighbour::release::Releases;
+use model::Neighbour;
+use reading::text::Text;
+
+const OPTION: &str = "java.security.auth.login.config";
+
+/// The package of Jetty's login modules up to Confluent's release 7.9, and from 8.0 on.
+const OLD: &str = "org.eclipse.jetty.jaas.";
+const NEW: &str = "org.eclipse.jetty.security.jaas.";
+
+const EFFECT: &str = "It starts, but answers every request with `Unauthorized`.";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for program in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
+        let Some(method) = demands_login(program) else { continue };
+        out.extend(match &program.login_file {
+            Some(file) => without_realm(program, file).or_else(|| moved_class(cx, program, file)),
+            None => without_file(cx, program, method),
+        });
+    }
+}
+
+/// The setting with which Schema Registry, the REST proxy or ksqlDB demands a user and a password.
+pub(super) fn demands_login(program: &Neighbour) -> Option<&Setting> {
+    let is_basic = |method: &&Setting| method.value.known().is_some_and(|method| method.trim() == "BASIC");
+    program.get("authentication.method").filter(is_basic).filter(|_| !connect::is_worker(program.program))
+}
+
+fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Option<Diagnostic> {
+    let service = cx.model.service(program.service?).filter(|service| service.build.is_none())?;
+    let may_name =
+        |value: Option<&Text>| value.and_then(Text::known).is_none_or(|value| value.contains(OPTION));
+    let mut options = service.environment.iter().filter(|variable| {
+        // Only Kafka's own scripts read this one.
+        let name = variable.name.as_str();
+        name != "KAFKA_OPTS" && ["_OPTS", "_OPTIONS", "EXTRA_ARGS"].iter().any(|end| name.ends_with(end))
+    });
+    if options.any(|variable| may_name(variable.value.as_ref())) {
+        return None;
+    }
+    let message = format!("{} demands a login, but reads no JAAS file to check it with", program.title());
+    let finding =
+        Diagnostic::at(Code::KL864, method.place(), message).label("needs a JAAS file").help(format!(
+            "{EFFECT} Mount a JAAS file with a section for its realm, and add -D{OPTION}=PATH to {}.",
+            program.program.java_options
+        ));
+    Some(finding.key(method.name.as_str()))
+}
+
+fn without_realm(program: &Neighbour, file: &Text) -> Option<Diagnostic> {
+    let realm = program.get("authentication.realm")?;
+    let wanted = realm.value.known()?.trim();
+    let sections = jaas::sections(file.known()?)?;
+    let names: Vec<&str> = sections.iter().map(|section| section.name.as_str()).collect();
+    // Java falls back to the section `other`.
+    let first = sections.first().filter(|_| !names.contains(&wanted) && !names.contains(&"other"))?;
+    let message = format!(
+        "{} looks for the section {wanted} in its JAAS file, which only has {}",
+        program.title(),
+        join_names(&names)
+    );
+    let finding = Diagnostic::at(Code::KL864, realm.place(), message)
+        .label("must be the name of a section")
+        .related_value(file.slice().range(first.at..first.at + first.name.len()), "another name")
+        .help(format!("{EFFECT} Give the realm and its section the same name."));
+    Some(finding.key(realm.name.as_str()))
+}
+
+fn moved_class(cx: &WholeRun<'_>, program: &Neighbour, file: &Text) -> Option<Diagnostic> {
+    cx.model.service(program.service?).filter(|service| service.build.is_none())?;
+    let (wrong, right, releases) = match Releases::since(&[8]).has(&program.release)? {
+        true => (OLD, NEW, "from 8.0 on"),
+        false => (NEW, OLD, "before 8.0"),
+    };
+    let realm = program.get("authentication.realm")?.value.known()?.trim();
+    let text = file.known()?;
+    let sections = jaas::sections(text)?;
+    let section = sections.iter().find(|section| section.name == realm)?;
+    let class = section.entries.iter().find_map(|entry| entry.module.strip_prefix(wrong))?;
+    let start = section.at + text.get(section.at..)?.find(&format!("{wrong}{class}"))?;
+    let message = format!(
+        "{} does not find this login module, which is in another package {releases}",
+        program.title()
+    );
+    let finding =
+        Diagnostic::at(Code::KL864, file.slice().range(start..start + wrong.len() + class.len()), message)
+            .label("unknown class")
+            .related(program.anchor, "reads this file")
+            .help(format!("{EFFECT} Write {right}{class}."));
+    Some(finding.key(OPTION))
+}

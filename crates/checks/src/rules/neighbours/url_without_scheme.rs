@@ -1,0 +1,72 @@
+//! KL870: `schema-registry:8081` where a program expects a URL.
+//!
+//! Sources: `RestService` of the Schema Registry client; kafka-ui, AKHQ and Kafdrop also give the
+//! value to a URL parser.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::setting::Origin;
+use knowledge::kafka::{address, list};
+use knowledge::neighbour::Parser;
+use knowledge::neighbour::variables::bare;
+use model::ClientKind;
+use reading::container::Variable;
+use reading::text::{HOLE, Text};
+
+/// How the names of such settings end, in lower case and without `.`, `-` and `_`.
+const URLS: [&str; 6] = [
+    "schemaregistryurl",
+    "schemaregistryurls",
+    "schemaregistryconnect",
+    "schemaregistry",
+    "ksqlconnecturl",
+    "ksqldbserver",
+];
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        let service = neighbour.service.and_then(|at| cx.model.service(at));
+        // The other variables of an application are its own, and an env file may be for several programs.
+        let is_read = |v: &&Variable| {
+            neighbour.program.parser != Parser::Framework && !v.from_file
+                || neighbour.program.key(v.name.as_str()).is_some()
+        };
+        let variables = service.into_iter().flat_map(|s| &s.environment).filter(is_read);
+        out.extend(variables.filter_map(|v| judge(&neighbour.title(), &v.name, v.value.as_ref()?)));
+        let listeners = neighbour
+            .get("listeners")
+            .filter(|_| neighbour.program.parser == Parser::Java && neighbour.program.web_port.is_some());
+        out.extend(listeners.and_then(|s| finding(&neighbour.title(), &s.name, &s.value)));
+        let in_files = neighbour.settings.iter().filter(|s| s.origin == Origin::File);
+        out.extend(in_files.filter_map(|s| judge(&neighbour.title(), &s.name, &s.value)));
+    }
+    for client in cx.model.clients.iter().filter(|c| c.kind != ClientKind::Service) {
+        out.extend(client.settings.iter().filter_map(|s| judge(&client.name, &s.name, &s.value)));
+    }
+}
+
+fn judge(who: &str, name: &Text, value: &Text) -> Option<Diagnostic> {
+    let key = bare(name.as_str());
+    // AKHQ names each registry: `schema-registry.url`, and kafka-ui each Connect: `kafkaconnect.0.address`.
+    let is_connect = key.contains("kafkaconnect") && key.ends_with("address");
+    if !is_connect && !URLS.iter().any(|end| key.ends_with(end)) {
+        return None;
+    }
+    finding(who, name, value)
+}
+
+fn finding(who: &str, name: &Text, value: &Text) -> Option<Diagnostic> {
+    let bare = list::filled(value.slice()).find(|entry| {
+        let port = address::host_port(*entry).and_then(|at| at.port.known()?.parse::<u16>().ok());
+        port.is_some() && !entry.as_str().contains(['/', HOLE])
+    })?;
+    Some(
+        Diagnostic::at(Code::KL870, bare, format!("{who} needs a URL in {}, but http:// is missing", name.as_str()))
+            .label("no scheme")
+            .help(format!(
+                "It cannot read this address, and either stops or works without that program. Write http://{}, or https:// if it uses TLS.",
+                bare.as_str()
+            ))
+            .key(name.as_str()),
+    )
+}

@@ -1,0 +1,175 @@
+//! KL818: a value that the program does not get as it is written.
+//!
+//! The messages never contain the value, which is nearly always a password.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::kafka::jaas;
+use knowledge::kafka::setting::{Origin, Setting};
+use knowledge::neighbour::login::{Login, is_on};
+use knowledge::neighbour::release::Releases;
+use knowledge::neighbour::{self, Change};
+use model::Neighbour;
+use reading::text::HOLE;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        for change in neighbour.program.changes {
+            match change {
+                Change::CommaMakesList => out.extend(list(neighbour)),
+                Change::CommaInPassword(key) => out.extend(password(neighbour, key)),
+                Change::DollarInFile => out.extend(dollars(cx, neighbour)),
+                Change::Base64(key) => out.extend(plain(neighbour, key)),
+            }
+        }
+    }
+}
+
+fn finding(setting: &Setting, message: String, label: &'static str, help: String) -> Diagnostic {
+    Diagnostic::at(Code::KL818, setting.place(), message).label(label).help(help).key(setting.name.as_str())
+}
+
+/// A comma in a variable for a single value.
+fn list(neighbour: &Neighbour) -> Vec<Diagnostic> {
+    let mut found = Vec::new();
+    for link in neighbour.links() {
+        let Login::Own(own) = &link.connection.login else { continue };
+        let set = own.set_for_login(link.base, &neighbour.settings).into_iter();
+        for setting in set.filter(|s| s.origin != Origin::File && s.value.as_str().contains(',')) {
+            found.push(
+                finding(
+                    setting,
+                    format!("{} does not start: there is a comma in {}", neighbour.title(), setting.name.as_str()),
+                    "contains a comma",
+                    "It reads a variable with a comma as a list, and stops with `expected type 'string'`. Put the value into its \
+                     configuration file, or choose one without a comma."
+                        .to_owned(),
+                )
+                .severity(Severity::Error),
+            );
+        }
+    }
+    found
+}
+
+/// A comma in the password of a `sasl.jaas.config`.
+fn password(neighbour: &Neighbour, key: &str) -> Vec<Diagnostic> {
+    let has_comma = |setting: &&Setting| {
+        let entry = setting.value.known().and_then(|text| jaas::parse(text).ok());
+        entry.is_some_and(|entry| entry.option("password").is_some_and(|password| password.contains(',')))
+    };
+    let found = neighbour.all(key).filter(has_comma).map(|setting| {
+        finding(
+            setting,
+            format!("{} cannot log in with a comma in the password", neighbour.title()),
+            "its password contains a comma",
+            "The program splits the value at the comma, so the brokers reject the login. Choose a password without a comma.".to_owned(),
+        )
+    });
+    found.collect()
+}
+
+/// Vector replaced variables in its file before it parsed it, and stopped doing so in 0.57.
+fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Diagnostic> {
+    const ALLOW: &str = "VECTOR_DANGEROUSLY_ALLOW_ENV_VAR_INTERPOLATION";
+    let service = neighbour.service.and_then(|at| cx.model.service(at));
+    let variable = |name: &str| service.and_then(|s| s.environment.iter().find(|v| v.name.as_str() == name));
+    let is_allowed = variable(ALLOW).and_then(|v| v.value.as_ref()).is_some_and(|v| is_on(v.as_str()));
+    let Some(is_replaced) =
+        Releases::before(&[0, 57]).has(&neighbour.release).map(|is_old| is_old || is_allowed)
+    else {
+        return Vec::new();
+    };
+    let mut found = Vec::new();
+    for link in neighbour.links() {
+        let own =
+            neighbour.settings.iter().filter(|s| s.origin == Origin::File && s.key().starts_with(link.base));
+        for setting in own.filter(|s| s.value.as_str().contains('$')) {
+            let value = setting.value.as_str();
+            if is_replaced {
+                // With braces, it is certainly meant to be a variable.
+                let is_lost = plain_variables(value).any(|name| variable(name).is_none());
+                if is_lost && service.is_none_or(|s| s.environment_incomplete.is_none()) {
+                    found.push(finding(
+                        setting,
+                        format!("{} replaces a part of {} with a variable that is not set", neighbour.title(), setting.name.as_str()),
+                        "contains a $",
+                        "Vector reads `$name` as an environment variable before it parses the file. Write a dollar sign as `$$`.".to_owned(),
+                    ));
+                }
+            } else if value.contains("$$") || value.contains("${") {
+                let (what, advice) = match value.contains("$$") {
+                    true => ("keeps both dollar signs", "Write a single `$`.".to_owned()),
+                    false => (
+                        "does not replace the variable",
+                        format!("Write the value itself, or set {ALLOW}=true."),
+                    ),
+                };
+                found.push(finding(
+                    setting,
+                    format!("{} {what} in {}", neighbour.title(), setting.name.as_str()),
+                    "is used as it is written",
+                    format!("From 0.57 on, Vector no longer replaces variables in its file. {advice}"),
+                ));
+            }
+        }
+    }
+    found
+}
+
+/// The names of the variables in `text` that are written without braces: `$name`. `$$` is a dollar sign.
+fn plain_variables(text: &str) -> impl Iterator<Item = &str> {
+    let mut rest = text;
+    std::iter::from_fn(move || {
+        loop {
+            let (_, after) = rest.split_once('$')?;
+            if let Some(escaped) = after.strip_prefix('$') {
+                rest = escaped;
+                continue;
+            }
+            let end = after.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(after.len());
+            rest = after;
+            let name = after.get(..end).filter(|name| !name.is_empty());
+            if name.is_some() {
+                return name;
+            }
+        }
+    })
+}
+
+/// Plain text where the program expects base64.
+fn plain(neighbour: &Neighbour, key: &str) -> Option<Diagnostic> {
+    let setting = neighbour.get(key)?;
+    let is_base64 =
+        |c: char| c.is_ascii_alphanumeric() || c.is_ascii_whitespace() || matches!(c, '+' | '/' | '=' | HOLE);
+    debug_assert!(neighbour::base(key, setting.key()).is_some());
+    (!setting.value.as_str().chars().all(is_base64)).then(|| {
+        finding(
+            setting,
+            format!(
+                "{} decodes {} from base64, but it is plain text",
+                neighbour.title(),
+                setting.name.as_str()
+            ),
+            "is not base64",
+            "So the program gets meaningless data. Encode the file: `base64 -w0 FILE`.".to_owned(),
+        )
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::plain_variables;
+
+    #[test]
+    fn finds_variables_without_braces() {
+        for (text, names) in [
+            ("moss$Fern88", vec!["Fern88"]),
+            ("moss$$Fern88", vec![]),
+            ("${A}", vec![]),
+            ("$A-$B$", vec!["A", "B"]),
+        ] {
+            assert_eq!(plain_variables(text).collect::<Vec<_>>(), names, "{text}");
+        }
+    }
+}

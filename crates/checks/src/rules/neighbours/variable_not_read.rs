@@ -1,0 +1,125 @@
+//! KL829: a service sets a variable under another name than the one that its program reads.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Sink, WholeRun};
+use knowledge::image::{self, Family};
+use knowledge::neighbour::connect;
+use knowledge::script;
+use model::{Client, Neighbour};
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let workers = cx.model.neighbours.iter().filter(|n| n.program.name == connect::DEBEZIUM.name);
+    out.extend(
+        workers.flat_map(|worker| [overwritten_converter(cx, worker), without_prefix(cx, worker)]).flatten(),
+    );
+    out.extend(cx.model.clients.iter().filter_map(|worker| in_image_of_broker(cx, worker)));
+    out.extend(cx.model.neighbours.iter().filter_map(|program| java_options(cx, program)));
+    for found in &cx.model.misnamed {
+        let Some(service) = cx.model.service(found.service) else { continue };
+        let (name, read, set) = (service.name.as_str(), found.read.as_str(), found.set.as_str());
+        out.push(
+            Diagnostic::at(
+                Code::KL829,
+                found.set.slice(),
+                format!("the code of {name} reads {read}, not {set}"),
+            )
+            .label("nothing reads this variable")
+            .related_text(&found.read, "the code expects the brokers' address here")
+            .help(format!(
+                "The program finds no address, or uses its default. Rename the variable to {read}."
+            ))
+            .key(set),
+        );
+    }
+}
+
+/// Properties for Kafka's client in `KAFKA_OPTS`, for a program that has a variable of its own. KL815 reports a lost login.
+fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Diagnostic> {
+    const SET: &str = "KAFKA_OPTS";
+    let read = Some(program.program.java_options).filter(|read| !["", SET].contains(read))?;
+    let service =
+        cx.model.service(program.service?).filter(|_| program.is_complete && program.is_started_by_image)?;
+    let variable = |name: &str| service.environment.iter().find(|v| v.name.as_str() == name);
+    let set = variable(SET).filter(|_| variable(read).is_none())?;
+    let options = set.value.as_ref()?.known()?;
+    (options.contains("-Dorg.apache.kafka.") && !options.contains("login.config")).then(|| {
+        Diagnostic::at(Code::KL829, set.name.slice(), format!("{} reads {read}, not {SET}", program.title()))
+            .label("has no effect on this program")
+            .help(format!("The program runs without these options. Set {read} to the same value."))
+            .key(SET)
+    })
+}
+
+/// The start script of Debezium's image sets the converters from variables of its own, whatever those of Confluent's image say.
+fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
+    const DEFAULT: &str = "org.apache.kafka.connect.json.JsonConverter";
+    let service = cx.model.service(worker.service?).filter(|_| worker.is_started_by_image)?;
+    let mut lost = service.environment.iter().filter_map(|variable| {
+        let read = variable.name.as_str().strip_prefix("CONNECT_")?;
+        let key = worker.program.key(read).filter(|key| key.ends_with(".converter"))?;
+        let is_lost = worker.get(&key).is_none() && variable.value.as_ref()?.known()?.trim() != DEFAULT;
+        is_lost.then_some((&variable.name, read))
+    });
+    let (set, read) = lost.next()?;
+    let message = format!("{} reads {read}, not {}", worker.title(), set.as_str());
+    let finding = Diagnostic::at(Code::KL829, set.slice(), message)
+        .label("the start script overwrites this")
+        .help(format!("The worker uses JsonConverter instead. Rename the variable to {read}."))
+        .key(set.as_str());
+    Some(lost.fold(finding, |finding, (set, read)| finding.related_text(set, format!("must be {read}"))))
+}
+
+/// It reads the classes of the converters without a prefix, but not their settings.
+fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
+    let service =
+        cx.model.service(worker.service?).filter(|s| worker.is_started_by_image && s.build.is_none())?;
+    let mut lost = service.environment.iter().filter(|variable| {
+        let name = variable.name.as_str();
+        let is_default = name.ends_with("_SCHEMAS_ENABLE")
+            && variable.value.as_ref().is_some_and(|v| v.as_str() == "true");
+        ["KEY_CONVERTER_", "VALUE_CONVERTER_"].iter().any(|start| name.starts_with(start))
+            && !is_default
+            && worker.program.key(&format!("CONNECT_{name}")).is_some_and(|key| worker.get(&key).is_none())
+    });
+    let set = &lost.next()?.name;
+    let name = set.as_str();
+    let finding = Diagnostic::at(
+        Code::KL829,
+        set.slice(),
+        format!("{} reads CONNECT_{name}, not {name}", worker.title()),
+    )
+    .label("nothing reads this variable")
+    .help(format!("The converter of the worker keeps its default. Rename the variable to CONNECT_{name}."))
+    .key(name);
+    // Connectors often have converters of their own.
+    let has_own =
+        cx.model.connectors.iter().any(|connector| connector.settings.get("value.converter").is_some());
+    let finding = if has_own { finding.severity(Severity::Info) } else { finding };
+    Some(lost.fold(finding, |finding, other| finding.related_text(&other.name, "needs the prefix, too")))
+}
+
+/// A worker in the image of Apache's broker, with the variables of Confluent's image for Connect.
+fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Diagnostic> {
+    let service = cx.model.service(worker.service?).filter(|service| service.build.is_none())?;
+    let (servers, _) =
+        worker.bootstrap.iter().find(|(name, _)| name.as_str() == "CONNECT_BOOTSTRAP_SERVERS")?;
+    let family = image::recognise(service.image.as_ref()?, &cx.settings.images).family;
+    let words: Vec<Text> = service.words().cloned().collect();
+    let script = script::parse_argv(&words);
+    let mut commands = script.commands.iter().filter(|command| !command.delegates);
+    let (only, None) = (commands.next()?, commands.next()) else { return None };
+    let tool = &only.words.first()?.text;
+    let is_unread = family == Family::Apache
+        && ["connect-distributed.sh", "connect-standalone.sh"]
+            .iter()
+            .any(|name| tool.as_str().ends_with(name))
+        && !cx.is_mentioned_with(service.file, &[":CONNECT_"]);
+    is_unread.then(|| {
+        Diagnostic::at(Code::KL829, servers.slice(), format!("{} does not read its CONNECT_ variables", worker.name))
+            .label("only the images of Confluent and Debezium read these")
+            .related_text(tool, "reads only its file")
+            .help("The worker uses the settings in its property file. Mount a file with these settings there, or use the image confluentinc/cp-kafka-connect.")
+            .key(servers.as_str())
+    })
+}

@@ -1,0 +1,99 @@
+//! KL150: a command with `--bootstrap-controller` and the address of a broker. KL802: the other way round.
+//!
+//! Source: the tools of apache/kafka that have both options, such as `MetadataQuorumCommand`.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::containers::broken_healthcheck::address::{Asked, asked};
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::kafka::address;
+use knowledge::kafka::listener::Listener;
+use memchr::memmem;
+use model::Node;
+use reading::text::Slice;
+
+const OPTION: &str = "--bootstrap-controller";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for file in &cx.model.all_scripts {
+        if memmem::find(cx.sources.file(*file).bytes(), b"--bootstrap-").is_none() {
+            continue;
+        }
+        for command in cx.script(*file).commands.iter().filter(|command| !command.delegates) {
+            let has = |option: &str| command.words.iter().any(|w| w.text.as_str().starts_with(option));
+            let servers = asked(command).unwrap_or_default();
+            if has(OPTION) {
+                let is_known =
+                    |server: &&Asked<'_>| command.hosts.is_empty() || !address::is_loopback(server.host);
+                out.extend(servers.iter().filter(is_known).find_map(|server| judge(cx, server)));
+            }
+            // Commands for topics are among the connections, which have their own check.
+            else if has("--bootstrap-server") && !has("--create") && !has("--alter") {
+                out.extend(servers.iter().find_map(|server| at_voter(cx, server)));
+            }
+        }
+    }
+}
+
+/// `--bootstrap-server` with the address of a voter.
+fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
+    let nodes = || cx.model.nodes.iter();
+    // Another cluster may have the same name, and this port for clients.
+    if address::is_loopback(asked.host)
+        || nodes().any(|node| listener_for_clients(node, asked.port).is_some())
+    {
+        return None;
+    }
+    let mut voters = nodes().filter_map(Node::voters).flat_map(|(_, voters)| voters.iter());
+    let voter = voters.find(|voter| voter.host() == Some(asked.host) && voter.port() == Some(asked.port))?;
+    let message = format!("--bootstrap-server needs a broker, but {} is a controller", asked.place.as_str());
+    Some(
+        Diagnostic::at(Code::KL802, asked.place, message)
+            .label("answered by a controller")
+            .related_value(voter.entry, "the same address as a voter")
+            .severity(Severity::Warning)
+            .help("The tool fails, because a controller does not answer clients. Write the address of a broker.")
+            .key("--bootstrap-server"),
+    )
+}
+
+fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
+    let (host, port) = (asked.host.to_lowercase(), asked.port);
+    let named = |node: &&Node| {
+        node.service.and_then(|at| cx.model.service(at)).is_some_and(|s| s.name.as_str() == host)
+    };
+    let mut nodes: Vec<&Node> = cx.model.nodes.iter().filter(named).collect();
+    if nodes.is_empty() {
+        nodes.extend(cx.model.claimed(&host).iter().filter_map(|at| cx.model.node(*at)));
+    }
+    // On this machine, any of the nodes here may answer.
+    if address::is_loopback(&host) {
+        nodes = cx.nodes_near(asked.place.span().file).collect();
+        // A published port may lead to another one, and the script may be for the machine of a controller that is not here.
+        nodes.iter().all(|node| node.service.is_none() && node.is_controller()).then_some(())?;
+    }
+    // Projects may have services of the same name.
+    let for_clients = nodes.iter().map(|node| listener_for_clients(node, port));
+    let listeners: Option<Vec<_>> = for_clients.collect();
+    let (node, listener) = nodes.iter().zip(listeners?).next()?;
+    let right = node.controller_listeners().unwrap_or_default().first().and_then(|l| l.port());
+    let advice = match right {
+        Some(right) => format!("Write {host}:{right}, or use --bootstrap-server."),
+        None => "Write the address of a controller, or use --bootstrap-server.".to_owned(),
+    };
+    Some(finding(node, asked.place, listener.entry, port, &advice))
+}
+
+fn listener_for_clients(node: &Node, port: u16) -> Option<Listener<'_>> {
+    node.broker_listeners()?.into_iter().find(|l| l.port() == Some(port))
+}
+
+fn finding(node: &Node, asked: Slice<'_>, listener: Slice<'_>, port: u16, advice: &str) -> Diagnostic {
+    let message =
+        format!("{OPTION} needs a controller, but port {port} of {} is a listener for clients", node.title());
+    Diagnostic::at(Code::KL150, asked, message)
+        .label("answered by a broker")
+        .related_value(listener, "the listener for clients")
+        .help(format!("The tool fails, because a broker does not answer requests for controllers. {advice}"))
+        .key(OPTION)
+        .node(&node.name)
+}

@@ -1,0 +1,136 @@
+//! KL101: two nodes of a cluster with the same id. Brokers and controllers share one set of ids.
+
+use std::collections::BTreeMap;
+
+use crate::diagnostic::{Code, Diagnostic, Fix, Safety};
+use crate::rules::voter_lists::leads_to;
+use crate::rules::{Context, OneCluster, Sink, join_names};
+use knowledge::kafka::voter::Voter;
+use model::{Node, Resolved, names_host};
+use reading::source::path;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let mut by_id: BTreeMap<i32, Vec<&Node>> = BTreeMap::new();
+    for node in cx.nodes(cluster) {
+        // With a negative id, a ZooKeeper broker gets one automatically.
+        let Some(id) = node.id().filter(|id| *id >= 0) else { continue };
+        by_id.entry(id).or_default().push(node);
+    }
+    for (id, nodes) in by_id {
+        let rivals = rivals(cx, &nodes);
+        if rivals.len() > 1 {
+            out.push(finding(cx, id, &rivals));
+        }
+    }
+}
+
+/// The nodes that can run at the same time: services in different profiles are alternatives.
+fn rivals<'m>(cx: &Context<'m>, nodes: &[&'m Node]) -> Vec<&'m Node> {
+    if nodes.first().is_some_and(|first| nodes.iter().all(|other| are_variants(first, other))) {
+        return Vec::new();
+    }
+    nodes.iter().copied().filter(|a| nodes.iter().any(|b| a != b && cx.model.together(a, b))).collect()
+}
+
+/// `server-ssl.properties` and `server-sasl.properties`: in ZooKeeper mode, no voter list shows that each of them is a whole cluster.
+fn are_variants(a: &Node, b: &Node) -> bool {
+    let is_loose = |node: &Node| {
+        let name = path::file_name(&node.name);
+        node.service.is_none()
+            && node.settings.get("process.roles").is_none()
+            && !name.contains(|c: char| c.is_ascii_digit())
+            && !names_host(name)
+    };
+    let has_same_data = a.lookup("log.dirs").known() == b.lookup("log.dirs").known();
+    a.folder == b.folder && is_loose(a) && is_loose(b) && has_same_data
+}
+
+fn finding(cx: &OneCluster<'_>, id: i32, nodes: &[&Node]) -> Diagnostic {
+    // The node that the voter list means by this id keeps it. The finding points at the first of the others.
+    let meant = nodes.iter().position(|node| {
+        let Some((_, voters)) = node.voters() else { return false };
+        let Some(voter) = voters.get(id) else { return false };
+        match voter.host().map(|h| cx.model.resolve(node, h)) {
+            Some(Resolved::Own) => !voter.host().is_some_and(knowledge::kafka::address::is_loopback),
+            Some(Resolved::Outside(host)) => cx.model.claims(node, &host),
+            _ => false,
+        }
+    });
+    let wrong = (0..nodes.len()).find(|i| Some(*i) != meant && (meant.is_some() || *i > 0)).unwrap_or(0);
+    let names: Vec<&str> = nodes.iter().map(|n| n.name.as_str()).collect();
+    let message =
+        format!("node id {id} is used by {} nodes of one cluster: {}", nodes.len(), join_names(&names));
+    let Some(node) = nodes.get(wrong) else {
+        return Diagnostic::new(Code::KL101, nodes_anchor(nodes), message);
+    };
+    let mut finding = match node.id_setting() {
+        Some(setting) => {
+            Diagnostic::at(Code::KL101, setting.value.slice().trim(), message).key(setting.key())
+        }
+        None => Diagnostic::new(Code::KL101, node.anchor, message).key("node.id"),
+    };
+    finding = finding
+        .label(format!("{} has id {id}", node.name))
+        .help(
+            "Brokers and controllers share one set of ids. If two nodes have the same id, one of them is kicked out, and two \
+             controllers with the same id can keep the whole cluster from forming. Give each node its own node.id, and \
+             use the ids of the controllers in controller.quorum.voters.",
+        )
+        .node(&node.name);
+    for (i, other) in nodes.iter().enumerate() {
+        if i == wrong {
+            continue;
+        }
+        finding = finding.node(&other.name);
+        finding = match other.id_setting() {
+            Some(s) => {
+                finding.related_value(s.value.slice().trim(), format!("{} has id {id} too", other.name))
+            }
+            None => finding.related(other.anchor, format!("{} has id {id} by default", other.name)),
+        };
+    }
+    match new_id(cx, node, nodes) {
+        Some(fix) => finding.fix(fix),
+        None => finding,
+    }
+}
+
+/// Gives `node` the id that the voter list has for its address.
+fn new_id(cx: &OneCluster<'_>, node: &Node, rivals: &[&Node]) -> Option<Fix> {
+    // An unknown id may be any id.
+    let used: Vec<i32> = cx.nodes(cx.cluster).map(Node::id).collect::<Option<_>>()?;
+    let is_its = |voter: &Voter<'_>| match leads_to(cx.model, node, voter) {
+        Resolved::Own => !voter.host().is_some_and(knowledge::kafka::address::is_loopback),
+        Resolved::Outside(host) => cx.model.claims(node, &host),
+        _ => false,
+    };
+    let (_, voters) = node.voters().filter(|_| node.is_controller())?;
+    let mut free = voters.iter().filter(|v| v.id.is_some_and(|id| !used.contains(&id)) && is_its(v));
+    let id = free.next().filter(|_| free.next().is_none())?.id?;
+    let mut stored = node.metas.iter().filter_map(|meta| meta.node_id.as_ref().or(meta.broker_id.as_ref()));
+    if stored.any(|stored| stored.as_str().trim().parse() != Ok(id)) {
+        return None;
+    }
+    let settings = ["node.id", "broker.id"].into_iter().filter_map(|key| node.settings.get(key));
+    let mut edits = Vec::new();
+    for setting in settings {
+        let value = setting.value.slice().trim();
+        let is_shared = |other: &&Node| {
+            *other != node
+                && other.id_setting().is_some_and(|s| s.value.slice().trim().span() == value.span())
+        };
+        if rivals.iter().any(is_shared) {
+            return None;
+        }
+        edits.push(setting.value.edit_at_source(value.bounds(), &id.to_string())?);
+    }
+    let message = format!("give {} the id {id}", node.name);
+    (!edits.is_empty()).then_some(Fix { safety: Safety::Unsafe, message, edits })
+}
+
+fn nodes_anchor(nodes: &[&Node]) -> reading::source::Span {
+    nodes
+        .first()
+        .map_or(reading::source::Span { file: reading::source::FileId(0), start: 0, end: 0 }, |n| n.anchor)
+}

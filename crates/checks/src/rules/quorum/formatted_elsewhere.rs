@@ -1,0 +1,99 @@
+//! KL129: the storage is formatted with another file than the one that Kafka starts with, so another directory is formatted.
+//!
+//! Source: `StorageTool`, which formats the directories of its own `--config`; `KafkaRaftServer.initializeLogDirs`.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::storage::dirs::dirs;
+use crate::rules::{OneNode, Sink, WholeRun};
+use knowledge::kafka::list;
+use model::{Model, Node};
+use reading::source::path;
+use reading::text::Text;
+
+/// The log directory in the sample files `config/kraft/*.properties` of Kafka 3, and `config/server.properties` of Kafka 4.
+const SAMPLES: [&str; 3] =
+    ["/tmp/kraft-combined-logs", "/tmp/kraft-broker-logs", "/tmp/kraft-controller-logs"];
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for file in &cx.model.scripts {
+        let source = cx.sources.file(*file);
+        let script = cx.script(*file);
+        let (formats, starts) = (script.formats(), script.server_starts());
+        let ([format], [start]) = (formats.as_slice(), starts.as_slice()) else { continue };
+        let (Some(formatted), Some(started)) = (&format.config, &start.config) else { continue };
+        if format.host.is_some() || start.host.is_some() || formatted.as_str() == started.as_str() {
+            continue;
+        }
+        let folder = path::parent(source.name());
+        let Some(node) = node_of(cx.model, folder, started).filter(|node| node.formatted_dirs.is_none())
+        else {
+            continue;
+        };
+        let Some(own) = dirs(node) else { continue };
+        let others: Vec<&str> = match node_of(cx.model, folder, formatted) {
+            Some(other) if other == node => continue,
+            Some(other) => dirs(other).unwrap_or_default().into_iter().map(|d| d.path).collect(),
+            None if formatted.as_str().contains("config/kraft/") => SAMPLES.to_vec(),
+            None => continue,
+        };
+        let Some(lost) = own.iter().find(|d| !others.contains(&d.path)).filter(|_| !others.is_empty()) else {
+            continue;
+        };
+        let mut finding = Diagnostic::at(
+            Code::KL129,
+            formatted.slice(),
+            format!(
+                "the storage of {} is not formatted, because the script formats it with another file",
+                node.title()
+            ),
+        )
+        .label(format!("does not have {} in log.dirs", lost.path))
+        .related_text(started, "Kafka starts with this file")
+        .help(format!(
+            "Kafka stops with \"No readable meta.properties files found\". Use {} in both commands.",
+            started.as_str()
+        ))
+        .key("log.dirs");
+        cx.about(node, &mut finding);
+        out.push(finding);
+    }
+}
+
+/// The script sets `log.dirs` only after it has formatted the storage, or with `--override`.
+pub(in crate::rules) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let (Some(before), [format]) =
+        (node.formatted_dirs.as_deref().and_then(Text::known), node.formats.as_slice())
+    else {
+        return;
+    };
+    let Some(setting) = node.settings.get("log.dirs") else { return };
+    let is_formatted =
+        |dir: &str| before.split(',').any(|other| path::normalise(other.trim()) == path::normalise(dir));
+    let mut dirs = list::filled(setting.value.slice()).filter(|_| !before.contains(['$', '{', '%', '@']));
+    let Some(lost) = dirs.find(|dir| dir.known().is_some_and(|dir| !is_formatted(dir))) else { return };
+    let message = format!(
+        "the storage of {} is not formatted: the script formats {}, not {}",
+        node.title(),
+        before.trim(),
+        lost.as_str()
+    );
+    let finding = Diagnostic::at(Code::KL129, lost, message)
+        .label("the format command does not see this value")
+        .related(format.tool, "takes log.dirs from its file, as it is at this point")
+        .help("Kafka stops with \"No readable meta.properties files found\". Put this value of log.dirs into the file before it is formatted.");
+    out.push(finding.key("log.dirs"));
+}
+
+/// The node whose file a script in `folder` names.
+fn node_of<'m>(model: &'m Model, folder: &str, named: &Text) -> Option<&'m Node> {
+    let named = named.known()?;
+    let is_named = |n: &&Node| {
+        n.service.is_none() && n.starts.iter().any(|s| s.config.as_ref().is_some_and(|c| c.as_str() == named))
+    };
+    let by_path = || {
+        let wanted = path::join(folder, named.trim_start_matches("./"));
+        model.nodes.iter().find(|n| n.service.is_none() && n.name == wanted.trim_end_matches(".properties"))
+    };
+    by_path().or_else(|| model.nodes.iter().find(is_named))
+}

@@ -1,0 +1,167 @@
+//! KL850, KL851: what the nodes of a cluster that migrates from ZooKeeper must have in common.
+//!
+//! Source: real migrations on 3.6.2 and 3.9.2.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::{InterBroker, Node};
+use reading::hash::HashSet;
+use reading::text::HOLE;
+
+const FLAG: &str = "zookeeper.metadata.migration.enable";
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let migrating = VersionSet::since((3, 4, 0)).and(VersionSet::before((4, 0, 0)));
+    let nodes = || cx.nodes(cx.cluster).filter(|n| n.versions.meets(migrating));
+    let old = |n: &&Node| n.roles().is_some_and(|r| !r.broker && !r.controller);
+    out.extend(
+        nodes().filter(|n| n.is_broker() && n.is_controller()).find_map(|n| Some(combined(n, flag(n)?))),
+    );
+    if nodes().any(|n| flag(n).is_some()) {
+        for node in nodes().filter(|n| n.is_controller() && n.id().is_some_and(|id| id >= 0)) {
+            out.extend(nodes().filter(old).find(|b| b.id() == node.id()).map(|broker| same_id(node, broker)));
+        }
+    }
+    // When no broker uses ZooKeeper any more, the controllers lose the setting one by one.
+    let Some((broker, flag)) = nodes().filter(old).find_map(|n| Some((n, flag(n)?))) else { return };
+    for node in nodes().filter(|n| n.is_controller()) {
+        if node.is_complete() && node.settings.get(FLAG).is_none_or(|s| is(s, "false")) {
+            out.push(without_flag(node, broker, flag));
+        } else if node.is_complete() && !node.is_broker() {
+            out.extend(nodes().filter(old).find_map(|broker| out_of_reach(node, broker)));
+        }
+    }
+    let Some((controller, theirs)) =
+        nodes().filter(|n| n.is_controller()).find_map(|n| Some((n, self::flag(n)?)))
+    else {
+        return;
+    };
+    // Another file with the same id is the same broker at a later step.
+    let moving: HashSet<i32> =
+        nodes().filter(old).filter(|n| self::flag(n).is_some()).filter_map(Node::id).collect();
+    for node in nodes().filter(old).filter(|n| n.id().is_none_or(|id| !moving.contains(&id))) {
+        if node.is_complete() && node.settings.get(FLAG).is_none_or(|s| is(s, "false")) {
+            out.push(left_behind(node, controller, theirs));
+        }
+    }
+}
+
+fn is(setting: &Setting, value: &str) -> bool {
+    setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case(value))
+}
+
+fn flag(node: &Node) -> Option<&Setting> {
+    node.settings.get(FLAG).filter(|s| is(s, "true"))
+}
+
+/// A finding about the missing setting.
+fn lacking(node: &Node, message: String) -> Diagnostic {
+    let finding = match node.settings.get(FLAG) {
+        Some(setting) => Diagnostic::at(Code::KL850, setting.place(), message).label("must be true"),
+        None => Diagnostic::new(Code::KL850, node.anchor, message).label(format!("{FLAG} is not set")),
+    };
+    finding.effect(Effect::CannotJoin, None).node(&node.name).key(FLAG)
+}
+
+/// The controllers of a migration must be nodes of their own (documentation of 3.4 to 3.9).
+fn combined(node: &Node, flag: &Setting) -> Diagnostic {
+    let message =
+        format!("{} is set to migrate from ZooKeeper, but is broker and controller at once", node.title());
+    Diagnostic::at(Code::KL850, flag.place(), message)
+        .label("needs controllers of their own")
+        .help(
+            "The brokers of the old cluster never register with such a node (BROKER_ID_NOT_REGISTERED). Start new nodes with \
+             process.roles=controller for the migration. When it is complete, remove this setting.",
+        )
+        .severity(Severity::Warning)
+        .effect(Effect::CannotJoin, None)
+        .node(&node.name)
+        .key(FLAG)
+}
+
+fn without_flag(node: &Node, broker: &Node, flag: &Setting) -> Diagnostic {
+    let message =
+        format!("{} is a controller without {FLAG}, but {} is set to migrate", node.title(), broker.title());
+    lacking(node, message)
+        .related_value(flag.place(), "migrates from ZooKeeper")
+        .help(
+            "Nothing migrates until every controller has this setting; the brokers keep using ZooKeeper. Set it to true on all controllers, \
+             together with zookeeper.connect.",
+        )
+        .node(&broker.name)
+}
+
+fn left_behind(node: &Node, controller: &Node, flag: &Setting) -> Diagnostic {
+    let message = format!("{} still uses ZooKeeper and is not set to migrate with the others", node.title());
+    lacking(node, message)
+        .related_value(flag.place(), format!("{} waits for it", controller.title()))
+        .help(
+            "The migration starts when all brokers have registered with the new controllers. Set zookeeper.metadata.migration.enable=true, \
+             controller.quorum.voters and controller.listener.names on this broker too.",
+        )
+        .node(&controller.name)
+}
+
+/// The controller sends metadata to ZooKeeper-mode brokers as one of them would: on the listener, and with the protocol, that its own
+/// settings name (`MigrationPropagator`, `ControllerChannelManager`).
+fn out_of_reach(controller: &Node, broker: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "inter.broker.listener.name";
+    let (own, theirs) = (controller.inter_broker()?, broker.inter_broker()?);
+    let (setting, listeners) = broker.advertised().or_else(|| broker.listeners())?;
+    if flag(broker).is_none() || listeners.incomplete || listeners.names().any(|name| name.contains(HOLE)) {
+        return None;
+    }
+    let name = own.name();
+    let fault = if listeners.names().any(|theirs| theirs == name) {
+        let (speaks, expected) = (controller.protocol_of(name)?, broker.protocol_of(name)?);
+        (speaks != expected).then(|| format!("with {speaks}, but {} expects {expected}", broker.name))?
+    } else {
+        format!("on the brokers, but {} has no such listener", broker.name)
+    };
+    let message =
+        format!("during the migration, {} connects to the listener {name} {fault}", controller.title());
+    let finding = match &own {
+        InterBroker::Named(set, _) | InterBroker::ByProtocol(set, _) => {
+            Diagnostic::at(Code::KL850, set.place(), message).label("the controller uses this listener")
+        }
+        InterBroker::Default => {
+            Diagnostic::new(Code::KL850, controller.anchor, message).label(format!("{KEY} is not set"))
+        }
+    };
+    let instead = if matches!(own, InterBroker::ByProtocol(..)) {
+        " instead of security.inter.broker.protocol"
+    } else {
+        ""
+    };
+    let help = format!(
+        "The controller cannot tell the brokers about new leaders and topics. On the controllers, set {KEY}={}{instead}, and use the \
+         brokers' listener.security.protocol.map.",
+        theirs.name()
+    );
+    let finding =
+        finding.related_value(setting.place(), format!("the listeners of {}", broker.name)).help(help);
+    Some(finding.effect(Effect::CannotJoin, None).node(&controller.name).node(&broker.name).key(KEY))
+}
+
+fn same_id(node: &Node, broker: &Node) -> Diagnostic {
+    let id = node.id().unwrap_or_default();
+    let message = format!("the controller {} has the id {id} of the broker {}", node.name, broker.name);
+    let finding = match node.id_setting() {
+        Some(setting) => Diagnostic::at(Code::KL851, setting.place(), message).key(setting.key()),
+        None => Diagnostic::new(Code::KL851, node.anchor, message).key("node.id"),
+    };
+    let finding = match broker.id_setting() {
+        Some(setting) => finding.related_value(setting.place(), "already used here"),
+        None => finding.related(broker.anchor, "already used here"),
+    };
+    finding
+        .label("a new controller needs a new id")
+        .help(
+            "The running cluster loses this broker or its controller as soon as the migration starts. Give the controller an id that no \
+             broker has, such as 3000, and use it in controller.quorum.voters on every node.",
+        )
+        .node(&node.name)
+        .node(&broker.name)
+}

@@ -1,0 +1,48 @@
+//! KL505: a node id that is the whole name of a pod.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneNode, Sink};
+use knowledge::script;
+use reading::source::Span;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let Some((pod, service)) = cx.model.pod(cx.node).zip(cx.service_of(cx.node)) else { return };
+    let is_id = |name: &str| matches!(name, "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID");
+    let is_name = |written: &str| {
+        let name = written.trim_matches(['"', '\'']).strip_prefix('$').unwrap_or("");
+        pod.name_variables.iter().any(|variable| variable == name.trim_matches(['(', ')', '{', '}']))
+    };
+    let in_variable = || {
+        let variable = service.environment.iter().find(|v| is_id(v.name.as_str()))?;
+        let written = cx.sources.text(variable.value.as_ref()?.place());
+        let is_it = pod.name_variables.iter().any(|name| name == variable.name.as_str())
+            || written.contains("$(") && written != "$(HOSTNAME)" && is_name(&written);
+        (is_it && pod.script.is_none()).then(|| variable.name.span())
+    };
+    let in_script = || {
+        let script = script::parse_argv(&pod.commands.last()?.words);
+        let mut ids =
+            script.commands.iter().flat_map(|c| &c.assignments).filter(|(name, _)| is_id(name.as_str()));
+        let (name, value) = ids.next().filter(|_| ids.next().is_none())?;
+        let mut names = script.commands.iter().flat_map(|c| &c.assignments).map(|(name, _)| name.as_str());
+        let is_changed = names.any(|name| pod.name_variables.iter().any(|variable| variable == name));
+        (!is_changed && is_name(&cx.sources.text(value.span()))).then(|| name.span())
+    };
+    let found: Option<Span> = in_variable().or_else(in_script).filter(|_| cx.node.image.family.is_kafka());
+    let help = match pod.set {
+        Some(_) => {
+            "Take the number of the pod instead: valueFrom.fieldRef.fieldPath: metadata.labels['apps.kubernetes.io/pod-index'], or ${HOSTNAME##*-} in a start script. The ids then start at 0, and so must those in the voter list."
+        }
+        None => "Write a number.",
+    };
+    out.extend(found.map(|place| {
+        Diagnostic::new(
+            Code::KL505,
+            place,
+            format!("the node id of {} is the name of its pod, not a number", cx.node.name),
+        )
+        .label("gets the whole name")
+        .help(format!("Kafka refuses to start: `Not a number of type INT`. {help}"))
+        .key("node.id")
+    }));
+}

@@ -1,0 +1,239 @@
+//! KL126, KL127, KL128: whether the format commands and images of a cluster give it one set of initial voters.
+//!
+//! Source: booted clusters of 3.9.0, 3.9.2, 4.1.0 and 4.3.1; the entrypoints of the images.
+
+use std::sync::LazyLock;
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::voter_lists::has_static_voters;
+use crate::rules::{OneCluster, Sink, join_names, refusal};
+use knowledge::image::Family;
+use knowledge::kafka::storage_tool;
+use knowledge::kafka::version::VersionSet;
+use knowledge::script::Format;
+use model::{Cluster, Node};
+use reading::source::Span;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let controllers: Vec<&Node> = cx.nodes(cluster).filter(|n| n.is_controller()).collect();
+    for node in &controllers {
+        out.extend(never_formatted(node));
+        out.extend(static_voters(node, controllers.len()));
+    }
+    out.extend(by_debezium(&controllers));
+    let dynamic: Vec<&Node> =
+        controllers.iter().copied().filter(|n| has_static_voters(n) == Some(false)).collect();
+    out.extend(separate(&dynamic));
+    // Beside controllers that are formatted with static voters, a first voter would start a second quorum: see KL122.
+    if controllers.iter().all(|n| {
+        has_static_voters(n) == Some(false) || n.formats.iter().all(|f| f.no_initial_controllers.is_some())
+    }) {
+        out.extend(no_voter(cluster, &dynamic));
+    }
+}
+
+/// KL128: from 3.2 on, debezium/kafka formats each container with --standalone (debezium/container-images `kafka/3.2`).
+fn by_debezium(controllers: &[&Node]) -> Option<Diagnostic> {
+    let is_standalone = |n: &&&Node| {
+        n.image.family == Family::Debezium
+            && n.versions.within(VersionSet::since((4, 0, 0)))
+            && n.entry.as_ref().is_some_and(|e| e.pristine)
+    };
+    let alone: Vec<&Node> = controllers.iter().filter(is_standalone).copied().collect();
+    let [first, _, ..] = alone.as_slice() else { return None };
+    let names: Vec<&str> = alone.iter().map(|n| n.name.as_str()).collect();
+    let message = format!("{} are each formatted as the only voter of their own quorum", join_names(&names));
+    let mut finding = Diagnostic::new(Code::KL128, first.anchor, message)
+        .label("the image formats with --standalone")
+        .help(
+            "From 3.2 on, debezium/kafka is meant for a single controller, and the nodes never find each other. Use apache/kafka for several, \
+             or run one controller.",
+        )
+        .severity(Severity::Warning)
+        .key("controller.quorum.voters");
+    for node in &alone {
+        finding.add_node(&node.name);
+    }
+    Some(finding)
+}
+
+/// The releases that support dynamic quorums.
+fn dynamic_releases() -> VersionSet {
+    VersionSet::since((3, 9, 0))
+}
+
+/// The releases that accept static and initial voters together (KAFKA-19719).
+fn careless_releases() -> VersionSet {
+    static RELEASES: LazyLock<VersionSet> = LazyLock::new(|| {
+        let releases = ["3.9.0", "3.9.1", "4.0.0", "4.0.1", "4.1.0"];
+        releases.iter().fold(VersionSet::NONE, |all, r| all.or(VersionSet::parse(r)))
+    });
+    *RELEASES
+}
+
+/// KL126: the entrypoint formats without any initial voters.
+fn never_formatted(node: &Node) -> Option<Diagnostic> {
+    if !node.image.family.formats_plainly()
+        || node.entry.is_none()
+        || !node.formats.is_empty()
+        || has_static_voters(node) != Some(false)
+    {
+        return None;
+    }
+    // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
+    let mut rest = node.entry.iter().flat_map(|e| &e.rest);
+    let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
+    if is_dynamic.is_some_and(|v| v.known().is_none_or(|v| v.trim() == "true")) {
+        return None;
+    }
+    let servers = node.settings.get("controller.quorum.bootstrap.servers")?;
+    let message = format!("{} is a controller of a dynamic quorum, which its image cannot format", node.name);
+    let finding = Diagnostic::at(Code::KL126, servers.place(), message)
+        .label("makes the quorum dynamic")
+        .help(
+            "The entrypoint runs kafka-storage format without --standalone, --initial-controllers or --no-initial-controllers, and \
+             the tool refuses to format a controller that way. Replace this setting with controller.quorum.voters on every node, \
+             or start the container with your own command that formats with one of these options. \
+             If the cluster has data, keep the kind of quorum that it was formatted with.",
+        )
+        .key(servers.key());
+    refusal(node, dynamic_releases(), RefusedBy::Format, finding)
+}
+
+/// KL127: some releases accept this, then follow the initial voters and ignore the static ones.
+fn static_voters(node: &Node, controllers: usize) -> Option<Diagnostic> {
+    if has_static_voters(node) != Some(true) || !node.versions.within(careless_releases()) {
+        return None;
+    }
+    let (setting, voters) = node.voters()?;
+    let several = controllers > 1 || voters.len() > 1;
+    let standalone = node.formats.iter().find_map(|f| f.standalone);
+    let initial = node.formats.iter().find_map(|f| f.initial_controllers.as_ref());
+    let (span, message) = match (standalone, initial) {
+        (Some(span), _) if several => (
+            span,
+            format!("{} becomes its own one-node cluster: --standalone makes it the only voter", node.name),
+        ),
+        (Some(span), _) => {
+            (span, format!("{} has static voters, but is formatted for a dynamic quorum", node.name))
+        }
+        (None, initial) => (
+            initial?.place(),
+            format!("{} has static voters, but is formatted for a dynamic quorum", node.name),
+        ),
+    };
+    let finding = Diagnostic::new(Code::KL127, span, message)
+        .label("this release silently accepts it")
+        .related_value(setting.place(), "the static voters, which Kafka then ignores")
+        .help(
+            "Nodes that are each formatted with --standalone look healthy, but are separate clusters whose data diverge. For a static \
+             quorum, format an empty directory without --standalone and --initial-controllers. For a dynamic quorum, replace \
+             controller.quorum.voters with controller.quorum.bootstrap.servers.",
+        )
+        .node(&node.name)
+        .key("controller.quorum.voters");
+    Some(if standalone.is_some() && several {
+        finding.effect(Effect::DataAtRisk, None)
+    } else {
+        finding.severity(Severity::Info).effect(Effect::Misbehaves, None)
+    })
+}
+
+/// Whether the node may run a release with dynamic quorums.
+fn runs_dynamic(node: &Node) -> bool {
+    node.versions.meets(dynamic_releases())
+}
+
+/// KL128.
+fn separate(nodes: &[&Node]) -> Option<Diagnostic> {
+    let alone: Vec<(&Node, Span)> = nodes
+        .iter()
+        .filter(|n| runs_dynamic(n))
+        .filter_map(|n| Some((*n, n.formats.iter().find_map(|f| f.standalone)?)))
+        .collect();
+    if let [(_, span), _, ..] = alone.as_slice() {
+        let names: Vec<&str> = alone.iter().map(|(n, _)| n.name.as_str()).collect();
+        let finding = Diagnostic::new(
+            Code::KL128,
+            *span,
+            format!("{} are each formatted as the only voter of their own quorum", join_names(&names)),
+        )
+        .label("--standalone makes a one-node quorum")
+        .help(
+            "Each node leads its own quorum: all look healthy, but their topics and data diverge. Format only one controller with \
+             --standalone and the others with --no-initial-controllers, each in an empty directory. Then add the others with \
+             kafka-metadata-quorum add-controller.",
+        );
+        return Some(spread(finding, alone.iter().map(|(n, s)| (*n, *s, "another one-node quorum"))));
+    }
+    let lists: Vec<(&Node, &reading::text::Text)> = nodes
+        .iter()
+        .filter(|n| runs_dynamic(n))
+        .filter_map(|n| Some((*n, n.formats.iter().find_map(|f| f.initial_controllers.as_ref())?)))
+        .collect();
+    let (first, own) = lists.first()?;
+    let key = |text: &reading::text::Text| voters_of(text);
+    let own = (key(own)?, *own);
+    let other = lists.iter().find(|(_, l)| key(l).is_some_and(|k| k != own.0))?;
+    let finding = Diagnostic::at(
+        Code::KL128,
+        other.1.slice(),
+        format!("{} and {} are formatted with different initial controllers", first.name, other.0.name),
+    )
+    .label("differs from the list of the other controllers")
+    .help(
+        "Nodes with different initial controllers form separate quorums: all look healthy, but their topics and data diverge. \
+         Format every controller with the same --initial-controllers list, each in an empty directory.",
+    );
+    Some(spread(
+        finding,
+        [(*first, own.1.place(), "the other list"), (other.0, other.1.place(), "")].into_iter(),
+    ))
+}
+
+/// Adds the nodes and the places where their quorums come from.
+fn spread<'n>(
+    finding: Diagnostic,
+    places: impl Iterator<Item = (&'n Node, Span, &'static str)>,
+) -> Diagnostic {
+    let finding = finding.key("controller.quorum.bootstrap.servers");
+    places.fold(finding, |finding, (node, span, message)| finding.node(&node.name).related(span, message))
+}
+
+/// The entries of the list, sorted. `None` if a part is unknown or the tool refuses it.
+fn voters_of(list: &reading::text::Text) -> Option<Vec<String>> {
+    list.known()?;
+    let controllers = storage_tool::initial_controllers(list.slice()).ok()?;
+    let mut entries: Vec<String> =
+        controllers.iter().map(|c| c.entry.as_str().trim_end_matches('=').to_owned()).collect();
+    entries.sort();
+    Some(entries)
+}
+
+/// KL126: every controller waits to be added, but no voter exists that could add it.
+fn no_voter(cluster: &Cluster, nodes: &[&Node]) -> Option<Diagnostic> {
+    let first = nodes.first()?;
+    let waits = |f: &Format| f.no_initial_controllers.is_some();
+    let all = nodes.iter().all(|n| {
+        !n.formats.is_empty() && n.formats.iter().all(waits) && n.versions.within(dynamic_releases())
+    });
+    if !all || !(cluster.complete || cluster.declared) {
+        return None;
+    }
+    let span = first.formats.first()?.no_initial_controllers?;
+    let names: Vec<&str> = nodes.iter().map(|n| n.name.as_str()).collect();
+    let finding = Diagnostic::new(
+        Code::KL126,
+        span,
+        format!("every controller of this quorum waits to be added to it: {}", join_names(&names)),
+    )
+    .label("formatted without a voter")
+    .help(
+        "Without a voter no controller can become leader, and the brokers shut down. Format the first controller with --standalone, \
+         or all of them with the same --initial-controllers list, each in an empty directory.",
+    )
+    .key("controller.quorum.bootstrap.servers")
+    .effect(Effect::CannotJoin, None);
+    Some(nodes.iter().fold(finding, |f, n| f.node(&n.name)))
+}

@@ -1,0 +1,285 @@
+//! KL140: nodes that belong together, but each form their own healthy cluster: unedited copies on several hosts, brokers that a
+//! client takes for one cluster, and nodes whose names and settings show that they are meant as one.
+
+use std::collections::BTreeMap;
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Context, Sink, WholeRun, count, join_names};
+use knowledge::kafka::cluster_id::IdValue;
+use knowledge::kafka::voter;
+use model::{Client, Naming, Node, Resolved, names_host};
+use reading::hash::HashSet;
+use reading::source::path;
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let start = out.len();
+    copies(cx, out);
+    if cx.model.nodes.iter().filter(|node| is_own_quorum(node)).nth(1).is_none() {
+        return;
+    }
+    for client in &cx.model.clients {
+        for (key, servers) in &client.bootstrap {
+            let Some(finding) = asked_as_one(cx, client, key, servers) else { continue };
+            // Several clients may have the same list.
+            if !out.iter().skip(start).any(|other| finding.nodes.iter().any(|n| other.nodes.contains(n))) {
+                out.push(finding);
+            }
+        }
+    }
+    let reported: HashSet<&String> = out.iter().skip(start).flat_map(|finding| &finding.nodes).collect();
+    let single = cx.clusters().filter(|(_, cluster)| !cluster.declared && cluster.nodes.len() == 1);
+    let alone = single
+        .flat_map(|(_, cluster)| cx.nodes(cluster))
+        .filter(|n| is_own_quorum(n) && !reported.contains(&n.name))
+        .collect();
+    siblings(cx, alone, out);
+}
+
+/// What the names of some nodes have in common, from the most to the least.
+#[derive(Clone, Copy)]
+enum Kinship {
+    /// They are numbered as nodes: `kafka-1`, `host2/server`.
+    Nodes,
+    /// They differ only in numbers, which may also be those of lessons or sites.
+    Numbers,
+    /// They are in one project or folder.
+    Place,
+    /// They are in folders next to each other.
+    Folders,
+}
+
+impl Kinship {
+    /// What such nodes share.
+    fn key(self, cx: &Context<'_>, node: &Node) -> Option<String> {
+        let file = cx.sources.name(node.anchor.file);
+        match self {
+            Kinship::Nodes => {
+                let (name, file) = (Naming::of(&node.name), Naming::of(file));
+                (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
+            }
+            Kinship::Numbers => Some([file, &node.name].concat().replace(|c: char| c.is_ascii_digit(), "")),
+            Kinship::Place => Some(if node.service.is_some() { file } else { &node.folder }.to_owned()),
+            Kinship::Folders => {
+                let is_own = |folder: &&str| !matches!(path::file_name(folder), "config" | "conf" | "kraft");
+                Some(
+                    [path::parent(path::upwards(&node.folder).find(is_own)?), path::file_name(file)]
+                        .join("/"),
+                )
+            }
+        }
+    }
+}
+
+/// Nodes with an id and an address each, of which each is its own only voter. The less their names say, the more their settings must.
+fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
+    // A program with several lists of brokers, such as MirrorMaker, expects several clusters.
+    let with_lists = cx.model.clients.iter().filter(|client| client.bootstrap.len() > 1);
+    let mirrored: HashSet<_> = with_lists.filter_map(|client| Some(client.service?.project)).collect();
+    for kinship in [Kinship::Nodes, Kinship::Numbers, Kinship::Place, Kinship::Folders] {
+        let mut alike: BTreeMap<String, Vec<&Node>> = BTreeMap::new();
+        for (key, node) in alone.iter().filter_map(|node| Some((kinship.key(cx, node)?, *node))) {
+            alike.entry(key).or_default().push(node);
+        }
+        let mut reported = HashSet::default();
+        for nodes in alike.into_values().filter(|nodes| could_be_one(cx, nodes)) {
+            let has_one_id = nodes.iter().all(|node| node.written_cluster_id().is_some());
+            let need_peers = nodes.iter().all(|node| needs_peers(node));
+            let is_mirrored =
+                nodes.iter().filter_map(|node| node.service).any(|at| mirrored.contains(&at.project));
+            let are_many = nodes.len() > 2;
+            let is_meant = match kinship {
+                Kinship::Nodes if is_mirrored => are_many && need_peers,
+                _ if is_mirrored => false,
+                Kinship::Nodes => are_many || has_one_id,
+                Kinship::Numbers => are_many && (has_one_id || need_peers),
+                Kinship::Place | Kinship::Folders => are_many && need_peers,
+            };
+            if is_meant {
+                reported.extend(nodes.iter().map(|node| node.at));
+                out.extend(meant_as_one(&nodes, has_one_id));
+            }
+        }
+        alone.retain(|node| !reported.contains(&node.at));
+    }
+}
+
+/// Would these nodes form a cluster if they listed each other? Lessons and variants repeat an id or an address.
+fn could_be_one(cx: &Context<'_>, nodes: &[&Node]) -> bool {
+    let [first, _, ..] = nodes else { return false };
+    let cluster_ids: HashSet<&str> = nodes.iter().filter_map(|node| node.written_cluster_id()).collect();
+    let (mut ids, mut addresses) = (HashSet::default(), HashSet::default());
+    cluster_ids.len() < 2
+        && nodes.iter().all(|node| {
+            let voter =
+                node.voters().and_then(|(_, voters)| voters.iter().next()).map(|v| (v.host(), v.port()));
+            let advertised = node.advertised().map(|(setting, _)| setting.value.as_str());
+            ids.insert(node.id()) && addresses.insert((voter, advertised)) && cx.model.together(first, node)
+        })
+}
+
+/// Is the node of no use alone, because it is not a broker or asks for several replicas?
+fn needs_peers(node: &Node) -> bool {
+    let is_several = |key| {
+        node.lookup(key).known().and_then(|value| value.parse::<i32>().ok()).is_some_and(|factor| factor > 1)
+    };
+    !node.is_broker()
+        || ["offsets.topic.replication.factor", "default.replication.factor"].into_iter().any(is_several)
+}
+
+fn meant_as_one(nodes: &[&Node], has_one_id: bool) -> Option<Diagnostic> {
+    let (setting, _) = nodes.first()?.voters()?;
+    let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
+    let message = format!(
+        "{} {}, but are separate clusters, because each lists only itself in {}",
+        join_names(&names),
+        if has_one_id { "have one cluster id" } else { "look like nodes of one cluster" },
+        setting.key()
+    );
+    Some(each_alone(Diagnostic::at(Code::KL140, setting.place(), message), nodes))
+}
+
+/// Completes a finding that points to the voters of the first of these nodes.
+fn each_alone(mut finding: Diagnostic, nodes: &[&Node]) -> Diagnostic {
+    for (i, node) in nodes.iter().enumerate() {
+        finding = match node.voters() {
+            Some(_) if i == 0 => finding.label(format!("{} is its own only voter", node.name)),
+            Some((setting, _)) => finding.related_value(setting.place(), format!("so is {}", node.name)),
+            None => finding,
+        }
+        .node(&node.name);
+    }
+    finding.key("controller.quorum.voters").help(
+        "Each node leads itself and looks healthy, but knows neither the topics nor the brokers of the others. To make them one \
+         cluster, list all controllers in controller.quorum.voters on every node, and format all nodes with the same cluster id, in \
+         empty directories.",
+    )
+}
+
+/// A client that lists several nodes as one cluster, although each of them is its own only voter.
+fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) -> Option<Diagnostic> {
+    let listed = voter::bootstrap_servers(servers.slice());
+    let mut nodes: Vec<&Node> = Vec::new();
+    for server in listed.iter().filter(|_| listed.len() > 1) {
+        let found = match cx.model.resolve_from(client.service, server.address?.host.known()?) {
+            Resolved::Node(node) => Some(node),
+            Resolved::Outside(host) => match cx.model.claimed(&host) {
+                [only] => cx.model.node(*only),
+                _ => None,
+            },
+            _ => None,
+        };
+        nodes.extend(found.filter(|node| !nodes.contains(node)));
+    }
+    let first = nodes.first().filter(|_| nodes.len() > 1)?;
+    if !nodes.iter().all(|node| is_own_quorum(node)) {
+        return None;
+    }
+    let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
+    let (setting, _) = first.voters()?;
+    let message = format!(
+        "{} are separate clusters, because each lists only itself in {}, but {} takes them for one",
+        join_names(&names),
+        setting.key(),
+        client.name
+    );
+    let list = format!("{} has one list for all of them", key.as_str());
+    Some(each_alone(
+        Diagnostic::at(Code::KL140, setting.place(), message).related_value(servers.slice().trim(), list),
+        &nodes,
+    ))
+}
+
+fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut alike: BTreeMap<String, Vec<&Node>> = BTreeMap::new();
+    for (_, cluster) in cx.clusters() {
+        if cluster.declared {
+            continue;
+        }
+        let mut nodes = cx.nodes(cluster);
+        let (Some(node), None) = (nodes.next(), nodes.next()) else { continue };
+        if let Some(key) = likeness(cx, node) {
+            alike.entry(key).or_default().push(node);
+        }
+    }
+    for group in alike.into_values().filter(|g| g.len() > 1) {
+        let Some(first) = group.first() else { continue };
+        let Some((setting, _)) = first.voters() else { continue };
+        let ids: Vec<String> =
+            group.iter().map(|n| n.id().map_or("unknown".to_owned(), |i| i.to_string())).collect();
+        let cluster_ids: Vec<String> = group
+            .iter()
+            .map(|n| {
+                let known = n.cluster_ids.iter().find_map(|id| match &id.value {
+                    IdValue::Known(text) => text.known().map(str::to_owned),
+                    _ => None,
+                });
+                known.unwrap_or_else(|| "none".to_owned())
+            })
+            .collect();
+        let message = format!(
+            "{} look like copies for several hosts, but each forms its own cluster: node id {}, voters {}, {}",
+            count(group.len(), "node"),
+            same_or_all(&ids),
+            setting.value.as_str(),
+            if cluster_ids.iter().all(|id| id == "none") {
+                "no cluster id found".to_owned()
+            } else {
+                format!("cluster id {}", same_or_all(&cluster_ids))
+            }
+        );
+        let mut finding = Diagnostic::at(Code::KL140, setting.value.slice().trim(), message)
+            .label(format!("{} lists only itself", first.name))
+            .help(
+                "Each node leads itself and looks healthy, and clients see whichever one they reach. If these nodes belong to one \
+                 cluster, give each its own node.id, list all of them in controller.quorum.voters on every host, and format all with \
+                 the same cluster id; kraftlint --one-cluster checks them together. If they are independent, ignore this finding.",
+            )
+            .key("controller.quorum.voters");
+        for (i, node) in group.iter().enumerate() {
+            finding = finding.node(&node.name);
+            if let Some((setting, _)) = node.voters().filter(|_| i > 0) {
+                finding = finding
+                    .related_value(setting.value.slice().trim(), format!("{} has the same list", node.name));
+            }
+            if let Some(id) = node.id_setting() {
+                finding = finding.related_value(id.value.slice().trim(), format!("node id of {}", node.name));
+            }
+        }
+        out.push(finding);
+    }
+}
+
+fn same_or_all(values: &[String]) -> String {
+    match values.split_first() {
+        Some((first, rest)) if rest.iter().all(|v| v == first) => format!("{first} on each"),
+        _ => values.join(", "),
+    }
+}
+
+/// What two copies for two hosts have in common: the path below a folder named after a host, the service, and the voter
+/// list. `None` if no folder of the node is named after a host.
+fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
+    let (setting, _) = node.voters()?;
+    let file = node.files.first().map(|f| cx.sources.name(*f))?;
+    let parts: Vec<&str> = file.split('/').collect();
+    let at = parts.iter().take(parts.len().saturating_sub(1)).rposition(|p| names_host(p))?;
+    let mut pattern: Vec<&str> = parts;
+    if let Some(slot) = pattern.get_mut(at) {
+        *slot = "*";
+    }
+    let service = node.service.and_then(|s| cx.model.service(s)).map_or("", |s| s.name.as_str());
+    // In a half-edited copy, the only voter already has the new id.
+    let voters = setting.value.known()?.trim();
+    let voters = match (node.id(), voters.split_once('@')) {
+        (Some(id), Some((first, rest))) if first == id.to_string() => rest,
+        _ => voters,
+    };
+    Some(format!("{} {service} {voters}", pattern.join("/")))
+}
+
+/// Is this a controller that lists only itself as a voter?
+fn is_own_quorum(node: &Node) -> bool {
+    let Some(((_, voters), own)) = node.voters().zip(node.id()) else { return false };
+    node.is_controller() && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
+}

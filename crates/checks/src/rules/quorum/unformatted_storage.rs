@@ -1,0 +1,115 @@
+//! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun};
+use knowledge::kafka::version::VersionSet;
+use knowledge::script::Command;
+use memchr::memmem;
+use model::Node;
+use reading::source::FileId;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
+    let names_kafka =
+        |file: &FileId| memchr::memmem::find(cx.sources.file(*file).bytes(), b"kafka").is_some();
+    for file in cx.model.all_scripts.iter().copied().filter(|file| names_kafka(file) && !upgrades(cx, *file))
+    {
+        let script = cx.script(file);
+        let is_new = |c: &&Command| unpacks_kafka(c) || creates_log_dir(cx, file, c);
+        let Some(install) = script.commands.iter().find(is_new) else { continue };
+        let starts = script.server_starts();
+        let spans = starts.iter().map(|start| start.span);
+        let by_service = script.commands.iter().filter(|c| starts_service(c)).map(|c| c.span);
+        let Some(start) = spans.chain(by_service).next() else { continue };
+        let node = cx
+            .started_by(file)
+            .or_else(|| cx.model.nodes.iter().find(|n| n.service.is_none() && n.is_kraft()));
+        let Some(node) = node.filter(|n| n.is_broker() || n.is_controller()) else { continue };
+        if !node.metas.is_empty() || may_format(cx) {
+            continue;
+        }
+        let mut finding = Diagnostic::new(Code::KL137, start, format!("nothing formats the storage of {} before its first start", node.name))
+            .label("starts Kafka")
+            .related(install.span, "a new installation")
+            .help(
+                "In KRaft mode, Kafka only starts with formatted log directories. Run `kafka-storage.sh format -t ID -c FILE` first, with the \
+                 file that Kafka starts with. `kafka-storage.sh random-uuid` makes an ID, which all nodes of a cluster share.",
+            );
+        cx.about(node, &mut finding);
+        out.push(finding);
+    }
+}
+
+/// A Dockerfile that installs Kafka, and whose command only starts it.
+fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
+    // Whoever runs an image by hand may format its volume in the same way.
+    let is_by_hand =
+        node.service.and_then(|at| cx.model.projects.get(at.project)).is_some_and(|p| p.is_script);
+    let built = node.built.as_deref().filter(|_| !is_by_hand && node.metas.is_empty())?;
+    let install = built.runs.iter().map(|run| &run.text).find(|run| {
+        let text = run.as_str();
+        text.contains("kafka_") && ["tar ", "unzip "].iter().any(|tool| text.contains(tool))
+    })?;
+    let words = built.entrypoint.as_ref().or(built.command.as_ref())?;
+    let start = words.words.iter().find(|w| w.as_str().contains("kafka-server-start"))?;
+    let has_own = node
+        .service
+        .and_then(|at| cx.model.service(at))
+        .is_some_and(|s| s.command.is_some() || s.entrypoint.is_some());
+    let is_kraft = node.settings.get("process.roles").is_some()
+        || node.versions.within(VersionSet::since((4, 0, 0)))
+        || words.words.iter().any(|word| word.as_str().contains("/kraft/"));
+    if has_own || !is_kraft || !node.is_kraft() || may_format(cx) {
+        return None;
+    }
+    let message = format!("nothing formats the storage of {} before its first start", node.name);
+    let mut finding = Diagnostic::at(Code::KL137, start.slice(), message)
+        .label("starts Kafka")
+        .related_text(install, "a new installation")
+        .help(
+            "In KRaft mode, Kafka only starts with formatted log directories. Let the container run `kafka-storage.sh format \
+             --ignore-formatted -t ID -c FILE` before it starts Kafka.",
+        );
+    cx.about(node, &mut finding);
+    Some(finding)
+}
+
+/// Whether any file speaks of the tool, perhaps in a way that we do not recognise.
+fn may_format(cx: &WholeRun<'_>) -> bool {
+    cx.is_mentioned(&["kafka-storage", "StorageTool"])
+}
+
+/// Does the script replace the release of a Kafka that runs already, with formatted storage?
+fn upgrades(cx: &WholeRun<'_>, file: FileId) -> bool {
+    const SIGNS: [&str; 4] = ["systemctl stop", "kafka-server-stop", "ln -sfn", "systemctl restart"];
+    let text = cx.sources.file(file).bytes();
+    SIGNS.iter().any(|sign| memmem::find(text, sign.as_bytes()).is_some())
+}
+
+/// `tar xzf kafka_2.13-3.9.1.tgz`, also with a variable as the release.
+fn unpacks_kafka(command: &Command) -> bool {
+    let mut words = command.words.iter().map(|w| w.text.as_str());
+    let program = words.next().unwrap_or_default();
+    let unpacks = ["tar", "unzip", "bsdtar"].contains(&program.rsplit('/').next().unwrap_or_default());
+    unpacks && words.any(|w| w.contains("kafka_2.") || w.contains("kafka") && w.ends_with("gz"))
+}
+
+/// `mkdir` with the data directory of the node that the script starts.
+fn creates_log_dir(cx: &WholeRun<'_>, script: FileId, command: &Command) -> bool {
+    let Some((program, folders)) = command.words.split_first() else { return false };
+    let is_there = |dirs: &str| folders.iter().any(|folder| folder.text.as_str() == dirs.trim());
+    program.text.as_str() == "mkdir"
+        && cx
+            .started_by(script)
+            .and_then(|node| node.settings.get("log.dirs")?.value.known())
+            .is_some_and(is_there)
+}
+
+/// `systemctl start kafka`
+fn starts_service(command: &Command) -> bool {
+    let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
+    let is = |word: &str| words.contains(&word);
+    words.first() == Some(&"systemctl")
+        && (is("start") || is("--now"))
+        && (is("kafka") || is("kafka.service"))
+}

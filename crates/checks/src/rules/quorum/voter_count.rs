@@ -1,0 +1,80 @@
+//! KL121, KL141: an even number of voters, or a single one for several brokers.
+
+use reading::hash::HashSet;
+
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::voter_lists::Listed;
+use crate::rules::{OneCluster, Sink};
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let Some(list) = cx.listed().iter().find(|l| l.node.is_controller()).or(cx.listed().first()) else {
+        return;
+    };
+    if list.voters.incomplete || list.voters.faults().next().is_some() {
+        return;
+    }
+    let Some(ids) = list.voters.iter().map(|v| v.id).collect::<Option<HashSet<i32>>>() else { return };
+    let finding = match ids.len() {
+        1 => single(cx, list),
+        n if n % 2 == 0 => Some(even(list, n, spans_machines(cx) || cx.settings.production)),
+        _ => None,
+    };
+    out.extend(finding.map(|f| f.node(&list.node.name).key(list.setting.key())));
+}
+
+fn even(list: &Listed<'_>, count: usize, matters: bool) -> Diagnostic {
+    let finding = Diagnostic::at(
+        Code::KL121,
+        list.setting.place(),
+        match count {
+            2 => "the quorum has two voters and needs both of them".to_owned(),
+            _ => format!("the quorum has {count} voters, which is an even number"),
+        },
+    );
+    if count == 2 {
+        finding
+            .label("if either fails, the cluster stops")
+            // On one machine, they usually fail together.
+            .severity(if matters { Severity::Warning } else { Severity::Info })
+            .effect(Effect::Misbehaves, None)
+            .help(
+                "A majority of two is both, so two controllers are less reliable than one. Use three, or a single one for development.",
+            )
+    } else {
+        finding
+            .label(format!("tolerates no more failures than {}", count - 1))
+            .help("The last voter adds work, but no safety. Use three or five controllers.")
+    }
+}
+
+/// Are two controllers certainly on different machines? The containers of one project are usually on the same one.
+fn spans_machines(cx: &OneCluster<'_>) -> bool {
+    let mut controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
+    let project = |n: &Node| n.service.map(|at| at.project);
+    controllers.next().is_some_and(|first| {
+        let is_apart = |n: &Node| project(n).is_none() || project(n) != project(first);
+        controllers.any(|n| is_apart(n) && !cx.model.may_share_host(first, n))
+    })
+}
+
+fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Diagnostic> {
+    let brokers = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count();
+    if brokers < 2 || !(cx.cluster.complete || cx.cluster.declared) {
+        return None;
+    }
+    let production = cx.settings.production;
+    Some(
+        Diagnostic::at(
+            Code::KL141,
+            list.setting.place(),
+            format!("{brokers} brokers depend on a single controller"),
+        )
+        .label("the only voter")
+        .severity(if production { Severity::Warning } else { Severity::Info })
+        .help(
+            "Without the controller, no partition gets a new leader and nothing can be created or changed. Its disk has the only copy of \
+             the cluster's metadata. Use three controllers in production.",
+        ),
+    )
+}

@@ -1,0 +1,167 @@
+//! KL118: a voter that matches no node in the files.
+
+use std::collections::BTreeMap;
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::voter_lists::leads_to;
+use crate::rules::{Context, OneCluster, Sink, join_names};
+use knowledge::kafka::voter::Voter;
+use model::{Cluster, Node, Resolved};
+use reading::compose::Problem;
+use reading::hash::HashSet;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let lists = cx.listed();
+    let controllers = Controllers::new(cx, cluster);
+    let mut missing: BTreeMap<i32, Vec<(&Node, Voter<'_>)>> = BTreeMap::new();
+    let mut all = std::collections::BTreeSet::new();
+    for list in lists {
+        for voter in list.voters.iter() {
+            let Some(id) = voter.id else { continue };
+            all.insert(id);
+            if !controllers.answer(cx, list.node, &voter) {
+                missing.entry(id).or_default().push((list.node, voter));
+            }
+        }
+    }
+    // A voter that is found under the spelling of one list exists.
+    missing.retain(|_, entries| {
+        distinct(entries)
+            == lists
+                .iter()
+                .filter(|l| entries.first().is_some_and(|(_, v)| l.voters.get(v.id.unwrap_or(-1)).is_some()))
+                .count()
+    });
+    let Some(first) = missing.values().next().and_then(|e| e.first()) else { return };
+    // With half of the voters missing, there is no majority.
+    let majority = missing.len() * 2 >= all.len();
+    // Inside one project, a name without dots should be one of its services; other addresses are other machines.
+    let inside = missing.values().flatten().any(|(from, v)| {
+        let in_project = from.service.is_some_and(|at| cx.model.has_own_container(at));
+        let plain = v.host().is_some_and(|h| !h.contains('.') && !h.contains(':'));
+        in_project && plain && !spans_hosts(cx, cluster) || has_no_pod(cx, from, v)
+    });
+    let severity = if cluster.declared && majority {
+        Severity::Error
+    } else if inside || spans_hosts(cx, cluster) || cluster.declared {
+        Severity::Warning
+    } else {
+        Severity::Info
+    };
+    let names: Vec<String> =
+        missing.values().filter_map(|e| Some(e.first()?.1.entry.as_str().to_owned())).collect();
+    let message = if names.len() == 1 {
+        format!("no node in these files matches voter {}", names.join(""))
+    } else {
+        format!("no node in these files matches the voters {}", join_names(&names))
+    };
+    let mut finding = Diagnostic::at(Code::KL118, first.1.entry, message)
+        .label("none of the files configures this controller")
+        .severity(severity)
+        .help(if majority {
+            "Without a majority of the voters no leader is elected, and no broker can register. If the missing controllers \
+             are configured elsewhere, check their files together with these. Otherwise configure them, or remove them from \
+             controller.quorum.voters on every node. \
+             If the cluster has data, first read `kraftlint explain KL116`: a change of voters can erase it."
+        } else {
+            "The quorum works without it, but tolerates fewer failures. If this controller is configured elsewhere, check its \
+             files together with these. Otherwise configure it, or remove its entry on every node."
+        })
+        .key("controller.quorum.voters");
+    for (node, voter) in missing.values().flatten() {
+        finding = finding.node(&node.name).related_value(voter.entry, format!("listed on {}", node.name));
+    }
+    for problem in &cx.model.problems {
+        // Only a whole file has no place of its own.
+        if let Problem::NotSeen(gap) = problem
+            && gap.span.is_empty()
+        {
+            let message =
+                "looks like a node, but was not read; name this file on the command line to check it";
+            finding = finding.related(gap.span, message);
+        }
+    }
+    out.push(finding);
+}
+
+/// Is the voter a pod of the node's own StatefulSet, with a number that `replicas` does not reach?
+fn has_no_pod(cx: &Context<'_>, from: &Node, voter: &Voter<'_>) -> bool {
+    let is_beyond = || {
+        let pod = cx.model.pod(from)?;
+        let count: u32 = pod.count.as_ref()?.as_str().parse().ok()?;
+        let number = voter
+            .host()?
+            .split('.')
+            .next()?
+            .strip_prefix(pod.set.as_ref()?.name.as_str())?
+            .strip_prefix('-')?;
+        Some(count > 0 && number.parse::<u32>().ok()? >= count)
+    };
+    is_beyond() == Some(true) && !cx.is_mentioned(&["kind: Kustomization", "kubectl scale"])
+}
+
+/// How many nodes list the entries.
+fn distinct(entries: &[(&Node, Voter<'_>)]) -> usize {
+    entries.iter().map(|(from, _)| from.at).collect::<HashSet<_>>().len()
+}
+
+/// Whether the cluster has files of several hosts (projects, folders).
+fn spans_hosts<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
+    let mut units = cx.nodes(cluster).map(|n| (n.service.map(|s| s.project), n.folder.as_str()));
+    let first = units.next();
+    units.any(|u| Some(u) != first)
+}
+
+/// The nodes of a cluster that may be controllers.
+struct Controllers {
+    /// Their ids; `None` is an unknown one.
+    ids: HashSet<Option<i32>>,
+    /// One of them is a template for several nodes, or a Swarm service whose replicas get their ids from `{{.Task.Slot}}`, so any voter
+    /// may be one of them.
+    is_replicated: bool,
+}
+
+impl Controllers {
+    fn new<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Controllers {
+        let nodes: Vec<&Node> =
+            cx.nodes(cluster).filter(|n| n.roles().is_none_or(|r| r.controller)).collect();
+        let is_replicated = |node: &&Node| {
+            let replicas = node.service.and_then(|at| cx.model.service(at)?.replicas.as_ref());
+            let is_template =
+                node.service.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
+            node.id().is_none()
+                && (is_template || replicas.is_some_and(|r| !matches!(r.as_str().trim(), "0" | "1")))
+        };
+        Controllers {
+            is_replicated: nodes.iter().any(is_replicated),
+            ids: nodes.iter().map(|n| n.id()).collect(),
+        }
+    }
+
+    /// Whether the voter, listed on node `from`, has a node in the cluster.
+    fn answer(&self, cx: &OneCluster<'_>, from: &Node, voter: &Voter<'_>) -> bool {
+        let is_here = |n: &Node| cx.cluster_of(n) == Some(cx.at);
+        let is_first_pod = |host: &str| {
+            let set = cx.model.pod(from).and_then(|pod| pod.set.as_ref());
+            set.is_some_and(|set| host.strip_suffix("-0") == Some(set.name.as_str()))
+        };
+        if has_no_pod(cx, from, voter) {
+            return false;
+        }
+        self.is_replicated
+            || self.ids.contains(&voter.id)
+            || match leads_to(cx.model, from, voter) {
+                Resolved::Node(n) => is_here(n),
+                _ if voter.host().is_some_and(is_first_pod) => from.id().is_none(),
+                Resolved::Outside(host) => {
+                    let mut claimed = cx.model.claimed(&host).iter().filter_map(|n| cx.model.node(*n));
+                    self.ids.contains(&None) && claimed.any(|n| is_here(n) && n.id().is_none())
+                }
+                Resolved::Unknown => self.ids.contains(&None),
+                // The node itself, if its id is what is missing.
+                Resolved::Own => from.id().is_none(),
+                Resolved::OtherService => false,
+            }
+    }
+}

@@ -1,0 +1,119 @@
+//! KL016: a shell script saved the Windows way.
+//!
+//! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
+
+use crate::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
+use crate::rules::containers::copied_scripts;
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::script;
+use model::{Node, Saved};
+use reading::compose::Service;
+use reading::container::{Mount, MountSource};
+use reading::source::{File, FileId, Span, path};
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for (file, saved) in &cx.model.windows_scripts {
+        let source = cx.sources.file(*file);
+        let script = script::parse_script(*file, source.bytes());
+        let format = script.formats().first().map(|f| (f.span, "formats the storage"));
+        let start = script.server_starts().first().map(|s| (s.span, "starts Kafka"));
+        let topics = script.created_topics().first().map(|t| (t.span, "creates topics"));
+        let nodes = cx.model.nodes.iter();
+        let run_by: Vec<(&Node, Run)> =
+            nodes.filter_map(|node| Some((node, runs(cx, node, source.name())?))).collect();
+        let task = format.or(start).or(topics);
+        let fails = match saved {
+            Saved::WithMark => run_by.iter().any(|(_, run)| run.is_direct),
+            _ => task.is_some() || !run_by.is_empty(),
+        };
+        if !fails {
+            continue;
+        }
+        let mut finding = finding(*file, source, *saved);
+        if let Some((span, what)) = task {
+            finding = finding.related(span, format!("this {what}"));
+        }
+        for (node, run) in run_by {
+            finding = finding.related(run.span, format!("{} runs it", node.name));
+            cx.about(node, &mut finding);
+        }
+        out.push(finding);
+    }
+}
+
+fn finding(file: FileId, source: &File, saved: Saved) -> Diagnostic {
+    let (message, label, help) = match saved {
+        Saved::Crlf => (
+            "this script fails because it has Windows line endings (CRLF)",
+            "ends with CRLF instead of LF",
+            "The shell reads the carriage return as part of the last word of each line, and looks for `bash\\r` or \
+             `server.properties\\r`. Save the script with LF line endings. Add `*.sh text eol=lf` to .gitattributes, so that \
+             git keeps them on Windows too.",
+        ),
+        Saved::WithMark => (
+            "this script fails because it starts with a byte order mark",
+            "invisible mark before the #!",
+            "The container stops with \"exec format error\", because `#!` must be at the very start of the file. Save the script \
+             as UTF-8 without a byte order mark.",
+        ),
+        Saved::Utf16 => (
+            "this script fails because it is saved as UTF-16",
+            "the shell sees a zero in every other byte",
+            "The shell stops with \"cannot execute binary file\". Save the script as UTF-8 without a byte order mark.",
+        ),
+    };
+    let first =
+        source.bytes().iter().position(|b| matches!(b, b'\r' | b'\n')).unwrap_or(source.bytes().len());
+    let finding = Diagnostic::new(Code::KL016, Span::new(file, 0..first), message).label(label).help(help);
+    if saved == Saved::Utf16 {
+        return finding;
+    }
+    finding.fix(Fix {
+        safety: Safety::Safe,
+        message: "use Unix line endings".to_owned(),
+        edits: as_on_unix(file, source.bytes()),
+    })
+}
+
+/// The place that makes a container run a script.
+struct Run {
+    span: Span,
+    /// The system starts it, rather than a shell that is named before it.
+    is_direct: bool,
+}
+
+/// The place that makes the container of `node` run the script, which is `file` on the host and mounted or copied into the container.
+fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
+    let at = node.service?;
+    let service: &Service = cx.model.projects.get(at.project)?.services.get(at.service)?;
+    let built = node.built.as_deref();
+    // A build may convert the scripts that it copies.
+    let converts = |text: &Text| text.as_str().contains("dos2unix") || text.as_str().contains("\\r");
+    let copied = built.filter(|b| !b.releases.iter().any(converts)).map_or(&[][..], |b| &b.files);
+    let inside = |mount: &Mount| {
+        let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
+        let below = file.strip_prefix(source.as_str()).filter(|_| path::is_below(file, source))?;
+        Some(path::join(mount.target.as_str(), below.trim_start_matches('/')))
+    };
+    let path = service.mounts.iter().chain(copied).find_map(inside)?;
+    let entrypoint = service.entrypoint.as_ref().or(built.and_then(|b| b.entrypoint.as_ref()));
+    let command = service.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
+    let mut words = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).enumerate();
+    let Some((at, word)) = words.find(|(_, word)| word.as_str().contains(&path)) else {
+        let script =
+            copied_scripts::in_build(cx, built?).into_iter().find(|script| script.word.as_str() == path)?;
+        // A shell runs a script without `#!` itself.
+        return Some(Run { span: script.word.span(), is_direct: false });
+    };
+    Some(Run { span: word.span(), is_direct: at == 0 && word.as_str() == path })
+}
+
+/// Removes each CR before an LF, and a byte order mark.
+fn as_on_unix(file: FileId, bytes: &[u8]) -> Vec<Edit> {
+    let delete =
+        |start: usize, end: usize| Edit { span: Span::new(file, start..end), replacement: String::new() };
+    let mark = bytes.starts_with(b"\xef\xbb\xbf").then(|| delete(0, 3));
+    let ends = bytes.windows(2).enumerate().filter(|(_, pair)| *pair == b"\r\n");
+    mark.into_iter().chain(ends.map(|(at, _)| delete(at, at + 1))).collect()
+}

@@ -1,0 +1,152 @@
+//! KL004: invisible characters in the settings of a properties file or a container.
+
+use super::known_keys::{is_known, refuses};
+use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
+use crate::rules::{Context, Sink, WholeRun};
+use knowledge::kafka::catalog;
+use knowledge::kafka::version::VersionSet;
+use model::{Document, DocumentKind};
+use reading::invisible;
+use reading::properties::Problem;
+use reading::source::Span;
+use reading::text::Part;
+
+/// Keys without which a KRaft node does not start.
+const NEEDED: [&str; 6] = [
+    "process.roles",
+    "node.id",
+    "broker.id",
+    "controller.quorum.voters",
+    "controller.listener.names",
+    "listeners",
+];
+
+/// An invisible character that changes a setting.
+struct Unseen<'d> {
+    span: Span,
+    character: char,
+    /// The key or variable.
+    name: &'d str,
+    part: Part,
+    /// Kafka does not start because of it.
+    is_refused: bool,
+}
+
+/// The invisible characters in containers: one finding for each node.
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for group in cx.model.unseen.chunk_by(|a, b| a.node == b.node) {
+        let Some(node) = group.first().and_then(|u| cx.model.node(u.node)) else { continue };
+        let all: Vec<Unseen<'_>> = group
+            .iter()
+            .map(|u| {
+                let setting = node.settings.iter().find(|s| s.name.as_str() == u.variable);
+                let is_refused = setting.is_some_and(|s| {
+                    let value = format!("{}{}", s.value.as_str(), u.character);
+                    let refused = || refuses(DocumentKind::Server, s.key(), &value, node.versions).is_some();
+                    NEEDED.contains(&s.key()) || u.part == Part::Value && refused()
+                });
+                Unseen { span: u.span, character: u.character, name: &u.variable, part: u.part, is_refused }
+            })
+            .collect();
+        if let Some(mut finding) = finding(&all, RefusedBy::Config) {
+            cx.about(node, &mut finding);
+            out.push(finding);
+        }
+    }
+}
+
+/// The invisible characters in a properties file.
+pub(super) fn in_file(cx: &Context<'_>, document: &Document, by: RefusedBy) -> Option<Diagnostic> {
+    let known = |key: &str| {
+        document.kind == DocumentKind::Meta
+            || is_known(document.kind, key)
+            || catalog::strip_listener_prefix(key).is_some()
+    };
+    let is_for_dotnet = || {
+        document.kind != DocumentKind::Server
+            && cx.is_mentioned_around(cx.sources.name(document.file), &["AddIniFile"])
+    };
+    let all = document.properties.problems.iter().filter_map(|problem| match problem {
+        // .NET drops a byte order mark.
+        Problem::Invisible { span, character: '\u{feff}', .. } if span.start == 0 && is_for_dotnet() => None,
+        Problem::Invisible { span, character, key, part } if known(key) => Some(Unseen {
+            span: *span,
+            character: *character,
+            name: key,
+            part: *part,
+            is_refused: is_refused(cx, document, key, *part, *character),
+        }),
+        _ => None,
+    });
+    finding(&all.collect::<Vec<_>>(), by)
+}
+
+/// Does the `character` in a setting of a server's or client's file keep Kafka from starting?
+fn is_refused(cx: &Context<'_>, document: &Document, key: &str, part: Part, character: char) -> bool {
+    let node = document.node.and_then(|n| cx.model.node(n));
+    let needed = document.kind == DocumentKind::Server && NEEDED.contains(&key);
+    let mut same = document.properties.properties.iter().filter(|p| p.key.as_str() == key);
+    if part == Part::Key {
+        let is_controller = node.is_none_or(|n| {
+            n.settings.get("process.roles").is_none_or(|s| s.value.as_str().contains("controller"))
+        });
+        return needed && same.count() < 2 && (key != "listeners" || is_controller);
+    }
+    let versions = node.map_or_else(VersionSet::all, |n| n.versions);
+    let refused =
+        |value: &str| refuses(document.kind, key, &format!("{value}{character}"), versions).is_some();
+    needed || same.any(|p| refused(p.value.as_str()))
+}
+
+/// One finding for all characters of a file or node: they were usually pasted together.
+fn finding(all: &[Unseen<'_>], by: RefusedBy) -> Option<Diagnostic> {
+    let (first, rest) = all.split_first()?;
+    let named = invisible::describe(first.character);
+    let is_mark = rest.is_empty() && first.character == '\u{feff}' && first.span.start == 0;
+    let message = match (first.part, rest.len()) {
+        (Part::Key, 0) if is_mark => {
+            format!(
+                "the file starts with a byte order mark, which becomes part of the first key, `{}`",
+                first.name
+            )
+        }
+        (Part::Key, 0) => format!("the name `{}` contains a {named}", first.name),
+        (Part::Value, 0) => format!("the value of {} contains a {named}", first.name),
+        (_, more) => format!(
+            "these settings contain {} invisible characters; the first is a {named} in {}",
+            more + 1,
+            first.name
+        ),
+    };
+    let help = match first.part {
+        Part::Key if is_mark => {
+            "Kafka does not recognise that first setting. Save the file without a byte order mark."
+        }
+        Part::Key => {
+            "To Kafka this is a different name, so the setting has no effect. Delete the invisible character."
+        }
+        Part::Value => {
+            "To Kafka this is a different value. Delete the invisible character, and type a normal space if one is needed."
+        }
+    };
+    let edit = |u: &Unseen<'_>| Edit {
+        span: u.span,
+        replacement: if u.part == Part::Key { "" } else { invisible::replacement(u.character) }.to_owned(),
+    };
+    let mut finding = Diagnostic::new(Code::KL004, first.span, message)
+        .label("an invisible character")
+        .help(help)
+        .key(first.name)
+        .fix(Fix {
+            safety: Safety::Safe,
+            message: "remove the invisible characters".to_owned(),
+            edits: all.iter().map(edit).collect(),
+        });
+    for other in rest.iter().take(3) {
+        finding = finding.related(other.span, format!("a {}", invisible::describe(other.character)));
+    }
+    if all.iter().any(|u| u.is_refused) {
+        return Some(finding.effect(Effect::RefusesStart, Some(by)));
+    }
+    Some(finding.severity(Severity::Warning).effect(Effect::Misbehaves, None))
+}

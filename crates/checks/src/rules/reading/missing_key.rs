@@ -1,0 +1,48 @@
+//! KL009 in Kubernetes: a variable from a key that its ConfigMap or Secret does not have.
+//!
+//! Source: the kubelet's `makeEnvironmentVariables`.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::{OneProject, Sink};
+use knowledge::spelling;
+use model::ServiceRef;
+
+/// Signs that something adds keys.
+const ADDING: [&str; 6] = [
+    "create secret",
+    "create configmap",
+    " patch secret",
+    " patch configmap",
+    "ExternalSecret",
+    "autogenerate",
+];
+
+pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+    for (service, container) in cx.project.services.iter().enumerate().filter(|_| cx.project.is_manifest) {
+        let at = ServiceRef { project: cx.at, service };
+        let is_ours = cx.model.node_of(at).is_some()
+            || cx.model.neighbour_of(at).is_some_and(|n| n.is_started_by_image);
+        for missing in cx.model.pod_of(at).into_iter().flat_map(|pod| &pod.missing_keys) {
+            let (key, kind, name) = (missing.key.as_str(), missing.kind, missing.name.as_str());
+            if !is_ours && !missing.variable.as_str().to_ascii_uppercase().contains("KAFKA")
+                || cx.is_mentioned_with(container.file, &ADDING)
+            {
+                continue;
+            }
+            let advice = match missing.keys.iter().find(|other| spelling::is_near(other, key)) {
+                Some(other) => format!("Write {other} instead."),
+                None => format!("Add the key to the {kind}."),
+            };
+            let message = format!(
+                "{} takes {key} from the {kind} {name}, which has no such key",
+                container.name.as_str()
+            );
+            let finding = Diagnostic::at(Code::KL009, missing.key.slice(), message)
+                .label("key not found")
+                .related_text(&missing.name, format!("the {kind}"))
+                .help(format!("The container is not started: CreateContainerConfigError. {advice}"))
+                .key(missing.variable.as_str());
+            out.push(finding.severity(Severity::Warning).effect(Effect::RefusesStart, None));
+        }
+    }
+}

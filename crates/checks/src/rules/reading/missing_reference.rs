@@ -1,0 +1,216 @@
+//! KL009: a file that Compose or a container should read but that does not exist.
+
+use std::cell::LazyCell;
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::{Sink, WholeRun};
+use model::{Absent, Node, ProjectRef, ServiceRef, Table};
+use reading::compose::{Problem, Project, Service};
+use reading::container::{MountKind, MountSource};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{Span, path};
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut nodes: Table<ProjectRef, Vec<&Node>> = cx.model.projects.iter().map(|_| Vec::new()).collect();
+    for node in &cx.model.nodes {
+        if let Some(all) = node.service.and_then(|at| nodes.get_mut(at.project)) {
+            all.push(node);
+        }
+    }
+    let programs: HashSet<ServiceRef> = cx.model.programs().map(|(at, _)| at).collect();
+    for ((at, project), nodes) in cx.model.projects.entries().zip(&nodes) {
+        // A fragment's paths may be relative to another folder, and projects without Kafka are out of scope.
+        if project.fragment || nodes.is_empty() {
+            continue;
+        }
+        let first = nodes.first().and_then(|n| cx.cluster_of(n));
+        let cluster = first.filter(|c| nodes.iter().all(|n| cx.cluster_of(n) == Some(*c)));
+        let mut found: Vec<Diagnostic> = Vec::new();
+        let mut index: HashMap<(&str, &str), usize> = HashMap::default();
+        let ours = nodes.iter().filter_map(|n| project.services.get(n.service?.service));
+        let needed = LazyCell::new(|| project.needed_by(ours.map(|s| s.name.as_str())));
+        for problem in &project.problems {
+            let Problem::MissingReference { span, path, what } = problem else { continue };
+            let is_started_there = || cx.is_mentioned_around(&project.folder, &["--project-directory"]);
+            if cx
+                .model
+                .absent
+                .get(path)
+                .is_some_and(|a| a.written || a.seen_from.is_some() && is_started_there())
+            {
+                continue;
+            }
+            // Env files often exist on one machine only. Only those of services that Kafka needs are in scope.
+            let mut asking = asking(project, *span);
+            if asking.clone().next().is_some() && !asking.any(|s| needed.contains(s.name.as_str())) {
+                continue;
+            }
+            let mut finding = reference(cx, project, *span, path, what);
+            finding.cluster = cluster;
+            finding.nodes = nodes.iter().map(|n| n.name.clone()).collect();
+            put(&mut found, &mut index, (path, what), finding);
+        }
+        for node in nodes {
+            let Some(service) = node.service.and_then(|at| project.services.get(at.service)) else {
+                continue;
+            };
+            let read = node.incomplete.as_ref().map(|gap| gap.span);
+            for (source, mut finding) in mounts(cx, service, read) {
+                cx.about(node, &mut finding);
+                put(&mut found, &mut index, (source, "mount"), finding);
+            }
+        }
+        // The programs beside the brokers.
+        let is_program = |service: usize| programs.contains(&ServiceRef { project: at, service });
+        for (_, service) in project.services.iter().enumerate().filter(|(s, _)| is_program(*s)) {
+            for (source, mut finding) in mounts(cx, service, None) {
+                finding.cluster = cluster;
+                put(&mut found, &mut index, (source, "mount"), finding);
+            }
+        }
+        out.append(&mut found);
+    }
+}
+
+/// Reports a missing file once, with every place that refers to it, and with the severity of the worst.
+fn put<'m>(
+    found: &mut Vec<Diagnostic>,
+    index: &mut HashMap<(&'m str, &'m str), usize>,
+    file: (&'m str, &'m str),
+    finding: Diagnostic,
+) {
+    let known = index.get(&file).and_then(|i| found.get_mut(*i));
+    let Some(known) = known else {
+        index.insert(file, found.len());
+        found.push(finding);
+        return;
+    };
+    let mut one = known.clone().related(finding.primary.span, "also used here");
+    for node in &finding.nodes {
+        one = one.node(node);
+    }
+    (one.severity, one.effect, one.refused_by) = if finding.severity > one.severity {
+        (finding.severity, finding.effect, finding.refused_by)
+    } else {
+        (one.severity, one.effect, one.refused_by)
+    };
+    *known = one;
+}
+
+fn reference(cx: &WholeRun<'_>, project: &Project, span: Span, path: &str, what: &str) -> Diagnostic {
+    let absent = cx.model.absent.get(path).cloned().unwrap_or_default();
+    let env_file = what == "env_file";
+    let message = format!("the {what} {path} does not exist");
+    let advice = match &absent.seen_from {
+        Some((_, right)) if absent.sample.is_none() => {
+            format!("Paths count from the folder of the compose file. Did you mean {right}?")
+        }
+        _ => advice(&absent, path, env_file),
+    };
+    let mut finding = Diagnostic::new(Code::KL009, span, message)
+        .label("file not found")
+        .help(format!("Compose rejects the whole project, so no service starts. {advice}"));
+    let asks = asking(project, span);
+    let switched = env_file && asks.clone().next().is_some() && asks.clone().all(|s| !s.profiles.is_empty());
+    if switched {
+        finding = finding
+            .severity(Severity::Info)
+            .help(format!("If the service's profile is active, Compose rejects the whole project. {advice}"));
+    } else if is_local(&absent)
+        || env_file && (!absent.repository || path::file_name(path).starts_with(".env"))
+    {
+        finding = finding.severity(Severity::Info);
+    }
+    finding
+}
+
+/// The services whose env file is named at `span`.
+fn asking(project: &Project, span: Span) -> impl Iterator<Item = &Service> + Clone {
+    project.services.iter().filter(move |s| s.environment_incomplete.as_ref().is_some_and(|o| o.span == span))
+}
+
+/// True for a file that is kept out of the repository on purpose, so that every user has to create it.
+fn is_local(absent: &Absent) -> bool {
+    absent.ignored || absent.sample.is_some()
+}
+
+fn advice(absent: &Absent, file: &str, env_file: bool) -> String {
+    match (&absent.sample, absent.ignored) {
+        (Some(sample), _) => {
+            format!("Copy {} to {} and fill it in.", path::file_name(sample), path::file_name(file))
+        }
+        (None, true) => format!(
+            "A .gitignore keeps it out of the repository, so create {file} in each checkout. Commit an example next to it."
+        ),
+        (None, false) if !env_file => format!("Add {file}, or remove the reference."),
+        (None, false) => {
+            format!("Add {file}, or remove the reference. If the file is optional, write `required: false`.")
+        }
+    }
+}
+
+/// Missing files that are mounted one by one. Docker creates a folder in place of a missing file, but no container for a config without its
+/// file (docker compose `pkg/compose/create.go`: `buildContainerConfigMounts` binds without creating the source).
+/// `read`: the place of a mount whose file certainly has the settings.
+fn mounts<'m>(cx: &WholeRun<'m>, service: &'m Service, read: Option<Span>) -> Vec<(&'m str, Diagnostic)> {
+    let mut found = Vec::new();
+    for mount in &service.mounts {
+        let MountSource::Bind(written, Some(source)) = &mount.source else { continue };
+        let Some(absent) = cx.model.absent.get(source).filter(|a| !a.written) else { continue };
+        let target = mount.target.as_str();
+        // The command looks whether the file is there.
+        if service.words().any(|word| word.as_str().contains(&format!("[ -f {target} ]"))) {
+            continue;
+        }
+        let read = read.is_some_and(|place| place == mount.target.span());
+        let then = match (&absent.sample, absent.ignored) {
+            (Some(sample), _) => {
+                format!(
+                    "Before the first start, copy {} to {source} and fill it in.",
+                    path::file_name(sample)
+                )
+            }
+            (None, _) if absent.elsewhere.is_some() => {
+                format!(
+                    "There is such a file at {}. Mount that one.",
+                    absent.elsewhere.as_deref().unwrap_or_default()
+                )
+            }
+            (None, true) => {
+                "A .gitignore keeps it out of the repository, so create it before the first start.".to_owned()
+            }
+            (None, false) => "Add the file, or remove the mount.".to_owned(),
+        };
+        let is_config = mount.kind == MountKind::Config;
+        let effect = if is_config {
+            (Effect::RefusesStart, Some(RefusedBy::Compose))
+        } else if read {
+            (Effect::RefusesStart, Some(RefusedBy::Broker))
+        } else {
+            (Effect::Misbehaves, None)
+        };
+        let fails = if is_config {
+            "Docker cannot create the container: `bind source path does not exist`.".to_owned()
+        } else {
+            format!(
+                "Docker creates an empty folder instead, on the host and at {target}, and programs that read the file fail."
+            )
+        };
+        let severity = match is_config {
+            _ if is_local(absent) || absent.is_outside => Severity::Info,
+            true if absent.repository => Severity::Error,
+            _ => Severity::Warning,
+        };
+        let finding = Diagnostic::at(
+            Code::KL009,
+            written.slice(),
+            format!("{source} does not exist, but is mounted as a file at {target}"),
+        )
+        .label("file not found")
+        .help(format!("{fails} {then}"))
+        .severity(severity)
+        .effect(effect.0, effect.1);
+        found.push((source.as_str(), finding));
+    }
+    found
+}

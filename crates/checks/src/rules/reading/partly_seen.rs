@@ -1,0 +1,174 @@
+//! KL903: input that kraftlint could not see, so that checks were skipped.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{Sink, WholeRun, join_names};
+use knowledge::kafka::setting::Origin;
+use knowledge::secret::is_secret_key;
+use model::{ClusterRef, Node, ProjectRef};
+use reading::compose::Problem;
+use reading::hash::HashSet;
+use reading::source::{ReadError, Span};
+use reading::text::HOLE;
+
+/// A node, its cluster, and the place to report.
+type Place<'m> = (ClusterRef, &'m Node, Span);
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    // KL009 already reports the missing files of projects with nodes, if only as a hint; with `--strict` they count here too.
+    let kafka: HashSet<ProjectRef> =
+        cx.model.nodes.iter().filter_map(|n| n.service).map(|s| s.project).collect();
+    let with_nodes = || cx.model.projects.entries().filter(|(i, p)| kafka.contains(i) && !p.fragment);
+    let missing = with_nodes().flat_map(|(_, p)| &p.problems).filter_map(|p| match p {
+        Problem::MissingReference { span, .. } => Some(*span),
+        _ => None,
+    });
+    let mut reported: HashSet<Span> = missing.filter(|_| !cx.settings.strict).collect();
+    // One finding for each image, however many nodes and clusters run it.
+    let mut images: BTreeMap<Cow<'_, str>, Vec<Place<'_>>> = BTreeMap::new();
+    let mut implied: BTreeMap<(&str, &str), Vec<Place<'_>>> = BTreeMap::new();
+    for (c, cluster) in cx.clusters() {
+        for node in cx.nodes(cluster) {
+            let unknown = left_to_script(node).or_else(|| unknown_values(cx, node));
+            out.extend(unknown.map(|finding| finding.node(&node.name).cluster(c)));
+            if let Some(image) = node.unknown_image {
+                images.entry(cx.sources.text(image)).or_default().push((c, node, image));
+            }
+            let Some(gap) = node.incomplete.as_ref().filter(|gap| !reported.contains(&gap.span)) else {
+                continue;
+            };
+            reported.insert(gap.span);
+            let service =
+                node.service.and_then(|at| cx.model.projects.get(at.project)?.services.get(at.service));
+            if let Some(image) = service.and_then(|s| s.image.as_ref()).filter(|_| gap.span == node.anchor) {
+                implied.entry((&gap.why, image.as_str())).or_default().push((c, node, gap.span));
+                continue;
+            }
+            out.push(
+                finding(gap.span, format!("some settings of {} may be missing here: {}", node.name, gap.why))
+                    .help(FINISHED)
+                    .node(&node.name)
+                    .cluster(c),
+            );
+        }
+    }
+    out.extend(images.values().filter_map(|nodes| unknown_image(nodes)));
+    for ((why, _), nodes) in &implied {
+        let message = |names: String| format!("some settings of {names} may be missing here: {why}");
+        out.extend(of_nodes(nodes, message).map(|f| f.label("not seen").help(FINISHED)));
+    }
+    // Unseen input only matters in projects with nodes.
+    let projects = cx.model.projects.entries().filter(|(i, _)| kafka.contains(i));
+    for problem in projects.flat_map(|(_, p)| &p.problems) {
+        match problem {
+            Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
+                out.push(finding(gap.span, format!("not checked: {}", gap.why)))
+            }
+            Problem::Unreadable {
+                asked: Some(span),
+                path,
+                reason: reason @ (ReadError::Outside | ReadError::NotRegular),
+            } => {
+                out.push(finding(*span, format!("{path} is not read: {reason}")));
+            }
+            Problem::MissingReference { span, path, what } if !reported.contains(span) => {
+                out.push(finding(
+                    *span,
+                    format!("the {what} {path} does not exist, so its settings are unknown"),
+                ));
+            }
+            _ => {}
+        }
+    }
+    for problem in &cx.model.problems {
+        if let Problem::NotSeen(gap) = problem {
+            out.push(finding(gap.span, format!("not checked: {}", gap.why)));
+        }
+        let Problem::Unreadable { path, reason, .. } = problem else { continue };
+        if let (Some(file), ReadError::Outside | ReadError::NotRegular) = (cx.sources.find(path), reason) {
+            let span = Span { file, start: 0, end: 0 };
+            out.push(finding(span, format!("{path} is not read: {reason}")));
+        }
+    }
+}
+
+/// The nodes of a cluster cannot be compared without these.
+const COMPARED: [&str; 7] = [
+    "node.id",
+    "process.roles",
+    "controller.quorum.voters",
+    "controller.quorum.bootstrap.servers",
+    "controller.listener.names",
+    "inter.broker.listener.name",
+    "message.max.bytes",
+];
+
+/// A node that has all of its settings, but not all of the values that matter most.
+fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
+    let settings = COMPARED.iter().filter_map(|key| node.settings.get(key));
+    let unknown: Vec<_> = settings.filter(|setting| setting.value.known().is_none()).collect();
+    let first = unknown.first().filter(|_| node.incomplete.is_none())?;
+    let keys: Vec<&str> = unknown.iter().map(|setting| setting.key()).collect();
+    let are = if keys.len() == 1 { "is" } else { "are" };
+    let project = node.service.and_then(|at| cx.model.projects.get(at.project));
+    let is_unset = |problem: &Problem| matches!(problem, Problem::Unset { .. });
+    let help = match project.is_some_and(|project| project.problems.iter().any(is_unset)) {
+        true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",
+        false => FINISHED,
+    };
+    let message = format!("{} of {} {are} not known", join_names(&keys), node.name);
+    Some(finding(first.name.span(), message).label("not known").help(help))
+}
+
+const SKIPPED: &str = "Checks that depend on it were skipped. To run them, check the finished file, too.";
+const FINISHED: &str =
+    "Some checks were skipped. To run them, check the property file that each node starts with.";
+
+fn finding(span: Span, message: String) -> Diagnostic {
+    Diagnostic::new(Code::KL903, span, message).label("not seen").help(SKIPPED)
+}
+
+/// The unknown values in a file that a script writes. Secrets are meant to come from elsewhere.
+fn left_to_script(node: &Node) -> Option<Diagnostic> {
+    (node.is_written_by_script && node.incomplete.is_none()).then_some(())?;
+    let own = node.settings.iter().filter(|s| s.origin == Origin::File && !is_secret_key(s.key()));
+    let mut unknown = own.filter_map(|s| Some((s, s.value.as_str().find(HOLE)?)));
+    let (first, at) = unknown.next()?;
+    let what = match unknown.next() {
+        None => format!("{} of {} is", first.key(), node.name),
+        Some(_) => format!("{} and other settings of {} are", first.key(), node.name),
+    };
+    let place = first.value.slice().range(at..at + HOLE.len_utf8()).span();
+    Some(finding(place, format!("{what} only known when the script runs")).help(FINISHED))
+}
+
+/// An unknown image, with the nodes that run it.
+fn unknown_image(nodes: &[Place<'_>]) -> Option<Diagnostic> {
+    let (_, first, _) = nodes.first()?;
+    let read_as = match first.image.family.name() {
+        Some(style) => format!("as the {style} image does"),
+        None => "as settings of the same name".to_owned(),
+    };
+    let message =
+        |names: String| format!("the image of {names} is unknown; kraftlint reads its variables {read_as}");
+    let finding = of_nodes(nodes, message)?.label("unknown image");
+    Some(finding.help("Checks that depend on the image were skipped. To run them, name the image that it is based on under [images] in kraftlint.toml."))
+}
+
+/// One finding about nodes with the same image: for each, its cluster and the place. `message` gets their names.
+fn of_nodes(nodes: &[Place<'_>], message: impl Fn(String) -> String) -> Option<Diagnostic> {
+    let ((cluster, first, place), rest) = nodes.split_first()?;
+    let names = match rest {
+        [] => first.name.clone(),
+        [(_, other, _)] => format!("{} and {}", first.name, other.name),
+        _ => format!("{} and {} more nodes", first.name, rest.len()),
+    };
+    let mut finding = Diagnostic::new(Code::KL903, *place, message(names)).node(&first.name);
+    for (_, node, place) in rest {
+        finding = finding.related(*place, "here too").node(&node.name);
+    }
+    let is_one = rest.iter().all(|(c, ..)| c == cluster);
+    Some(if is_one { finding.cluster(*cluster) } else { finding })
+}

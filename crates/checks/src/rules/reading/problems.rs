@@ -1,0 +1,306 @@
+//! KL001, KL002, KL003, KL005, KL007, KL008, KL010, KL014: turns the problems that the `reading` package found into findings.
+
+use reading::hash::HashSet;
+use std::collections::BTreeMap;
+
+use super::{properties, unset_variable};
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::containers::jvm;
+use crate::rules::{Sink, WholeRun};
+use knowledge::neighbour::Parser;
+use model::{ClusterRef, ProjectRef, Table};
+use reading::compose::Problem;
+use reading::source::{FileId, ReadError, Span};
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for problem in &cx.model.problems {
+        // No other file refers to a file that the search found, so the finding points at the file itself.
+        if let Problem::Unreadable { asked, path, reason } = problem {
+            if let Some(span) = asked {
+                out.push(unreadable(*span, path, reason));
+                continue;
+            }
+            let Some(file) = cx.sources.find(path) else { continue };
+            if !matches!(reason, ReadError::Outside | ReadError::NotRegular) {
+                out.push(unreadable(Span { file, start: 0, end: 0 }, path, reason));
+            }
+        }
+    }
+    let members = Members::by_project(cx);
+    for (p, project) in cx.model.projects.entries() {
+        if project.problems.is_empty() {
+            continue;
+        }
+        let Some(Members { nodes, services, tools, clusters }) = members.get(p) else { continue };
+        // If a file cannot be parsed, its services are unknown: then its text decides whether it has to do with Kafka.
+        let broken =
+            project.problems.iter().any(|p| matches!(p, Problem::Syntax { .. } | Problem::NotUtf8 { .. }));
+        let may_hide = broken || project.services.is_empty();
+        if services.is_empty() && !(may_hide && project.files.iter().any(|f| speaks_of_kafka(cx, *f))) {
+            continue;
+        }
+        let ours: HashSet<&str> =
+            services.iter().filter_map(|s| project.services.get(*s)).map(|s| s.name.as_str()).collect();
+        let runs_tool = |name: &str| {
+            tools.iter().filter_map(|s| project.services.get(*s)).any(|s| s.name.as_str() == name)
+        };
+        // An application's own variables have little to do with a Kafka that runs elsewhere.
+        let is_program = |name: &str| {
+            let program = cx.model.service_named(p, name).and_then(|at| cx.model.neighbour_of(at));
+            ours.contains(name) && program.is_some_and(|n| n.program.parser != Parser::Framework)
+        };
+        let cluster = if let [only] = clusters.as_slice() { Some(*only) } else { None };
+        let start = out.len();
+        let mut unset: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
+        let mut lacking: BTreeMap<&str, Vec<(Span, &str)>> = BTreeMap::new();
+        let undeclared_at: HashSet<Span> = project
+            .problems
+            .iter()
+            .filter_map(|p| if let Problem::Undeclared { span, .. } = p { Some(*span) } else { None })
+            .collect();
+        let mut malformed: HashSet<Span> = HashSet::default();
+        for problem in &project.problems {
+            match problem {
+                // A name that does not exist may also have a form that Compose rejects. Report it once.
+                Problem::Invalid { span, .. } if undeclared_at.contains(span) => {
+                    malformed.insert(*span);
+                }
+                // These may only follow from the YAML error.
+                Problem::Invalid { .. } | Problem::Undeclared { .. } | Problem::ContainerNameTwice { .. }
+                    if broken => {}
+                Problem::Undeclared { span, message, service } => {
+                    lacking.entry(message).or_default().push((*span, service));
+                }
+                Problem::Unset { span, name, service, .. } => {
+                    let matters = service.as_ref().is_none_or(|s| ours.contains(s.as_str()) || runs_tool(s));
+                    if matters && !nodes.is_empty() || service.as_deref().is_some_and(is_program) {
+                        unset.entry(name).or_default().push(*span);
+                    }
+                }
+                _ => one(cx, problem, &ours, out),
+            }
+        }
+        if !lacking.is_empty() {
+            let needed = project.needed_by(ours.iter().copied());
+            let stops_nodes = |name: &str| {
+                let service = cx.model.service_named(p, name).and_then(|at| cx.model.service(at));
+                !nodes.is_empty() && service.is_some_and(|service| service.profiles.is_empty())
+            };
+            out.extend(
+                lacking.iter().filter_map(|(message, asked)| {
+                    undeclared(message, asked, &needed, &malformed, stops_nodes)
+                }),
+            );
+        }
+        // Logins for a Kafka elsewhere usually come from the shell, so hints would only be noise.
+        let unset = unset_variable::findings(cx, project, unset).into_iter();
+        out.extend(unset.filter(|finding| !nodes.is_empty() || finding.severity != Severity::Info));
+        for finding in out.iter_mut().skip(start) {
+            finding.cluster = cluster;
+            // If Compose rejects the project, no node of it starts.
+            if finding.effect == Effect::RefusesStart {
+                finding.nodes = nodes.iter().map(|n| (*n).to_owned()).collect();
+            }
+        }
+    }
+}
+
+/// The parts of a project that belong to Kafka.
+#[derive(Default)]
+struct Members<'m> {
+    /// Its nodes.
+    nodes: Vec<&'m str>,
+    /// Its services that are nodes or clients.
+    services: Vec<usize>,
+    /// Its services that run a tool against a broker.
+    tools: Vec<usize>,
+    /// The clusters that have nodes in it.
+    clusters: Vec<ClusterRef>,
+}
+
+impl<'m> Members<'m> {
+    fn by_project(cx: &WholeRun<'m>) -> Table<ProjectRef, Members<'m>> {
+        let mut all: Table<ProjectRef, Members<'m>> =
+            cx.model.projects.iter().map(|_| Members::default()).collect();
+        for node in &cx.model.nodes {
+            let Some(at) = node.service else { continue };
+            let Some(members) = all.get_mut(at.project) else { continue };
+            members.nodes.push(&node.name);
+            members.services.push(at.service);
+        }
+        for at in cx.model.clients.iter().filter_map(|c| c.service) {
+            if let Some(members) = all.get_mut(at.project) {
+                members.services.push(at.service);
+            }
+        }
+        for at in cx.model.tools.iter().filter_map(|tool| tool.service()) {
+            if let Some(members) = all.get_mut(at.project).filter(|m| m.tools.last() != Some(&at.service)) {
+                members.tools.push(at.service);
+            }
+        }
+        for (c, cluster) in cx.clusters() {
+            for at in cx.nodes(cluster).filter_map(|n| n.service) {
+                if let Some(members) = all.get_mut(at.project)
+                    && members.clusters.last() != Some(&c)
+                {
+                    members.clusters.push(c);
+                }
+            }
+        }
+        all
+    }
+}
+
+/// True when a file mentions Kafka, so that its unreadable part may be a node or a client; also for a file that is not text at all.
+fn speaks_of_kafka(cx: &WholeRun<'_>, file: FileId) -> bool {
+    let file = cx.sources.file(file);
+    let has = |word: &[u8]| file.bytes().windows(word.len()).any(|w| w.eq_ignore_ascii_case(word));
+    has(b"kafka") || !file.is_utf8() && !has(b"image")
+}
+
+/// Names that services use but the project does not declare. If no service that Kafka needs uses them, they only matter if
+/// Compose loads that service together with nodes. Compose checks the form of a name in `malformed` in any case.
+fn undeclared(
+    message: &str,
+    asked: &[(Span, &str)],
+    needed: &HashSet<&str>,
+    malformed: &HashSet<Span>,
+    stops_nodes: impl Fn(&str) -> bool,
+) -> Option<Diagnostic> {
+    let is_needed = |(span, service): &&(Span, &str)| needed.contains(service) || malformed.contains(span);
+    let first = asked.iter().find(is_needed).or(asked.first())?;
+    let mut finding = Diagnostic::new(Code::KL010, first.0, format!("Compose rejects this: {message}"))
+        .label("here")
+        .help(match message.contains("${") {
+            true => "Compose does not replace variables in names of services. No service of the project starts until this is fixed.",
+            false => NOTHING_STARTS,
+        });
+    for (span, _) in asked.iter().filter(|a| a.0 != first.0) {
+        finding = finding.related(*span, "and here");
+    }
+    let otherwise = if asked.iter().any(|(_, service)| stops_nodes(service)) {
+        Severity::Warning
+    } else {
+        Severity::Info
+    };
+    Some(if is_needed(&first) { finding } else { finding.severity(otherwise) })
+}
+
+const NOTHING_STARTS: &str = "No service of the project starts until this is fixed.";
+
+fn unreadable(span: Span, path: &str, reason: &ReadError) -> Diagnostic {
+    Diagnostic::new(Code::KL001, span, format!("{path} cannot be read: {reason}"))
+        .help(match reason {
+            ReadError::TooLarge(_) => {
+                "kraftlint does not read files this large. Check that it is the right file: configuration is much smaller."
+            }
+            _ => "Compose and Kafka will probably fail in the same way. Check the path and its permissions.",
+        })
+        .effect(Effect::RefusesStart, Some(RefusedBy::Compose))
+}
+
+fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sink) {
+    match problem {
+        Problem::Unreadable { asked, path, reason } => {
+            if let Some(span) = asked.filter(|_| !matches!(reason, ReadError::Outside | ReadError::NotRegular)) {
+                out.push(unreadable(span, path, reason));
+            }
+        }
+        Problem::NotUtf8 { span } => out.push(
+            Diagnostic::new(Code::KL001, *span, "this file is not UTF-8 text")
+                .label("not a valid UTF-8 character")
+                .help("Compose rejects files that are not UTF-8. Save this one as UTF-8."),
+        ),
+        Problem::Syntax { span, message, inside } => {
+            let mut finding = Diagnostic::new(Code::KL002, *span, format!("Compose cannot parse this YAML: {message}"))
+                .label("here")
+                .help("Compose rejects the whole file, so no service starts until this is fixed.");
+            if let Some(inside) = inside {
+                finding = finding.related(*inside, "inside this");
+            }
+            out.push(finding);
+        }
+        Problem::DuplicateKey { first, second, key } => out.push(
+            Diagnostic::new(Code::KL003, *second, format!("the key `{key}` appears twice in the same mapping"))
+                .label("second time")
+                .related(*first, "first time")
+                .help("Compose rejects a file with a repeated key. Keep only one of the two.")
+                .key(key.clone()),
+        ),
+        Problem::Interpolation { span, path } => out.push(
+            Diagnostic::new(Code::KL007, *span, format!("Compose cannot interpolate the value of {path}"))
+                .label("not a valid ${…}")
+                .help(
+                    "Compose stops with \"invalid interpolation format\". If this is a variable of Compose, use only letters, digits \
+                     and underscores in its name. If Kafka or a shell should see the dollar sign, write $$.",
+                ),
+        ),
+        Problem::Dotenv { span, message } => out.push(
+            Diagnostic::new(Code::KL010, *span, format!("Compose cannot read this env file: {message}"))
+                .label("here")
+                .help(
+                    "Compose rejects the whole project. Write each line as NAME=value, with no space in the name and with every \
+                     quote closed.",
+                ),
+        ),
+        Problem::Invalid { span, message, .. } => out.push(
+            Diagnostic::new(Code::KL010, *span, format!("Compose rejects this: {message}"))
+                .label("here")
+                .help(NOTHING_STARTS),
+        ),
+        Problem::ContainerNameTwice { span, name, .. } => {
+            let message = format!("Compose rejects this: two services have the `container_name` {name}");
+            out.push(Diagnostic::new(Code::KL010, *span, message).label("here").help(NOTHING_STARTS));
+        }
+        Problem::DuplicateVariable { first, second, name, service } if ours.contains(service.as_str()) => {
+            // With an unset variable, the places end before the value.
+            let written = |span: &Span| {
+                let file = cx.sources.file(span.file);
+                let rest = file.bytes().get(span.range().start..).unwrap_or_default();
+                rest.split(|b| *b == b'\n').next().unwrap_or_default().trim_ascii()
+            };
+            let same = cx.sources.text(*first) == cx.sources.text(*second) || written(first) == written(second);
+            let mut finding =
+                Diagnostic::new(Code::KL005, *second, format!("{name} is set twice for {service}; the last one wins"))
+                    .label(if same { "same value again" } else { "this one counts" })
+                    .related(*first, if same { "first time" } else { "this one is ignored" })
+                    .help("In list form, Compose silently uses the last entry. Keep the right one and remove the other.")
+                    .key(name.clone());
+            if same {
+                finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
+            }
+            out.push(finding);
+        }
+        Problem::QuotedValue { value, name, service } if ours.contains(service.as_str()) => {
+            // These labels are only compared with each other, and usually all have the quotes.
+            let is_label = ["BROKER_RACK", "CLIENT_RACK", "CLIENT_ID"].iter().any(|end| name.ends_with(end));
+            let finding =
+                Diagnostic::at(Code::KL014, value.slice(), format!("the quotes are part of the value of {name}"))
+                    .label("the container gets the quotes too")
+                    .help("In list form (- NAME=value), YAML does not remove these quotes. Remove them, or quote the whole entry: - 'NAME=value'.")
+                    .key(name.clone());
+            let finding = properties::without_quotes(finding, value.slice());
+            let is_option = jvm::VARIABLES.contains(&name.as_str())
+                && value.as_str().trim_start_matches(['"', '\'']).starts_with('-');
+            out.push(if is_label {
+                finding.severity(Severity::Info)
+            } else if is_option {
+                finding
+                    .severity(Severity::Error)
+                    .effect(Effect::RefusesStart, Some(RefusedBy::Image))
+                    .help("Java takes the text in quotes for the name of a class: `Could not find or load main class`. Remove the quotes.")
+            } else if matches!(name.trim_start_matches("CONNECT_"), "KEY_CONVERTER" | "VALUE_CONVERTER") {
+                finding.severity(Severity::Error).help("The worker finds no class whose name has quotes, and ends. Remove them.")
+            } else {
+                finding
+            });
+        }
+        Problem::DuplicateVariable { .. }
+        | Problem::QuotedValue { .. }
+        | Problem::Undeclared { .. }
+        | Problem::Unset { .. }
+        | Problem::Required { .. }
+        | Problem::MissingReference { .. }
+        | Problem::NotSeen(_) => {}
+    }
+}

@@ -1,0 +1,222 @@
+//! KL005, KL006, KL012, KL014: lines of a properties file that do not mean what they appear to mean.
+//!
+//! Source: `java.util.Properties.load`, with which Kafka reads every file.
+
+use reading::hash::HashMap;
+
+use super::known_keys::{is_known, refuses, scopes};
+use crate::diagnostic::{Code, Diagnostic, Effect, Fix, RefusedBy, Safety, Severity};
+use crate::rules::{Context, OneFile, Sink};
+use knowledge::kafka::catalog::{self, Type};
+use knowledge::kafka::version::VersionSet;
+use model::{ClientKind, Document, DocumentKind};
+use reading::properties::Property;
+use reading::text::Slice;
+
+/// Lists whose entries must have a certain form: a comment or a quote makes one invalid.
+pub(super) const FORMED: [&str; 5] = [
+    "controller.quorum.voters",
+    "listeners",
+    "process.roles",
+    "listener.security.protocol.map",
+    "inter.broker.listener.name",
+];
+
+pub(in crate::rules) fn check(cx: &OneFile<'_>, out: &mut Sink) {
+    let document = cx.document;
+    super::invalid_properties::check(cx, document, out);
+    let mut first: HashMap<&str, &Property> = HashMap::default();
+    for property in &document.properties.properties {
+        let key = property.key.as_str();
+        if let Some(before) = first.insert(key, property) {
+            duplicate(before, property, out);
+        }
+        stray(document, property, out);
+        note(cx, document, property, out);
+        quoted(document, property, out);
+        out.extend(joined(document, property).or_else(|| split(cx, document, property)));
+    }
+}
+
+fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
+    let key = after.key.as_str();
+    let same = before.value.as_str().trim() == after.value.as_str().trim();
+    let mut finding =
+        Diagnostic::at(Code::KL005, after.key.slice(), format!("{key} is set twice; the last one wins"))
+            .label(if same { "same value again" } else { "this one counts" })
+            .related_value(before.key.slice(), if same { "first time" } else { "this one is ignored" })
+            .help("Kafka silently uses the last value. Keep the right one and remove the other.")
+            .key(key);
+    if same {
+        finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
+    }
+    out.push(finding);
+}
+
+fn stray(document: &Document, property: &Property, out: &mut Sink) {
+    let key = property.key.as_str();
+    if key == "--override" {
+        return out.push(
+            Diagnostic::at(
+                Code::KL012,
+                property.key.slice(),
+                "--override is an option of the start script, not a part of a setting",
+            )
+            .label("read as the key")
+            .help("Kafka ignores this line. Remove --override, so that the line starts with the key."),
+        );
+    }
+    let alone = property.separator.is_empty() && property.value.as_str().is_empty();
+    // It may be another program's own key.
+    if document.kind == DocumentKind::Client(ClientKind::Service) && key.contains('.') {
+        return;
+    }
+    if !alone || is_known(document.kind, key) || key.is_empty() && property.line.is_empty() {
+        return;
+    }
+    out.push(
+        Diagnostic::new(
+            Code::KL012,
+            property.line,
+            "this line is not a setting: it has no separator and is not a known key",
+        )
+        .label("read as a key without a value")
+        .help("Kafka ignores it. If it continues the line above, end that line with a backslash. Otherwise remove it, or put a # before it."),
+    );
+}
+
+/// `log.retention hours=1`: a space ends the key.
+fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<Diagnostic> {
+    let (key, (rest, _)) = (property.key.as_str(), property.value.as_str().split_once('=')?);
+    if cx.sources.text(property.separator).contains(['=', ':']) {
+        return None;
+    }
+    let is_name =
+        |name: &str| name.chars().all(|c| c.is_ascii_lowercase() || c.is_ascii_digit() || ".->".contains(c));
+    let whole = format!("{}.{}", key.trim_end_matches('.'), rest.trim_end().trim_start_matches('.'));
+    // The catalog does not have the keys of other programs.
+    let is_key = is_known(document.kind, &whole) || key.contains('.');
+    (is_key && is_name(&whole) && !is_known(document.kind, key)).then(|| {
+        Diagnostic::at(
+            Code::KL012,
+            property.key.slice(),
+            format!("a space ends the key {key}, so this line does not set {whole}"),
+        )
+        .label("read as the whole key")
+        .help(format!(
+            "The rest of the line becomes the value of an unknown key, which is ignored. Write {whole}."
+        ))
+        .key(key)
+    })
+}
+
+/// `a=1,b=2` or `a=1 b=2`: only a line end begins a new setting.
+fn joined(document: &Document, property: &Property) -> Option<Diagnostic> {
+    let (key, value) = (property.key.as_str(), property.value.slice());
+    if !value.as_str().contains('=')
+        || is_free_text(key)
+        || !is_known(document.kind, key)
+        || note_at(value.as_str()).is_some()
+    {
+        return None;
+    }
+    let is_key =
+        |name: &str| name.contains('.') && (is_known(document.kind, name) || catalog::is_extra(name));
+    let other = value.as_str().match_indices('=').find_map(|(end, _)| {
+        let start = value.as_str().get(..end)?.rfind([',', ';', ' ', '\t'])? + 1;
+        Some(value.range(start..end)).filter(|name| is_key(name.as_str()))
+    })?;
+    Some(
+        Diagnostic::at(
+            Code::KL012,
+            other,
+            format!("{} is not a setting here, but a part of the value of {key}", other.as_str()),
+        )
+        .label("on the line of another setting")
+        .help("Only the end of a line ends a value. Give each setting a line of its own.")
+        .key(key),
+    )
+}
+
+/// The start of the comment in `value # note`, `value // note` or `value -- note`. The end of a PEM has more dashes.
+fn note_at(value: &str) -> Option<usize> {
+    let mut previous_blank = false;
+    for (i, c) in value.char_indices() {
+        let begins = |mark| value.get(i..).is_some_and(|rest| rest.starts_with(mark));
+        if previous_blank && (c == '#' || begins("//") || begins("--") && !begins("---")) {
+            return Some(i);
+        }
+        previous_blank = c == ' ' || c == '\t';
+    }
+    None
+}
+
+/// Keys whose values may contain any text.
+fn is_free_text(key: &str) -> bool {
+    key.contains("jaas") || key.contains("password") || key.contains("secret") || key.ends_with(".rules")
+}
+
+fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Sink) {
+    let (key, value) = (property.key.as_str(), property.value.as_str());
+    let Some(at) = note_at(value) else { return };
+    if document.kind == DocumentKind::Meta || is_free_text(key) || !is_known(document.kind, key) {
+        return;
+    }
+    let note = property.value.slice().range(at..value.trim_end().len());
+    let node = document.node.and_then(|n| cx.model.nodes.get(n)).map(|n| n.versions);
+    let client = document.client.and_then(|c| cx.model.clients.get(c)).map(|c| c.versions);
+    let versions = node.or(client).unwrap_or_else(VersionSet::all);
+    let formed = document.kind == DocumentKind::Server && FORMED.contains(&key);
+    let refusing = refuses(document.kind, key, value, versions);
+    let refused = formed || refusing.is_some();
+    let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };
+    let mut finding = Diagnostic::at(Code::KL006, note, format!("this comment is part of the value of {key}"))
+        .label("read as part of the value")
+        .related_value(property.key.slice(), "the setting")
+        .help("Properties files do not support comments after a value. Move the comment to its own line, starting with #.")
+        .key(key);
+    if refused {
+        finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
+        finding.refused_in = refusing.filter(|_| !formed).unwrap_or(VersionSet::NONE);
+        finding.message =
+            format!("this comment is part of the value of {key}, which makes the value invalid");
+    }
+    out.push(finding);
+}
+
+fn quoted(document: &Document, property: &Property, out: &mut Sink) {
+    let key = property.key.as_str();
+    // A plugin gets the quotes, too.
+    let is_address = || document.kind == DocumentKind::Server && property.value.as_str().contains("://");
+    if document.kind == DocumentKind::Meta
+        || is_free_text(key)
+        || !is_known(document.kind, key) && !is_address()
+    {
+        return;
+    }
+    let value: Slice<'_> = property.value.slice().trim();
+    let text = value.as_str();
+    let closed = |q: char| text.len() >= 2 && text.starts_with(q) && text.ends_with(q);
+    if !closed('"') && !closed('\'') {
+        return;
+    }
+    let defs = scopes(document.kind).iter().flat_map(|s| catalog::defs(*s, key));
+    if defs.into_iter().any(|d| d.ty == Type::Password) {
+        return;
+    }
+    let finding = Diagnostic::at(Code::KL014, value, format!("the quotes are part of the value of {key}"))
+        .label("Kafka sees the quotes too")
+        .help("Quotes have no special meaning in a properties file. Remove them.")
+        .key(key);
+    out.push(without_quotes(finding, value));
+}
+
+/// Adds the fix that removes the first and the last character of `value`.
+pub(super) fn without_quotes(finding: Diagnostic, value: Slice<'_>) -> Diagnostic {
+    let text = value.as_str();
+    let inner = text.get(1..text.len().saturating_sub(1)).unwrap_or("");
+    let Some(edit) = value.text().edit(value.bounds(), inner).filter(|_| !inner.is_empty()) else {
+        return finding;
+    };
+    finding.fix(Fix { safety: Safety::Safe, message: "remove the quotes".to_owned(), edits: vec![edit] })
+}

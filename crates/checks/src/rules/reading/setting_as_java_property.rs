@@ -1,0 +1,51 @@
+//! KL020: a setting of Kafka among the options for Java.
+//!
+//! Source: `kafka.Kafka` reads its settings from a file and from `--override`, and no system properties.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::containers::jvm;
+use crate::rules::{OneNode, Sink, WholeRun};
+use knowledge::kafka::catalog::{self, Scope};
+use reading::text::{Slice, Text};
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(jvm::variables(cx.node).find_map(|(name, value)| finding(name, value)));
+}
+
+pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+    for file in &cx.model.scripts {
+        let script = cx.script(*file);
+        if script.server_starts().is_empty() {
+            continue;
+        }
+        let mut options = script.exports().filter(|(name, _)| jvm::VARIABLES.contains(&name.as_str()));
+        out.extend(options.find_map(|(name, value)| finding(name, value)));
+    }
+}
+
+/// The key in `-Dlog.dirs=/data`, if only a file may set it.
+fn setting(option: Slice<'_>) -> Option<&str> {
+    let (key, _) = option.as_str().strip_prefix("-D")?.split_once('=')?;
+    // The client for ZooKeeper reads system properties.
+    let is_for_kafka = key.contains('.') && !key.starts_with("zookeeper.");
+    let is_known = key.starts_with("listener.name.") || !catalog::defs(Scope::Server, key).is_empty();
+    (is_for_kafka && is_known).then_some(key)
+}
+
+fn finding(name: &Text, value: &Text) -> Option<Diagnostic> {
+    // The files of Log4j may use any property.
+    if name.as_str() == "KAFKA_LOG4J_OPTS" {
+        return None;
+    }
+    let (option, key) = jvm::options(value).find_map(|option| Some((option, setting(option)?)))?;
+    let message = format!("Kafka does not read {key} from the options for Java");
+    Some(
+        Diagnostic::at(Code::KL020, option, message)
+            .label("has no effect here")
+            .help(format!(
+                "{} is for Java itself. Write {key} into the configuration of Kafka. In a container, that is a variable of its own.",
+                name.as_str()
+            ))
+            .key(key),
+    )
+}

@@ -1,0 +1,91 @@
+//! KL903 for whatever looks like a deployment and was not read, and KL002 for a manifest that does not parse.
+
+use crate::diagnostic::{Code, Diagnostic, Effect};
+use crate::rules::{Sink, WholeRun, join_names};
+use model::{Form, Unread};
+
+const RENDER_CHART: &str = "Check what Helm makes of it: `helm template CHART -f VALUES | kraftlint -`.";
+const RENDER_FILES: &str =
+    "Write the finished file of each host into a folder of its own, and check these folders together.";
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.unread.iter().map(finding));
+}
+
+fn finding(Unread { span, form }: &Unread) -> Diagnostic {
+    let unread = |key: &str, message: &str, help: &'static str| {
+        Diagnostic::new(Code::KL903, *span, message).label("not checked").help(help).key(key)
+    };
+    match form {
+        Form::BrokenManifest(why, inside) => {
+            let finding = Diagnostic::new(Code::KL002, *span, format!("kubectl cannot parse this YAML: {why}"))
+                .label("here")
+                .effect(Effect::RefusesStart, None)
+                .help("kubectl stops here, so this object is not applied. Check the indentation and the quotes here and on the line before.");
+            inside.iter().fold(finding, |finding, inside| finding.related(*inside, "inside this"))
+        }
+        Form::Chart(values) if values.is_empty() => {
+            unread("chart", "this Helm chart was not rendered", RENDER_CHART)
+        }
+        Form::Chart(values) => unread(
+            "chart",
+            &format!("this Helm chart was not rendered with its values in {}", join_names(values)),
+            RENDER_CHART,
+        ),
+        Form::Release => {
+            unread("chart", "the Helm chart that is installed here was not rendered", RENDER_CHART)
+        }
+        Form::Values => {
+            unread("values", "these values for a Helm chart of Kafka were not read", RENDER_CHART)
+        }
+        Form::Overlay => unread(
+            "overlay",
+            "this Kustomize overlay was not applied",
+            "Check what Kustomize makes of it: `kustomize build FOLDER | kraftlint -`.",
+        ),
+        Form::Resource(kind) if kind == "KafkaNodePool" => unread(
+            "kind",
+            "this KafkaNodePool was not checked, because its cluster is not here",
+            "Check it together with the resource Kafka that its label strimzi.io/cluster names.",
+        ),
+        Form::Resource(kind) => unread(
+            "kind",
+            &format!("the nodes that an operator makes of this {kind} were not checked"),
+            "Copy the property file of each running pod into a folder of its own, and check these folders together.",
+        ),
+        Form::Pod => unread(
+            "image",
+            "this pod looks like a Kafka node, but its image or its settings are unknown",
+            "If the image is your own, name its base image in kraftlint.toml, under [images]. Check the pod together with its ConfigMaps.",
+        ),
+        Form::Inventory => {
+            unread("inventory", "the hosts of this Ansible inventory were not checked", RENDER_FILES)
+        }
+        Form::EnvFile => unread(
+            "env_file",
+            "this env file has values for a Kafka node, but was not read",
+            "Use --env-file to check it with a compose file. To compare several hosts, add a [[project]] with `files` and `env_files` \
+             for each to kraftlint.toml. For a template, check the finished files.",
+        ),
+        Form::Template => unread(
+            "template",
+            "this template has settings of a Kafka server, but was not filled in",
+            RENDER_FILES,
+        ),
+        Form::Settings => unread(
+            "settings",
+            "this file has settings of a Kafka server, but no node was read from it",
+            "Check the property files, compose files or YAML manifests that result from it.",
+        ),
+        Form::ManySources(most) => unread(
+            "sources",
+            &format!("this source file and those after it were not read: kraftlint searches at most {most}"),
+            "Use --exclude to leave out folders without Kafka clients.",
+        ),
+        Form::LargeSource(most) => unread(
+            "sources",
+            &format!("this source file was not read: it is larger than {} KiB", most / 1024),
+            "Move its Kafka settings into a smaller file. If it is generated, use --exclude to leave it out.",
+        ),
+    }
+}

@@ -1,0 +1,178 @@
+//! KL011, KL013, KL014, KL015: values that change on their way to Kafka.
+
+use super::known_keys::is_known;
+use super::properties::{FORMED, without_quotes};
+use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
+use crate::rules::{Context, OneFile, OneNode, Sink};
+use knowledge::image::Family;
+use knowledge::kafka::catalog::{self, Scope, Type};
+use knowledge::kafka::setting::{Origin, Setting};
+use model::{DocumentKind, Node};
+use reading::invisible;
+use reading::text::Text;
+
+/// The variables of a container.
+pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
+    let mut value_of: Option<&Setting> = None;
+    for setting in cx.node.settings.iter() {
+        if !matches!(setting.origin, Origin::Environment | Origin::EnvFile) {
+            continue;
+        }
+        if setting.mapped.is_some() {
+            value_of = Some(setting);
+            if setting.origin == Origin::Environment {
+                out.extend(retyped(cx, &setting.name, &setting.value, setting.key()));
+            }
+            out.extend(foreign(cx.node, setting));
+            out.extend(quoted(cx, setting));
+        } else if let Some(of) = value_of.take_if(|of| of.value.file() == setting.name.file()) {
+            // Report only the first of the extra lines.
+            out.push(split(of, setting));
+        }
+    }
+    // Variables for the image's scripts, such as passwords.
+    for variable in cx.node.entry.iter().flat_map(|entry| &entry.rest).filter(|v| !v.from_file && !v.listed) {
+        let found = variable
+            .value
+            .as_ref()
+            .and_then(|value| retyped(cx, &variable.name, value, variable.name.as_str()));
+        out.extend(found);
+    }
+}
+
+/// An unquoted YAML number that Compose rewrites.
+fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Diagnostic> {
+    let value = text.known()?;
+    if !value.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '-' | '+' | '.')) {
+        return None;
+    }
+    if cx.sources.file(text.span().file).bytes().get(text.span().range()) == Some(value.as_bytes()) {
+        return None;
+    }
+    let written = cx.sources.text(text.span());
+    let plain = written.starts_with(|c: char| c.is_ascii_digit() || matches!(c, '-' | '+' | '.'))
+        && written
+            .chars()
+            .all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '+' | '_' | ':' | ' '));
+    if !plain || text.slice().uses().next().is_some() {
+        return None;
+    }
+    // If the setting is a number, `1_000` and `1.0` still have the right value.
+    let number = |d: &catalog::Def| matches!(d.ty, Type::Int | Type::Long | Type::Short | Type::Double);
+    let numeric = catalog::defs(Scope::Server, key).iter().any(number);
+    let octal = written.trim_start_matches(['-', '+']).starts_with('0')
+        && written.chars().all(|c| c.is_ascii_digit() || matches!(c, '-' | '+'));
+    if numeric && !octal {
+        return None;
+    }
+    let edit = Edit { span: text.span(), replacement: format!("\"{written}\"") };
+    let message = format!("{} becomes {value}, because {written} without quotes is a number", name.as_str());
+    Some(
+        Diagnostic::at(Code::KL011, text.slice(), message)
+            .label(format!("Kafka gets {value}"))
+            .help(format!("Compose rewrites unquoted numbers. Put the value in quotes: \"{written}\"."))
+            .key(key)
+            .fix(Fix { safety: Safety::Unsafe, message: "put it in quotes".to_owned(), edits: vec![edit] }),
+    )
+}
+
+/// Quotes in the `--env-file` of `docker run`, which keeps them.
+fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Diagnostic> {
+    let value = setting.value.slice();
+    let sign = value.as_str().chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
+    let project = cx.model.projects.get(cx.node.service?.project).filter(|project| project.is_script)?;
+    value
+        .known()?
+        .get(1..)
+        .filter(|rest| rest.ends_with(sign) && !project.files.contains(&setting.name.file()))?;
+    let finding = Diagnostic::at(
+        Code::KL014,
+        value,
+        format!("the quotes are part of the value of {}", setting.name.as_str()),
+    )
+    .label("the container gets the quotes too")
+    .help("Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes.")
+    .key(setting.key());
+    let finding = without_quotes(finding, value);
+    Some(match FORMED.contains(&setting.key()) {
+        true => finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config)),
+        false => finding,
+    })
+}
+
+/// An extra line in a variable's value, which becomes a separate setting in the properties file that the image writes.
+fn split(of: &Setting, line: &Setting) -> Diagnostic {
+    Diagnostic::at(
+        Code::KL015,
+        line.name.slice(),
+        format!("the value of {} ends at the line break; the next line becomes a separate setting", of.name.as_str()),
+    )
+    .label("read as a key")
+    .related_text(&of.name, "this variable gets only the first line")
+    .help(
+        "The image writes the value into a properties file, where each line is a setting. Write the value on one line; in YAML, >- \
+         joins several lines.",
+    )
+    .key(of.key())
+}
+
+/// Non-ASCII letters in a variable's value, which the image writes into a properties file.
+fn foreign(node: &Node, setting: &Setting) -> Option<Diagnostic> {
+    // An unknown image may treat its variables differently.
+    if node.unknown_image.is_some() {
+        return None;
+    }
+    let value = setting.value.known().filter(|value| !value.is_ascii())?;
+    let at = value.find(|c: char| !c.is_ascii())?;
+    let known = !catalog::defs(Scope::Server, setting.key()).is_empty();
+    let end = value.char_indices().find(|(i, c)| *i > at && c.is_ascii()).map_or(value.len(), |(i, _)| i);
+    known.then(|| {
+        Diagnostic::at(
+            Code::KL013,
+            setting.value.slice().range(at..end),
+            format!("Kafka reads different characters in the value of {}", setting.name.as_str()),
+        )
+        .label("not ASCII")
+        .help(match node.image.family {
+            // Its scripts pass the value through sed, which drops the backslash.
+            Family::Bitnami => format!("{WHY} Use ASCII."),
+            _ => format!("{WHY} Use ASCII, or write \\uXXXX (not in double quotes, where YAML decodes it)."),
+        })
+        .key(setting.key())
+    })
+}
+
+const WHY: &str = "Kafka reads its properties as ISO-8859-1, which turns each such letter into two or three others. Passwords and names then no \
+                   longer match.";
+
+/// Non-ASCII letters in a properties file.
+pub(in crate::rules) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
+    let document = cx.document;
+    let source = cx.sources.file(document.file);
+    if document.kind == DocumentKind::Meta || source.bytes().is_ascii() {
+        return;
+    }
+    for property in &document.properties.properties {
+        let value = property.value.slice();
+        let Some(span) = property.written() else { continue };
+        let bytes = source.bytes().get(span.range()).unwrap_or_default();
+        // A value that really is in ISO-8859-1 is right, and Java's escapes are ASCII. KL004 reports invisible characters.
+        let is_foreign = |c: char| !c.is_ascii() && invisible::name(c).is_none();
+        if !std::str::from_utf8(bytes).is_ok_and(|text| text.contains(is_foreign)) {
+            continue;
+        }
+        let key = property.key.as_str();
+        if !is_known(document.kind, key) && catalog::strip_listener_prefix(key).is_none() {
+            continue;
+        }
+        let finding = Diagnostic::at(
+            Code::KL013,
+            value,
+            format!("Kafka reads different characters in the value of {key}"),
+        )
+        .label("not ASCII")
+        .help(format!("{WHY} Use ASCII, or write \\uXXXX."))
+        .key(key);
+        out.push(finding);
+    }
+}

@@ -1,0 +1,86 @@
+//! How many brokers a cluster has, and how certain that is.
+
+use crate::rules::OneCluster;
+use model::Node;
+
+/// The brokers of a cluster, if the files show all of them.
+pub(in crate::rules) struct Brokers<'m> {
+    pub(in crate::rules) nodes: Vec<&'m Node>,
+    /// More than there are nodes if a service runs several containers.
+    pub(in crate::rules) count: u32,
+    pub(in crate::rules) certainty: Certainty,
+}
+
+impl<'m> Brokers<'m> {
+    /// `None` if there may be more of them, or if a node's roles are unknown.
+    pub(in crate::rules) fn of(cx: &OneCluster<'m>) -> Option<Brokers<'m>> {
+        let cluster = cx.cluster;
+        if !cluster.declared && (!cluster.complete || has_stray_broker(cx)) {
+            return None;
+        }
+        let (mut nodes, mut count, mut is_combined) = (Vec::new(), 0u32, true);
+        for node in cx.nodes(cluster) {
+            let roles = node.roles().filter(|r| r.broker || r.controller)?;
+            // A template or a loop makes several nodes of one text.
+            if node.service.is_none()
+                && node.id_setting().is_some_and(|id| id.value.known().is_none())
+                && (!roles.controller
+                    || node.voters().is_some_and(|(_, voters)| voters.iter().count() > cluster.nodes.len()))
+            {
+                return None;
+            }
+            is_combined &= roles.broker && roles.controller;
+            if roles.broker {
+                count = count.saturating_add(cx.model.copies(node)?);
+                nodes.push(node);
+            }
+        }
+        let certainty = if cluster.declared || is_one_project(cx) {
+            Certainty::Sure
+        } else if is_combined || cx.nodes(cluster).all(|node| cx.model.is_pod(node) && node.is_complete()) {
+            Certainty::Likely
+        } else {
+            Certainty::Voters
+        };
+        (count > 0).then_some(Brokers { nodes, count, certainty })
+    }
+
+    /// `only 1 broker`
+    pub(in crate::rules) fn describe(&self) -> String {
+        format!("only {}", crate::rules::count(usize::try_from(self.count).unwrap_or(usize::MAX), "broker"))
+    }
+}
+
+/// How certain it is that there are no other brokers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(in crate::rules) enum Certainty {
+    /// Only the voters are known to be complete. Other machines may have more brokers.
+    Voters,
+    /// Every node is broker and controller, or a pod, and all voters are here.
+    Likely,
+    /// The user says so, or one Compose project has the whole cluster.
+    Sure,
+}
+
+/// Does its project have another broker, which lacks its quorum and so is in no cluster yet?
+fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
+    const FEW: usize = 64;
+    let Some(at) = cx.nodes(cx.cluster).find_map(|node| node.service) else { return false };
+    let mut others =
+        cx.model.nodes_of(at.project).take(FEW).filter(|node| cx.cluster_of(node) != Some(cx.at));
+    others.any(|node| {
+        node.is_broker()
+            && node.voters().is_none()
+            && node.settings.get("controller.quorum.bootstrap.servers").is_none()
+    })
+}
+
+/// Does one Compose project run the whole cluster, with a quorum that other machines do not reach?
+fn is_one_project(cx: &OneCluster<'_>) -> bool {
+    let mut projects = cx.nodes(cx.cluster).map(|n| n.service.map(|at| at.project));
+    let first = projects.next().flatten();
+    let is_inside = |host: &str| !host.contains(['.', ':']);
+    first.is_some()
+        && projects.all(|project| project == first)
+        && cx.listed().iter().all(|list| list.voters().all(|v| v.host().is_some_and(is_inside)))
+}

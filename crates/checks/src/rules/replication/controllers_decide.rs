@@ -1,0 +1,98 @@
+//! KL314, KL317: settings of brokers in whose place the dedicated controllers use their own.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::key_spelling::spelled;
+use crate::rules::numbers::{Number, number};
+use crate::rules::{OneCluster, Sink, join_names};
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+const FACTOR: &str = "default.replication.factor";
+const PARTITIONS: &str = "num.partitions";
+const IN_SYNC: &str = "min.insync.replicas";
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let nodes = || cx.nodes(cx.cluster);
+    let controllers: Vec<&Node> = nodes().filter(|n| n.is_controller()).collect();
+    let brokers: Vec<&Node> = nodes().filter(|n| n.is_broker()).collect();
+    if controllers.is_empty() || controllers.iter().any(|n| n.is_broker()) {
+        return;
+    }
+    let keys: &[&str] = if brokers.len() < 2 { &[PARTITIONS] } else { &[FACTOR, IN_SYNC, PARTITIONS] };
+    out.extend(keys.iter().filter_map(|key| lost(key, &brokers, &controllers)));
+}
+
+/// A number that brokers set to more than 1, while the controllers have a lower one.
+fn lost(key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Diagnostic> {
+    let wanted: Vec<(&Setting, i64)> =
+        brokers.iter().filter_map(|n| n.settings.get(key).zip(number(n, key).map(|n| n.value))).collect();
+    let (setting, value) = wanted.iter().copied().min_by_key(|w| w.1)?;
+    let own: Option<Vec<(&Node, Number<'_>)>> =
+        controllers.iter().map(|n| Some((*n, number(n, key)?))).collect();
+    let (controller, has) = own?.into_iter().min_by_key(|(_, n)| n.value)?;
+    if value <= has.value {
+        return None;
+    }
+    let name = spelled(controller, key);
+    let names = join_names(&controllers.iter().map(|n| n.name.as_str()).collect::<Vec<_>>());
+    let by_default = if has.setting.is_none() { " by default" } else { "" };
+    let (code, message, severity, help) = if key != IN_SYNC {
+        let (what, option) = if key == FACTOR {
+            ("a factor", "--replication-factor")
+        } else {
+            ("a number of partitions", "--partitions")
+        };
+        (
+            Code::KL314,
+            format!(
+                "the brokers set {key} to {value}, but on the controllers it is {}{by_default}",
+                has.value
+            ),
+            Severity::Info,
+            format!(
+                "If a client creates a topic without {what}, as kafka-topics does without {option}, the controllers' value \
+                 counts. Set {name} to {value} on {names} too."
+            ),
+        )
+    } else {
+        // `eligible.leader.replicas.version` is on for clusters that were formatted by 4.1 or later.
+        let new = VersionSet::since((4, 1, 0));
+        if !controllers.iter().all(|n| n.versions.within(new)) {
+            return None;
+        }
+        (
+            Code::KL317,
+            format!(
+                "the brokers' {key} of {value} is ignored: on the controllers it is {}{by_default}",
+                has.value
+            ),
+            Severity::Warning,
+            format!(
+                "In clusters that were created with Kafka 4.1 or later, the controllers' value counts. Writes with acks=all succeed with \
+                 {} in sync. Set {name} to {value} on {names}.",
+                if has.value == 1 {
+                    "a single replica".to_owned()
+                } else {
+                    format!("{} replicas", has.value)
+                }
+            ),
+        )
+    };
+    let mut finding = Diagnostic::at(code, setting.place(), message)
+        .label("only on the brokers")
+        .severity(severity)
+        .help(help)
+        .key(key);
+    for node in brokers.iter().filter(|n| n.settings.get(key).is_some()) {
+        finding = finding.node(&node.name);
+    }
+    for node in controllers {
+        finding = finding.node(&node.name);
+        finding = match node.settings.get(key) {
+            Some(setting) => finding.related_value(setting.place(), format!("the value of {}", node.name)),
+            None => finding.related(node.anchor, format!("{} does not set it", node.name)),
+        };
+    }
+    Some(finding)
+}

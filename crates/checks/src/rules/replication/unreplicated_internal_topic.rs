@@ -1,0 +1,68 @@
+//! KL313: a cluster of several brokers that keeps a single copy of Kafka's own topics.
+
+use super::transactions;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::key_spelling::spelled;
+use crate::rules::numbers::number;
+use crate::rules::{OneCluster, Sink, join_names};
+use knowledge::kafka::setting::{Origin, Setting};
+use model::Node;
+
+const TOPICS: [(&str, &str); 2] = [
+    (
+        "offsets.topic.replication.factor",
+        "The consumer groups whose offsets are on a broker stop when that broker is down, and lose their position if its disk is lost.",
+    ),
+    (
+        "transaction.state.log.replication.factor",
+        "Transactions stop when the broker that keeps their state is down.",
+    ),
+];
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
+    let copies = |node: &&Node| u64::from(cx.model.copies(node).unwrap_or(1));
+    let all: u64 = brokers.iter().map(copies).sum();
+    // Without a profile, fewer brokers may run, and then the factor is right.
+    let always: u64 =
+        brokers.iter().filter(|n| cx.service_of(n).is_none_or(|s| s.profiles.is_empty())).map(copies).sum();
+    if all < 3 || matches!(always, 1 | 2) {
+        return;
+    }
+    let with_one = |key: &str| -> Vec<(&Node, &Setting)> {
+        brokers.iter().filter_map(|n| Some((*n, number(n, key).filter(|n| n.value == 1)?.setting?))).collect()
+    };
+    let found: Vec<_> = TOPICS
+        .iter()
+        .map(|(key, effect)| (*key, *effect, with_one(key)))
+        .filter(|f| !f.2.is_empty())
+        .collect();
+    let Some((_, effect, nodes)) = found.first() else { return };
+    let Some((first, setting)) = nodes.first() else { return };
+    let keys: Vec<&str> = found.iter().map(|(key, ..)| *key).collect();
+    let names: Vec<String> = keys.iter().map(|key| spelled(first, key)).collect();
+    let verb = if keys.len() == 1 { "is" } else { "are" };
+    let message = format!("{} {verb} 1, although the cluster has {all} brokers", join_names(&keys));
+    let by = |setting: &Setting| {
+        if setting.origin == Origin::Image { "set to 1 by the image" } else { "only one copy" }
+    };
+    let mut finding = Diagnostic::at(Code::KL313, setting.place(), message)
+        .label(by(setting))
+        .help(format!(
+            "{effect} Set {} to 3 on every broker. Topics that already exist keep their factor: change it with kafka-reassign-partitions.",
+            join_names(&names)
+        ));
+    let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
+    if is_for_transactions && !cx.settings.production && transactions::user(cx).is_none() {
+        finding = finding.severity(Severity::Info);
+    }
+    for key in keys {
+        finding = finding.key(key);
+    }
+    for (node, setting) in found.iter().flat_map(|(.., nodes)| nodes) {
+        finding = finding
+            .node(&node.name)
+            .related_value(setting.place(), format!("{} on {}", by(setting), node.name));
+    }
+    out.push(finding);
+}

@@ -1,0 +1,53 @@
+//! KL721: a command gives rights to users, but no node checks any.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::{address, voter};
+use knowledge::script::Call;
+use model::Node;
+use reading::source::{Span, path};
+
+const KEY: &str = "authorizer.class.name";
+const OPTION: &str = "--allow-principal";
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let has_none = |node: &Node| node.is_kraft() && node.is_complete() && node.lookup(KEY).is_unset();
+    let Some((caller, asked, node)) = in_container(cx).or_else(|| in_script(cx)) else { return };
+    if !cx.nodes(cx.cluster).all(has_none) {
+        return;
+    }
+    let message = format!("{caller} creates ACLs, but the cluster has no authorizer");
+    let help = format!(
+        "The command fails, and every user may do everything. On every node, set {KEY} to \
+         org.apache.kafka.metadata.authorizer.StandardAuthorizer, and list the users of the nodes and of this command in super.users. \
+         On a listener without a login, that is User:ANONYMOUS."
+    );
+    let finding = Diagnostic::new(Code::KL721, asked, message).label("refuses the request");
+    out.push(finding.related(node.anchor, format!("{KEY} is not set")).help(help).node(&node.name).key(KEY));
+}
+
+/// Who runs the command, the address that it asks, and the node there.
+type Adding<'m> = (&'m str, Span, &'m Node);
+
+fn adds(call: &Call) -> bool {
+    !call.is_conditional && call.task.contains(OPTION)
+}
+
+fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
+    let mut adding = cx.connections().iter().filter(|c| c.call().is_some_and(adds));
+    adding.find_map(|c| Some((c.caller, c.asked.span(), c.answer()?.node)))
+}
+
+/// A script may be for any cluster, so it has to name a machine of this one.
+fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
+    let first =
+        cx.nodes(cx.cluster).find(|node| node.service.is_none() && cx.is_mentioned_near(node, &[OPTION]))?;
+    let mut scripts = cx.model.all_scripts.iter().filter(|file| cx.concerns(**file, first));
+    scripts.find_map(|file| {
+        let call = cx.script(*file).calls().into_iter().find(adds)?;
+        let servers = voter::bootstrap_servers(call.servers.slice());
+        let host = servers.first()?.address?.host.known().filter(|host| !address::is_loopback(host))?;
+        let node = cx.model.claimed_by(cx.cluster, &address::lower(host)).into_iter().next()?;
+        Some((path::file_name(cx.sources.name(*file)), call.servers.span(), node))
+    })
+}

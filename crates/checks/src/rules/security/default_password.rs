@@ -1,0 +1,62 @@
+//! KL709: passwords that everybody knows, from an image or an example.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::calls::{Call, Side};
+use crate::rules::{OneNode, Sink};
+use knowledge::image::Family;
+use model::Node;
+
+/// From the documentation of Kafka and its images, and common placeholders.
+const KNOWN: [&str; 14] = [
+    "admin",
+    "admin-secret",
+    "alice-secret",
+    "bitnami",
+    "broker-secret",
+    "change-me",
+    "changeit",
+    "changeme",
+    "kafka",
+    "kafka-secret",
+    "password",
+    "secret",
+    "test",
+    "your-password",
+];
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if node.is_plaintext() {
+        return;
+    }
+    for side in [Side::Controllers, Side::Brokers] {
+        let Some(call) = Call::of(side, node) else { continue };
+        let Some(login) =
+            call.mechanism().and_then(|(mechanism, _)| node.own_login(&call.listener, mechanism))
+        else {
+            continue;
+        };
+        if !login.password.as_deref().is_some_and(|p| KNOWN.contains(&p.to_ascii_lowercase().as_str())) {
+            continue;
+        }
+        let message =
+            format!("{} logs in at other nodes as {} with a well-known password", node.title(), login.user);
+        let label =
+            if is_images(node) { "the image's default, or one from an example" } else { "from an example" };
+        out.push(
+            Diagnostic::at(Code::KL709, login.place, message)
+                .label(label)
+                .severity(if cx.settings.production { Severity::Warning } else { Severity::Info })
+                .help(
+                    "Whoever reaches the listener can log in with the rights of a broker. Choose a password of your own, and set it on all \
+                     nodes.",
+                )
+                .key(login.key.unwrap_or("sasl.jaas.config")),
+        );
+        return;
+    }
+}
+
+fn is_images(node: &Node) -> bool {
+    node.image.family == Family::Bitnami
+}

@@ -1,0 +1,141 @@
+//! KL712, and KL232 and KL233 for mechanisms: a node logs in at another one that does not accept it.
+
+use super::majority::by_count;
+use crate::diagnostic::{Code, Diagnostic, Effect};
+use crate::rules::calls::{Call, Side};
+use crate::rules::{OneCluster, Sink, join_names};
+use model::{Answer, Login, Misfit, Refusal};
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut first = None;
+    for side in [Side::Controllers, Side::Brokers] {
+        let calls: Vec<&Call<'_>> =
+            cx.calls(side).iter().filter(|c| c.protocol.starts_with("SASL_")).collect();
+        let servers = calls.iter().filter(|c| c.is_answered());
+        let servers = by_count(servers, |c| {
+            let logins = c.node.settings.iter().filter(|s| s.key().contains("sasl."));
+            logins.map(|s| (s.key(), s.value.as_str())).collect::<Vec<_>>()
+        });
+        let found = servers.iter().find_map(|server| {
+            calls.iter().filter(|c| c.reaches(cx.model, server)).find_map(|call| refused(call, server))
+        });
+        // With one login for both sides, one finding is enough.
+        let Some(found) = found.filter(|f| first.replace(f.primary.span) != Some(f.primary.span)) else {
+            continue;
+        };
+        out.push(found);
+    }
+}
+
+fn refused(call: &Call<'_>, server: &Call<'_>) -> Option<Diagnostic> {
+    let (mechanism, by) = call.mechanism()?;
+    // The listener where the call arrives: the one with the same name, or else the only one for controllers.
+    let listeners = server.listeners()?;
+    let listener = match listeners.iter().find(|(name, _)| *name == call.listener) {
+        Some(found) => found,
+        None if call.side == Side::Controllers && listeners.len() == 1 => listeners.first()?,
+        None => return None,
+    };
+    if listener.1 != call.protocol {
+        return None;
+    }
+    if let Some(finding) = without_user(call, mechanism) {
+        return Some(finding);
+    }
+    let own = call.login();
+    let login = Login {
+        mechanism,
+        user: own.as_ref().map_or("", |l| l.user.as_str()),
+        password: own.as_ref().and_then(|l| l.password.as_deref()),
+    };
+    let Answer::Refused(Refusal { why, place, key }) = server.node.answer(&listener.0, &login) else {
+        return None;
+    };
+    let (node, other) = (call.node.title(), server.node.title());
+    let itself = call.node == server.node;
+    let at = match (call.side, itself) {
+        (_, true) => "its own controller".to_owned(),
+        (Side::Controllers, _) => format!("the controller {other}"),
+        (Side::Brokers, _) => format!("the broker {other}"),
+    };
+    let (effect, result) = match call.side {
+        Side::Controllers => (Effect::CannotJoin, "The node never registers or takes part in elections."),
+        Side::Brokers => {
+            (Effect::Misbehaves, "The brokers cannot fetch from each other, so nothing is replicated.")
+        }
+    };
+    let finding = match why {
+        // KL702 finds a node that has no login for the default mechanism.
+        Misfit::Mechanism(_) if itself && by.is_none() => return None,
+        Misfit::Mechanism(enabled) => {
+            let code = match call.side {
+                Side::Controllers => Code::KL233,
+                Side::Brokers => Code::KL232,
+            };
+            let message = format!(
+                "{node} logs in at {at} with {mechanism}, which only accepts {}",
+                join_names(&enabled)
+            );
+            let finding = match by {
+                Some(by) => {
+                    Diagnostic::at(code, by.place(), message).label("not enabled there").key(by.key())
+                }
+                None => Diagnostic::at(code, call.place, message)
+                    .label(format!("{mechanism} is the default"))
+                    .key(call.key),
+            };
+            finding.related_value(place, "the enabled mechanisms").help(format!(
+                "{result} Use the same mechanism on every node, and list it in sasl.enabled.mechanisms."
+            ))
+        }
+        Misfit::User | Misfit::Password => {
+            let own = own.as_ref()?;
+            let (message, advice) = match why {
+                Misfit::User => (
+                    format!("{node} logs in at {at} as {}, a user that does not exist there", own.user),
+                    format!("Add user_{}=\"…\" with the same password to the login module there.", own.user),
+                ),
+                _ => (
+                    format!(
+                        "{node} logs in at {at} as {}, but that user has another password there",
+                        own.user
+                    ),
+                    match (server.node.has_bitnami_users(&listener.0), call.side) {
+                        (true, Side::Controllers) => {
+                            "Give KAFKA_CONTROLLER_PASSWORD the same value on every node.".to_owned()
+                        }
+                        (true, Side::Brokers) => {
+                            "Give KAFKA_INTER_BROKER_PASSWORD the same value on every broker.".to_owned()
+                        }
+                        (false, _) => format!("The password must be the same as in user_{} there.", own.user),
+                    },
+                ),
+            };
+            Diagnostic::at(Code::KL712, own.place, message)
+                .label("the login of this node")
+                .related_value(place, format!("the users of {other}"))
+                .help(format!("{result} {advice}"))
+                .key(own.key.unwrap_or("sasl.jaas.config"))
+                .key(key.unwrap_or("sasl.jaas.config"))
+        }
+    };
+    Some(finding.effect(effect, None).node(&call.node.name).node(&server.node.name))
+}
+
+/// A module that only lists the users of others.
+fn without_user(call: &Call<'_>, mechanism: &str) -> Option<Diagnostic> {
+    let node = call.node;
+    let module = node.module(&call.listener, mechanism).filter(|_| node.is_complete())?;
+    let is_elsewhere = node.settings.iter().any(|s| s.key().ends_with("callback.handler.class"))
+        || module.key.is_none() && node.jaas.as_ref()?.section(&call.listener)?.entries.len() > 1;
+    let option = module.entry.lacks().filter(|_| !is_elsewhere)?;
+    let message = format!(
+        "{} logs in at other nodes on {}, but its login module there has no {option}",
+        node.title(),
+        call.listener
+    );
+    let help = "Options that begin with user_ only say who may log in here. Add the options username and password for the node itself.";
+    let finding = Diagnostic::at(Code::KL712, module.place, message).label("incomplete").help(help);
+    let effect = if call.side == Side::Controllers { Effect::CannotJoin } else { Effect::Misbehaves };
+    Some(finding.effect(effect, None).node(&node.name).key(module.key.unwrap_or("sasl.jaas.config")))
+}

@@ -1,0 +1,201 @@
+//! KL711: nodes with an authorizer that does not let the other nodes of the cluster in.
+//!
+//! Source: `ControllerApis`, `KafkaApis`, `StandardAuthorizer`, `DefaultKafkaPrincipalBuilder`, and booted clusters of 3.6.2 and 4.3.1.
+
+use super::authorizer::standard_authorizer;
+use super::invalid_super_users::{commas, joined_users};
+use super::majority::by_count;
+use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::calls::{Call, Side};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::{placeholder, principal};
+use model::{Lookup, Node};
+
+const SUPER: &str = "super.users";
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    if !cx.nodes(cx.cluster).any(|n| standard_authorizer(n).is_some()) {
+        return;
+    }
+    let mut reported: Vec<String> = Vec::new();
+    for side in [Side::Controllers, Side::Brokers] {
+        let calls = cx.calls(side);
+        let guarded = calls
+            .iter()
+            .filter(|c| c.is_answered() && shows_rights(cx, c.node))
+            .filter_map(|c| Some((c, at_start(c.node)?)));
+        let guarded =
+            guarded.filter(|(c, guard)| !guard.is_open || side == Side::Controllers && needs_votes(c.node));
+        for (server, guard) in
+            by_count(guarded, |(_, guard)| (guard.is_open, guard.users.map(|s| s.value.as_str())))
+        {
+            let is_early = |call: &Call<'_>| call.node.is_controller() && call.node != server.node;
+            // Voters whose files are not here have no login either.
+            let is_anonymous =
+                side == Side::Controllers && server.protocol == "PLAINTEXT" && needs_votes(server.node);
+            let found = calls
+                .iter()
+                .filter(|c| (!guard.is_open || is_early(c)) && c.reaches(cx.model, server))
+                .chain(is_anonymous.then_some(server))
+                .find_map(|call| {
+                    let user = user_of(call, server.node)?;
+                    (!guard.lets_in(&user) && !reported.contains(&user)).then_some((call, user))
+                });
+            if let Some((call, user)) = found {
+                let found = finding(call, server, &guard, &user);
+                let found = cause(&found, server.node, &guard, &user).unwrap_or(found);
+                out.push(if server.node.is_complete() { found } else { found.severity(Severity::Warning) });
+                reported.push(user);
+            }
+        }
+    }
+}
+
+/// A template or a pod may get more settings, but hardly these, unless some file has them.
+fn shows_rights(cx: &OneCluster<'_>, node: &Node) -> bool {
+    let is_unseen = |key: &str| {
+        node.settings.get(key).is_none()
+            && cx.is_mentioned_near(node, &[key, &key.to_uppercase().replace('.', "_")])
+    };
+    node.is_complete()
+        || node.settings.get(SUPER).is_some()
+            && !(cx.model.is_pod(node) && cx.is_mentioned(&["patches"]))
+            && ![
+                "allow.everyone.if.no.acl.found",
+                "principal.builder.class",
+                "ssl.client.auth",
+                "ssl.principal.mapping.rules",
+            ]
+            .into_iter()
+            .any(is_unseen)
+}
+
+/// An authorizer with its super users.
+pub(super) struct Guard<'n> {
+    pub(super) authorizer: &'n Setting,
+    pub(super) users: Option<&'n Setting>,
+    /// Once it has read the ACLs, it may let everybody in.
+    is_open: bool,
+}
+
+/// A user in a certificate that is not here. Without mapping rules, its name is the whole subject.
+const SUBJECT: &str = "CN=…";
+
+impl Guard<'_> {
+    pub(super) fn lets_in(&self, name: &str) -> bool {
+        self.users.is_some_and(|users| match name {
+            SUBJECT => users.value.as_str().contains('='),
+            _ => principal::is_among(name, &users.value),
+        })
+    }
+}
+
+/// The authorizer of a node. `None` if it may let everybody in.
+pub(super) fn guard(node: &Node) -> Option<Guard<'_>> {
+    at_start(node).filter(|guard| !guard.is_open && node.is_complete())
+}
+
+/// Does a controller need other voters before it can read the ACLs?
+fn needs_votes(node: &Node) -> bool {
+    node.voters().is_some_and(|(_, voters)| voters.iter().nth(1).is_some())
+}
+
+/// The authorizer of a node until it has read the ACLs, when it lets in only super users.
+fn at_start(node: &Node) -> Option<Guard<'_>> {
+    let authorizer = standard_authorizer(node)?;
+    let is_open = match node.lookup("allow.everyone.if.no.acl.found") {
+        Lookup::Set(setting) => setting.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true")),
+        _ => false,
+    };
+    if node.settings.iter().any(|s| s.key().ends_with("principal.builder.class")) {
+        return None;
+    }
+    let users = node.settings.get(SUPER);
+    let is_known = users
+        .is_none_or(|s| s.value.known().is_some_and(|v| !v.contains("${") && !placeholder::is_blanked(v)));
+    is_known.then_some(Guard { authorizer, users, is_open })
+}
+
+/// The user that `server` sees when the call arrives.
+pub(super) fn user_of(call: &Call<'_>, server: &Node) -> Option<String> {
+    match call.protocol {
+        "PLAINTEXT" => Some("ANONYMOUS".to_owned()),
+        // With client certificates, the user is in the certificate.
+        "SSL" => {
+            let mut asks = server.settings.iter().filter(|s| s.key().ends_with("ssl.client.auth")).peekable();
+            if asks.peek().is_none() {
+                return Some("ANONYMOUS".to_owned());
+            }
+            let is_mapped = server.settings.iter().any(|s| s.key().ends_with("ssl.principal.mapping.rules"));
+            let is_required = server.settings.get("ssl.client.auth").is_some()
+                && asks.all(|s| s.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("required")));
+            (is_required && !is_mapped).then(|| SUBJECT.to_owned())
+        }
+        _ => call.login().map(|login| login.user),
+    }
+}
+
+/// KL705 with the weight of `refused`, if only a comma keeps `user` from being a super user.
+fn cause(refused: &Diagnostic, server: &Node, guard: &Guard<'_>, user: &str) -> Option<Diagnostic> {
+    let has_user =
+        |entry: &str| joined_users(entry).nth(1).is_some() && joined_users(entry).any(|name| name == user);
+    let entry = principal::entries(&guard.users?.value).find(|entry| has_user(entry.as_str()))?;
+    Some(commas(server, entry).node(&server.name).severity(refused.severity).effect(refused.effect, None).help(format!(
+        "None of them is a super user, so the nodes themselves, which connect as User:{user}, are locked out. Separate the entries with \
+         semicolons on every node: User:admin;User:broker."
+    )))
+}
+
+fn finding(call: &Call<'_>, server: &Call<'_>, guard: &Guard<'_>, user: &str) -> Diagnostic {
+    let who = match call.node == server.node {
+        true if guard.is_open || !server.node.is_broker() => "another voter".to_owned(),
+        true => "its own broker".to_owned(),
+        false => call.node.title(),
+    };
+    let message = format!(
+        "{} does not authorize {who}, which connects as User:{user} and is not a super user",
+        server.node.title()
+    );
+    let place = guard.users.map_or(guard.authorizer.place(), Setting::place);
+    let mut finding = Diagnostic::at(Code::KL711, place, message)
+        .label(if guard.users.is_some() { "lacks the nodes' own user" } else { "super.users is not set" })
+        .related_value(guard.authorizer.place(), "turns on authorization");
+    finding = match call.login() {
+        Some(login) => finding.related_value(login.place, "the user with which it logs in"),
+        None if user == SUBJECT => {
+            finding.related_value(call.place, "the user is the subject of its certificate")
+        }
+        None => finding
+            .related_value(call.place, format!("{} has no login, so the user is ANONYMOUS", call.protocol)),
+    };
+    let result = match call.side {
+        Side::Controllers if guard.is_open => {
+            "The controllers never elect a leader, because allow.everyone.if.no.acl.found only counts once they have one."
+        }
+        Side::Controllers => "The controllers refuse its requests, and it shuts down or never registers.",
+        Side::Brokers => {
+            finding = finding.severity(Severity::Warning).effect(Effect::Misbehaves, None);
+            "Unless an ACL allows it, brokers cannot fetch from each other, and nothing is replicated."
+        }
+    };
+    let advice = match guard.users {
+        Some(_) => format!("Add ;User:{user} to super.users"),
+        None => format!("Set super.users=User:{user}"),
+    };
+    let caution = match user {
+        "ANONYMOUS" => {
+            " This also gives all rights to clients without a login, so SASL between the nodes is safer."
+        }
+        SUBJECT => {
+            " Without ssl.principal.mapping.rules, this is the whole subject of a node's certificate: User:CN=kafka-1,O=Example."
+        }
+        _ => "",
+    };
+    finding
+        .help(format!("{result} {advice} on every node.{caution}"))
+        .node(&server.node.name)
+        .node(&call.node.name)
+        .key(guard.users.map_or(guard.authorizer.key(), Setting::key))
+        .key(SUPER)
+}

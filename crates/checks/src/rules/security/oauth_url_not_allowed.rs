@@ -1,0 +1,103 @@
+//! KL714: an OAuth address that Kafka 4 does not ask, because a system property does not allow it.
+//!
+//! Source: `ConfigurationUtils.throwIfURLIsNotAllowed` (4.0 and later); in 3.9 every address is allowed unless the property is set.
+//! `DefaultJwtValidator.configure` (4.1.0 to 4.1.2).
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::containers::jvm;
+use crate::rules::{OneNode, Sink, WholeRun, refusal};
+use knowledge::image;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+
+const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
+const VALIDATOR: &str = "sasl.oauthbearer.jwt.validator.class";
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let is_new = !node.versions.is_empty() && node.versions.within(VersionSet::since((4, 0, 0)));
+    if !is_new {
+        return;
+    }
+    // Without this handler, the broker checks tokens by itself.
+    let asks = node
+        .settings
+        .iter()
+        .any(|s| s.value.as_str().trim().ends_with(".OAuthBearerValidatorCallbackHandler"));
+    let url = node.settings.iter().find(|s| {
+        s.key().ends_with("sasl.oauthbearer.jwks.endpoint.url")
+            && s.value.known().is_some_and(|v| v.trim().starts_with("http"))
+    });
+    let Some(setting) = url.filter(|_| asks) else { return };
+    let address = setting.value.as_str().trim();
+    // Otherwise, the property may be set where no file shows it.
+    let Some(variables) = jvm::all_options(cx) else { return };
+    let set = variables.iter().find_map(|value| {
+        let options = value.known();
+        if options.is_none() {
+            return Some((value, String::new()));
+        }
+        let option = jvm::options(value).find_map(|o| jvm::after(o, &format!("-D{PROPERTY}=")));
+        option.map(|o| (value, o.as_str().trim_matches(['"', '\'']).to_owned()))
+    });
+    // An unknown part may allow it.
+    if set
+        .as_ref()
+        .is_some_and(|(_, allowed)| allowed.is_empty() || allowed.split(',').any(|a| a.trim() == address))
+    {
+        return;
+    }
+    let is_chosen =
+        |s: &Setting| s.key().ends_with(VALIDATOR) && !s.value.as_str().contains(".DefaultJwtValidator");
+    let careless = match node.settings.iter().any(is_chosen) {
+        true => VersionSet::NONE,
+        false => VersionSet::minor(4, 1).and(VersionSet::before((4, 1, 2))),
+    };
+    let finding = Diagnostic::at(
+        Code::KL714,
+        setting.place(),
+        format!("{} may not ask {address} for keys, because {PROPERTY} does not allow it", node.title()),
+    )
+    .label("not an allowed address")
+    .help(format!(
+        "From 4.0 on, Kafka only asks the addresses in this system property, and does not start without it. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"
+    ))
+    .key(setting.key());
+    let mut finding = match set {
+        Some((value, _)) => finding.related_text(value, "allows other addresses"),
+        None => finding,
+    };
+    if !node.versions.within(careless) {
+        return out.extend(refusal(node, node.versions.without(careless), RefusedBy::Broker, finding));
+    }
+    finding.message =
+        format!("{} starts, but never asks {address} for keys, so it accepts forged tokens", node.title());
+    out.push(finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(format!(
+        "Kafka 4.1.0 and 4.1.1 do not check the signatures of tokens by default, so upgrade to 4.1.2 or later. Those only start if the \
+         address is allowed. Add it to KAFKA_OPTS first: -D{PROPERTY}={address}"
+    )));
+}
+
+/// A tool in an image of Kafka 4 that asks for a token.
+pub(in crate::rules) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.tools.iter().filter_map(|tool| {
+        let setting = tool.file()?.get("sasl.oauthbearer.token.endpoint.url")?;
+        let address = setting.value.known().map(str::trim).filter(|address| address.starts_with("http"))?;
+        let service = cx.model.service(tool.service()?).filter(|s| s.build.is_none() && s.environment_incomplete.is_none())?;
+        let image = image::recognise(service.image.as_ref()?, &cx.settings.images);
+        let handler = tool.file()?.get("sasl.login.callback.handler.class")?;
+        let is_unknown = |name: &&str| service.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().is_none_or(|v| v.known().is_none()));
+        let is_refused = image.family.is_kafka()
+            && image.versions.within(VersionSet::since((4, 0, 0)))
+            && handler.value.as_str().trim().starts_with("org.apache.kafka.")
+            && !jvm::VARIABLES.iter().any(is_unknown)
+            && !cx.is_mentioned_with(service.file, &[PROPERTY]);
+        is_refused.then(|| {
+            let message = format!("{} may not ask {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
+            Diagnostic::at(Code::KL714, setting.place(), message)
+                .label("not an allowed address")
+                .help(format!("From 4.0 on, Kafka's tools only ask the addresses in this system property. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"))
+                .key(setting.key())
+        })
+    }));
+}

@@ -1,0 +1,61 @@
+//! KL731: SCRAM in a release that cannot store its users without ZooKeeper.
+//!
+//! Source: KIP-900; `kafka-storage format --add-scram` and `ScramImage` exist since 3.5.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy};
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::kafka::list;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+const HELP: &str = "Before 3.5, a cluster in KRaft mode knows no SCRAM users, so every such login fails. Upgrade Kafka, or use PLAIN with TLS.";
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if !node.versions.within(VersionSet::before((3, 5, 0))) {
+        return;
+    }
+    let has_own_users = node.settings.iter().any(|s| s.key().ends_with("sasl.server.callback.handler.class"));
+    let between = ["sasl.mechanism.inter.broker.protocol", "sasl.mechanism.controller.protocol"];
+    let uses = |key: &str| {
+        node.settings.get(key).filter(|s| s.value.as_str().trim().to_uppercase().starts_with("SCRAM-"))
+    };
+    if !node.is_kraft() || has_own_users {
+        return;
+    }
+    let Some(setting) = between.into_iter().find_map(uses) else { return out.extend(for_clients(node)) };
+    let mechanism = setting.value.as_str().trim();
+    let finding = Diagnostic::at(
+        Code::KL731,
+        setting.place(),
+        format!(
+            "{} logs in with {mechanism}, which needs Kafka 3.5 or later without ZooKeeper",
+            node.title()
+        ),
+    )
+    .label("no users can be stored")
+    .help(HELP)
+    .key(setting.key());
+    out.extend(
+        refusal(node, VersionSet::before((3, 5, 0)), RefusedBy::Broker, finding)
+            .map(|f| f.effect(Effect::CannotJoin, None)),
+    );
+}
+
+/// Clients have no other mechanism than SCRAM.
+fn for_clients(node: &Node) -> Option<Diagnostic> {
+    let setting = node.settings.get("sasl.enabled.mechanisms")?;
+    let mut mechanisms = list::filled(setting.value.slice()).peekable();
+    let is_all =
+        mechanisms.peek().is_some() && mechanisms.all(|mechanism| mechanism.as_str().starts_with("SCRAM-"));
+    let has_own = node.settings.iter().any(|s| s.key().ends_with(".sasl.enabled.mechanisms"));
+    let is_sasl = |name: &str| node.protocol_of(name).is_some_and(|protocol| protocol.starts_with("SASL_"));
+    if !is_all || has_own || !node.broker_listeners()?.iter().any(|listener| is_sasl(listener.name)) {
+        return None;
+    }
+    let message =
+        format!("{} only accepts SCRAM, which needs Kafka 3.5 or later without ZooKeeper", node.title());
+    let finding =
+        Diagnostic::at(Code::KL731, setting.place(), message).label("no users can be stored").help(HELP);
+    Some(finding.key(setting.key()).effect(Effect::Misbehaves, None))
+}

@@ -1,0 +1,120 @@
+//! KL710: nodes that log in to each other with SCRAM, although nothing creates their user.
+//!
+//! Source: KIP-900. The users are in the cluster's metadata, so those of the nodes must exist before the first start.
+
+use super::scram_users;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::calls::{Call, Side};
+use crate::rules::{OneCluster, Sink};
+use knowledge::image::Family;
+use knowledge::kafka::placeholder;
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    for side in [Side::Controllers, Side::Brokers] {
+        let several = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() > 1;
+        let calls = cx.calls(side).iter();
+        let found = calls.filter(|_| side == Side::Controllers || several).find_map(|call| {
+            let (mechanism, by) = call.mechanism().filter(|(m, _)| m.starts_with("SCRAM-"))?;
+            Some((call, mechanism, by?))
+        });
+        let Some((call, mechanism, by)) = found else { continue };
+        let formats = call.node.formats.iter().chain(&cx.cluster.formats);
+        let place = match formats.clone().next() {
+            Some(format) if formats.clone().all(|f| f.add_scram.is_empty() && !f.open) => format.span,
+            None if formats_itself(call.node) => call.node.anchor,
+            _ => continue,
+        };
+        if creates_users(cx) {
+            continue;
+        }
+        let user = call.login().map(|l| format!(" {}", l.user));
+        let message = format!(
+            "{} logs in at other nodes with {mechanism}, but nothing creates its user{}",
+            call.node.title(),
+            user.as_deref().unwrap_or_default()
+        );
+        out.push(
+            Diagnostic::at(Code::KL710, by.place(), message)
+                .label("the users are in the cluster's metadata")
+                .related(place, "formats the directory without --add-scram")
+                .help(format!(
+                    "The nodes cannot log in to each other at the first start. Format all of them with --add-scram \
+                     '{mechanism}=[name=USER,password=PASSWORD]', or use PLAIN with TLS between the nodes."
+                ))
+                .node(&call.node.name)
+                .key(by.key()),
+        );
+        return;
+    }
+}
+
+/// The format commands create users, but not the one with which a node logs in.
+pub(in crate::rules) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
+    if cx.model.scram_users.is_empty() {
+        return;
+    }
+    let several = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() > 1;
+    let to_brokers = cx.calls(Side::Brokers).iter().filter(|_| several);
+    out.extend(cx.calls(Side::Controllers).iter().chain(to_brokers).find_map(|call| refused(cx, call)));
+}
+
+fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Diagnostic> {
+    // Bitnami's image creates users itself.
+    let (mechanism, _) = call
+        .mechanism()
+        .filter(|(m, _)| m.starts_with("SCRAM-") && call.node.image.family != Family::Bitnami)?;
+    let login = call.login().filter(|login| !placeholder::is_in(&login.user))?;
+    let formats = || call.node.formats.iter().chain(&cx.cluster.formats);
+    let format = formats()
+        .find(|format| !format.add_scram.is_empty())
+        .filter(|_| formats().all(|format| !format.open))?;
+    let (user, node) = (login.user.as_str(), call.node.title());
+    let (message, command, label, advice) = match scram_users::difference(
+        cx,
+        user,
+        mechanism,
+        login.password.as_deref(),
+    ) {
+        Some((command, difference)) => {
+            let (fault, advice) = difference.words(mechanism);
+            (
+                format!("{node} logs in to other nodes as `{user}`, but that user is created {fault}"),
+                command,
+                "creates the user",
+                advice.to_owned(),
+            )
+        }
+        // A file that is no script may create it, too.
+        None if scram_users::creating(cx, user).next().is_some()
+            || cx.mentions(&[&format!("[name={user},"), "entity-type users"]) =>
+        {
+            return None;
+        }
+        None => (
+            format!(
+                "{node} logs in to other nodes as `{user}`, but nothing creates that user for {mechanism}"
+            ),
+            format.span,
+            "only creates other users",
+            format!(
+                "Add --add-scram '{mechanism}=[name={user},password=…]' with its password to the format commands. Formatted storage ignores it: there, create the user with kafka-configs."
+            ),
+        ),
+    };
+    let finding = Diagnostic::at(Code::KL710, login.place, message)
+        .label("the login of the node")
+        .related(command, label)
+        .help(format!("The nodes cannot log in to each other at the first start. {advice}"));
+    Some(finding.node(&call.node.name).key(login.key.unwrap_or("sasl.jaas.config")))
+}
+
+/// Does the image format the directory, without any users?
+fn formats_itself(node: &Node) -> bool {
+    node.image.family.formats_plainly() && node.entry.is_some()
+}
+
+/// Does any file create users, such as with `kafka-configs --add-config 'SCRAM-SHA-512=[password=…]'`?
+fn creates_users(cx: &OneCluster<'_>) -> bool {
+    cx.mentions(&["SCRAM-SHA-256=[", "SCRAM-SHA-512=["])
+}

@@ -1,0 +1,90 @@
+//! KL705, KL719: users without the rights that they are meant to have, in a cluster that Strimzi runs.
+//!
+//! Source: Strimzi's documentation, "Authorization": it applies to all listeners.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::containers::may_be_patched;
+use crate::rules::{Sink, WholeRun};
+use model::{Operated, OperatedListener};
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for operated in &cx.model.operated {
+        let kind = operated.authorization.as_ref().filter(|kind| kind.as_str() == "simple");
+        let (Some(kind), Some(listeners)) = (kind, operated.listeners.as_deref()) else { continue };
+        let found = [without_certificates(operated, listeners), anonymous(cx, operated, listeners, kind)];
+        for mut finding in found.into_iter().flatten().filter(|_| !may_be_patched(cx)) {
+            if let Some(node) = cx.model.node(operated.node) {
+                cx.about(node, &mut finding);
+            }
+            out.push(finding);
+        }
+    }
+}
+
+/// All super users have the names of certificates, but users log in with SCRAM.
+fn without_certificates(operated: &Operated, listeners: &[OperatedListener]) -> Option<Diagnostic> {
+    let mut logins = listeners.iter().filter_map(|listener| listener.authentication.as_ref());
+    let login = logins.clone().next().filter(|_| logins.all(|kind| kind.as_str() == "scram-sha-512"))?;
+    let user = operated
+        .super_users
+        .first()
+        .filter(|_| operated.super_users.iter().all(|user| user.as_str().starts_with("CN=")))?;
+    let name = user.known()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
+    let message = format!(
+        "the super user CN={name} is the name of a certificate, but no listener of {} asks for one",
+        operated.name.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL705, user.slice(), message)
+            .label("nobody has this name")
+            .related_text(login, "users log in with a password")
+            .help(format!(
+                "This user has no special rights. With SCRAM, the name has no prefix: write {name}."
+            ))
+            .key("super.users"),
+    )
+}
+
+/// A program asks a listener without authentication, where it may do nothing.
+fn anonymous(
+    cx: &WholeRun<'_>,
+    operated: &Operated,
+    listeners: &[OperatedListener],
+    kind: &Text,
+) -> Option<Diagnostic> {
+    let mut clients = cx.model.operated_clients.iter().filter(|client| {
+        // KL803 reports those that try to log in.
+        client.is_bootstrap
+            && operated.is_at(client.address.as_str())
+            && client.resource.as_ref().is_none_or(|own| own.authentication.is_none())
+    });
+    let (client, listener) = clients.find_map(|client| {
+        let listener = listeners
+            .iter()
+            .find(|l| l.number == client.port && l.is_internal() && l.authentication.is_none())?;
+        Some((client, listener))
+    })?;
+    // Another environment may have a cluster with this name.
+    let is_only =
+        cx.model.operated.iter().filter(|other| other.name.as_str() == operated.name.as_str()).count() == 1;
+    if !is_only || cx.is_mentioned(&["ANONYMOUS", "allow.everyone.if.no.acl.found"]) {
+        return None;
+    }
+    let message = format!(
+        "programs at port {} of {} are the user ANONYMOUS, who has no rights",
+        client.port, client.cluster
+    );
+    Some(
+        Diagnostic::at(Code::KL719, client.address.slice(), message)
+            .severity(Severity::Warning)
+            .label("does not log in here")
+            .related_text(&listener.port, "a listener without authentication")
+            .related_text(kind, "applies to all listeners")
+            .help(
+                "The brokers deny every request (TopicAuthorizationException). Use a listener with authentication, and give the program \
+                 a KafkaUser with ACLs.",
+            )
+            .key("authorization"),
+    )
+}

@@ -1,0 +1,86 @@
+//! KL719: a client whose user may do nothing, because an authorizer is on and no file gives it any rights.
+//!
+//! Source: `StandardAuthorizer`: without an ACL, only super users may use a resource.
+
+use super::node_not_authorized::{Guard, guard};
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneCluster, Sink};
+use model::Node;
+use model::connections::Connection;
+use reading::hash::HashSet;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    /// Signs of a file that creates ACLs.
+    const ACLS: [&str; 6] =
+        ["kafka-acls", "allow-principal", "AclCommand", "kafka_acl", "AclBinding", "createAcls"];
+    let mut seen = HashSet::default();
+    let found = cx.connections().iter().filter_map(|c| finding(cx, c));
+    let found: Vec<Diagnostic> = found.filter(|d| seen.insert(d.message.clone())).collect();
+    if !found.is_empty() && !cx.mentions(&ACLS) {
+        out.extend(found);
+    }
+    out.extend(cx.nodes(cx.cluster).find_map(|node| without_certificates(cx, node)));
+}
+
+/// Users are named after their certificates, but a listener with TLS asks for none.
+fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "ssl.client.auth";
+    let guard = guard(node).filter(|guard| !guard.lets_in("ANONYMOUS"))?;
+    let users = guard.users.filter(|users| users.value.as_str().contains("CN="))?;
+    let asks_none = |name: &str| {
+        let setting = node
+            .settings
+            .get(&format!("listener.name.{}.{KEY}", name.to_lowercase()))
+            .or_else(|| node.settings.get(KEY));
+        node.protocol_of(name) == Some("SSL")
+            && setting.is_none_or(|s| s.value.known().map(str::trim) == Some("none"))
+    };
+    let listener = node.broker_listeners()?.into_iter().find(|listener| asks_none(listener.name))?;
+    let message = format!(
+        "every client is User:ANONYMOUS at the listener {} of {}, which asks for no certificate",
+        listener.name,
+        node.title()
+    );
+    (!cx.is_mentioned_near(node, &["User:ANONYMOUS", "User:*"])).then(|| {
+        Diagnostic::at(Code::KL719, listener.entry, message)
+            .label(format!("{KEY} is none"))
+            .related_value(users.place(), "users are named after their certificates")
+            .help(format!("Rights of other users do not count there, so requests fail with TopicAuthorizationException. Set {KEY} to required."))
+            .node(&node.name)
+            .key(KEY)
+    })
+}
+
+fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
+    let answer = connection.answer()?;
+    let guard: Guard<'_> = guard(answer.node)?;
+    let protocol = answer.node.protocol_of(answer.listener.name)?;
+    let own = connection.credentials(cx.model, cx.cluster);
+    let (user, setting) = match protocol {
+        "PLAINTEXT" => ("ANONYMOUS", None),
+        "SASL_PLAINTEXT" | "SASL_SSL" => (own.user.known()?, own.user.setting()),
+        _ => return None,
+    };
+    if guard.lets_in(user) {
+        return None;
+    }
+    let name = connection.caller;
+    let message = format!("{name} connects as User:{user}, which has no rights: nothing here gives it any");
+    let place = setting.map_or(connection.asked, |s| s.place());
+    let mut finding = Diagnostic::at(Code::KL719, place, message)
+        .label(if setting.is_some() { "its user" } else { "a listener without a login" })
+        .related_value(guard.authorizer.place(), "turns on authorization");
+    if let Some(users) = guard.users {
+        finding = finding.related_value(users.place(), "the users who may do everything");
+    }
+    Some(
+        finding
+            .help(format!(
+                "Requests fail with TopicAuthorizationException or GroupAuthorizationException, unless ACLs exist already. Create them with \
+                 `kafka-acls.sh --add --allow-principal User:{user}`, for the topics and the consumer group. For a test, add User:{user} to \
+                 super.users."
+            ))
+            .node(&answer.node.name)
+            .key(setting.map_or(connection.key, |s| s.key())),
+    )
+}

@@ -1,0 +1,65 @@
+//! KL406: a producer's batch that is larger than its request, its buffer or the brokers' limit.
+
+use super::client_limits::{clients, written};
+use super::limits::{brokers, smallest, topic_limits};
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::setting::Setting;
+use model::ClientKind;
+
+/// Kafka's own defaults (`ProducerConfig`), the same in every release.
+const BATCH: i64 = 16_384;
+const REQUEST: i64 = 1_048_576;
+const BUFFER: i64 = 33_554_432;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let brokers = brokers(cx, cluster);
+    for producer in clients(cx, cluster, ClientKind::Producer) {
+        let batch = written(&producer, "batch.size");
+        let bytes = batch.map_or(BATCH, |b| b.0);
+        for (key, default) in [("max.request.size", REQUEST), ("buffer.memory", BUFFER)] {
+            let cap = written(&producer, key);
+            let limit = cap.map_or(default, |c| c.0);
+            let Some(setting) = batch.map(|b| b.1).or(cap.map(|c| c.1)).filter(|_| bytes > limit) else {
+                continue;
+            };
+            let mut f = finding(setting, producer.name, bytes, limit, key);
+            // Only the default batch size exceeds the limit.
+            if batch.is_none() {
+                f = f.severity(Severity::Info);
+            }
+            if let (Some(_), Some((_, other))) = (batch, cap) {
+                f = f.related_value(other.value.slice().trim(), "the lower limit");
+            }
+            out.push(f);
+        }
+        let topics = topic_limits(cx, cluster);
+        let (Some((_, setting)), Some((node, l))) = (batch, smallest(&brokers, "message.max.bytes")) else {
+            continue;
+        };
+        let limit = topics.iter().map(|t| t.1).chain([l.bytes]).max().unwrap_or(l.bytes);
+        if bytes > limit {
+            let mut f = finding(setting, producer.name, bytes, limit, "message.max.bytes").node(&node.name);
+            if let Some(s) = l.setting {
+                f = f.related_value(s.value.slice().trim(), format!("the limit of {}", node.name));
+            }
+            out.push(f);
+        }
+    }
+}
+
+fn finding(setting: &Setting, producer: &str, bytes: i64, limit: i64, key: &str) -> Diagnostic {
+    Diagnostic::at(
+        Code::KL406,
+        setting.value.slice().trim(),
+        format!("batches of {producer} can reach {bytes} bytes, but {key} is only {limit}"),
+    )
+    .label("more than can be sent")
+    .help(
+        "A full batch does not go through: newer producers split it, older ones give up and lose it (Expiring … record(s)). Keep \
+         batch.size below max.request.size, buffer.memory and the brokers' message.max.bytes.",
+    )
+    .key("batch.size")
+    .key(key)
+}

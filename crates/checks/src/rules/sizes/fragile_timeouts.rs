@@ -1,0 +1,106 @@
+//! KL405: timeouts that Kafka accepts, but with which nodes or clients are thrown out again and again.
+
+use super::client_limits::{clients, written};
+use super::limits::brokers;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::numbers::{Number, number};
+use crate::rules::{OneCluster, Sink};
+use model::{ClientKind, Node};
+
+const BEAT: &str = "broker.heartbeat.interval.ms";
+const SESSION: &str = "broker.session.timeout.ms";
+const LEAST: &str = "group.min.session.timeout.ms";
+const MOST: &str = "group.max.session.timeout.ms";
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    // The controllers decide when a broker is gone.
+    let controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
+    let session = controllers.filter_map(|n| Some((n, number(n, SESSION)?))).min_by_key(|(_, l)| l.value);
+    for node in brokers(cx, cx.cluster) {
+        if let Some((controller, session)) = session {
+            out.extend(heartbeat(node, controller, session));
+        }
+        out.extend(no_session(node));
+    }
+    out.extend(cx.nodes(cx.cluster).filter_map(short_fetch));
+    out.extend(clients(cx, cx.cluster, ClientKind::Consumer).filter_map(|consumer| {
+        let ((beat, setting), (session, other)) =
+            (written(&consumer, "heartbeat.interval.ms")?, written(&consumer, "session.timeout.ms")?);
+        // Not less than the session is refused (KL804).
+        (beat < session && beat.saturating_mul(2) > session).then(|| {
+            let message = format!("{} sends a heartbeat every {beat} ms, but its session ends after {session} ms", consumer.name);
+            Diagnostic::at(Code::KL405, setting.place(), message)
+                .label("more than half of the session")
+                .related_value(other.place(), "the session")
+                .help(
+                    "A single late heartbeat removes the consumer from its group, and the whole group rebalances. Set heartbeat.interval.ms to a \
+                     third of session.timeout.ms or less.",
+                )
+                .key("heartbeat.interval.ms")
+                .key("session.timeout.ms")
+        })
+    }));
+}
+
+fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Diagnostic> {
+    let beat = number(node, BEAT)?;
+    let setting =
+        beat.setting.or(session.setting).filter(|_| beat.value.saturating_mul(2) > session.value)?;
+    let is_sure = beat.value >= session.value;
+    let message = format!(
+        "{} sends a heartbeat every {} ms, but {} waits only {} ms for it",
+        node.name,
+        beat.value,
+        if node == controller { "as a controller it" } else { &controller.name },
+        session.value
+    );
+    let help = if is_sure {
+        "The controller removes the broker before each heartbeat, and takes it back afterwards. In between, its partitions have no leader."
+    } else {
+        "A single late heartbeat removes the broker, and its partitions lose their leader."
+    };
+    let mut finding = Diagnostic::at(Code::KL405, setting.place(), message)
+        .label(if is_sure { "the broker is removed again and again" } else { "one late heartbeat is enough" })
+        .severity(if is_sure { Severity::Error } else { Severity::Warning })
+        .help(format!("{help} Set {BEAT} to at most half of the controllers' {SESSION}."))
+        .node(&node.name)
+        .node(&controller.name)
+        .key(setting.key());
+    for other in [beat.setting, session.setting].into_iter().flatten() {
+        finding = finding.related_value(other.place(), other.key().to_owned());
+    }
+    Some(finding)
+}
+
+/// No session timeout is allowed at all.
+fn no_session(node: &Node) -> Option<Diagnostic> {
+    let (least, most) = (number(node, LEAST)?, number(node, MOST)?);
+    let setting = least.setting.or(most.setting).filter(|_| least.value > most.value)?;
+    let message = format!("{}: {LEAST} is {}, above {MOST} of {}", node.name, least.value, most.value);
+    let finding = Diagnostic::at(Code::KL405, setting.place(), message)
+        .label("no value is between the two")
+        .severity(Severity::Error)
+        .help(format!(
+            "The broker rejects every consumer that uses the classic group protocol (InvalidSessionTimeoutException). Lower {LEAST}, or raise {MOST}."
+        ))
+        .node(&node.name)
+        .key(setting.key());
+    Some(match most.setting {
+        Some(other) => finding.related_value(other.place(), "the upper limit"),
+        None => finding,
+    })
+}
+
+/// The leader of the quorum holds a fetch back for up to 500 ms if it has nothing new (`KafkaRaftClient.MAX_FETCH_WAIT_MS`).
+fn short_fetch(node: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "controller.quorum.fetch.timeout.ms";
+    let setting = node.settings.get(KEY).filter(|_| node.is_controller())?;
+    let timeout = number(node, KEY).filter(|timeout| (1..500).contains(&timeout.value))?.value;
+    node.voters().filter(|(_, voters)| voters.iter().nth(1).is_some())?;
+    let message =
+        format!("{} gives up the leader of the quorum after {timeout} ms without an answer", node.name);
+    let finding = Diagnostic::at(Code::KL405, setting.place(), message)
+        .label("the leader may take 500 ms to answer")
+        .help("The controllers elect a leader again and again, and brokers may not be able to register. Remove the setting; its default is 2000.");
+    Some(finding.node(&node.name).key(KEY))
+}

@@ -1,0 +1,113 @@
+//! KL403: message limits above the limit of a request or of a log segment.
+
+use super::client_limits::{Wanted, wanted};
+use super::limits::{Limit, brokers, limit, number, smallest, topic_limits};
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::setting::Origin;
+use model::Node;
+use reading::text::Slice;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    let brokers = brokers(cx, cluster);
+    for node in &brokers {
+        let message = limit(node, "message.max.bytes");
+        let (socket, segment) = (limit(node, "socket.request.max.bytes"), limit(node, "log.segment.bytes"));
+        for (cap, what) in [(socket, SOCKET), (segment, SEGMENT)] {
+            let (Some(message), Some(cap)) = (message, cap) else { continue };
+            if message.bytes <= cap.bytes {
+                continue;
+            }
+            // The defaults fit, so one of the two is written.
+            let Some(setting) = message.setting.or(cap.setting) else { continue };
+            let f = finding(
+                node,
+                setting.value.slice().trim(),
+                setting.key(),
+                "message.max.bytes",
+                message.bytes,
+                cap,
+                what,
+            );
+            // With the default message limit, only unusually large messages fail.
+            // That limit is just 12 bytes above 1 MiB.
+            let severity =
+                f.severity.min(if cap.bytes >= 1 << 20 { Severity::Info } else { Severity::Warning });
+            out.push(if message.setting.is_some() { f } else { f.severity(severity) });
+        }
+    }
+    // Topics and producers use every broker, so the smallest limit decides.
+    let (socket, segment) =
+        (smallest(&brokers, "socket.request.max.bytes"), smallest(&brokers, "log.segment.bytes"));
+    for (topic, bytes, value) in topic_limits(cx, cluster) {
+        let own = topic.configs.iter().rev().find(|(k, _)| k.as_str() == "segment.bytes").map(|(_, v)| v);
+        let segment = match (own, segment) {
+            (Some(v), Some((node, _))) => {
+                v.known().and_then(number).map(|bytes| (node, Limit { bytes, setting: None }))
+            }
+            (_, segment) => segment,
+        };
+        for (cap, what) in [(socket, SOCKET), (segment, SEGMENT)] {
+            let Some((node, cap)) = cap.filter(|(_, cap)| bytes > cap.bytes) else { continue };
+            let name = format!("max.message.bytes of topic {}", topic.name.as_str());
+            let f = finding(node, value.slice(), "max.message.bytes", &name, bytes, cap, what);
+            let is_own = what.key == SEGMENT.key && own.is_some();
+            out.push(if is_own { f.severity(Severity::Error) } else { f });
+        }
+    }
+    for Wanted { names, bytes, setting, .. } in wanted(cx, cluster, "max.request.size") {
+        if let Some((node, cap)) = socket.filter(|(_, cap)| bytes > cap.bytes) {
+            // librdkafka has its own name for it.
+            let key = Some(setting.name.as_str())
+                .filter(|name| *name == "message.max.bytes")
+                .unwrap_or("max.request.size");
+            let name = format!("{key} of {names}");
+            out.push(finding(node, setting.value.slice().trim(), key, &name, bytes, cap, SOCKET));
+        }
+    }
+}
+
+struct Cap {
+    key: &'static str,
+    help: &'static str,
+}
+
+const SOCKET: &Cap = &Cap {
+    key: "socket.request.max.bytes",
+    help: "On a larger request the broker closes the connection (InvalidReceiveException), and the producer only sees a timeout. \
+           Lower the message limit, or raise socket.request.max.bytes on every broker.",
+};
+const SEGMENT: &Cap = &Cap {
+    key: "log.segment.bytes",
+    help: "The broker rejects a batch that is larger than a log segment (RecordBatchTooLargeException). Lower the message limit, or \
+           raise the segment size: log.segment.bytes, or segment.bytes of a topic that sets its own.",
+};
+
+fn finding(
+    node: &Node,
+    at: Slice<'_>,
+    key: &str,
+    name: &str,
+    bytes: i64,
+    cap: Limit<'_>,
+    what: &Cap,
+) -> Diagnostic {
+    let finding = Diagnostic::at(
+        Code::KL403,
+        at,
+        format!("{name} is {bytes} bytes, but {} on {} is only {}", what.key, node.name, cap.bytes),
+    )
+    .label(format!("{} allows {}", what.key, cap.bytes))
+    .help(what.help)
+    .node(&node.name)
+    .key(key)
+    .key(what.key);
+    let Some(lower) = cap.setting.filter(|s| s.origin != Origin::Image) else {
+        // This limit is a default, and nearly every message is far below it.
+        return finding.severity(Severity::Info);
+    };
+    let finding = finding.related_value(lower.value.slice().trim(), "the lower limit");
+    // Only messages near the limit fail at the socket.
+    if what.key == SOCKET.key { finding.severity(Severity::Warning) } else { finding }
+}

@@ -1,0 +1,44 @@
+//! KL704: an authorizer that needs ZooKeeper, on a KRaft node.
+//!
+//! Source: `AclAuthorizer.configure` (3.0 … 3.9), the class path of later releases, and real nodes of each minor release.
+
+use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::kafka::version::VersionSet;
+
+const KEY: &str = "authorizer.class.name";
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if !(node.is_broker() || node.is_controller()) {
+        return;
+    }
+    let Some(setting) = node.settings.get(KEY) else { return };
+    let (refusing, by, label) = match setting.value.known().map(str::trim) {
+        Some("kafka.security.authorizer.AclAuthorizer") => {
+            // With ZooKeeper configured it may work, as it does during a migration.
+            let perhaps = !node.is_complete() || node.settings.get("zookeeper.connect").is_some();
+            let refusing = if perhaps { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
+            (refusing, RefusedBy::Broker, "keeps its ACLs in ZooKeeper; removed in 4.0")
+        }
+        Some("kafka.security.auth.SimpleAclAuthorizer") => {
+            // Up to 3.2 the configuration class creates the authorizer, later the node does.
+            let early = node.versions.within(VersionSet::before((3, 3, 0)));
+            let by = if early { RefusedBy::Config } else { RefusedBy::Broker };
+            (VersionSet::all(), by, "removed in 3.0")
+        }
+        _ => return,
+    };
+    let finding = Diagnostic::at(
+        Code::KL704,
+        setting.place(),
+        format!("the authorizer of {} does not work in KRaft mode", node.name),
+    )
+    .label(label)
+    .help(
+        "Set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer (Kafka 3.2 and later) on all brokers \
+         and controllers. Add the principals of the nodes themselves to super.users, or the nodes cannot talk to each other.",
+    )
+    .key(KEY);
+    out.extend(refusal(node, refusing, by, finding));
+}

@@ -1,0 +1,298 @@
+//! KL102, KL103, KL104, KL105, KL110, KL123, KL125: a node's id, roles and quorum.
+//!
+//! Sources: `KafkaConfig`, `KRaftConfigs`, `AbstractKafkaConfig.populateSynonyms`, `QuorumConfig`, with the real class run on
+//! 3.0 … 4.4.
+
+use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::key_spelling::spelled;
+use crate::rules::{OneNode, Sink, join_names, refusal};
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use knowledge::kafka::{address, list};
+use model::{Lookup, Node};
+use reading::source::path;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    for judge in [roles, missing_roles, id, two_ids, quorum, auto_join] {
+        out.extend(judge(node));
+    }
+    out.extend(bootstrap(node));
+}
+
+fn refused(node: &Node, refusing: VersionSet, finding: Diagnostic) -> Option<Diagnostic> {
+    refusal(node, refusing, RefusedBy::Config, finding)
+}
+
+/// KL105.
+fn roles(node: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "process.roles";
+    let setting = node.settings.get(KEY)?;
+    let elements: Vec<_> = list::elements(setting.value.slice()).collect();
+    if elements.iter().any(|e| e.has_hole()) {
+        return None;
+    }
+    let finding = |value, message: String| {
+        Diagnostic::at(Code::KL105, value, message)
+            .help(
+                "Kafka only knows the roles broker and controller, in lower case. Set process.roles to broker, controller or \
+                 broker,controller.",
+            )
+            .key(KEY)
+    };
+    if elements.is_empty() {
+        // 4.0 and 4.1 accept it and start neither role; up to 3.9 the node runs in ZooKeeper mode.
+        let refusing = match node.settings.get("zookeeper.connect") {
+            Some(_) => VersionSet::since((4, 2, 0)),
+            None => VersionSet::before((4, 0, 0)).or(VersionSet::since((4, 2, 0))),
+        };
+        let empty = finding(setting.place(), format!("process.roles of {} is empty", node.name));
+        return refused(node, refusing, empty.label("no role").key("zookeeper.connect"));
+    }
+    if elements.iter().any(|e| e.is_empty()) {
+        let all = finding(setting.place(), "process.roles has an empty element".to_owned());
+        return refused(node, VersionSet::all(), all.label("remove the extra comma"));
+    }
+    if let Some(wrong) = elements.iter().find(|e| !matches!(e.as_str(), "broker" | "controller")) {
+        let text = wrong.as_str();
+        let lower = text.to_ascii_lowercase();
+        let hint = if matches!(lower.as_str(), "broker" | "controller") {
+            format!("did you mean {lower}?")
+        } else {
+            "neither broker nor controller".to_owned()
+        };
+        let message = format!("`{text}` is not a valid role");
+        return refused(node, VersionSet::all(), finding(*wrong, message).label(hint));
+    }
+    for (i, element) in elements.iter().enumerate() {
+        if let Some(first) = elements.iter().take(i).find(|e| e.as_str() == element.as_str()) {
+            let twice = finding(*element, format!("process.roles lists {} twice", element.as_str()))
+                .label("listed again")
+                .related_value(*first, "the first one");
+            return refused(node, VersionSet::before((4, 2, 0)), twice);
+        }
+    }
+    None
+}
+
+/// A file such as `broker.default.properties`, to which a script adds the id and the roles.
+fn only_has_defaults(node: &Node) -> bool {
+    let mut words = path::file_name(&node.name).split(['.', '-', '_']);
+    node.service.is_none()
+        && node.id().is_none()
+        && words.any(|word| matches!(word, "default" | "defaults" | "base" | "common"))
+}
+
+/// KL104.
+fn missing_roles(node: &Node) -> Option<Diagnostic> {
+    const FOR_KRAFT: [&str; 5] =
+        ["process.roles", "node.id", "controller.quorum.voters", "controller.listener.names", "listeners"];
+    // Kafka 2.x has no roles.
+    if node.settings.get("process.roles").is_some()
+        || !node.is_complete()
+        || node.is_early()
+        || only_has_defaults(node)
+    {
+        return None;
+    }
+    let zookeeper = node.settings.get("zookeeper.connect");
+    let refusing = if zookeeper.is_some() { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
+    let roles = spelled(node, "process.roles");
+    let help = match zookeeper {
+        Some(setting) => format!(
+            "Kafka 4.0 and later have no ZooKeeper mode. If this broker still belongs to a ZooKeeper cluster, migrate it with Kafka 3.9 first. \
+             Otherwise replace {} with the settings of KRaft mode: {}.",
+            setting.name.as_str(),
+            join_names(&FOR_KRAFT.map(|key| spelled(node, key)))
+        ),
+        None => format!(
+            "Without process.roles, Kafka up to 3.9 looks for ZooKeeper, and later releases refuse to start. Set {roles} to broker, \
+             controller or broker,controller."
+        ),
+    };
+    let mut finding =
+        Diagnostic::new(Code::KL104, node.anchor, format!("{} has no process.roles", node.name))
+            .label(format!("{roles} is not set"))
+            .help(help)
+            .key("process.roles")
+            .key("zookeeper.connect");
+    if let Some(setting) = zookeeper {
+        finding = finding.related_value(setting.value.slice().trim(), "the ZooKeeper setting");
+    }
+    refused(node, refusing, finding)
+}
+
+/// Whether the node certainly runs in KRaft mode.
+fn is_kraft(node: &Node) -> bool {
+    node.roles().is_some_and(|r| r.broker || r.controller)
+}
+
+/// KL102.
+fn id(node: &Node) -> Option<Diagnostic> {
+    let finding = |d: Diagnostic| {
+        d.help("Kafka refuses to start without a valid id. Set node.id to a whole number from 0 up that no other node of the cluster has.")
+    };
+    // A broken `broker.id` beside a `node.id` stops Kafka too: all values are parsed before any is used.
+    let broken = |s: &&Setting| s.value.known().is_some_and(|v| v.trim().parse::<i32>().is_err());
+    let both = [node.settings.get("node.id"), node.settings.get("broker.id")];
+    let Some(setting) = both.into_iter().flatten().find(broken).or_else(|| node.id_setting()) else {
+        if !node.is_complete() || !is_kraft(node) && node.settings.get("process.roles").is_none() {
+            return None;
+        }
+        // From 4.0 on it is required even if `process.roles` is empty.
+        let refusing = if is_kraft(node) { VersionSet::all() } else { VersionSet::since((4, 0, 0)) };
+        let missing = Diagnostic::new(Code::KL102, node.anchor, format!("{} has no node.id", node.name));
+        return refused(node, refusing, finding(missing.label("node.id is not set")).key("node.id"));
+    };
+    let text = setting.value.known()?.trim();
+    let number: Option<i32> = text.parse().ok();
+    let wrong = match number {
+        Some(n) if n >= 0 => return None,
+        Some(n) => format!("the node id {n} of {} is negative", node.name),
+        None if text.is_empty() => format!("{} of {} is empty", setting.key(), node.name),
+        None => format!("the node id `{text}` of {} is not a whole number", node.name),
+    };
+    // Up to 3.9 a node without a role may have a negative id: it then gets one from ZooKeeper.
+    let refusing =
+        if number.is_some() && !is_kraft(node) { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
+    // 3.0 then uses `broker.id` (`KafkaConfig.brokerId`).
+    let broker_id = node.settings.get("broker.id").and_then(|s| s.value.known()?.trim().parse::<i32>().ok());
+    // That id must be a voter's if the node is a controller, and must not be otherwise.
+    let fits = |id: i32| {
+        let Some((_, voters)) = node.voters() else { return true };
+        node.roles().is_none_or(|r| r.controller == voters.get(id).is_some())
+    };
+    let other = broker_id.filter(|id| *id >= 0 && number.is_some() && setting.key() == "node.id");
+    let is_taken = other.is_some_and(|id| !is_kraft(node) || fits(id));
+    let refusing = if is_taken { refusing.and(VersionSet::since((3, 1, 0))) } else { refusing };
+    let mut found = finding(Diagnostic::at(Code::KL102, setting.place(), wrong).label("not a valid id"))
+        .key(setting.key())
+        .key(if setting.key() == "node.id" { "broker.id" } else { "node.id" });
+    if other.is_some() && !is_taken {
+        found = found.key("controller.quorum.voters");
+    }
+    refused(node, refusing, found)
+}
+
+/// KL103.
+fn two_ids(node: &Node) -> Option<Diagnostic> {
+    let (node_id, broker_id) = (node.settings.get("node.id")?, node.settings.get("broker.id")?);
+    let number = |s: &Setting| s.value.known().and_then(|v| v.trim().parse::<i32>().ok());
+    let (a, b) = (number(node_id)?, number(broker_id)?);
+    if a == b {
+        return None;
+    }
+    let finding = Diagnostic::at(
+        Code::KL103,
+        broker_id.value.slice().trim(),
+        format!("{} has node.id {a} and broker.id {b}", node.name),
+    )
+    .label("a different id")
+    .related_value(node_id.value.slice().trim(), "node.id")
+    .help(
+        "Both are names for the same setting, and Kafka refuses to start if they differ. Remove broker.id, and set node.id to the id \
+         that this node should have.",
+    )
+    .key("broker.id")
+    .key("node.id");
+    refused(node, VersionSet::since((3, 1, 0)), finding)
+}
+
+/// KL110.
+fn quorum(node: &Node) -> Option<Diagnostic> {
+    if !is_kraft(node) {
+        return None;
+    }
+    let set = |key: &str| match node.lookup(key) {
+        Lookup::Set(s) => Some(list::filled(s.value.slice()).next().is_some() || s.value.slice().has_hole()),
+        _ if !node.is_complete() => None,
+        _ => Some(false),
+    };
+    if set("controller.quorum.voters")? {
+        return None;
+    }
+    let servers = set("controller.quorum.bootstrap.servers")?;
+    let refusing = if servers { VersionSet::before((3, 9, 0)) } else { VersionSet::all() };
+    let mut finding = match node.settings.get("controller.quorum.voters") {
+        Some(setting) => {
+            let message = format!("controller.quorum.voters of {} is empty", node.name);
+            Diagnostic::at(Code::KL110, setting.place(), message).label("lists no voter")
+        }
+        None => {
+            let message = format!("{} has no controller.quorum.voters", node.name);
+            Diagnostic::new(Code::KL110, node.anchor, message).label("controller.quorum.voters is not set")
+        }
+    };
+    if let Some(servers) = node.settings.get("controller.quorum.bootstrap.servers").filter(|_| servers) {
+        finding = finding.related_value(servers.value.slice().trim(), "only Kafka 3.9 and later read this");
+    }
+    let help = "Kafka refuses to start if it does not know the controllers. List all of them, as in \
+                controller.quorum.voters=1@host1:9093,2@host2:9093,3@host3:9093. For a dynamic quorum (Kafka 3.9 and later), set \
+                controller.quorum.bootstrap.servers instead.";
+    refused(node, refusing, finding.help(help).key("controller.quorum.voters"))
+}
+
+/// KL123.
+fn bootstrap(node: &Node) -> Vec<Diagnostic> {
+    const KEY: &str = "controller.quorum.bootstrap.servers";
+    let mut out: Vec<Diagnostic> = Vec::new();
+    let Some(setting) = node.settings.get(KEY) else { return out };
+    for entry in list::elements(setting.value.slice()) {
+        if entry.has_hole() {
+            continue;
+        }
+        let text = entry.as_str();
+        let address = address::host_port(entry);
+        let mut refusing = VersionSet::since((3, 8, 0));
+        let (message, label) = match &address {
+            _ if text.is_empty() => (format!("{KEY} has an empty entry"), "remove the extra comma"),
+            None => (format!("`{text}` is not a valid address of the form host:port"), "needs host:port"),
+            Some(found) if found.port().is_none() => {
+                (format!("`{text}` is not a valid address: its port is above 65535"), "port above 65535")
+            }
+            // Some releases ignore what comes before the host.
+            Some(found) if found.skipped.is_some() => {
+                refusing = refusing.without(address::lax_releases());
+                let label = if text.contains('@') { "remove the id and the @" } else { "needs host:port" };
+                (format!("`{text}` is not a valid address of the form host:port"), label)
+            }
+            Some(_) => continue,
+        };
+        let all = setting.value.slice();
+        let at = entry.bounds().start;
+        let comma = all.as_str().get(..at).and_then(|s| s.rfind(',')).or_else(|| all.as_str().find(','));
+        let value = if text.is_empty() { comma.map_or(all.trim(), |c| all.range(c..c + 1)) } else { entry };
+        let finding = Diagnostic::at(Code::KL123, value, message)
+            .label(label)
+            .help(
+                "Kafka 3.8 and later refuse to start with such an entry. List one or more controllers as host:port, separated by \
+                 commas. Only controller.quorum.voters has ids.",
+            )
+            .key(KEY);
+        out.extend(refused(node, refusing, finding));
+        // One finding is enough, unless some releases accept the entry.
+        if node.versions.within(refusing) {
+            break;
+        }
+    }
+    out
+}
+
+/// KL125.
+fn auto_join(node: &Node) -> Option<Diagnostic> {
+    let setting = node.settings.get("controller.quorum.auto.join.enable")?;
+    let roles = node.roles().filter(|r| r.broker && !r.controller);
+    if roles.is_none() || !setting.value.known()?.trim().eq_ignore_ascii_case("true") {
+        return None;
+    }
+    let finding = Diagnostic::at(
+        Code::KL125,
+        setting.value.slice().trim(),
+        format!("{} is only a broker, but is set to join the quorum automatically", node.name),
+    )
+    .label("only for controllers")
+    .help("Kafka 4.2 and later refuse to start a broker with this setting. Remove it from nodes that are only brokers.")
+    .key("controller.quorum.auto.join.enable")
+    .key("process.roles");
+    refused(node, VersionSet::since((4, 2, 0)), finding)
+}

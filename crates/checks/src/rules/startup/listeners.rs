@@ -1,0 +1,590 @@
+//! The findings about listeners, one function each. `endpoints` decides when to report them.
+
+use super::protocols;
+use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::join_names;
+use knowledge::kafka::listener::{Listener, PROTOCOLS, ProtocolMap};
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::{InterBroker, Node};
+use reading::text::Slice;
+
+/// Findings, each with the releases that refuse the setting.
+pub(super) type Found = Vec<(VersionSet, Diagnostic)>;
+
+const LISTENERS: &str = "listeners";
+const ADVERTISED: &str = "advertised.listeners";
+const CONTROLLERS: &str = "controller.listener.names";
+const ROLES: &str = "process.roles";
+const MAP: &str = "listener.security.protocol.map";
+
+/// KL201.
+pub(super) fn no_listener(key: &str, fault: Slice<'_>) -> Diagnostic {
+    let text = fault.as_str();
+    let label = if text.contains(';') {
+        "separate listeners by commas, not semicolons"
+    } else if !text.contains("://") {
+        "NAME:// is missing"
+    } else {
+        "not NAME://host:port"
+    };
+    Diagnostic::at(Code::KL201, fault, format!("`{text}` is not a valid listener"))
+        .label(label)
+        .help(
+            "Kafka refuses to start. Write each listener as NAME://host:port, with nothing after the port. Leave the host empty to \
+             listen on all interfaces, as in PLAINTEXT://:9092.",
+        )
+        .key(key)
+}
+
+/// KL207.
+pub(super) fn no_port(key: &str, listener: &Listener<'_>, by: RefusedBy) -> Diagnostic {
+    let port = listener.port_text.as_str();
+    let mut finding = Diagnostic::at(Code::KL207, listener.port_text, format!("{port} is not a valid port"))
+        .label(if port.starts_with('-') { "less than 0" } else { "above 65535" })
+        .help("Use a port from 1 to 65535. With 0, the system chooses a free one.")
+        .key(key);
+    finding.refused_by = Some(by);
+    finding
+}
+
+/// KL203.
+pub(super) fn same_name(key: &str, listener: &Listener<'_>, first: &Listener<'_>) -> Diagnostic {
+    Diagnostic::at(Code::KL203, listener.entry, format!("{key} has two listeners called {}", listener.name))
+        .label("the same name")
+        .related_value(first.entry, "the first one")
+        .help(
+            "Kafka refuses to start if two listeners have the same name; letter case does not matter. Rename one of them, and add its \
+             new name to listener.security.protocol.map.",
+        )
+        .key(key)
+}
+
+/// KL204.
+pub(super) fn same_port(port: i32, listener: &Listener<'_>, first: &Listener<'_>) -> Diagnostic {
+    Diagnostic::at(Code::KL204, listener.entry, format!("two listeners use port {port}"))
+        .label("the same port")
+        .related_value(first.entry, "the first one")
+        .help(
+            "Kafka refuses to start if two listeners use the same port. Give each its own. From Kafka 3.6 on, one IPv4 and one IPv6 \
+             address can share a port.",
+        )
+        .key(LISTENERS)
+}
+
+/// Adds the protocol map, if it is set, as evidence.
+fn with_map(finding: Diagnostic, node: &Node) -> Diagnostic {
+    match node.settings.get(MAP) {
+        Some(setting) => finding.related_value(setting.place(), "the protocol map"),
+        None => finding,
+    }
+}
+
+/// KL205.
+pub(super) fn unmapped(node: &Node, key: &str, listener: &Listener<'_>) -> Diagnostic {
+    let message = format!("the listener {} has no security protocol", listener.name);
+    let entry = match protocols::evident(node, listener.name) {
+        Some(protocol) => format!("{}:{protocol}, or the protocol that it should use,", listener.name),
+        None => format!(
+            "{}:PROTOCOL, with the protocol that its clients use (PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL),",
+            listener.name
+        ),
+    };
+    let finding = Diagnostic::at(Code::KL205, listener.entry, message)
+        .label("not in listener.security.protocol.map")
+        .help(format!(
+            "Kafka refuses to start if it does not know the protocol of a listener. Add {entry} to listener.security.protocol.map. \
+             The map must contain every listener, including those of the controllers."
+        ))
+        .key(key)
+        .key(MAP);
+    with_map(finding, node)
+}
+
+/// KL205: the listener that Kafka opens by default.
+pub(super) fn unmapped_default(node: &Node) -> Diagnostic {
+    let message = format!(
+        "{} opens the listener PLAINTEXT by default, but the protocol map does not have it",
+        node.name
+    );
+    let place = node.settings.get(MAP).map_or(node.anchor, |s| s.place().span());
+    Diagnostic::new(Code::KL205, place, message)
+        .label("PLAINTEXT is missing")
+        .related(node.anchor, "listeners is not set: Kafka opens PLAINTEXT://:9092")
+        .help("Set listeners, or add PLAINTEXT:PLAINTEXT to listener.security.protocol.map.")
+        .key(MAP)
+        .key(LISTENERS)
+}
+
+/// KL215.
+pub(super) fn unmapped_controller(node: &Node, name: Slice<'_>) -> Diagnostic {
+    if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
+        return with_map(empty_name(Code::KL215, node, setting).key(MAP).key(ROLES), node);
+    }
+    let message =
+        format!("the controller listener {} has no security protocol on {}", name.as_str(), node.name);
+    let finding = Diagnostic::at(Code::KL215, name, message)
+        .label("not in listener.security.protocol.map")
+        .help(
+            "A broker does not open the controller listener, but must know its protocol to connect to it. Add it to \
+             listener.security.protocol.map with the protocol that the controllers use.",
+        )
+        .key(CONTROLLERS)
+        .key(MAP)
+        .key(ROLES);
+    with_map(finding, node)
+}
+
+/// KL211, KL215: an empty element of `controller.listener.names`.
+fn empty_name(code: Code, node: &Node, setting: &Setting) -> Diagnostic {
+    let message = format!("controller.listener.names of {} has an empty element", node.name);
+    Diagnostic::at(code, setting.place(), message)
+        .label("has an extra comma")
+        .help("Kafka looks for a listener with an empty name, and refuses to start. Remove the extra comma.")
+        .key(CONTROLLERS)
+}
+
+/// KL230: an inter-broker listener that is not in the protocol map.
+pub(super) fn unmapped_inter_broker(node: &Node, setting: &Setting, name: &str) -> Diagnostic {
+    let message = if name.is_empty() {
+        format!("inter.broker.listener.name of {} is empty", node.name)
+    } else {
+        format!("the inter-broker listener {name} of {} has no security protocol", node.name)
+    };
+    let help = if node.is_broker() {
+        "Kafka refuses to start. Set inter.broker.listener.name to the listener on which the brokers talk to each other, and add that \
+         listener to listener.security.protocol.map."
+    } else {
+        "Kafka checks this setting on controllers too, and refuses to start. Only a migration from ZooKeeper needs it there: then add the \
+         listener to listener.security.protocol.map. Otherwise remove the setting."
+    };
+    Diagnostic::at(Code::KL230, setting.place(), message)
+        .label(if name.is_empty() { "names no listener" } else { "not in listener.security.protocol.map" })
+        .help(help)
+        .key("inter.broker.listener.name")
+        .key(MAP)
+}
+
+/// KL210.
+pub(super) fn no_controller_names(node: &Node) -> Diagnostic {
+    let finding = match node.settings.get(CONTROLLERS) {
+        Some(setting) => {
+            let message = format!("controller.listener.names of {} is empty", node.name);
+            Diagnostic::at(Code::KL210, setting.place(), message).label("lists no listener")
+        }
+        None => {
+            let message = format!("{} has no controller.listener.names", node.name);
+            Diagnostic::new(Code::KL210, node.anchor, message).label("controller.listener.names is not set")
+        }
+    };
+    finding
+        .help(
+            "Brokers and controllers must know which listener the controllers use, or Kafka refuses to start. Set it on every node, as \
+             in controller.listener.names=CONTROLLER.",
+        )
+        .key(CONTROLLERS)
+        .key(ROLES)
+}
+
+/// Adds the listeners that the node opens as evidence.
+fn with_opened(finding: Diagnostic, node: &Node) -> Diagnostic {
+    match node.settings.get(LISTENERS) {
+        Some(setting) => finding.related_value(setting.place(), "the listeners that it opens"),
+        None => finding.related(node.anchor, "listeners is not set: Kafka opens PLAINTEXT://:9092 only"),
+    }
+}
+
+/// KL211.
+pub(super) fn not_opened(node: &Node, name: Slice<'_>) -> Diagnostic {
+    let name = name.trim();
+    if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
+        return with_opened(empty_name(Code::KL211, node, setting).key(LISTENERS).key(ROLES), node);
+    }
+    let message = format!("{} does not open the controller listener {}", node.name, name.as_str());
+    let finding = Diagnostic::at(Code::KL211, name, message)
+        .label("not in listeners")
+        .help(format!(
+            "Kafka refuses to start a controller that does not open every listener in controller.listener.names. Add it to listeners, \
+             as in {}://:9093.",
+            name.as_str()
+        ))
+        .key(CONTROLLERS)
+        .key(LISTENERS)
+        .key(ROLES);
+    with_opened(finding, node)
+}
+
+/// KL214.
+pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Diagnostic {
+    let text = name.as_str();
+    let blank = text.trim() == listener.name;
+    let message = format!("controller.listener.names has `{text}`, but the listener is {}", listener.name);
+    let (label, help) = if blank {
+        (
+            "has a space around the name".to_owned(),
+            "Up to Kafka 4.0, spaces in controller.listener.names are part of the name, so Kafka does not find the listener and refuses \
+             to start. Remove them.",
+        )
+    } else {
+        (
+            format!("write {}", listener.name),
+            "Kafka converts the names in listeners to upper case, but not those in controller.listener.names, so the two do not match. \
+             Write the name in upper case.",
+        )
+    };
+    Diagnostic::at(Code::KL214, name, message)
+        .label(label)
+        .related_value(
+            listener.entry,
+            if blank { "the listener, without spaces" } else { "Kafka converts this name to upper case" },
+        )
+        .help(help)
+        .key(CONTROLLERS)
+        .key(LISTENERS)
+        .key(ROLES)
+}
+
+/// KL212.
+pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    let message =
+        format!("{} is only a broker, but opens the controller listener {}", node.name, listener.name);
+    let mut finding = Diagnostic::at(Code::KL212, listener.entry, message).label("only for controllers");
+    if let Some(setting) = node.settings.get(CONTROLLERS) {
+        finding = finding.related_value(setting.place(), "the controller listener");
+    }
+    finding
+        .help(
+            "Kafka refuses to start a broker that opens a controller listener. Remove it from listeners, but keep \
+             controller.listener.names: the broker needs it to reach the controllers.",
+        )
+        .key(LISTENERS)
+        .key(CONTROLLERS)
+        .key(ROLES)
+}
+
+/// KL213.
+pub(super) fn foreign_listener(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    let message =
+        format!("{} is only a controller, but opens the broker listener {}", node.name, listener.name);
+    let mut finding =
+        Diagnostic::at(Code::KL213, listener.entry, message).label("not in controller.listener.names");
+    if let Some(setting) = node.settings.get(CONTROLLERS) {
+        finding = finding.related_value(setting.place(), "the controller listeners");
+    }
+    finding
+        .help(
+            "Kafka refuses to start a controller that opens other listeners. Remove this one from listeners, or make the node a broker \
+             too (process.roles=broker,controller).",
+        )
+        .key(LISTENERS)
+        .key(CONTROLLERS)
+        .key(ROLES)
+}
+
+/// KL211: one name twice on a node that is only a controller.
+pub(super) fn name_twice(node: &Node, name: Slice<'_>) -> Diagnostic {
+    let message =
+        format!("controller.listener.names of {} has more names than there are listeners", node.name);
+    let finding = Diagnostic::at(Code::KL211, name.trim(), message)
+        .label("listed more than once")
+        .help(
+            "Kafka 3.9 to 4.1 counts repeated names separately, finds too few listeners, and refuses to start. List each name once.",
+        )
+        .key(CONTROLLERS)
+        .key(LISTENERS)
+        .key(ROLES);
+    with_opened(finding, node)
+}
+
+/// KL223.
+pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    let message = format!("{} advertises the controllers' listener {}", node.name, listener.name);
+    Diagnostic::at(Code::KL223, listener.entry, message)
+        .label("not for clients")
+        .help("Up to 3.8, Kafka refuses to start if a broker advertises this listener, because clients must not use it. Remove the entry.")
+        .key(ADVERTISED)
+        .key(CONTROLLERS).key(ROLES)
+}
+
+/// KL224.
+pub(super) fn advertises_unopened(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    let message = format!("{} advertises the listener {}, which it does not open", node.name, listener.name);
+    let finding = Diagnostic::at(Code::KL224, listener.entry, message)
+        .label("missing from listeners")
+        .help("Kafka refuses to start if it advertises a listener that it does not open. Add it to listeners, or remove it here.")
+        .key(ADVERTISED)
+        .key(LISTENERS);
+    with_opened(finding, node)
+}
+
+/// KL220: it says so.
+pub(super) fn advertises_wildcard(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    unroutable(listener, format!("{} advertises 0.0.0.0", node.name), ADVERTISED)
+}
+
+/// KL220: it opens it.
+pub(super) fn inherits_wildcard(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    let message = format!("{} advertises 0.0.0.0, because advertised.listeners is not set", node.name);
+    unroutable(listener, message, LISTENERS).key(ADVERTISED)
+}
+
+/// KL220: 3.9.0 takes the address of a controller listener for an advertised one.
+pub(super) fn inherits_wildcard_of_controller(node: &Node, listener: &Listener<'_>) -> Diagnostic {
+    let message = format!("{} advertises 0.0.0.0 for its controller listener {}", node.name, listener.name);
+    unroutable(listener, message, LISTENERS).key(ADVERTISED).help(format!(
+        "Kafka 3.9.0 takes this address for an advertised one, and refuses to start (KAFKA-18281). Leave the host empty, as in \
+         {}://:{}, or run 3.9.1 or later.",
+        listener.name,
+        listener.port_text.as_str()
+    ))
+}
+
+fn unroutable(listener: &Listener<'_>, message: String, key: &str) -> Diagnostic {
+    Diagnostic::at(Code::KL220, listener.entry, message)
+        .label("not an address that others can connect to")
+        .help(
+            "0.0.0.0 means every interface, so Kafka refuses to start. Set advertised.listeners to the address at which clients and other \
+             brokers reach this one.",
+        )
+        .key(key)
+}
+
+/// KL230: the broker advertises only controller listeners, or none.
+pub(super) fn no_broker_listener(node: &Node) -> Diagnostic {
+    let setting = node.settings.get(ADVERTISED).or_else(|| node.settings.get(LISTENERS));
+    let opens = setting.is_none_or(|s| s.key() == LISTENERS);
+    let what = if opens { "opens" } else { "advertises" };
+    let message = format!("{} is a broker, but {what} no listener for brokers and clients", node.name);
+    let finding = match setting {
+        Some(setting) => {
+            let empty = setting.value.as_str().trim().is_empty();
+            Diagnostic::at(Code::KL230, setting.place(), message)
+                .label(if empty { "lists no listener" } else { "has only controller listeners" })
+                .key(setting.key())
+        }
+        None => Diagnostic::new(Code::KL230, node.anchor, message)
+            .label("listeners is not set, and the default, PLAINTEXT, is the controller listener")
+            .key(LISTENERS),
+    };
+    finding.help(
+        "Kafka refuses to start a broker without a listener for clients and other brokers. Add one to listeners, as in \
+         PLAINTEXT://:9092, and set advertised.listeners to the address where they reach it.",
+    )
+    .key(CONTROLLERS)
+    .key("inter.broker.listener.name")
+    .key(ROLES)
+}
+
+/// KL230: the inter-broker listener is not in `offered`, the listeners for brokers and clients.
+pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&str]) -> Diagnostic {
+    let advertised = node.settings.get(ADVERTISED);
+    let verb = if advertised.is_some() { "advertises" } else { "opens" };
+    let message = match inter {
+        InterBroker::Default => format!(
+            "brokers talk to each other on the listener PLAINTEXT by default, but {} only {verb} {}",
+            node.name,
+            join_names(offered)
+        ),
+        _ => format!(
+            "the inter-broker listener of {} is {}, but it only {verb} {}",
+            node.name,
+            inter.name(),
+            join_names(offered)
+        ),
+    };
+    let (finding, key) = match (inter, advertised.or_else(|| node.settings.get(LISTENERS))) {
+        (InterBroker::Named(s, _), _) => (
+            Diagnostic::at(Code::KL230, s.place(), message).label("no broker listener has this name"),
+            "inter.broker.listener.name",
+        ),
+        (InterBroker::ByProtocol(s, _), _) => (
+            Diagnostic::at(Code::KL230, s.place(), message)
+                .label("no broker listener is named after this protocol"),
+            "security.inter.broker.protocol",
+        ),
+        (InterBroker::Default, Some(s)) => (
+            Diagnostic::at(Code::KL230, s.place(), message).label("none of these is named PLAINTEXT"),
+            s.key(),
+        ),
+        (InterBroker::Default, None) => (Diagnostic::new(Code::KL230, node.anchor, message), LISTENERS),
+    };
+    let advice = match inter {
+        // Kafka refuses both settings together.
+        InterBroker::ByProtocol(..) => {
+            "Replace security.inter.broker.protocol with inter.broker.listener.name, and set that"
+        }
+        _ => "Set inter.broker.listener.name",
+    };
+    let finding = finding
+        .help(format!(
+            "Kafka refuses to start if a broker does not advertise its inter-broker listener. {advice} to an advertised listener that \
+             the other brokers can reach."
+        ))
+        .key(key);
+    let other = if advertised.is_some() { ADVERTISED } else { LISTENERS };
+    let finding = ["inter.broker.listener.name", other]
+        .into_iter()
+        .filter(|k| *k != key)
+        .fold(finding, Diagnostic::key);
+    match advertised.filter(|_| !matches!(inter, InterBroker::Default)) {
+        Some(setting) => finding.related_value(setting.place(), "the advertised listeners"),
+        None => finding,
+    }
+}
+
+/// KL216.
+pub(super) fn shared_listener(
+    node: &Node,
+    inter: &InterBroker<'_>,
+    name: Slice<'_>,
+    broker: bool,
+) -> Diagnostic {
+    let help = match inter {
+        _ if !broker => {
+            "From Kafka 4.0 on, a node that is only a controller refuses to start with this setting. Remove it."
+        }
+        InterBroker::Named(..) => {
+            "Kafka refuses to start if brokers talk to each other on the controller listener. Set inter.broker.listener.name to a \
+             listener that is not in controller.listener.names."
+        }
+        _ => {
+            "Kafka refuses to start if brokers talk to each other on the controller listener. Give the controllers their own listener: set \
+             controller.listener.names=CONTROLLER on every node, and add CONTROLLER://:9093 to the listeners of the controllers."
+        }
+    };
+    let message = if broker {
+        format!("{} is both the controller listener and the inter-broker listener", inter.name())
+    } else {
+        format!(
+            "{} is only a controller, but sets inter.broker.listener.name to its controller listener",
+            node.name
+        )
+    };
+    let finding = match inter {
+        InterBroker::Named(s, _) => Diagnostic::at(Code::KL216, s.place(), message)
+            .label(if broker { "the inter-broker listener" } else { "not allowed on a controller" })
+            .related_value(name, "the controller listener")
+            .key("inter.broker.listener.name")
+            .key("controller.listener.names"),
+        InterBroker::ByProtocol(s, _) => Diagnostic::at(Code::KL216, s.place(), message)
+            .label(format!("makes {} the inter-broker listener", inter.name()))
+            .related_value(name, "the controller listener")
+            .key("security.inter.broker.protocol")
+            .key("controller.listener.names"),
+        InterBroker::Default => Diagnostic::at(Code::KL216, name, message)
+            .label("PLAINTEXT is also the default inter-broker listener")
+            .key("controller.listener.names")
+            .key("inter.broker.listener.name"),
+    };
+    finding.help(help).key(ROLES)
+}
+
+/// KL234.
+pub(super) fn early_start(node: &Node, name: Slice<'_>) -> Diagnostic {
+    let message = format!(
+        "early.start.listeners of {} has {}, but the node has no such listener",
+        node.name,
+        name.as_str()
+    );
+    Diagnostic::at(Code::KL234, name, message)
+        .label("not in listeners")
+        .help("Kafka refuses to start. List only names from listeners, in upper case.")
+        .key("early.start.listeners")
+        .key(LISTENERS)
+}
+
+/// KL234.
+pub(super) fn control_plane(node: &Node, setting: &Setting) -> Diagnostic {
+    let kraft = node.is_kraft();
+    let message = if kraft {
+        format!("{} sets control.plane.listener.name, which KRaft mode does not support", node.name)
+    } else {
+        format!(
+            "the control plane listener of {} must be an advertised listener other than the inter-broker listener",
+            node.name
+        )
+    };
+    Diagnostic::at(Code::KL234, setting.place(), message)
+        .label(if kraft { "only for ZooKeeper mode" } else { "not a usable listener" })
+        .help(if kraft {
+            "Kafka refuses to start with this setting. Remove it: in KRaft mode, controller.listener.names takes its place."
+        } else {
+            "Kafka refuses to start. Add this listener to listeners, advertised.listeners and listener.security.protocol.map, and use \
+             another one between brokers."
+        })
+        .key("control.plane.listener.name")
+}
+
+/// KL231.
+pub(super) fn both_inter_broker(name: &Setting, protocol: &Setting) -> Diagnostic {
+    let message = "inter.broker.listener.name and security.inter.broker.protocol are both set";
+    Diagnostic::at(Code::KL231, protocol.place(), message)
+        .label("remove this one")
+        .related_value(name.place(), "the other one")
+        .help(
+            "Kafka refuses to start if both are set. Remove security.inter.broker.protocol: the protocol of the listener is in \
+             listener.security.protocol.map.",
+        )
+        .key("security.inter.broker.protocol")
+        .key("inter.broker.listener.name")
+}
+
+const MAP_FORM: &str = "Kafka refuses to start. Write listener.security.protocol.map as a list of NAME:PROTOCOL, separated by commas, as \
+                        in PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT.";
+
+/// KL206.
+pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut Found) {
+    for fault in map.faults.iter() {
+        let value = if fault.is_empty() { setting.value.slice().trim() } else { fault };
+        let message = if fault.is_empty() {
+            "the protocol map has an empty entry".to_owned()
+        } else {
+            format!("`{}` is not a valid entry of the protocol map: it has no colon", fault.as_str())
+        };
+        let finding =
+            Diagnostic::at(Code::KL206, value, message).label("not NAME:PROTOCOL").help(MAP_FORM).key(MAP);
+        out.push((VersionSet::all(), finding));
+    }
+    for (i, mapping) in map.iter().enumerate() {
+        let Some(protocol) = mapping.protocol.known() else { continue };
+        let raw =
+            |e: Slice<'_>| e.rsplit_once(b':').map_or(String::new(), |(n, _)| n.trim().as_str().to_owned());
+        // If a name is repeated, the last entry counts.
+        let mut later = map.iter().skip(i + 1);
+        if later.any(|m| m.name == mapping.name && raw(m.entry) == raw(mapping.entry)) {
+            continue;
+        }
+        if !PROTOCOLS.iter().any(|p| p.eq_ignore_ascii_case(protocol)) {
+            let value = if mapping.protocol.is_empty() { mapping.entry } else { mapping.protocol };
+            let finding =
+                Diagnostic::at(Code::KL206, value, format!("`{protocol}` is not a security protocol"))
+                    .label(format!("for listener {}", mapping.name))
+                    .help("Kafka refuses to start. Use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.")
+                    .key(MAP);
+            out.push((VersionSet::all(), finding));
+        }
+        // `ListenerName.normalised` refuses it from 3.6 on.
+        if mapping.name.is_empty() {
+            let finding =
+                Diagnostic::at(Code::KL206, mapping.entry, "an entry of the protocol map has no name")
+                    .label("not NAME:PROTOCOL")
+                    .help(MAP_FORM)
+                    .key(MAP);
+            out.push((VersionSet::since((3, 6, 0)), finding));
+        }
+        // Names that differ only in letter case: 4.1 and later stop, earlier releases accept them.
+        let twin = map.iter().take(i).find(|m| m.name == mapping.name && raw(m.entry) != raw(mapping.entry));
+        if let Some(twin) = twin {
+            let finding = Diagnostic::at(
+                Code::KL206,
+                mapping.entry,
+                format!("listener {} is mapped twice, in different letter case", mapping.name),
+            )
+            .label("the same name")
+            .related_value(twin.entry, "the first entry")
+            .help("Kafka 4.1 and later refuse to start. Keep one entry for each listener.")
+            .key(MAP);
+            out.push((VersionSet::since((4, 1, 0)), finding));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+//! KL205, KL216, KL220, KL224 for a node of which some listener settings are unknown: the faults that no value of those can put right.
+
+use super::listeners::{self as say, Found};
+use knowledge::image::Family;
+use knowledge::kafka::listener::{Listener, Listeners, PROTOCOLS};
+use knowledge::kafka::role::Roles;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+use reading::text::{Holes as _, Slice};
+
+/// The roles of a node. If they are unknown, the only ones with which Kafka accepts its listeners.
+pub(super) fn roles(node: &Node) -> Option<Roles> {
+    node.roles().or_else(|| {
+        let is_invalid = node.settings.get("process.roles").is_some_and(|s| s.value.known().is_some());
+        let roles = Roles {
+            broker: !node.broker_listeners()?.is_empty(),
+            controller: !node.controller_listeners()?.is_empty(),
+        };
+        (node.is_kraft() && !is_invalid && roles != Roles::default()).then_some(roles)
+    })
+}
+
+pub(super) fn faults(node: &Node) -> Found {
+    let mut found = Found::new();
+    let (opened, advertised) = (readable(node.listeners()), readable(node.advertised()));
+    let mut lists = [("listeners", opened), ("advertised.listeners", advertised)].into_iter();
+    if let Some((key, listener)) =
+        lists.find_map(|(key, all)| Some((key, all?.iter().find(|l| lacks_protocol(node, l.name))?)))
+    {
+        found.push((VersionSet::all(), say::unmapped(node, key, &listener)));
+    }
+    let offered: Vec<Listener<'_>> = advertised
+        .iter()
+        .flat_map(Listeners::iter)
+        .filter(|l| !may_be_for_controllers(node, l.name))
+        .collect();
+    if !roles(node).map_or(!offered.is_empty(), |roles| roles.broker) {
+        return found;
+    }
+    if let Some(listener) = offered.iter().find(|l| l.host() == Some("0.0.0.0")) {
+        found.push((VersionSet::all(), say::advertises_wildcard(node, listener)));
+    }
+    if let Some(listener) = opened.and_then(|all| offered.iter().find(|l| all.named(l.name).is_none())) {
+        found.push((VersionSet::all(), say::advertises_unopened(node, listener)));
+    }
+    if let Some((inter, (_, names))) =
+        node.inter_broker().zip(node.controller_names()).filter(|_| node.is_kraft())
+        && let Some(name) = names.iter().find(|name| name.as_str() == inter.name())
+    {
+        // 3.0 starts if the listener is advertised with another address.
+        let may_be_advertised = advertised.is_none_or(|all| all.named(inter.name()).is_some());
+        let refusing = if may_be_advertised { VersionSet::since((3, 1, 0)) } else { VersionSet::all() };
+        found.push((refusing, say::shared_listener(node, &inter, name, true)));
+    }
+    found
+}
+
+fn readable<'n>(list: Option<(&Setting, Listeners<'n>)>) -> Option<Listeners<'n>> {
+    list.map(|(_, all)| all).filter(|all| all.names_known() && all.faults.is_empty())
+}
+
+fn may_be_for_controllers(node: &Node, listener: &str) -> bool {
+    let is_it = |name: Slice<'_>| name.has_hole() || name.as_str().eq_ignore_ascii_case(listener);
+    match node.controller_names() {
+        Some((_, names)) => names.iter().any(is_it),
+        None => listener == "CONTROLLER" || !lacks_only_defaults(node),
+    }
+}
+
+fn lacks_protocol(node: &Node, listener: &str) -> bool {
+    match node.protocols() {
+        _ if listener.has_hole() => false,
+        Some((_, map)) => !map.incomplete && map.faults.is_empty() && map.get(listener).is_none(),
+        None => {
+            // Bitnami's older scripts have listeners of their own with these names.
+            let may_have_default = PROTOCOLS.contains(&listener) || matches!(listener, "INTERNAL" | "CLIENT");
+            lacks_only_defaults(node) && !may_have_default && !may_be_for_controllers(node, listener)
+        }
+    }
+}
+
+/// Are all unseen settings defaults of Bitnami's image? They depend on its revision, but none knows the user's own listeners.
+fn lacks_only_defaults(node: &Node) -> bool {
+    node.image.family == Family::Bitnami
+        && node.image_known
+        && node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine && entry.file.is_none())
+}

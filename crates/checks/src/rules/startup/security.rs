@@ -1,0 +1,108 @@
+//! KL701, and KL505 for a listener's own settings: how brokers log in to each other.
+//!
+//! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4. It checks every role, controllers too.
+
+use super::values;
+use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::kafka::list;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::{Lookup, Node};
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if !(node.is_complete()) {
+        return;
+    }
+    let Some((listener, evidence)) = inter_broker_login(node) else { return };
+    let found = own_values(node, &listener).into_iter().chain(mechanism(node, &listener, evidence));
+    out.extend(found);
+}
+
+/// The listener on which the brokers log in to each other with SASL, and the setting that says so.
+fn inter_broker_login(node: &Node) -> Option<(String, &Setting)> {
+    let protocol_setting = node.settings.get("security.inter.broker.protocol");
+    let name_setting = node.settings.get("inter.broker.listener.name");
+    // The inter-broker listener is set by name or by protocol; the default is PLAINTEXT.
+    let (listener, evidence) = match (name_setting, protocol_setting) {
+        (Some(name), None) => (name.value.known()?.trim().to_uppercase(), name),
+        (None, Some(protocol)) => (protocol.value.known()?.trim().to_uppercase(), protocol),
+        _ => return None,
+    };
+    let protocol = match (name_setting, node.protocols()) {
+        (Some(_), Some((_, map))) => map.get(&listener)?.protocol.known()?.to_uppercase(),
+        _ => listener.clone(),
+    };
+    protocol.starts_with("SASL_").then_some((listener, evidence))
+}
+
+/// KL505: the settings with that listener's own prefix. To find its mechanisms, Kafka parses all of them
+/// (`AbstractConfig.valuesWithPrefixOverride`).
+fn own_values(node: &Node, listener: &str) -> Vec<Diagnostic> {
+    let prefix = format!("listener.name.{}.", listener.to_lowercase());
+    let mut out = Vec::new();
+    for setting in node.settings.iter() {
+        let Some(key) = setting.key().strip_prefix(&prefix) else { continue };
+        let Some(value) = setting.value.known() else { continue };
+        let Some((refusing, why)) = values::refusing(key, value, node.versions) else { continue };
+        let message = format!("the value `{}` of {} {why}", value.trim(), setting.key());
+        let finding = Diagnostic::at(Code::KL505, setting.place(), message)
+            .label("invalid value")
+            .help(format!(
+                "Kafka checks the settings of the inter-broker listener when it starts, and refuses to start. Write a value that is \
+                 valid for {key}."
+            ))
+            .key(setting.key())
+            .key(key);
+        out.extend(refusal(node, refusing, RefusedBy::Config, finding));
+    }
+    out
+}
+
+fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Diagnostic> {
+    const KEY: &str = "sasl.mechanism.inter.broker.protocol";
+    const ENABLED: &str = "sasl.enabled.mechanisms";
+    let wanted = match node.lookup(KEY) {
+        Lookup::Set(setting) => setting.value.known()?.trim(),
+        Lookup::Default(value) => value,
+        _ => return None,
+    };
+    let own = format!("listener.name.{}.{ENABLED}", listener.to_lowercase());
+    let enabled = node.settings.get(&own).or_else(|| node.settings.get(ENABLED));
+    let list: Vec<&str> = match enabled {
+        Some(setting) if setting.value.slice().has_hole() => return None,
+        Some(setting) => list::filled(setting.value.slice()).map(|e| e.as_str()).collect(),
+        None => vec!["GSSAPI"],
+    };
+    if list.contains(&wanted) {
+        return None;
+    }
+    let message = format!(
+        "brokers log in to each other with {wanted}, but {} {}",
+        node.name,
+        if list.is_empty() {
+            "enables no mechanism".to_owned()
+        } else {
+            format!("only enables {}", list.join(", "))
+        }
+    );
+    let mut finding = match node.settings.get(KEY) {
+        Some(setting) => {
+            Diagnostic::at(Code::KL701, setting.value.slice().trim(), message).label("not enabled")
+        }
+        None => Diagnostic::at(Code::KL701, evidence.value.slice().trim(), message)
+            .label(format!("{KEY} is not set and defaults to {wanted}")),
+    };
+    if let Some(setting) = enabled {
+        finding = finding.related_value(setting.value.slice().trim(), "the enabled mechanisms");
+    }
+    let finding = finding
+        .help(format!(
+            "Kafka refuses to start. Set {KEY} to a mechanism that is listed in {ENABLED}; letter case matters. If the brokers should \
+             use {wanted}, add it to that list, and give it a login."
+        ))
+        .key(KEY)
+        .key(ENABLED);
+    refusal(node, VersionSet::all(), RefusedBy::Config, finding)
+}

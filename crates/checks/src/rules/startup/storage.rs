@@ -1,0 +1,141 @@
+//! KL301: log directories that Kafka's configuration check refuses.
+//!
+//! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4.
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::kafka::list;
+use knowledge::kafka::setting::Origin;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+use reading::text::Slice;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let found =
+        [no_directory(node), not_expanded(node), empty_metadata_dir(node), several(node), cordoned(node)];
+    out.extend(found.into_iter().flatten());
+}
+
+fn no_directory(node: &Node) -> Option<Diagnostic> {
+    let setting = match (node.settings.get("log.dirs"), node.settings.get("log.dir")) {
+        (Some(setting), _) => setting,
+        // `log.dir` counts only if `log.dirs` is not set at all.
+        (None, setting) if node.is_complete() => setting?,
+        (None, _) => return None,
+    };
+    let value = setting.value.slice();
+    if value.has_hole() || list::filled(value).next().is_some() {
+        return None;
+    }
+    let finding = Diagnostic::at(Code::KL301, setting.place(), format!("{} of {} lists no directory", setting.key(), node.name))
+        .label("no directory")
+        .help(
+            "Kafka refuses to start without a directory for its data. Set one, as in log.dirs=/var/lib/kafka/data. An empty log.dirs \
+             does not fall back to log.dir.",
+        )
+        .key(setting.key());
+    refusal(node, VersionSet::all(), RefusedBy::Config, finding)
+}
+
+/// A path as a shell would read it. Kafka creates a folder called `~` or `$HOME` where it starts.
+fn not_expanded(node: &Node) -> Option<Diagnostic> {
+    let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"))?;
+    let is_for_shell =
+        |e: &Slice<'_>| ["~/", "$HOME", "${HOME}", "file:"].iter().any(|start| e.as_str().starts_with(start));
+    let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
+    let message = format!(
+        "{} of {} is `{}`, which Kafka takes literally",
+        setting.key(),
+        node.name,
+        directory.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL301, directory, message)
+            .label("not replaced by a path")
+            .help(
+                "Kafka creates a folder with this name in the folder where it is started, so the data seems to be gone if it is started from \
+                 elsewhere. Write the whole path, beginning with a slash.",
+            )
+            .severity(Severity::Warning)
+            .effect(Effect::DataAtRisk, None)
+            .node(&node.name)
+            .key(setting.key()),
+    )
+}
+
+/// An empty value does not mean "not set": it is the folder in which Kafka is started.
+fn empty_metadata_dir(node: &Node) -> Option<Diagnostic> {
+    let setting = node
+        .settings
+        .get("metadata.log.dir")
+        .filter(|s| s.origin == Origin::File && s.value.as_str().trim().is_empty())?;
+    let message =
+        format!("metadata.log.dir of {} is empty, which means the folder where Kafka is started", node.name);
+    let finding = Diagnostic::at(Code::KL301, setting.place(), message)
+        .label("does not fall back to log.dirs")
+        .help("Kafka writes the cluster's metadata there, and does not find it if it is started from elsewhere. Remove the line, or write an absolute path.");
+    Some(
+        finding
+            .severity(Severity::Warning)
+            .effect(Effect::DataAtRisk, None)
+            .node(&node.name)
+            .key(setting.key()),
+    )
+}
+
+/// Up to 3.7, tiered storage supports only one directory (`KafkaConfig`, `RemoteLogManagerConfig`).
+fn several(node: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "remote.log.storage.system.enable";
+    let flag = node.settings.get(KEY)?;
+    let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"))?;
+    let on = flag.value.known()?.trim().eq_ignore_ascii_case("true");
+    if !on || list::filled(setting.value.slice()).count() < 2 {
+        return None;
+    }
+    let message = format!("{} uses tiered storage with several log directories", node.name);
+    let finding = Diagnostic::at(Code::KL301, setting.place(), message)
+        .label("only one is allowed")
+        .related_value(flag.place(), "turns on tiered storage")
+        .help(
+            "Up to Kafka 3.7, a node with tiered storage and several log directories refuses to start. Upgrade to 3.8 or later, or reassign all partitions to one directory and drop the others.",
+        )
+        .key(setting.key())
+        .key(KEY);
+    refusal(node, VersionSet::since((3, 6, 0)).and(VersionSet::before((3, 8, 0))), RefusedBy::Config, finding)
+}
+
+/// `cordoned.log.dirs` lists directories of a broker, or is `*` for all of them (`KafkaConfig.validateCordonedLogDirs`, KIP-1066).
+fn cordoned(node: &Node) -> Option<Diagnostic> {
+    const KEY: &str = "cordoned.log.dirs";
+    let setting = node.settings.get(KEY).filter(|_| node.is_broker())?;
+    let directories = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"));
+    if directories.is_none() && !node.is_complete() || directories.is_some_and(|d| d.value.slice().has_hole())
+    {
+        return None;
+    }
+    let known: Vec<&str> = match directories {
+        Some(setting) => list::filled(setting.value.slice()).map(Slice::as_str).collect(),
+        None => vec!["/tmp/kafka-logs"],
+    };
+    let names: Vec<Slice<'_>> = list::filled(setting.value.slice()).collect();
+    let all = names.iter().find(|n| n.as_str() == "*");
+    let (place, message) = match all {
+        Some(all) if names.iter().any(|n| n.as_str() != "*") => {
+            (*all, format!("{KEY} has both * and other entries"))
+        }
+        Some(_) => return None,
+        None => {
+            let foreign = names.iter().find(|n| !n.has_hole() && !known.contains(&n.as_str()))?;
+            (*foreign, format!("`{}` is not a log directory of {}", foreign.as_str(), node.name))
+        }
+    };
+    let finding = Diagnostic::at(Code::KL301, place, message)
+        .label(if all.is_some() { "must be the only entry" } else { "not in log.dirs" })
+        .help(
+            "cordoned.log.dirs must be * alone, or list directories exactly as they are written in log.dirs.",
+        )
+        .key(KEY)
+        .key("log.dirs");
+    refusal(node, VersionSet::since((4, 3, 0)), RefusedBy::Config, finding)
+}

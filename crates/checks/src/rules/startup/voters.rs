@@ -1,0 +1,173 @@
+//! KL111, KL113, KL114, KL115: invalid voter lists, and nodes that are wrongly in or not in their own list.
+//!
+//! Sources: `QuorumConfig.parseVoterConnections`, `KafkaConfig.validateValues` (3.0 and later).
+
+use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::{OneNode, Sink, refusal};
+use knowledge::kafka::address;
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use knowledge::kafka::voter::{Fault, Voters};
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some((setting, voters)) = node.voters() else { return };
+    entries(node, setting, &voters, out);
+    membership(node, setting, &voters, out);
+    unroutable(node, &voters, out);
+}
+
+/// KL113. From 3.8 on the server refuses to start. From 4.2.1 on the configuration class of a controller already refuses, unless the
+/// controller's own listener names a host (`AbstractKafkaConfig`, `QuorumConfig.parseVoterConnections`).
+fn unroutable(node: &Node, voters: &Voters<'_>, out: &mut Sink) {
+    let Some(voter) = voters.iter().find(|v| v.host() == Some("0.0.0.0")) else { return };
+    let finding = || {
+        Diagnostic::at(Code::KL113, voter.entry, "a voter has the address 0.0.0.0, where no node can reach it")
+            .label("means every interface, not an address")
+            .help(
+                "Kafka 3.8 and later refuse to start with this entry. Write the host name or IP address at which the other nodes reach \
+                 this controller. 0.0.0.0 is only for listeners.",
+            )
+            .key("controller.quorum.voters")
+    };
+    let early = if by_configuration(node) { VersionSet::since((4, 2, 1)) } else { VersionSet::NONE };
+    if node.versions.within(early) {
+        out.extend(refusal(node, early, RefusedBy::Config, finding()));
+        return;
+    }
+    out.extend(refusal(node, VersionSet::since((3, 8, 0)), RefusedBy::Broker, finding()));
+    if let Some(mut config) = refusal(node, early, RefusedBy::Config, finding()) {
+        // The same fault is already reported; this one only adds the verdict of the configuration class.
+        config.quiet = true;
+        out.push(config);
+    }
+}
+
+/// Whether the node is a controller whose first controller listener names no host and is not advertised.
+fn by_configuration(node: &Node) -> bool {
+    if !node.is_controller() {
+        return false;
+    }
+    let Some((_, names)) = node.controller_names() else { return false };
+    let Some(name) = names.iter().next() else { return false };
+    let is_advertised = node.advertised().is_some_and(|(_, l)| l.named(name.as_str()).is_some());
+    let listeners = node.listeners();
+    let host = listeners.as_ref().and_then(|(_, l)| l.named(name.as_str())?.host());
+    !is_advertised && host.is_some_and(|h| h.is_empty() || h == "0.0.0.0")
+}
+
+fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) {
+    for (entry, fault) in voters.faults() {
+        let text = entry.as_str();
+        let (message, label) = match fault {
+            Fault::Empty => ("the voter list has an empty entry".to_owned(), "remove the extra comma"),
+            _ if text.contains(';') => {
+                (format!("`{text}` is not a valid voter"), "separate voters by commas, not semicolons")
+            }
+            Fault::NoAt => (
+                format!("`{text}` is not a valid voter: it must have the form id@host:port"),
+                "needs exactly one @",
+            ),
+            Fault::Id => (
+                format!("`{text}` is not a valid voter: the id before the @ is not a number"),
+                "the id must be a whole number",
+            ),
+            Fault::Address => (
+                format!("`{text}` is not a valid voter: the part after the @ is not host:port"),
+                "needs host:port",
+            ),
+            Fault::Port => {
+                (format!("`{text}` is not a valid voter: its port is above 65535"), "port above 65535")
+            }
+        };
+        // For an empty entry, point at the comma before it, or at the start of the list the one after it.
+        let all = setting.value.slice();
+        let (at, from) = (entry.bounds().start, all.as_str());
+        let comma = from.get(..at).and_then(|s| s.rfind(',')).or_else(|| from.find(','));
+        let value = if entry.is_empty() { comma.map_or(all.trim(), |c| all.range(c..c + 1)) } else { entry };
+        let finding = Diagnostic::at(Code::KL111, value, message)
+            .label(label)
+            .help(
+                "Kafka refuses to start with this list. Write one id@host:port for each controller, separated by commas, as in \
+                 1@kafka-1:9093,2@kafka-2:9093.",
+            )
+            .key("controller.quorum.voters");
+        out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
+    }
+    for voter in voters.iter() {
+        let Some(skipped) = voter.address.skipped else { continue };
+        let taken = voter.address.host.as_str();
+        let all = voter.entry.as_str().split_once('@').map_or("", |(_, rest)| rest);
+        let all = all.rsplit_once(':').map_or(all, |(host, _)| host);
+        let lax = address::lax_releases();
+        if node.versions.within(lax) {
+            out.push(
+                Diagnostic::at(
+                    Code::KL111,
+                    voter.entry,
+                    format!("`{all}` is not a valid host name; Kafka {} silently uses `{taken}`", node.versions.describe()),
+                )
+                .label(format!("Kafka ignores `{}`", skipped.as_str()))
+                .help(
+                    "Kafka looks for this voter on the wrong host, and other releases refuse to start. Write a host name that has only \
+                     letters, digits, `-`, `.` and `_`.",
+                )
+                .severity(Severity::Warning)
+                .effect(Effect::CannotJoin, None)
+                .key("controller.quorum.voters"),
+            );
+            continue;
+        }
+        let finding = Diagnostic::at(Code::KL111, voter.entry, format!("`{all}` is not a valid host name"))
+            .label(format!("releases that accept it use `{taken}` as the host"))
+            .help(
+                "Kafka refuses to start. Write a host name that has only letters, digits, `-`, `.` and `_`.",
+            )
+            .key("controller.quorum.voters");
+        out.extend(refusal(node, VersionSet::all().without(lax), RefusedBy::Config, finding));
+    }
+}
+
+fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) {
+    let (Some(id), Some(roles)) = (node.id(), node.roles()) else { return };
+    if voters.incomplete || voters.is_empty() || voters.iter().any(|v| v.id.is_none()) {
+        return;
+    }
+    let Some(id_setting) = node.id_setting() else { return };
+    let listed = voters.get(id);
+    if roles.controller && listed.is_none() {
+        let mut ids: Vec<&str> = voters.iter().map(|v| v.id_text.as_str()).collect();
+        ids.dedup();
+        let message = format!(
+            "{} is a controller with id {id}, but its voter list only has {}",
+            node.name,
+            ids.join(", ")
+        );
+        let finding = Diagnostic::at(Code::KL114, setting.place(), message)
+            .label(format!("{id} is missing"))
+            .related_value(id_setting.place(), "the id of this node")
+            .help(
+                "Kafka refuses to start a controller that is not in its own voter list. Correct node.id, or add this controller to \
+                 controller.quorum.voters on every node.",
+            )
+            .key("controller.quorum.voters")
+            .key(id_setting.key())
+            .key("process.roles");
+        out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
+    }
+    if let Some(voter) = listed.filter(|_| roles.broker && !roles.controller) {
+        let message = format!("{} is only a broker, but its id {id} is in its voter list", node.name);
+        let finding = Diagnostic::at(Code::KL115, voter.entry, message)
+            .label(format!("{id} is the id of a voter"))
+            .related_value(id_setting.place(), "the id of this node")
+            .help(
+                "Brokers and controllers share one set of ids, so Kafka refuses to start this broker. Give it an id that no other node \
+                 has. If this node is meant to be that controller, set process.roles=broker,controller instead.",
+            )
+            .key("controller.quorum.voters")
+            .key(id_setting.key())
+            .key("process.roles");
+        out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
+    }
+}

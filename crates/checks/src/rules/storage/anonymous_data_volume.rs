@@ -1,0 +1,75 @@
+//! KL611: a cluster node whose data is not in a named volume.
+
+use super::advice::advice;
+use super::dirs::{Dir, dirs};
+use super::keeper::{Keeper, keeper};
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::mounts::has_unknown_mount;
+use crate::rules::{OneCluster, Sink, join_names};
+use knowledge::image::Family;
+use model::Node;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
+    let is_single = cluster.nodes.len() < 2;
+    let restart = |node: &Node| cx.service_of(node)?.restart.as_ref()?.known();
+    if is_single && !cx.nodes(cluster).all(|node| matches!(restart(node), Some("always" | "unless-stopped")))
+    {
+        return;
+    }
+    let mut lost: Vec<(&Node, Dir, &'static str)> = Vec::new();
+    let mut kept: Option<&Node> = None;
+    for node in cx.nodes(cluster) {
+        if matches!(node.image.family, Family::Wurstmeister | Family::Debezium) || !node.is_kraft() {
+            continue;
+        }
+        let Some(service) = cx.service_of(node).filter(|s| !has_unknown_mount(s)) else { continue };
+        let Some(dirs) = dirs(node) else { continue };
+        let keepers: Vec<Keeper> = dirs.iter().map(|d| keeper(node, service, d.path)).collect();
+        if keepers.iter().all(|k| matches!(k, Keeper::Named)) {
+            kept.get_or_insert(node);
+        }
+        let found = dirs.into_iter().zip(keepers).find_map(|(dir, k)| match k {
+            Keeper::Anonymous | Keeper::Image => Some((dir, "in an unnamed volume")),
+            Keeper::Container => Some((dir, "in the container itself")),
+            Keeper::Named | Keeper::Other => None,
+        });
+        lost.extend(found.map(|(dir, place)| (node, dir, place)));
+    }
+    // If no node has a volume, the cluster is probably a trial.
+    if kept.is_none() && !is_single && !cx.settings.production {
+        return;
+    }
+    let found = finding(&lost, kept, cluster.nodes.len());
+    out.extend(found.map(|found| if is_single { found.severity(Severity::Info) } else { found }));
+}
+
+fn finding(lost: &[(&Node, Dir, &'static str)], kept: Option<&Node>, all: usize) -> Option<Diagnostic> {
+    let ((first, dir, place), more) = lost.split_first()?;
+    let names: Vec<&str> = lost.iter().map(|(n, _, _)| n.name.as_str()).collect();
+    let keep = if more.is_empty() { "keeps its" } else { "keep their" };
+    let mut finding = Diagnostic::new(
+        Code::KL611,
+        first.anchor,
+        format!("{} {keep} data {place}, so `docker compose down` loses it", join_names(&names)),
+    )
+    .label(format!("data in {}", dir.path))
+    .help(format!(
+        "After `docker compose down` and `up`, {} starts empty. {}",
+        if lost.len() == all { "the whole cluster" } else { "such a node" },
+        advice(first, dir, None)
+    ))
+    .key("log.dirs");
+    if let Some(span) = dir.set {
+        finding = finding.related(span, "the data goes here");
+    }
+    for (node, _, _) in lost {
+        finding = finding.node(&node.name);
+        finding = finding.related(node.anchor, format!("data {place} too"));
+    }
+    if let Some(node) = kept {
+        finding = finding.related(node.anchor, "this node has a named volume");
+    }
+    Some(finding)
+}

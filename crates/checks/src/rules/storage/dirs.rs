@@ -1,0 +1,65 @@
+//! The directories in which a node stores its data.
+
+use knowledge::image::Family;
+use knowledge::kafka::setting::{Origin, Setting};
+use model::{Lookup, Node};
+use reading::source::Span;
+
+/// A directory that holds data.
+pub(in crate::rules) struct Dir<'n> {
+    pub(in crate::rules) path: &'n str,
+    /// Where it is set, if it is.
+    pub(super) set: Option<Span>,
+    /// The key or variable that sets it; `None` if that one lists several directories.
+    pub(super) setting: Option<&'n str>,
+}
+
+/// The directories of a node, when all of them are known.
+pub(in crate::rules) fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
+    let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
+    let name = |setting: &'n Setting| match setting.origin {
+        Origin::Image => log_dirs_setting(node),
+        _ => setting.name.as_str(),
+    };
+    let mut dirs = Vec::new();
+    match set("log.dirs").or_else(|| set("log.dir")) {
+        Some(setting) => {
+            let span = (setting.origin != Origin::Image).then(|| setting.value.span());
+            let value = setting.value.known()?;
+            let name = (!value.contains(',')).then(|| name(setting));
+            dirs.extend(value.split(',').map(|d| Dir { path: clean(d), set: span, setting: name }));
+        }
+        None if default_counts(node) => {
+            let Lookup::Default(dir) = node.lookup("log.dir") else { return None };
+            let setting = Some(log_dirs_setting(node));
+            dirs.push(Dir { path: dir, set: None, setting });
+        }
+        None => return None,
+    }
+    if let Some(setting) = set("metadata.log.dir") {
+        let (path, set) = (clean(setting.value.known()?), Some(setting.value.span()));
+        dirs.push(Dir { path, set, setting: Some(name(setting)) });
+    }
+    dirs.iter().all(|d| d.path.starts_with('/')).then_some(dirs)
+}
+
+/// The key or variable with which a user sets `log.dirs`.
+pub(super) fn log_dirs_setting(node: &Node) -> &'static str {
+    match node.image.family {
+        _ if node.entry.is_none() => "log.dirs",
+        Family::Bitnami => "KAFKA_CFG_LOG_DIRS",
+        Family::Debezium => "KAFKA_DATA",
+        _ => "KAFKA_LOG_DIRS",
+    }
+}
+
+fn clean(path: &str) -> &str {
+    path.trim().trim_end_matches('/')
+}
+
+/// True if Kafka uses its own default for what these files do not set.
+fn default_counts(node: &Node) -> bool {
+    let apache = matches!(node.image.family, Family::Apache | Family::ApacheNative);
+    let script = apache && node.entry.as_ref().is_some_and(|e| e.pristine && e.complete);
+    script || node.entry.is_none() && node.settings.iter().any(|s| s.origin == Origin::File)
+}

@@ -1,0 +1,97 @@
+//! KL321: values that Kafka accepts, but that break replication, compaction or topics.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{OneNode, Sink};
+use knowledge::kafka::setting::Setting;
+use knowledge::kafka::version::VersionSet;
+use model::Node;
+
+struct Harmful {
+    key: &'static str,
+    is_harmful: fn(&str, &Node) -> bool,
+    severity: Severity,
+    help: &'static str,
+}
+
+const VALUES: [Harmful; 8] = [
+    Harmful {
+        key: "log.roll.ms",
+        is_harmful: |value, _| value.parse::<i64>().is_ok_and(|time| (1..1000).contains(&time)),
+        severity: Severity::Warning,
+        help: "The unit is milliseconds, so nearly each write starts a new segment, until the broker runs out of open files. For an hour, \
+               write 3600000.",
+    },
+    Harmful {
+        key: "message.max.bytes",
+        // The header of a batch of records has 61 bytes (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`).
+        is_harmful: |value, _| value.parse::<i64>().is_ok_and(|bytes| (0..=61).contains(&bytes)),
+        severity: Severity::Error,
+        help: "The unit is bytes, and even an empty message is larger, so every write fails (RecordTooLargeException). For 10 MiB, write 10485760.",
+    },
+    Harmful {
+        key: "default.replication.factor",
+        // -1 stands for this very setting.
+        is_harmful: |value, _| value.parse::<i64>().is_ok_and(|factor| factor < 1),
+        severity: Severity::Error,
+        help: "Kafka cannot create topics that do not name their own factor (InvalidReplicationFactorException). Set it to 1 or more.",
+    },
+    Harmful {
+        key: "num.replica.fetchers",
+        // Later releases refuse it (KL505).
+        is_harmful: |value, node| value == "0" && node.versions.within(VersionSet::before((4, 2, 0))),
+        severity: Severity::Error,
+        help: "The broker never copies messages from the leaders, so none of its replicas gets in sync. Remove the setting.",
+    },
+    Harmful {
+        key: "log.cleaner.enable",
+        is_harmful: |value, _| value.eq_ignore_ascii_case("false"),
+        severity: Severity::Warning,
+        help: "Compacted topics grow without limit. One of them is __consumer_offsets, which the broker reads completely after each start. \
+               Remove the setting.",
+    },
+    Harmful {
+        key: "log.cleanup.policy",
+        is_harmful: |value, _| value.split(',').any(|policy| policy.trim() == "compact"),
+        severity: Severity::Warning,
+        help: "This is the default of all topics. They reject messages without a key (InvalidRecordException). First set cleanup.policy on the \
+               topics that need compaction, or Kafka deletes their old messages; then remove this setting.",
+    },
+    Harmful {
+        key: "offsets.retention.minutes",
+        is_harmful: |value, _| value.parse::<i64>().is_ok_and(|minutes| (1..60).contains(&minutes)),
+        severity: Severity::Warning,
+        help: "A consumer group that stops for longer loses its position, and then skips messages or reads all of them again. The default is \
+               10080, a week.",
+    },
+    Harmful {
+        key: "max.connections.per.ip",
+        is_harmful: |value, node| {
+            value == "1"
+                && node.is_controller()
+                && node.settings.get("max.connections.per.ip.overrides").is_none()
+        },
+        severity: Severity::Error,
+        help: "A combined node opens several connections to its own controller, so it never registers and stops. Allow at least 100.",
+    },
+];
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    if !cx.node.is_broker() {
+        return;
+    }
+    for harmful in &VALUES {
+        let found = cx.node.settings.get(harmful.key).and_then(|setting| finding(cx.node, setting, harmful));
+        out.extend(found);
+    }
+}
+
+fn finding(node: &Node, setting: &Setting, harmful: &Harmful) -> Option<Diagnostic> {
+    let value = setting.value.known()?.trim();
+    (harmful.is_harmful)(value, node).then(|| {
+        Diagnostic::at(Code::KL321, setting.place(), format!("{} sets {} to {value}", node.name, harmful.key))
+            .label("valid, but harmful")
+            .severity(harmful.severity)
+            .help(harmful.help)
+            .key(harmful.key)
+    })
+}

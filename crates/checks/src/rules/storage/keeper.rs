@@ -1,0 +1,57 @@
+//! What keeps a directory of a container: a volume, the image or the container itself.
+
+use super::dirs::{Dir, dirs};
+use crate::rules::mounts::{is_at_or_below, mount};
+use knowledge::image::{Family, contents};
+use model::Node;
+use reading::compose::Service;
+use reading::container::{MountKind, MountSource};
+
+/// What keeps a directory of a container.
+#[derive(Clone, Copy)]
+pub(super) enum Keeper {
+    /// A named volume, or a folder of the host.
+    Named,
+    /// An unnamed volume of this service.
+    Anonymous,
+    /// An unnamed volume that the image declares.
+    Image,
+    /// The container itself.
+    Container,
+    /// Memory, or something unknown.
+    Other,
+}
+
+/// What keeps `path`.
+pub(super) fn keeper(node: &Node, service: &Service, path: &str) -> Keeper {
+    let found = mount(service, path);
+    // A volume that the image declares hides that part of a volume mounted at a parent folder.
+    if let Some(own) = image_volume(node).filter(|own| is_at_or_below(path, own)) {
+        let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
+        if above {
+            return Keeper::Image;
+        }
+    }
+    match found {
+        None => Keeper::Container,
+        Some(mount) => match (&mount.source, mount.kind) {
+            (_, MountKind::Tmpfs | MountKind::Config) => Keeper::Other,
+            (MountSource::Bind(..) | MountSource::Volume(_), _) => Keeper::Named,
+            (MountSource::Anonymous, _) => Keeper::Anonymous,
+            _ => Keeper::Other,
+        },
+    }
+}
+
+/// May a volume or a host folder have the node's data?
+pub(in crate::rules) fn may_keep_data(node: &Node, service: &Service) -> bool {
+    let is_mounted = |dir: &Dir| mount(service, dir.path).is_some();
+    !service.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
+}
+
+/// The data volume that the image declares.
+pub(super) fn image_volume(node: &Node) -> Option<&'static str> {
+    let family = node.image.family;
+    let has_volume = !matches!(family, Family::Bitnami | Family::ApacheNative);
+    contents::data(family).filter(|_| has_volume).map(|(folder, _)| folder)
+}

@@ -1,0 +1,77 @@
+//! KL309: data on a network file system.
+//!
+//! Kafka renames and deletes files that are still open, and locks its directories. NFS and SMB handle both differently from a disk.
+
+use super::dirs::dirs;
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::mounts::{is_at_or_below, mount};
+use crate::rules::{OneNode, Sink, WholeRun};
+use memchr::memmem;
+use reading::container::MountSource;
+
+const HELP: &str = "Kafka deletes and renames files that are open, which fails here: the broker then gives up the whole directory. After a crash, \
+                    the lock may also remain. Use a local disk; Kafka copies the data to other brokers itself.";
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let (Some(service), Some(at)) = (cx.service_of(node), node.service) else { return };
+    let Some(project) = cx.model.projects.get(at.project) else { return };
+    for dir in dirs(node).unwrap_or_default() {
+        let Some(mount) = mount(service, dir.path) else { continue };
+        let MountSource::Volume(name) = &mount.source else { continue };
+        let volume = project.volumes.iter().find(|v| v.name.as_str() == name.as_str());
+        let Some(kind) = volume.and_then(|v| v.file_system.as_ref()) else { continue };
+        let Some(shown) = shown(kind.as_str().trim()) else { continue };
+        out.push(
+            Diagnostic::at(Code::KL309, kind.slice(), format!("{} keeps its data on {shown}", node.title()))
+                .label("a network file system")
+                .related_text(&mount.target, "Kafka's data goes here")
+                .help(HELP)
+                .key("log.dirs"),
+        );
+        return;
+    }
+}
+
+/// Nodes on machines where a script mounts the share, at the log directory or above it.
+pub(in crate::rules) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut shares = Vec::new();
+    for file in &cx.model.scripts {
+        if memmem::find(cx.sources.file(*file).bytes(), b"mount ").is_none() {
+            continue;
+        }
+        for command in cx.script(*file).commands {
+            let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
+            let ["mount", options @ .., _, target] = words.as_slice() else { continue };
+            let kind = options.iter().find_map(|option| shown(option));
+            shares.extend(kind.map(|kind| (command.span, (*target).to_owned(), kind)));
+        }
+    }
+    if shares.is_empty() {
+        return;
+    }
+    for node in cx.model.nodes.iter().filter(|node| node.service.is_none()) {
+        let dirs = dirs(node).unwrap_or_default();
+        let found = shares.iter().filter(|(span, ..)| cx.concerns(span.file, node)).find_map(
+            |(span, target, shown)| {
+                let dir = dirs.iter().find(|d| is_at_or_below(d.path, target))?;
+                let message = format!("{} keeps its data on {shown}", node.title());
+                let finding = Diagnostic::new(Code::KL309, dir.set?, message).label("Kafka's data goes here");
+                Some(finding.related(*span, "mounts the network file system").help(HELP).key("log.dirs"))
+            },
+        );
+        if let Some(mut finding) = found {
+            cx.about(node, &mut finding);
+            out.push(finding);
+        }
+    }
+}
+
+/// The network file system with this type.
+fn shown(kind: &str) -> Option<&'static str> {
+    match kind {
+        "nfs" | "nfs4" => Some("NFS"),
+        "cifs" | "smb" | "smb3" => Some("SMB"),
+        _ => None,
+    }
+}

@@ -1,0 +1,45 @@
+//! KL323: a size limit for partitions that is smaller than the files which Kafka deletes.
+//!
+//! Source: `UnifiedLog.deleteRetentionSizeBreachedSegments`: a segment is only deleted if what remains is not below the limit, and never
+//! the one that is being written.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneNode, Sink};
+use knowledge::kafka::setting::Origin;
+use model::Node;
+
+const RETENTION: &str = "log.retention.bytes";
+const SEGMENT: &str = "log.segment.bytes";
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(finding(cx.node));
+}
+
+fn finding(node: &Node) -> Option<Diagnostic> {
+    let setting = node.settings.get(RETENTION).filter(|_| node.is_broker())?;
+    let number = |text: &str| text.parse::<i64>().ok();
+    let limit = setting.value.known().and_then(|v| number(v.trim())).filter(|n| *n > 0)?;
+    let segment = node.lookup(SEGMENT).known().and_then(number)?;
+    // A little less hardly matters.
+    if limit > segment / 2 {
+        return None;
+    }
+    let message = format!(
+        "{RETENTION} of {} is {limit}, but Kafka only deletes whole segments, which are {segment} bytes each",
+        node.name
+    );
+    let mut finding = Diagnostic::at(Code::KL323, setting.place(), message).label("less than a segment");
+    if let Some(setting) = node.settings.get(SEGMENT).filter(|s| s.origin != Origin::Image) {
+        finding = finding.related_value(setting.place(), "the size of a segment");
+    }
+    Some(
+        finding
+            .help(format!(
+                "A partition can grow to more than a segment before anything is deleted. Set {SEGMENT} to half of {RETENTION} or less, but \
+                 not below 1 MiB."
+            ))
+            .node(&node.name)
+            .key(RETENTION)
+            .key(SEGMENT),
+    )
+}

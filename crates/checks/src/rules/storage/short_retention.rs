@@ -1,0 +1,87 @@
+//! KL320: a retention time that was probably meant in another unit, or that Kafka does not keep to.
+
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::numbers::number;
+use crate::rules::{OneCluster, Sink};
+use knowledge::kafka::setting::Setting;
+use model::Node;
+use reading::text::Slice;
+
+const KEY: &str = "log.retention.ms";
+const SECOND: i64 = 1000;
+const DAY: i64 = 86_400;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()) {
+        let setting = node.settings.get(KEY);
+        out.extend(setting.and_then(|s| of_node(node, s).or_else(|| between_checks(node, s))));
+    }
+    for topic in cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t)) {
+        let value = topic
+            .configs
+            .iter()
+            .rev()
+            .find(|(key, _)| key.as_str() == "retention.ms")
+            .map(|(_, value)| value);
+        let Some((ms, value)) = value.and_then(|v| Some((v.known()?.trim().parse::<i64>().ok()?, v))) else {
+            continue;
+        };
+        // Any other short time may be deliberate: it is the usual way to empty a topic.
+        if let Some(days) = days_in_seconds(ms) {
+            let name = format!("retention.ms of topic {}", topic.name.as_str());
+            out.push(finding(&name, ms, Some(days), value.slice().trim()).key("retention.ms"));
+        }
+    }
+}
+
+fn of_node(node: &Node, setting: &Setting) -> Option<Diagnostic> {
+    let ms: i64 = setting.value.known()?.trim().parse().ok()?;
+    let days = days_in_seconds(ms);
+    let is_short = (1..10 * SECOND).contains(&ms);
+    (is_short || days.is_some()).then(|| finding(KEY, ms, days, setting.place()).node(&node.name).key(KEY))
+}
+
+/// Kafka only looks for old messages now and then.
+fn between_checks(node: &Node, setting: &Setting) -> Option<Diagnostic> {
+    const INTERVAL: &str = "log.retention.check.interval.ms";
+    let ms: i64 = setting.value.known()?.trim().parse().ok()?;
+    let interval = number(node, INTERVAL)?.value;
+    (ms > 0 && ms < interval).then(|| {
+        Diagnostic::at(
+            Code::KL320,
+            setting.place(),
+            format!("{KEY} is {ms}, but Kafka only looks for old messages every {interval} ms"),
+        )
+        .label("shorter than the time between two checks")
+        .help(format!("Messages stay longer than this says. Set {INTERVAL} to {ms} or less."))
+        .severity(Severity::Info)
+        .node(&node.name)
+        .key(KEY)
+    })
+}
+
+/// A whole number of days, if the time is read as seconds. Beyond three months, this meets ordinary times in milliseconds.
+fn days_in_seconds(ms: i64) -> Option<i64> {
+    (ms % DAY == 0).then_some(ms / DAY).filter(|days| (1..=90).contains(days))
+}
+
+fn finding(name: &str, ms: i64, days: Option<i64>, place: Slice<'_>) -> Diagnostic {
+    let time = match ms / SECOND {
+        0 => "less than a second".to_owned(),
+        1 => "1 second".to_owned(),
+        seconds @ 2..120 => format!("{seconds} seconds"),
+        seconds => format!("{} minutes", seconds / 60),
+    };
+    let help = match days {
+        Some(days) => {
+            let unit = if days == 1 { "day" } else { "days" };
+            format!("Kafka deletes older messages. The value is in milliseconds; for {days} {unit}, write {}.", days * DAY * SECOND)
+        }
+        None => "Kafka deletes messages within minutes, often before a consumer has read them. It only looks for old ones every five minutes \
+                 (log.retention.check.interval.ms). The value is in milliseconds; to set hours, use log.retention.hours."
+            .to_owned(),
+    };
+    Diagnostic::at(Code::KL320, place, format!("{name} is {ms}, which is {time}"))
+        .label("in milliseconds")
+        .help(help)
+}

@@ -1,0 +1,303 @@
+//! KL306: a data directory that the user of the image cannot write to.
+
+use std::cell::LazyCell;
+
+use super::dirs::{Dir, dirs, log_dirs_setting};
+use super::keeper::image_volume;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
+use crate::rules::{Context, OneCluster, Sink, join_names};
+use knowledge::image::Family;
+use knowledge::image::contents::{self, Contents};
+use model::Node;
+use reading::compose::{Project, Service};
+use reading::container::{Mount, MountKind, MountSource};
+use reading::source::path;
+use reading::text::Text;
+
+pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let changes_owners = LazyCell::new(|| cx.mentions(&CHANGING_OWNERS));
+    let changes_owners = || *changes_owners;
+    let mut faults: Vec<Fault<'_>> =
+        cx.nodes(cx.cluster).filter_map(|node| judge(cx, node, &changes_owners)).collect();
+    // One finding for all nodes with the same mistake.
+    while let Some(first) = faults.first() {
+        let (kind, path) = (first.kind, first.dir.path);
+        // Each node has a host folder of its own.
+        let is_same = |f: &Fault<'_>| f.kind == kind && (kind == Kind::NewFolder || f.dir.path == path);
+        let (same, others): (Vec<_>, Vec<_>) = faults.into_iter().partition(is_same);
+        out.extend(finding(&same).map(|f| f.key("log.dirs")));
+        faults = others;
+    }
+}
+
+/// Where an image writes the log files of the program.
+fn program_logs(family: Family) -> Option<&'static str> {
+    match family {
+        Family::Apache => Some("/opt/kafka/logs"),
+        Family::Confluent | Family::ConfluentServer => Some("/var/log/kafka"),
+        _ => None,
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    /// A new volume at a path that the image does not have.
+    Volume,
+    /// A host folder that Docker has to create.
+    NewFolder,
+    /// A host folder whose owner is unknown.
+    Folder,
+    /// A folder in the container that Kafka may not create.
+    Container,
+    /// A folder in memory.
+    Tmpfs,
+}
+
+struct Fault<'m> {
+    kind: Kind,
+    node: &'m Node,
+    contents: &'static Contents,
+    dir: Dir<'m>,
+    mount: Option<&'m Mount>,
+}
+
+fn judge<'m>(cx: &Context<'m>, node: &'m Node, changes_owners: &dyn Fn() -> bool) -> Option<Fault<'m>> {
+    // Early releases of the images run Kafka as root.
+    if node.image.early {
+        return None;
+    }
+    let service = cx.service_of(node).filter(|s| {
+        (s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings()))
+            && !s.is_prepared
+            && !has_unknown_mount(s)
+    })?;
+    let project = cx.model.projects.get(node.service?.project)?;
+    let image = node.built.as_ref().map(|built| &built.base).or(service.image.as_ref())?;
+    let contents = contents::of(image.as_str(), node.image.family, node.versions)?;
+    if service.user.as_ref().is_some_and(|u| !is_other_user(u)) {
+        return None;
+    }
+    // Java does not start without the folder for its own log files (`bin/kafka-run-class.sh`).
+    let is_mounted =
+        |path: &&str| service.mounts.iter().any(|m| m.target.as_str().trim_end_matches('/') == *path);
+    let config =
+        contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
+    let config = config.map(|path| Dir { path, set: None, setting: None });
+    let own_logs = program_logs(node.image.family)
+        .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
+        .map(|path| Dir { path, set: None, setting: None });
+    dirs(node).unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
+        // The image's own volume has the right owner, and hides that part of a volume at a folder above.
+        let mount = mount(service, dir.path);
+        let own = image_volume(node).filter(|own| is_at_or_below(dir.path, own));
+        if own.is_some_and(|own| mount.is_none_or(|m| !is_at_or_below(m.target.as_str(), own))) {
+            return None;
+        }
+        let kind = match mount.filter(|m| m.kind == MountKind::Tmpfs) {
+            Some(mount) => tmpfs_of_root(cx, node, contents, mount).then_some(Kind::Tmpfs)?,
+            None => kind(cx, (project, service), contents, &dir, mount)?,
+        };
+        // A script may prepare a host folder.
+        let is_folder = matches!(kind, Kind::NewFolder | Kind::Folder);
+        if is_folder && changes_owners() {
+            return None;
+        }
+        Some(Fault { kind, node, contents, dir, mount })
+    })
+}
+
+/// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
+fn tmpfs_of_root(cx: &Context<'_>, node: &Node, contents: &Contents, mount: &Mount) -> bool {
+    let span = mount.target.span();
+    let file = cx.sources.file(span.file);
+    let rest = file.text(span.end as usize..file.bytes().len());
+    let options = rest.lines().next().unwrap_or("");
+    let target = mount.target.as_str().trim_end_matches('/');
+    // Bitnami's user is in the group of root.
+    node.image.family != Family::Bitnami
+        && target != "/tmp"
+        && contents.gives_volume(target) == Some(true)
+        && !["uid=", "mode=", "$"].iter().any(|option| options.contains(option))
+}
+
+/// Does the script with this service have a `mkdir` for the folder, or for a variable?
+fn makes_folder(cx: &Context<'_>, service: &Service, folder: &str) -> bool {
+    let script = String::from_utf8_lossy(cx.sources.file(service.file).bytes());
+    script
+        .lines()
+        .any(|line| line.contains("mkdir") && (line.contains('$') || line.contains(path::file_name(folder))))
+}
+
+/// True for a known `user` other than root.
+fn is_other_user(user: &Text) -> bool {
+    let name = user.known().map(|u| u.trim().split(':').next().unwrap_or(""));
+    name.is_some_and(|name| !matches!(name, "" | "0" | "root"))
+}
+
+fn kind(
+    cx: &Context<'_>,
+    (project, service): (&Project, &Service),
+    contents: &Contents,
+    dir: &Dir,
+    mount: Option<&Mount>,
+) -> Option<Kind> {
+    let Some(mount) = mount else {
+        return contents.denies_folder(dir.path).then_some(Kind::Container);
+    };
+    if !matches!(mount.kind, MountKind::Volume(_)) || mount.read_only {
+        return None;
+    }
+    let is_shared = |same: &dyn Fn(&MountSource) -> bool| {
+        let others = project.services.iter().filter(|s| s.name.span() != service.name.span());
+        let others = others.filter(|s| {
+            s.image.as_ref().map(Text::as_str) != service.image.as_ref().map(Text::as_str) || s.user.is_some()
+        });
+        others.flat_map(|s| &s.mounts).any(|m| same(&m.source))
+    };
+    let target = mount.target.as_str().trim_end_matches('/');
+    let is_root_owned = contents.gives_volume(target) == Some(false);
+    match &mount.source {
+        MountSource::Anonymous => is_root_owned.then_some(Kind::Volume),
+        MountSource::Volume(name) => {
+            let declared = project.volumes.iter().find(|v| v.name.as_str() == name.as_str())?;
+            // Another service may change the owner first.
+            let prepared = is_shared(&|s| matches!(s, MountSource::Volume(n) if n.as_str() == name.as_str()));
+            (declared.starts_empty && !prepared && is_root_owned).then_some(Kind::Volume)
+        }
+        MountSource::Bind(_, source) => {
+            let prepared = source.as_ref().is_some_and(|source| {
+                is_shared(&|s| matches!(s, MountSource::Bind(_, Some(p)) if path::is_below(source, p)))
+            });
+            if service.user.is_some() || prepared {
+                return None;
+            }
+            let is_new = source.as_ref().is_some_and(|s| cx.model.absent_folders.contains(s));
+            // The script that runs the container may make the folder first.
+            let is_new = is_new
+                && !(project.is_script && makes_folder(cx, service, source.as_deref().unwrap_or_default()));
+            Some(if is_new { Kind::NewFolder } else { Kind::Folder })
+        }
+        _ => None,
+    }
+}
+
+/// Commands that change owners or permissions. `COPY --chown=…` only concerns an image.
+const CHANGING_OWNERS: [&str; 10] = [
+    "chown ",
+    "chown\"",
+    "chown,",
+    "chmod -R",
+    "chmod 777",
+    "setfacl",
+    "install -d",
+    "install -o",
+    "-m 777",
+    "-m 0777",
+];
+
+fn finding(same: &[Fault<'_>]) -> Option<Diagnostic> {
+    let first = same.first()?;
+    let names: Vec<&str> = same.iter().map(|f| f.node.name.as_str()).collect();
+    let (names, many) = (join_names(&names), same.len() > 1);
+    let (user, dir) = (first.contents.user, first.dir.path);
+    let target = first.mount.map_or(dir, |m| m.target.as_str().trim_end_matches('/'));
+    let mut sources: Vec<&str> = same
+        .iter()
+        .filter_map(|fault| match &fault.mount?.source {
+            MountSource::Bind(written, _) => Some(written.as_str()),
+            _ => None,
+        })
+        .collect();
+    sources.dedup();
+    let source = sources.first().copied().unwrap_or("");
+    let folder =
+        if many { format!("a host folder such as {source}") } else { format!("the host folder {source}") };
+    let (message, label, why) = match first.kind {
+        Kind::Volume => (
+            match many {
+                true => {
+                    format!("{names} cannot write to their new volumes at {target}, which belong to root")
+                }
+                false => format!("{names} cannot write to the new volume at {target}, which belongs to root"),
+            },
+            "the image has no such folder",
+            format!(
+                "Docker gives a new volume to root if the image has no folder at its path, and this image runs Kafka as user {user}. It \
+                 stops with `AccessDeniedException`."
+            ),
+        ),
+        Kind::NewFolder => (
+            format!("on Linux, {names} cannot write to {folder}, because Docker creates it for root"),
+            "does not exist yet",
+            format!("This image runs Kafka as user {user}."),
+        ),
+        Kind::Folder => (
+            format!("{names} can only write to {folder} if it belongs to user {user}"),
+            "its owner is unknown",
+            "Docker does not change the owner of a host folder.".to_owned(),
+        ),
+        Kind::Tmpfs => (
+            format!("{names} cannot write to the tmpfs at {target}, which belongs to root"),
+            "the image's folder has another owner",
+            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+        ),
+        Kind::Container => (
+            format!("{names} cannot create the data directory {dir}, because only root may"),
+            "not writable in this image",
+            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+        ),
+    };
+    let span = first.mount.map(|m| m.target.span()).or(first.dir.set).unwrap_or(first.node.anchor);
+    let span = match first.mount.map(|m| &m.source) {
+        Some(MountSource::Bind(written, _)) => written.span(),
+        _ => span,
+    };
+    let mut finding = Diagnostic::new(Code::KL306, span, message)
+        .label(label)
+        .help(format!("{why} {}", advice(first, target, &sources.join(" "))));
+    if first.kind == Kind::Folder {
+        finding = finding.severity(Severity::Info);
+    }
+    if let Some(set) = first.dir.set.filter(|set| *set != span) {
+        finding = finding.related(set, "the data goes here");
+    }
+    for fault in same {
+        finding.add_node(&fault.node.name);
+    }
+    for fault in same.iter().skip(1) {
+        if let Some(mount) = fault.mount {
+            finding = finding.related(mount.target.span(), format!("the same for {}", fault.node.name));
+        }
+    }
+    Some(finding)
+}
+
+fn advice(fault: &Fault<'_>, target: &str, source: &str) -> String {
+    let user = fault.contents.user;
+    match (fault.kind, fault.contents.data) {
+        (Kind::Tmpfs, _) => format!("Write {target}:uid={user},gid={user}."),
+        (Kind::NewFolder | Kind::Folder, _) => {
+            let volume = if fault.contents.gives_volume(target) == Some(true) {
+                ", or use a named volume"
+            } else {
+                ""
+            };
+            format!("Before the first start, run `mkdir -p {source} && sudo chown {user} {source}`{volume}.")
+        }
+        (_, Some(data)) if fault.dir.setting.is_some() => {
+            let set = format!("set {} to {data}", log_dirs_setting(fault.node));
+            match fault.kind {
+                Kind::Volume => format!("Mount the volume at {data} instead, and {set}."),
+                _ => format!("Mount a volume at {data}, and {set}."),
+            }
+        }
+        (Kind::Volume, _) => format!(
+            "Change its owner first, for example with a service that has `user: root`, mounts the volume and runs `chown {user} {target}`."
+        ),
+        _ => {
+            "Use a directory that this user can write to; if the old one has data, change its owner instead."
+                .to_owned()
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! KL307: a volume at the folder where the image has Kafka's programs.
+
+use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::{OneNode, Sink};
+use knowledge::image::scripts::start_scripts;
+use knowledge::image::{Family, contents};
+use reading::container::{Mount, MountSource};
+use reading::source::path;
+
+pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    let Some(service) = cx.service_of(node).filter(|s| s.build.is_none()) else { return };
+    let Some(image) = &service.image else { return };
+    let Some(contents) = contents::of(image.as_str(), node.image.family, node.versions) else { return };
+    for mount in &service.mounts {
+        let target = mount.target.as_str().trim_end_matches('/');
+        out.extend(hides_scripts(cx, mount).filter(|_| !service.has_command()));
+        if !contents.programs.contains(&target) {
+            continue;
+        }
+        let (message, label, help) = match &mount.source {
+            MountSource::Volume(_) => (
+                format!("the volume at {target} keeps the Kafka of the first image that {} ran", node.name),
+                "the image has its programs here",
+                "Docker copies the programs into the new volume once. After an upgrade of the image, the old Kafka still runs.",
+            ),
+            MountSource::Bind(_, Some(source)) if cx.model.absent_folders.contains(source) => (
+                format!("an empty host folder hides the programs of {} at {target}", node.name),
+                "the image has its programs here",
+                "The container does not start, because its start script is not there.",
+            ),
+            _ => continue,
+        };
+        let advice = match contents.data {
+            Some(data) => format!("To keep the data, mount {data} instead."),
+            None => "Mount only the folder that you want to keep.".to_owned(),
+        };
+        out.push(
+            Diagnostic::at(Code::KL307, mount.target.slice(), message)
+                .label(label)
+                .help(format!("{help} {advice}"))
+                .key("volumes"),
+        );
+    }
+}
+
+fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Diagnostic> {
+    let is_apaches = matches!(cx.node.image.family, Family::Apache | Family::ApacheNative);
+    let is_restored = cx
+        .service_of(cx.node)?
+        .mounts
+        .iter()
+        .any(|other| path::is_below(other.target.as_str(), "/etc/kafka/docker"));
+    start_scripts(mount, mount.beside()?)
+        .filter(|folder| is_apaches && !is_restored && cx.model.absent_folders.contains(folder))?;
+    let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node.name);
+    Some(
+        Diagnostic::at(Code::KL307, mount.target.slice(), message)
+            .label("the image has docker/run here")
+            .help("The container does not start. Mount a server.properties at /mnt/shared/config, and other files at /etc/kafka/secrets.")
+            .key("volumes"),
+    )
+}

@@ -1,0 +1,26 @@
+//! The model, and the function that loads it.
+
+use checks::settings::Settings;
+use reading::source::Files;
+
+pub use knowledge::image::MissingId;
+pub use knowledge::image::scripts::start_scripts;
+pub use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+pub use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+pub use knowledge::kubernetes::{POD_LABELS, is_dropped};
+pub use knowledge::neighbour::connect::has_own_clients;
+pub use knowledge::neighbour::proxy::may_be_proxy;
+pub use model::*;
+
+/// Reads everything below `roots` and builds the model.
+#[must_use]
+pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded {
+    let options = ::load::Options {
+        kafka_version: settings.kafka_version,
+        images: &settings.images,
+        compose: &settings.compose,
+        clusters: &settings.clusters,
+        one_cluster: settings.one_cluster,
+    };
+    ::load::load(files, roots, &options)
+}

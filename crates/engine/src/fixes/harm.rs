@@ -1,0 +1,67 @@
+//! What not even an unsafe fix may do.
+
+use std::fmt;
+
+use checks::diagnostic::{Code, Severity};
+use checks::rules::Health;
+use knowledge::kafka::cluster_id::{self, IdSource, IdValue};
+use knowledge::kafka::setting::Origin;
+use model::{Model, Node};
+use reading::hash::{HashMap, HashSet};
+
+/// How fixes make things worse. It is displayed as a phrase that follows "it would".
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Harm {
+    /// They bring a finding of this rule.
+    Finding(Code),
+    /// They add or remove a voter on this controller.
+    Voters(String),
+    /// They give this controller a cluster id that no controller and no disk had.
+    ClusterId(String),
+    /// They take this broker from ZooKeeper mode to KRaft mode, where it has no topics.
+    Mode(String),
+}
+
+impl fmt::Display for Harm {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Harm::Finding(code) => write!(f, "bring a new finding, {} ({})", code.id(), code.name()),
+            Harm::Mode(node) => write!(f, "switch {node} from ZooKeeper to KRaft without a migration"),
+            Harm::ClusterId(node) => write!(f, "change the cluster id of {node}"),
+            Harm::Voters(node) => write!(f, "change the voters of {node}"),
+        }
+    }
+}
+
+/// Compares the runs before and after the fixes of findings with the severity `fixed`. Only the fix of an error may uncover a warning.
+#[must_use]
+pub fn harm(before: (&Model, &Health), after: (&Model, &Health), fixed: Severity) -> Option<Harm> {
+    let old: HashMap<&str, &Node> = before.0.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
+    let ids: HashSet<&str> = before.0.nodes.iter().flat_map(binding_ids).collect();
+    let to_nodes = after.0.nodes.iter().find_map(|new| to_node(old.get(new.name.as_str())?, new, &ids));
+    to_nodes.or_else(|| after.1.new_since(before.1, fixed).map(Harm::Finding))
+}
+
+/// The cluster ids on the disks of a node, and those that it is given if it is a controller.
+fn binding_ids(node: &Node) -> impl Iterator<Item = &str> {
+    let ids = node.cluster_ids.iter().filter(|id| id.source == IdSource::Meta || node.is_controller());
+    ids.filter_map(|id| match &id.value {
+        IdValue::Known(text) => text.known().map(str::trim),
+        IdValue::Random | IdValue::Unknown => None,
+    })
+}
+
+fn to_node(old: &Node, new: &Node, ids: &HashSet<&str>) -> Option<Harm> {
+    // An id that the release refuses is on no disk.
+    let may_be_formatted = binding_ids(old)
+        .any(|id| cluster_id::canonical(id).is_ok() || !old.versions.within(cluster_id::checking_releases()));
+    if may_be_formatted && binding_ids(new).any(|id| !ids.contains(id)) {
+        return Some(Harm::ClusterId(new.name.clone()));
+    }
+    if old.is_controller() && old.voter_ids().is_some_and(|ids| new.voter_ids() != Some(ids)) {
+        return Some(Harm::Voters(new.name.clone()));
+    }
+    let has_zookeeper = old.settings.get("zookeeper.connect").is_some_and(|s| s.origin != Origin::Image);
+    (has_zookeeper && !old.is_kraft() && new.is_kraft()).then(|| Harm::Mode(new.name.clone()))
+}

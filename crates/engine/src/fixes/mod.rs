@@ -1,0 +1,31 @@
+//! What happens to the fixes that rules propose: which are safe, which do harm, and which fit together. Nothing here writes a file.
+
+mod harm;
+mod nearby;
+mod plan;
+mod references;
+mod safety;
+
+use checks::report::Report;
+use checks::rules::Health;
+use checks::settings::Settings;
+use model::Model;
+use reading::source::Files;
+
+pub use harm::{Harm, harm};
+pub use plan::{Plan, apply, plan, plan_for, with_line_ends_of};
+
+/// What a report was made from.
+pub(crate) struct Run<'r> {
+    pub(crate) files: &'r dyn Files,
+    pub(crate) roots: &'r [String],
+    pub(crate) settings: &'r Settings,
+}
+
+/// Withdraws the fixes that would be incomplete, and leaves only those safe that prove to be.
+pub(crate) fn review(report: &mut Report, model: &Model, health: &Health, run: &Run<'_>) {
+    if report.diagnostics.iter().any(|d| !d.fixes.is_empty()) {
+        references::withdraw(report, model);
+        safety::prove(report, model, health, run);
+    }
+}

@@ -1,0 +1,50 @@
+//! The variables of a container, as an entrypoint receives and changes them.
+
+use std::borrow::Cow;
+
+use crate::kafka::setting::Origin;
+use reading::container::Variable;
+use reading::text::Text;
+
+/// The variables of a container, in order.
+#[derive(Debug, Clone, Default)]
+pub struct Environment<'v>(pub(super) Vec<Set<'v>>);
+
+/// A variable, and where it was set.
+#[derive(Debug, Clone)]
+pub(super) struct Set<'v> {
+    pub(super) variable: Cow<'v, Variable>,
+    pub(super) origin: Origin,
+}
+
+impl<'v> Environment<'v> {
+    /// The variables of a service; each name once.
+    pub fn new(variables: impl Iterator<Item = Cow<'v, Variable>>) -> Environment<'v> {
+        let origin = |v: &Variable| if v.from_file { Origin::EnvFile } else { Origin::Environment };
+        Environment(variables.map(|variable| Set { origin: origin(&variable), variable }).collect())
+    }
+
+    /// Sets a variable, or unsets it with `None`.
+    pub fn set(&mut self, name: Text, value: Option<Text>, origin: Origin) {
+        let mut variable = Variable { name, value, from_file: false, listed: false, overrides: Vec::new() };
+        match self.0.iter_mut().find(|s| s.variable.name.as_str() == variable.name.as_str()) {
+            Some(old) => {
+                variable.overrides.extend(old.variable.value.as_ref().map(Text::span));
+                variable.overrides.extend(&old.variable.overrides);
+                *old = Set { variable: Cow::Owned(variable), origin };
+            }
+            None => self.0.push(Set { variable: Cow::Owned(variable), origin }),
+        }
+    }
+
+    /// The value of a variable, if it is set.
+    #[must_use]
+    pub fn get(&self, name: &str) -> Option<&Text> {
+        self.iter().rfind(|v| v.name.as_str() == name)?.value.as_ref()
+    }
+
+    /// All variables.
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = &Variable> {
+        self.0.iter().map(|s| &*s.variable)
+    }
+}

@@ -1,0 +1,100 @@
+//! The images' own scripts, by their paths.
+
+use super::Family;
+use crate::script::{Command, Script};
+use reading::container::Mount;
+use reading::source::path;
+
+/// Does a word of a command mention the entrypoint of an image?
+#[must_use]
+pub fn mentions_entrypoint(word: &str) -> bool {
+    let mut scripts = Family::NAMED.iter().flat_map(|f| f.facts().entrypoint);
+    scripts.any(|script| word.len() >= script.len() && word.contains(script)) || word.trim() == "/run.sh"
+}
+
+/// Does a script run the whole entrypoint of an image, after nothing but waiting, printing, and exporting settings?
+#[must_use]
+pub fn only_leads_to_entrypoint(script: &Script) -> bool {
+    const WHOLE: [&str; 3] =
+        ["/etc/confluent/docker/run", "/etc/kafka/docker/run", "/opt/bitnami/scripts/kafka/run.sh"];
+    let commands: Vec<&Command> = script.commands.iter().filter(|c| !c.delegates).collect();
+    let is_it = |c: &&Command| {
+        c.assignments.is_empty()
+            && !c.is_conditional
+            && c.words.iter().all(|w| mentions_entrypoint(w.text.as_str()))
+            && c.words.last().is_some_and(|w| WHOLE.contains(&w.text.as_str()))
+    };
+    let Some((before, after)) = commands.iter().position(is_it).map(|at| commands.split_at(at)) else {
+        return false;
+    };
+    before.iter().all(|c| changes_nothing(c)) && !after.iter().any(|c| c.is_export)
+}
+
+fn changes_nothing(command: &Command) -> bool {
+    const HARMLESS: [&str; 19] = [
+        ":",
+        "[",
+        "[[",
+        "break",
+        "cub",
+        "cut",
+        "date",
+        "echo",
+        "exit",
+        "grep",
+        "hostname",
+        "kafka-topics",
+        "kafka-topics.sh",
+        "nc",
+        "printf",
+        "set",
+        "sleep",
+        "test",
+        "true",
+    ];
+    // Health checks and `docker exec` do not get what a script exports.
+    const ALSO_FOR_TOOLS: [&str; 4] = ["JMX", "OPT", "DEBUG", "PATH"];
+    let is_followed = |name: &str| match command.is_export {
+        true => !command.is_conditional && !ALSO_FOR_TOOLS.iter().any(|part| name.contains(part)),
+        false => !name.starts_with("KAFKA_") && name != "CLUSTER_ID",
+    };
+    let is_harmless = match command.is_export {
+        true => !command.assignments.is_empty(),
+        false => {
+            command.words.first().is_none_or(|word| HARMLESS.contains(&path::file_name(word.text.as_str())))
+        }
+    };
+    is_harmless
+        && command.assignments.iter().all(|(name, _)| name.known().is_some_and(is_followed))
+        && command.writes.iter().all(|file| file.as_str().starts_with("/dev/"))
+}
+
+/// Does a mount at `target` replace the scripts of an entrypoint?
+#[must_use]
+pub fn replaces_scripts(target: &str) -> bool {
+    const FOLDERS: [&str; 8] = [
+        "/etc/confluent",
+        "/etc/kafka/docker",
+        "/opt/bitnami/scripts",
+        "/opt/bitnami/kafka/bin",
+        "/opt/kafka/bin",
+        "/usr/bin",
+        "/docker-entrypoint-preinitdb.d",
+        "/usr/local/bin",
+    ];
+    // No image runs a script with another name by itself, such as `/scripts/topics.sh`.
+    const STARTED: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
+    let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
+    if target.ends_with(".sh") && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
+        return STARTED.iter().any(|part| path::file_name(target).contains(part));
+    }
+    FOLDERS.iter().any(|f| path::is_below(target, f)) && !is_data()
+        || matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka")
+        || target.ends_with(".sh") && STARTED.iter().any(|part| target.contains(part))
+}
+
+/// Where the host folder `source` needs the start scripts of Apache's images, if it is mounted over them.
+#[must_use]
+pub fn start_scripts(mount: &Mount, source: &str) -> Option<String> {
+    (mount.target.as_str().trim_end_matches('/') == "/etc/kafka").then(|| path::child(source, "docker"))
+}

@@ -1,0 +1,332 @@
+//! What each supported Kafka release knows about configuration: keys, types, defaults and validators, with one
+//! row for each distinct definition.
+//!
+//! Sources: `rules/catalog/configs.tsv` and `classes.tsv`, exported from the released jars by `oracle/kafka`;
+//! `extra.tsv` and `key-changes.tsv` beside them, maintained by hand. `build/catalog.rs` turns them into static
+//! tables.
+
+use std::ops::Range;
+use std::sync::OnceLock;
+
+use reading::hash::HashMap;
+
+mod extra;
+mod key_changes;
+mod letter_bag;
+mod nearest;
+pub mod units;
+
+pub use extra::{is_extra, is_of_mechanism, strip_listener_prefix, why_extra};
+pub use key_changes::{ChangeKind, KeyChange, deprecated_in, key_changes, unchanged_in};
+pub use nearest::{Nearest, nearest, nearest_of_mechanism, similar};
+
+use nearest::Name;
+
+include!(concat!(env!("OUT_DIR"), "/catalog.rs"));
+
+/// A string in the tables. It is half the size of a `&str` and needs no relocation when the program starts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct TableStr {
+    start: u32,
+    length: u16,
+}
+
+impl TableStr {
+    /// The string itself.
+    pub fn get(self) -> &'static str {
+        TEXTS.get(self.range()).unwrap_or("")
+    }
+
+    fn range(self) -> Range<usize> {
+        let start = self.start as usize;
+        start..start + usize::from(self.length)
+    }
+}
+
+/// The ConfigDefs in the catalog.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Scope {
+    /// `KafkaConfig`: brokers and controllers.
+    Server,
+    /// `LogConfig`: the configuration of one topic.
+    Topic,
+    /// `ProducerConfig`.
+    Producer,
+    /// `ConsumerConfig`.
+    Consumer,
+    /// `AdminClientConfig`.
+    Admin,
+}
+
+impl Scope {
+    /// `server`, `topic`, `producer`, `consumer`, `admin`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Scope::Server => "server",
+            Scope::Topic => "topic",
+            Scope::Producer => "producer",
+            Scope::Consumer => "consumer",
+            Scope::Admin => "admin",
+        }
+    }
+
+    /// Every scope, in the order of the catalog.
+    pub const ALL: [Scope; 5] = [Scope::Server, Scope::Topic, Scope::Producer, Scope::Consumer, Scope::Admin];
+
+    fn table(self) -> &'static [Def] {
+        match self {
+            Scope::Server => SERVER,
+            Scope::Topic => TOPIC,
+            Scope::Producer => PRODUCER,
+            Scope::Consumer => CONSUMER,
+            Scope::Admin => ADMIN,
+        }
+    }
+}
+
+/// `ConfigDef.Type`.
+#[allow(missing_docs, reason = "Kafka's own names")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Type {
+    Boolean,
+    Int,
+    Short,
+    Long,
+    Double,
+    String,
+    List,
+    Class,
+    Password,
+}
+
+impl Type {
+    /// As Kafka writes it.
+    pub fn name(self) -> &'static str {
+        match self {
+            Type::Boolean => "BOOLEAN",
+            Type::Int => "INT",
+            Type::Short => "SHORT",
+            Type::Long => "LONG",
+            Type::Double => "DOUBLE",
+            Type::String => "STRING",
+            Type::List => "LIST",
+            Type::Class => "CLASS",
+            Type::Password => "PASSWORD",
+        }
+    }
+}
+
+/// `ConfigDef.Importance`.
+#[allow(missing_docs, reason = "Kafka's own names")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Importance {
+    High,
+    Medium,
+    Low,
+}
+
+/// The value that Kafka uses if the key is not set.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum DefaultValue {
+    /// `NO_DEFAULT_VALUE`: Kafka rejects the configuration without it.
+    Required,
+    /// `null`.
+    Null,
+    /// This string, as `ConfigDef.convertToString` formats it.
+    Value(TableStr),
+}
+
+impl DefaultValue {
+    /// The default as a string, if there is one that is not null.
+    pub fn value(self) -> Option<&'static str> {
+        match self {
+            DefaultValue::Value(text) => Some(text.get()),
+            DefaultValue::Required | DefaultValue::Null => None,
+        }
+    }
+}
+
+/// One definition of one key, and the releases that have it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Def {
+    /// The key, as Kafka spells it.
+    pub name: TableStr,
+    /// The kind of program that reads it.
+    pub scope: Scope,
+    /// The type as which its value is parsed.
+    pub ty: Type,
+    /// The value if it is not set.
+    pub default: DefaultValue,
+    /// The validator's own description; empty if there is no validator. List validators of 4.2 or later end in
+    /// "(no empty elements)" or "(not empty, no empty elements)"; "(undescribed)" is a validator without a
+    /// description.
+    pub validator: TableStr,
+    /// Its importance in Kafka's documentation.
+    pub importance: Importance,
+    /// Accepted, but not in the documentation.
+    pub internal: bool,
+    /// Deprecated according to the jars: in the documentation, or because every constant that names the key is
+    /// `@Deprecated`.
+    pub deprecated: bool,
+    /// Bit i is for release i of [`RELEASES`].
+    pub releases: u64,
+}
+
+/// The bit mask of all releases.
+pub fn all_releases() -> u64 {
+    u64::MAX >> (64 - RELEASES.len().clamp(1, 64))
+}
+
+/// The index of a release such as `3.9.1` in [`RELEASES`].
+pub fn release_index(release: &str) -> Option<usize> {
+    RELEASES.iter().position(|known| *known == release)
+}
+
+/// All distinct definitions of this key, oldest first.
+pub fn defs(scope: Scope, name: &str) -> &'static [Def] {
+    static KNOWN: [OnceLock<HashMap<&str, &[Def]>>; Scope::ALL.len()] =
+        [const { OnceLock::new() }; Scope::ALL.len()];
+    // Equal strings are stored once.
+    let groups = || scope.table().chunk_by(|a, b| a.name == b.name);
+    let index = || groups().filter_map(|group| Some((group.first()?.name.get(), group))).collect();
+    let known = KNOWN.get(scope as usize).map(|known| known.get_or_init(index));
+    known.and_then(|known| known.get(name).copied()).unwrap_or_default()
+}
+
+/// The definition of this key in one release.
+pub fn def_at(scope: Scope, name: &str, release_index: usize) -> Option<&'static Def> {
+    let bit = 1_u64.checked_shl(u32::try_from(release_index).ok()?)?;
+    defs(scope, name).iter().find(|def| def.releases & bit != 0)
+}
+
+/// The releases that know this key.
+pub fn known_in(scope: Scope, name: &str) -> u64 {
+    defs(scope, name).iter().fold(0, |mask, def| mask | def.releases)
+}
+
+/// Every key of a scope, in any release, in byte order.
+pub fn keys(scope: Scope) -> impl Iterator<Item = &'static str> {
+    scope
+        .table()
+        .chunk_by(|a, b| a.name == b.name)
+        .filter_map(|group| group.first().map(|def| def.name.get()))
+}
+
+/// The server key with the default for a topic key, usually the same with `log.` before it (`TopicConfig`,
+/// `ServerTopicConfigSynonyms`).
+pub fn broker_default(topic: &str) -> Option<&'static str> {
+    let renamed = match topic {
+        "max.message.bytes" => "message.max.bytes",
+        "segment.ms" => "log.roll.ms",
+        "segment.jitter.ms" => "log.roll.jitter.ms",
+        "flush.messages" => "log.flush.interval.messages",
+        "flush.ms" => "log.flush.interval.ms",
+        "delete.retention.ms" => "log.cleaner.delete.retention.ms",
+        "min.compaction.lag.ms" => "log.cleaner.min.compaction.lag.ms",
+        "max.compaction.lag.ms" => "log.cleaner.max.compaction.lag.ms",
+        "min.cleanable.dirty.ratio" => "log.cleaner.min.cleanable.ratio",
+        "file.delete.delay.ms" => "log.segment.delete.delay.ms",
+        "segment.index.bytes" => "log.index.size.max.bytes",
+        "min.insync.replicas"
+        | "compression.type"
+        | "compression.gzip.level"
+        | "compression.lz4.level"
+        | "compression.zstd.level"
+        | "unclean.leader.election.enable" => topic,
+        _ => "",
+    };
+    let wanted = if renamed.is_empty() { format!("log.{topic}") } else { renamed.to_owned() };
+    defs(Scope::Server, &wanted).first().map(|def| def.name.get())
+}
+
+/// A class in Kafka's own jars that a setting may name.
+#[derive(Clone, Copy, Debug)]
+pub struct Class {
+    name: TableStr,
+    kinds: TableStr,
+    /// The releases whose jars contain it: bit i is for `RELEASES[i]`.
+    pub releases: u64,
+}
+
+impl Class {
+    /// Is it of one of these kinds, such as `principal-builder` or `assignor`? `oracle/kafka` has the names.
+    pub fn is(&self, kind: &str) -> bool {
+        self.kinds.get().split(',').any(|k| k == kind)
+    }
+}
+
+/// Kafka's own class with this name. If there is none, it may still be a plugin's class.
+pub fn class(name: &str) -> Option<&'static Class> {
+    let at = CLASSES.binary_search_by(|class| class.name.get().cmp(name)).ok()?;
+    CLASSES.get(at)
+}
+
+/// The names of all such classes.
+pub fn classes() -> impl Iterator<Item = &'static str> {
+    CLASSES.iter().map(|class| class.name.get())
+}
+
+#[cfg(test)]
+pub(crate) mod tests {
+    use super::*;
+
+    /// What `release` knows about a setting of the server.
+    pub fn server(name: &str, release: &str) -> &'static Def {
+        let index = release_index(release).unwrap_or_else(|| panic!("{release} is not in the catalog"));
+        def_at(Scope::Server, name, index).unwrap_or_else(|| panic!("{release} has no {name}"))
+    }
+
+    #[test]
+    fn tables_are_sorted_and_whole() {
+        assert_eq!(RELEASES.len(), 40);
+        assert_eq!((RELEASES.first(), RELEASES.last()), (Some(&"3.0.0"), Some(&"4.4.0")));
+        assert_eq!(all_releases().count_ones(), 40);
+        for scope in Scope::ALL {
+            for pair in scope.table().windows(2) {
+                let [a, b] = pair else { continue };
+                let (first, second) = (a.name.get(), b.name.get());
+                assert!(first <= second, "{first} {second}");
+                assert!(first != second || a.releases & b.releases == 0, "{first} twice in one release");
+            }
+            for name in keys(scope) {
+                let Some(at) = NAMES.iter().position(|entry| entry.name.get() == name) else {
+                    panic!("no {name} in NAMES")
+                };
+                assert_eq!(NAMES[at].releases[scope as usize], known_in(scope, name), "{name}");
+            }
+        }
+        assert!(NAMES.windows(2).all(|pair| pair[0].lower.get() < pair[1].lower.get()));
+    }
+
+    /// The number of keys in each release. A difference means that the export has changed.
+    #[test]
+    fn counts_of_server_keys() {
+        for (release, count) in
+            [("3.0.0", 248), ("3.4.0", 270), ("3.9.0", 328), ("3.9.2", 329), ("4.0.0", 306), ("4.4.0", 379)]
+        {
+            let index = release_index(release).unwrap();
+            let found =
+                keys(Scope::Server).filter(|name| def_at(Scope::Server, name, index).is_some()).count();
+            assert_eq!(found, count, "{release}");
+        }
+    }
+
+    #[test]
+    fn definitions_by_release() {
+        assert_eq!(server("node.id", "3.9.2").default.value(), Some("-1"));
+        assert_eq!(server("node.id", "4.0.0").default, DefaultValue::Required);
+        assert_eq!(server("advertised.listeners", "4.1.2").ty, Type::String);
+        assert_eq!(server("advertised.listeners", "4.2.0").ty, Type::List);
+        assert_eq!(server("advertised.listeners", "4.2.0").default, DefaultValue::Null);
+        assert_eq!(server("log.segment.bytes", "4.0.0").validator.get(), "[1048576,...]");
+        assert!(server("controller.quorum.bootstrap.servers", "3.8.1").internal);
+        assert!(!server("broker.id", "4.3.1").deprecated);
+        assert!(server("broker.id", "4.4.0").deprecated);
+        assert_eq!(known_in(Scope::Server, "alter.config.policy.kraft.compatibility.enable").count_ones(), 1);
+        assert!(defs(Scope::Server, "max.request.size").is_empty());
+        assert_eq!(defs(Scope::Producer, "max.request.size").len(), 1);
+        assert!(defs(Scope::Server, "").is_empty());
+        assert_eq!(def_at(Scope::Server, "node.id", 40), None);
+        assert_eq!(def_at(Scope::Server, "node.id", 4000), None);
+    }
+}

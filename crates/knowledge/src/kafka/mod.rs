@@ -1,0 +1,29 @@
+//! Kafka itself: its releases, its keys and the grammar of its values, independent of any files.
+//!
+//! How settings of different nodes relate is up to `rules`.
+
+pub mod accepted_values;
+pub mod address;
+pub mod catalog;
+pub mod class;
+pub mod cluster_id;
+pub mod data_keys;
+pub mod duration;
+pub mod history;
+pub mod hosted;
+pub mod jaas;
+pub mod jaas_section;
+pub mod list;
+pub mod listener;
+pub mod mention;
+pub mod pem;
+pub mod placeholder;
+pub mod principal;
+pub mod provider;
+pub mod role;
+pub mod setting;
+pub mod storage_tool;
+pub mod synonyms;
+pub mod trust_store;
+pub mod version;
+pub mod voter;

@@ -1,0 +1,201 @@
+//! The settings of a server or client, and where each of them came from.
+
+use reading::hash::HashMap;
+use reading::source::Span;
+use reading::text::{Slice, Text};
+
+/// Where a setting came from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Origin {
+    /// `environment` of a service.
+    Environment,
+    /// An `env_file` of a service.
+    EnvFile,
+    /// A property file.
+    File,
+    /// `--override` of a start command.
+    Override,
+    /// The image's entrypoint.
+    Image,
+}
+
+impl Origin {
+    /// The name used in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Origin::Environment => "environment",
+            Origin::EnvFile => "env_file",
+            Origin::File => "file",
+            Origin::Override => "override",
+            Origin::Image => "image",
+        }
+    }
+}
+
+/// One effective setting.
+#[derive(Debug, Clone)]
+pub struct Setting {
+    /// The name in the file: the key of a property, or the name of a variable.
+    pub name: Text,
+    /// The Kafka key that the variable `name` becomes; `None` for a property.
+    pub mapped: Option<Box<str>>,
+    /// The value that Kafka receives.
+    pub value: Text,
+    /// Where it came from.
+    pub origin: Origin,
+    /// The values that it overrides, the first one first.
+    pub overrides: Vec<Span>,
+}
+
+impl Setting {
+    /// The Kafka key.
+    #[must_use]
+    pub fn key(&self) -> &str {
+        self.mapped.as_deref().unwrap_or(self.name.as_str())
+    }
+
+    /// The place for a finding about its value: the value without surrounding spaces, or the name if it is
+    /// empty.
+    #[must_use]
+    pub fn place(&self) -> Slice<'_> {
+        let value = self.value.slice().trim();
+        if value.is_empty() { self.name.slice() } else { value }
+    }
+}
+
+/// The settings of a node or client: each key once, with its last value.
+#[derive(Debug)]
+pub struct KafkaSettings {
+    list: Vec<Setting>,
+    /// A hash table of the first [`FEW`] keys: 1 + the place in `list`, or 0. Most lookups are for keys that are not set, and end at a 0.
+    slots: [u8; SLOTS],
+    /// The place of each further key.
+    more: HashMap<String, usize>,
+    /// A bit for the slot of each variable's name.
+    variables: u128,
+}
+
+impl Default for KafkaSettings {
+    fn default() -> KafkaSettings {
+        KafkaSettings { list: Vec::new(), slots: [0; SLOTS], more: HashMap::default(), variables: 0 }
+    }
+}
+
+const SLOTS: usize = 128;
+
+/// Half of the slots stay free. A node has about thirty settings.
+const FEW: u8 = 64;
+
+/// Where the search for a key starts. Uses the length and the end, in which keys differ most. It is called so often that even a loop over
+/// the bytes is slow. For a key in the code, the compiler does it.
+#[inline]
+fn slot(key: &str) -> usize {
+    let bytes = key.as_bytes();
+    let Some(&[a, b, c, d, e, f, g]) = bytes.last_chunk() else { return 0 };
+    let length = (bytes.len() & 0xff) as u8;
+    (u64::from_le_bytes([a, b, c, d, e, f, g, length]).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 57) as usize
+}
+
+impl KafkaSettings {
+    /// Sets a key, and records an earlier value as overridden.
+    pub fn set(&mut self, mut setting: Setting) {
+        let key = setting.key();
+        self.variables |= 1 << slot(setting.name.as_str());
+        if let Some(old) = self.find(key).and_then(|at| self.list.get_mut(at)) {
+            // The first overridden value stays first. The list is moved, never copied.
+            let mut overridden = std::mem::take(&mut old.overrides);
+            overridden.push(old.value.span());
+            overridden.extend(setting.overrides.drain(..).rev());
+            setting.overrides = overridden;
+            *old = setting;
+            return;
+        }
+        match u8::try_from(self.list.len()).ok().filter(|count| *count < FEW) {
+            Some(count) => {
+                let (before, from) = self.slots.split_at_mut(slot(key));
+                if let Some(free) = from.iter_mut().chain(before).find(|slot| **slot == 0) {
+                    *free = count + 1;
+                }
+            }
+            None => drop(self.more.insert(key.to_owned(), self.list.len())),
+        }
+        self.list.push(setting);
+    }
+
+    /// Reserves room for `more` settings.
+    pub fn reserve(&mut self, more: usize) {
+        self.list.reserve_exact(more);
+    }
+
+    /// Frees memory that no more settings will need.
+    pub fn shrink(&mut self) {
+        self.list.shrink_to_fit();
+    }
+
+    #[inline]
+    fn find(&self, key: &str) -> Option<usize> {
+        let first = slot(key);
+        if self.slots.get(first) == Some(&0) && self.more.is_empty() { None } else { self.search(key, first) }
+    }
+
+    #[inline(never)]
+    fn search(&self, key: &str, mut slot: usize) -> Option<usize> {
+        while let Some(at) = usize::from(*self.slots.get(slot % SLOTS)?).checked_sub(1) {
+            if self.list.get(at)?.key() == key {
+                return Some(at);
+            }
+            slot += 1;
+        }
+        self.more.get(key).copied()
+    }
+
+    /// The setting of `key`.
+    #[must_use]
+    #[inline]
+    pub fn get(&self, key: &str) -> Option<&Setting> {
+        self.list.get(self.find(key)?)
+    }
+
+    /// The setting that the variable `name` has become.
+    #[must_use]
+    #[inline]
+    pub fn of_variable(&self, name: &str) -> Option<&Setting> {
+        let may_have = self.variables & (1 << slot(name)) != 0;
+        may_have.then(|| self.iter().find(|s| s.mapped.is_some() && s.name.as_str() == name))?
+    }
+
+    /// All settings, in order of their first appearance.
+    pub fn iter(&self) -> impl Iterator<Item = &Setting> {
+        self.list.iter()
+    }
+
+    /// True if there are none.
+    #[must_use]
+    pub fn is_empty(&self) -> bool {
+        self.list.is_empty()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use reading::source::FileId;
+
+    #[test]
+    fn finds_each_of_many_keys_that_share_a_slot() {
+        let text = |s: &str| Text::decoded(s, Span { file: FileId(0), start: 0, end: 1 });
+        let key = |n: usize| format!("k{n:03}.factor");
+        let mut settings = KafkaSettings::default();
+        for (n, value) in (0..300).map(|n| (n, "old")).chain((0..300).map(|n| (n, "new"))) {
+            let (name, value) = (text(&key(n)), text(value));
+            settings.set(Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() });
+            assert!(settings.get(&key(300)).is_none());
+        }
+        assert_eq!(settings.iter().count(), 300);
+        for n in 0..300 {
+            let found = settings.get(&key(n)).map(|s| (s.key(), s.value.as_str(), s.overrides.len()));
+            assert_eq!(found, Some((key(n).as_str(), "new", 1)));
+        }
+    }
+}

@@ -1,0 +1,357 @@
+//! Kafka releases and sets of them.
+//!
+//! A [`Release`] is one published Kafka version; a [`VersionSet`] is the set of releases that a node may run. A
+//! properties file does not contain the version, and a tag such as `7.6` lacks the patch number, so nearly
+//! every node has several candidates. Each image family parses its own tags.
+
+use super::catalog::{NUMBERS, RELEASES};
+
+/// The numbers of a version: major, minor and patch. Such a release need not exist.
+pub type Parts = (u32, u32, u32);
+
+/// A released Kafka version, by its index in [`RELEASES`] (oldest first).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Release(u8);
+
+impl Release {
+    /// The release called exactly `name` (`3.9.1`), if Kafka published it.
+    #[must_use]
+    pub fn named(name: &str) -> Option<Release> {
+        RELEASES.iter().position(|r| *r == name).and_then(|i| u8::try_from(i).ok()).map(Release)
+    }
+
+    /// Its index in [`RELEASES`].
+    #[must_use]
+    pub fn index(self) -> usize {
+        usize::from(self.0)
+    }
+
+    /// The version as Kafka writes it: `3.9.1`.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        RELEASES.get(self.index()).copied().unwrap_or("")
+    }
+
+    /// Major, minor and patch number.
+    #[must_use]
+    pub fn parts(self) -> Parts {
+        NUMBERS.get(self.index()).copied().unwrap_or_default()
+    }
+}
+
+/// Major, minor and patch of `3.9.1`; a missing patch is 0. `None` for anything else.
+fn parts(name: &str) -> Option<Parts> {
+    let mut numbers = name.split('.').map(|n| n.parse::<u32>().ok());
+    let (major, minor) = (numbers.next()??, numbers.next()??);
+    let patch = match numbers.next() {
+        Some(p) => p?,
+        None => 0,
+    };
+    numbers.next().is_none().then_some((major, minor, patch))
+}
+
+/// The releases that a node may run. Bit i is for `RELEASES[i]`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
+pub struct VersionSet(u64);
+
+impl VersionSet {
+    /// No release: the node runs something that is not a supported Kafka.
+    pub const NONE: VersionSet = VersionSet(0);
+
+    /// Every supported release: the version is unknown.
+    #[must_use]
+    pub fn all() -> VersionSet {
+        VersionSet(low_bits(RELEASES.len()))
+    }
+
+    /// The set from a bit mask, where bit i is for `RELEASES[i]`.
+    #[must_use]
+    pub fn from_bits(bits: u64) -> VersionSet {
+        VersionSet(bits & Self::all().0)
+    }
+
+    /// The bit mask, where bit i is for `RELEASES[i]`.
+    #[must_use]
+    pub fn bits(self) -> u64 {
+        self.0
+    }
+
+    /// All patch releases of `major.minor`.
+    #[must_use]
+    pub fn minor(major: u32, minor: u32) -> VersionSet {
+        Self::matching(|v| v.0 == major && v.1 == minor)
+    }
+
+    /// The releases that a user's version stands for: `3.9.1` is one release, `3.9` all of its patches, `4` all
+    /// of its minor versions. Empty if no supported release matches.
+    #[must_use]
+    pub fn parse(text: &str) -> VersionSet {
+        let text = text.trim();
+        let mut numbers = text.split('.').map(|part| part.parse().ok().filter(|_| !part.starts_with('+')));
+        match [(); 4].map(|()| numbers.next()) {
+            [Some(Some(major)), None, ..] => Self::matching(|v| v.0 == major),
+            [Some(Some(major)), Some(Some(minor)), None, _] => Self::minor(major, minor),
+            [Some(Some(major)), Some(Some(minor)), Some(Some(patch)), None] => {
+                Self::matching(|v| v == (major, minor, patch))
+            }
+            _ => VersionSet::NONE,
+        }
+    }
+
+    /// `V` or `V1..V2`, including both ends with all of their patches.
+    #[must_use]
+    pub fn parse_range(text: &str) -> VersionSet {
+        let Some((from, to)) = text.split_once("..") else { return Self::parse(text) };
+        let (from, to) = (Self::parse(from), Self::parse(to));
+        if from.is_empty() || to.is_empty() {
+            return VersionSet::NONE;
+        }
+        let (first, last) = (from.0.trailing_zeros(), 64 - to.0.leading_zeros());
+        VersionSet(low_bits(last as usize) & !low_bits(first as usize))
+    }
+
+    /// `from` and every later release. `from` is major, minor, patch.
+    #[must_use]
+    #[inline]
+    pub fn since(from: Parts) -> VersionSet {
+        VersionSet(Self::all().0 & !Self::before(from).0)
+    }
+
+    /// Every release before `end`.
+    #[must_use]
+    #[inline]
+    pub fn before(end: Parts) -> VersionSet {
+        // In this form, the compiler knows the answer for a release in the code.
+        let rank = |(major, minor, patch): Parts| {
+            u128::from(major) << 64 | u128::from(minor) << 32 | u128::from(patch)
+        };
+        VersionSet(low_bits(NUMBERS.partition_point(|known| rank(*known) < rank(end))))
+    }
+
+    fn matching(wanted: impl Fn(Parts) -> bool) -> VersionSet {
+        let mut bits = 0u64;
+        for (i, known) in NUMBERS.iter().enumerate() {
+            if wanted(*known) {
+                bits |= 1 << i;
+            }
+        }
+        VersionSet(bits)
+    }
+
+    /// Releases in both sets.
+    #[must_use]
+    pub fn and(self, other: VersionSet) -> VersionSet {
+        VersionSet(self.0 & other.0)
+    }
+
+    /// Releases in either set.
+    #[must_use]
+    pub fn or(self, other: VersionSet) -> VersionSet {
+        VersionSet(self.0 | other.0)
+    }
+
+    /// Releases of this set that are not in `other`.
+    #[must_use]
+    pub fn without(self, other: VersionSet) -> VersionSet {
+        VersionSet(self.0 & !other.0)
+    }
+
+    /// True if every release of this set is in `other`. The empty set is in every set.
+    #[must_use]
+    pub fn within(self, other: VersionSet) -> bool {
+        self.0 & !other.0 == 0
+    }
+
+    /// True if there is a release in both.
+    #[must_use]
+    pub fn meets(self, other: VersionSet) -> bool {
+        self.0 & other.0 != 0
+    }
+
+    /// True if the set is empty.
+    #[must_use]
+    pub fn is_empty(self) -> bool {
+        self.0 == 0
+    }
+
+    /// True if there is exactly one release.
+    #[must_use]
+    pub fn is_single(self) -> bool {
+        self.0.count_ones() == 1
+    }
+
+    /// The releases, oldest first.
+    pub fn iter(self) -> impl Iterator<Item = Release> {
+        let mut rest = self.0;
+        std::iter::from_fn(move || {
+            let lowest = rest.trailing_zeros() as u8;
+            rest &= rest.checked_sub(1)?;
+            Some(Release(lowest))
+        })
+    }
+
+    /// The newest release.
+    #[must_use]
+    pub fn newest(self) -> Option<Release> {
+        self.iter().last()
+    }
+
+    /// The oldest release.
+    #[must_use]
+    pub fn oldest(self) -> Option<Release> {
+        self.iter().next()
+    }
+
+    /// For display: `3.9.1`, `3.0–3.7, 3.9.1–3.9.2`, `4.2 and later`.
+    #[must_use]
+    pub fn describe(self) -> String {
+        let mut runs: Vec<(usize, usize)> = Vec::new();
+        for release in self.iter() {
+            match runs.last_mut() {
+                Some((_, end)) if *end + 1 == release.index() => *end = release.index(),
+                _ => runs.push((release.index(), release.index())),
+            }
+        }
+        let mut out = String::new();
+        for (start, end) in runs {
+            if !out.is_empty() {
+                out.push_str(", ");
+            }
+            let (first, last) = (at(start), at(end));
+            if start == end {
+                out.push_str(first);
+            } else if end + 1 == RELEASES.len() {
+                out.push_str(&short_start(start));
+                out.push_str(" and later");
+            } else {
+                let (first, short) = (short_start(start), short_end(end));
+                out.push_str(&first);
+                if first != short {
+                    out.push('–');
+                    // Not `3.5.1–3.5`.
+                    out.push_str(if first.starts_with(&format!("{short}.")) { last } else { &short });
+                }
+            }
+        }
+        out
+    }
+}
+
+/// The releases that a version stands for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Named {
+    /// The matching releases in the catalog.
+    pub versions: VersionSet,
+    /// It is older than the catalog. In that case, `versions` has the first release, which reads settings like
+    /// the last 2.x release.
+    pub early: bool,
+}
+
+impl Named {
+    /// A release before 3.0.
+    #[must_use]
+    pub fn early() -> Named {
+        VersionSet::all().oldest().map_or(Named::of(VersionSet::NONE), |first| Named {
+            versions: VersionSet::from_bits(1 << first.index()),
+            early: true,
+        })
+    }
+
+    /// Releases of the catalog.
+    #[must_use]
+    pub fn of(versions: VersionSet) -> Named {
+        Named { versions, early: false }
+    }
+
+    /// Parses `3.9.1`, `3.9` or `2.8.1`. `None` for a major version alone, and for versions that Kafka never
+    /// released.
+    #[must_use]
+    pub fn parse(number: &str) -> Option<Named> {
+        let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
+        match (numbers.next()??, numbers.next()??) {
+            (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(Named::early()),
+            _ => Some(VersionSet::parse(number)).filter(|v| !v.is_empty()).map(Named::of),
+        }
+    }
+
+    /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
+    /// numbers are independent. Only of 7.9.0 it is known that it has the faults of 3.9.0
+    /// (confluentinc/kafka-images#373).
+    #[must_use]
+    pub fn parse_confluent(number: &str) -> Option<Named> {
+        let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
+        let kafka = match (numbers.next()??, numbers.next()??) {
+            (3..=6, _) => return Some(Named::early()),
+            (7, 9) if numbers.next() == Some(Some(0)) => VersionSet::parse("3.9.0"),
+            (7, minor) => VersionSet::minor(3, minor),
+            (8, minor) => VersionSet::minor(4, minor),
+            _ => VersionSet::NONE,
+        };
+        Some(kafka).filter(|v| !v.is_empty()).map(Named::of)
+    }
+}
+
+fn low_bits(n: usize) -> u64 {
+    if n >= 64 { u64::MAX } else { (1u64 << n) - 1 }
+}
+
+fn at(index: usize) -> &'static str {
+    RELEASES.get(index).copied().unwrap_or("")
+}
+
+/// `3.9` for 3.9.0 (a range that starts there includes the first patch), otherwise the full name.
+fn short_start(index: usize) -> String {
+    let name = at(index);
+    name.strip_suffix(".0").unwrap_or(name).to_owned()
+}
+
+/// `3.7` if `index` is the last patch of its minor version, otherwise the full name.
+fn short_end(index: usize) -> String {
+    let (this, next) = (parts(at(index)), parts(at(index + 1)));
+    match (this, next) {
+        (Some(a), Some(b)) if (a.0, a.1) != (b.0, b.1) => format!("{}.{}", a.0, a.1),
+        _ => at(index).to_owned(),
+    }
+}
+
+/// The releases with which people run KRaft, as of late 2026. It was a preview until 3.3, and clusters with a
+/// preview could not be upgraded (KIP-833); the images of Confluent and Bitnami added it even later. Anyone who
+/// runs a preview says so in a tag or a path.
+#[must_use]
+pub fn with_kraft() -> VersionSet {
+    VersionSet::since((3, 3, 0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reads_versions_and_ranges() {
+        assert_eq!(VersionSet::parse("3.9").describe(), "3.9");
+        assert_eq!(VersionSet::parse("3.9.1").describe(), "3.9.1");
+        assert!(VersionSet::parse("2.8").is_empty());
+        assert!(VersionSet::parse("latest").is_empty());
+        assert_eq!(VersionSet::parse_range("3.0..3.2").describe(), "3.0–3.2");
+        assert_eq!(VersionSet::parse_range("4.2..4.4").describe(), "4.2 and later");
+        assert_eq!(VersionSet::since((4, 0, 0)).describe(), "4.0 and later");
+        assert_eq!(VersionSet::before((3, 1, 0)).describe(), "3.0");
+    }
+
+    #[test]
+    fn releases_before_the_catalog_are_known_as_such() {
+        let named = |n: Option<Named>| n.map(|n| (n.versions.describe(), n.early));
+        let first = Some(("3.0.0".to_owned(), true));
+        for number in ["2.8.1", "0.10.2.1", "1.1"] {
+            assert_eq!(named(Named::parse(number)), first, "{number}");
+        }
+        assert_eq!(named(Named::parse_confluent("6.2.0")), first);
+        assert_eq!(named(Named::parse_confluent("7.6.9")), Some(("3.6".to_owned(), false)));
+        assert_eq!(named(Named::parse_confluent("7.9.0")), Some(("3.9.0".to_owned(), false)));
+        assert_eq!(named(Named::parse_confluent("7.9.1")), Some(("3.9".to_owned(), false)));
+        assert_eq!(named(Named::parse("3.9.1")), Some(("3.9.1".to_owned(), false)));
+        for number in ["3", "0.45.0", "2.13", "10.0.0.1", "latest"] {
+            assert_eq!(Named::parse(number), None, "{number}");
+        }
+    }
+}

@@ -1,0 +1,10 @@
+//! What Kafka, its images, the programs beside it, Kubernetes and the shell do. This package knows nothing about the user's setup.
+
+pub mod certificate;
+pub mod image;
+pub mod kafka;
+pub mod kubernetes;
+pub mod neighbour;
+pub mod script;
+pub mod secret;
+pub mod spelling;

@@ -1,0 +1,88 @@
+//! Applications that people write themselves, by what parses their settings. For Spring, see [`super::spring`].
+
+use super::clients::all;
+use super::{Connection, Login, Parser, Program, UNKNOWN};
+
+/// Quarkus. In SmallRye, `kafka.x` sets `x` for all clients.
+pub const QUARKUS: Program = Program {
+    name: "a Quarkus application",
+    carries_data: true,
+    marks: &["quarkus.", "mp.messaging.", "%dev.", "%test.", "%prod."],
+    clients: &[all("kafka.")],
+    parser: Parser::Framework,
+    connections: &[Connection {
+        who: None,
+        servers: "kafka.bootstrap.servers",
+        login: Login::Kafka(&["kafka."]),
+    }],
+    unread: &[
+        (
+            "quarkus.kafka.bootstrap-servers",
+            "kafka.bootstrap.servers",
+            "Quarkus asks localhost:9092 instead.",
+        ),
+        (
+            "quarkus.kafka.bootstrap.servers",
+            "kafka.bootstrap.servers",
+            "Quarkus asks localhost:9092 instead.",
+        ),
+        ("ms.messaging.", "mp.messaging.", "It stands for MicroProfile."),
+    ],
+    ..UNKNOWN
+};
+
+/// Micronaut.
+pub(crate) const MICRONAUT: Program = Program {
+    name: "a Micronaut application",
+    carries_data: true,
+    marks: &["micronaut."],
+    clients: &[all("kafka.")],
+    parser: Parser::Framework,
+    ..UNKNOWN
+};
+
+/// Clients in C, C++, Go, Python, .NET, Node, PHP, Ruby and Rust.
+pub const LIBRDKAFKA: Program = Program {
+    name: "a librdkafka client",
+    marks: &[
+        "sasl.mechanisms",
+        "sasl.username",
+        "sasl.password",
+        "metadata.broker.list",
+        "ssl.ca.location",
+        "ssl.ca.pem",
+        "ssl.certificate.location",
+        "ssl.key.location",
+        "enable.ssl.certificate.verification",
+        "enable.auto.offset.store",
+        "enable.partition.eof",
+        "queue.buffering.max.messages",
+        "queue.buffering.max.kbytes",
+        "queue.buffering.max.ms",
+        "queued.min.messages",
+        "queued.max.messages.kbytes",
+        "api.version.request",
+        "broker.version.fallback",
+        "broker.address.family",
+        "statistics.interval.ms",
+        "socket.keepalive.enable",
+        "go.delivery.reports",
+        "go.events.channel.enable",
+        "dotnet.producer.enable.delivery.reports",
+    ],
+    unless: &[
+        "sasl.jaas.config",
+        "key.serializer",
+        "value.serializer",
+        "key.deserializer",
+        "value.deserializer",
+        "ssl.truststore.location",
+    ],
+    ..UNKNOWN
+};
+
+/// Files with `[section]` lines: Python's `configparser` and similar.
+pub static INI: Program = Program { name: "a program with INI files", ..UNKNOWN };
+
+/// Only the addresses of its brokers are known.
+pub static OTHER: Program = Program { name: "an application", ..UNKNOWN };

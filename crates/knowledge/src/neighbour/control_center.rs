@@ -1,0 +1,40 @@
+//! Confluent's Control Center up to 7.9 (confluentinc/control-center-images). The start script of the next generation is not public.
+
+use super::clients::all;
+use super::{Connection, Created, Login, Parser, Program, Topic, UNKNOWN, demand};
+
+const fn topic(key: &'static str) -> Topic {
+    Topic { created: Created::Always, key, default: None }
+}
+
+/// The facts.
+pub const PROGRAM: Program = Program {
+    name: "Control Center",
+    images: &["cp-enterprise-control-center"],
+    told_by: &["CONTROL_CENTER_BOOTSTRAP_SERVERS"],
+    marks: &["confluent.controlcenter."],
+    parser: Parser::Java,
+    clients: &[all("confluent.controlcenter.streams.")],
+    variables: &[
+        ("CONTROL_CENTER_BOOTSTRAP_SERVERS", "bootstrap.servers"),
+        ("CONTROL_CENTER_", "confluent.controlcenter."),
+    ],
+    java_options: "CONTROL_CENTER_OPTS",
+    connections: &[Connection {
+        who: None,
+        servers: "bootstrap.servers",
+        login: Login::Kafka(&["confluent.controlcenter.streams."]),
+    }],
+    ignored: &[
+        ("confluent.controlcenter.security.protocol", "confluent.controlcenter.streams.security.protocol"),
+        ("confluent.controlcenter.sasl.", "confluent.controlcenter.streams.sasl."),
+    ],
+    demands: &[demand(&["CONTROL_CENTER_BOOTSTRAP_SERVERS"]), demand(&["CONTROL_CENTER_REPLICATION_FACTOR"])],
+    topics: &[
+        // The start script waits for that many brokers.
+        topic("confluent.controlcenter.replication.factor"),
+        topic("confluent.controlcenter.internal.topics.replication"),
+        topic("confluent.controlcenter.command.topic.replication"),
+    ],
+    ..UNKNOWN
+};

@@ -1,0 +1,72 @@
+//! Karapace, Aiven's schema registry and REST proxy (Aiven-Open/karapace `config.py`, `start.sh`).
+
+use super::release::Releases;
+use super::{
+    Connection, Created, Demand, Group, Login, Program, Renamed, Scheme, Topic, UNKNOWN, Without, demand,
+};
+
+/// The variable with the brokers' addresses.
+pub(super) const SERVERS: &str = "KARAPACE_BOOTSTRAP_URI";
+
+const OF_REGISTRY: &str = "KARAPACE_REGISTRY_BOOTSTRAP_URI";
+const OF_REST: &str = "KARAPACE_REST_BOOTSTRAP_URI";
+
+const BEFORE_5: Releases = Releases::before(&[5]);
+const SINCE_5: Releases = Releases::since(&[5]);
+
+/// The facts.
+pub const PROGRAM: Program = Program {
+    name: "Karapace",
+    images: &["karapace"],
+    variables: &[
+        (SERVERS, "bootstrap.uri"),
+        ("KARAPACE_ADVERTISED_HOSTNAME", "advertised.hostname"),
+        ("KARAPACE_GROUP_ID", "group.id"),
+        ("KARAPACE_TOPIC_NAME", "topic.name"),
+        // The start script up to 4.x copies these.
+        (OF_REGISTRY, "bootstrap.uri"),
+        (OF_REST, "bootstrap.uri"),
+        ("KARAPACE_REGISTRY_ADVERTISED_HOSTNAME", "advertised.hostname"),
+        ("KARAPACE_REGISTRY_GROUP_ID", "group.id"),
+        ("KARAPACE_REGISTRY_TOPIC_NAME", "topic.name"),
+        ("KARAPACE_", ""),
+    ],
+    web_port: Some(8081),
+    own_host: Some(("KARAPACE_HOST", "127.0.0.1")),
+    scheme: Scheme::Unknown,
+    connections: &[Connection { who: None, servers: "bootstrap.uri", login: Login::Kafka(&[""]) }],
+    demands: &[
+        Demand {
+            releases: BEFORE_5,
+            without: Without::Asks("127.0.0.1:9092"),
+            ..demand(&[SERVERS, OF_REGISTRY, OF_REST])
+        },
+        Demand { releases: SINCE_5, without: Without::Asks("kafka:29092"), ..demand(&[SERVERS]) },
+    ],
+    renamed: &[
+        Renamed { from: OF_REGISTRY, to: SERVERS, releases: SINCE_5 },
+        Renamed { from: OF_REST, to: SERVERS, releases: SINCE_5 },
+    ],
+    topics: &[Topic { created: Created::Always, key: "replication.factor", default: None }],
+    port_variables: &[
+        ("KARAPACE_PORT", Releases::ALL),
+        ("KARAPACE_REGISTRY_PORT", Releases::ALL),
+        ("KARAPACE_REST_PORT", BEFORE_5),
+    ],
+    group: Some(Group {
+        what: "one schema registry",
+        id: ("group.id", Some("schema-registry")),
+        topics: &[("topic.name", Some("_schemas"))],
+        host: "advertised.hostname",
+        unreachable: "New schemas can only be registered at the leader, because the others cannot forward requests to it.",
+        plugins: &[],
+        differs: &[],
+    }),
+    ..UNKNOWN
+};
+
+/// Does a container run only the REST proxy, which joins no group? `is_on` answers for a switch among its settings.
+pub fn is_only_proxy<'w>(mut command: impl Iterator<Item = &'w str>, is_on: impl Fn(&str) -> bool) -> bool {
+    !is_on("karapace.registry")
+        && (is_on("karapace.rest") || command.any(|word| matches!(word, "rest" | "karapace.kafka_rest_apis")))
+}

@@ -1,0 +1,30 @@
+//! MirrorMaker 2 in dedicated mode, which has one property file for all clusters (Kafka's `connect/mirror`).
+
+use super::Created::{self, AtSource, AtTarget};
+use super::login::TOP;
+use super::{Connection, Login, Parser, Program, Topic, UNKNOWN};
+
+const fn topic(created: Created, key: &'static str, default: u32) -> Topic {
+    Topic { created, key, default: Some(default) }
+}
+
+/// The facts.
+pub const PROGRAM: Program = Program {
+    name: "MirrorMaker",
+    carries_data: true,
+    marks: &["clusters", "->"],
+    parser: Parser::Java,
+    // `MirrorMakerConfig.clusterProps`
+    connections: &[Connection { who: None, servers: "*.bootstrap.servers", login: Login::Kafka(&[TOP, ""]) }],
+    // `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig`, `DistributedConfig`.
+    topics: &[
+        topic(AtTarget, "replication.factor", 2),
+        topic(AtTarget, "heartbeats.topic.replication.factor", 3),
+        topic(AtTarget, "checkpoints.topic.replication.factor", 3),
+        topic(AtSource, "offset-syncs.topic.replication.factor", 3),
+        topic(AtTarget, "config.storage.replication.factor", 3),
+        topic(AtTarget, "offset.storage.replication.factor", 3),
+        topic(AtTarget, "status.storage.replication.factor", 3),
+    ],
+    ..UNKNOWN
+};

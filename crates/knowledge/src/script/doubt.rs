@@ -1,0 +1,200 @@
+//! Which settings of a property file are in doubt after edits that may or may not have run.
+
+use super::disk::WORK;
+use super::edit::{Edit, Reach};
+use super::paths::{fits, is_vague, may_be_same};
+use super::sed::Sed;
+use super::wrapper::program;
+use reading::hash::HashSet;
+use reading::source::Span;
+use reading::text::{Holes as _, Text};
+use std::collections::BTreeSet;
+
+/// How many copies of a file are followed.
+const MOST_COPIES: usize = 64;
+
+/// The edits that may have changed a file.
+pub struct Doubt<'e>(Vec<(&'e Edit, &'e Reach)>);
+
+impl<'e> Doubt<'e> {
+    /// Follows the file whose path `is_it` through `edits`, and into its copies.
+    pub fn about(is_it: impl Fn(&Text) -> bool, edits: impl IntoIterator<Item = &'e Edit>) -> Doubt<'e> {
+        let (mut found, mut copies) = (Vec::new(), Vec::new());
+        // What happens to a temporary file only counts if it becomes a property file again.
+        let (mut pending, mut temporary) = (Vec::new(), HashSet::default());
+        for edit in edits {
+            let is_own = |file: &Text| {
+                is_it(file)
+                    || !is_vague(file.as_str())
+                        && copies.iter().any(|copy: &&str| may_be_same(copy, file.as_str()))
+            };
+            let name = edit.file.as_str();
+            let mut sources = edit.source.iter().chain(edit.parts());
+            let returns = sources.clone().any(|source| temporary.contains(source.as_str()));
+            let is_derived = returns || sources.any(is_own);
+            let replaces = !edit.appends && (edit.source.is_some() || matches!(edit.reach, Reach::Lines(_)));
+            let reach = match &edit.reach {
+                _ if replaces && !is_derived || edit.empties_its_source => &Reach::All,
+                // Its own lines come last, so they count.
+                _ if is_derived
+                    && edit.program() == "cat"
+                    && edit.changes
+                    && !is_own(&edit.file)
+                    && edit.source.as_ref().is_some_and(is_own) =>
+                {
+                    &Reach::Unseen
+                }
+                reach => reach,
+            };
+            if is_own(&edit.file) || is_derived && (name.ends_with(".properties") || edit.program() == "ln") {
+                if !is_own(&edit.file) && copies.len() < MOST_COPIES {
+                    copies.push(name);
+                }
+                if returns {
+                    found.append(&mut pending);
+                }
+                found.push((edit, reach));
+                continue;
+            }
+            if is_derived || temporary.contains(name) {
+                temporary.insert(name);
+                pending.push((edit, reach));
+            }
+            // It is far more likely to be a log, unless it gets settings.
+            if is_vague(name) {
+                match &edit.reach {
+                    Reach::Lines(text) if text.as_str().lines().any(is_setting) => {
+                        found.push((edit, &edit.reach))
+                    }
+                    Reach::Filters(_) | Reach::Unseen => found.push((edit, &edit.reach)),
+                    Reach::All if is_derived || edit.program() == "{" => found.push((edit, &Reach::Unseen)),
+                    _ => {}
+                }
+            }
+        }
+        found.retain(|(_, reach)| !matches!(reach, Reach::Filters(filters) if filters.is_empty()));
+        // Only if the file is made again does it matter that it was removed.
+        while found.pop_if(|(edit, _)| edit.program() == "rm").is_some() {}
+        Doubt(found)
+    }
+
+    /// The same for the file at `path`.
+    pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e Edit>) -> Doubt<'e> {
+        Doubt::about(
+            |file| {
+                !is_vague(file.as_str())
+                    && may_be_same(path, file.as_str())
+                    && (!is_vague(path) || file.as_str().ends_with(".properties"))
+            },
+            edits,
+        )
+    }
+
+    /// The same for the file that edit number `at` writes. Where a condition or a function has an edit says little about when it runs.
+    pub fn after(edits: &'e [Edit], at: usize, is_other_file: impl Fn(&Edit) -> bool) -> Doubt<'e> {
+        let Some((before, [origin, after @ ..])) = edits.split_at_checked(at) else {
+            return Doubt(Vec::new());
+        };
+        let is_change = |edit: &&Edit| edit.appends || edit.is_sed() && edit.source.is_none();
+        let all = before.iter().filter(|edit| edit.is_conditional).filter(is_change).chain(after);
+        Doubt::about_path(
+            origin.file.as_str(),
+            all.filter(|edit| edit.file.place() != origin.file.place() && !is_other_file(edit)),
+        )
+    }
+
+    /// The edit that leaves the most in doubt: its place, and what to say about it.
+    pub fn reason(&self) -> Option<(Span, String)> {
+        let rank = |reach: &Reach| match reach {
+            Reach::All => 0,
+            Reach::Unseen => 2,
+            _ => 1,
+        };
+        let (edit, _) = self.0.iter().min_by_key(|(_, reach)| rank(reach))?;
+        let why = match edit.file.as_str() {
+            name if !name.ends_with(".properties") || !edit.is_evident => {
+                "this command may change its file before Kafka starts".to_owned()
+            }
+            name => format!("{name} is changed before Kafka starts"),
+        };
+        Some((edit.file.place(), why))
+    }
+
+    /// For each of the file's `settings`, whether it may have another value now, or none.
+    pub fn concerns(&self, settings: &[(&str, &str)]) -> Vec<bool> {
+        let Some(keys) = self.keys(settings) else { return vec![true; settings.len()] };
+        let open: Vec<&String> = keys.iter().filter(|key| key.has_hole()).collect();
+        settings
+            .iter()
+            .map(|(key, _)| keys.contains(*key) || open.iter().any(|open| fits(open, key)))
+            .collect()
+    }
+
+    /// The keys of the lines that may have come or gone. `None` for all.
+    fn keys(&self, settings: &[(&str, &str)]) -> Option<BTreeSet<String>> {
+        // Every line that may be in the file.
+        let mut lines: BTreeSet<String> =
+            settings.iter().map(|(key, value)| format!("{key}={value}")).collect();
+        let (mut keys, mut work) = (BTreeSet::new(), WORK);
+        for (edit, reach) in &self.0 {
+            match reach {
+                Reach::All => return None,
+                Reach::Unseen => continue,
+                Reach::Lines(text) => {
+                    // The next write may complete a key.
+                    text.as_str().rsplit('\n').next().filter(|rest| rest.is_empty() || rest.contains('='))?;
+                    keys.extend(text.as_str().lines().map(key_of));
+                    lines.extend(text.as_str().lines().map(str::to_owned));
+                    continue;
+                }
+                Reach::Filters(filters) => {
+                    for words in filters {
+                        let changed = changed_by(words, &lines, &mut work)?;
+                        keys.extend(changed.iter().map(|line| key_of(line)));
+                        lines.extend(changed);
+                    }
+                }
+                Reach::Mentioned => {}
+            }
+            // A pattern may also match a comment, or a line with other spaces.
+            work = work.checked_sub(settings.len())?;
+            keys.extend(
+                settings
+                    .iter()
+                    .filter(|(key, value)| edit.speaks_of(key, value))
+                    .map(|(key, _)| (*key).to_owned()),
+            );
+        }
+        Some(keys)
+    }
+}
+
+/// Those of `lines` that a call of `sed` or `envsubst` removes, and the lines that it adds.
+fn changed_by(words: &[Text], lines: &BTreeSet<String>, work: &mut usize) -> Option<Vec<String>> {
+    let (first, rest) = words.split_first()?;
+    if program(first) == "envsubst" {
+        return Some(lines.iter().filter(|line| line.contains('$')).cloned().collect());
+    }
+    let mut steps = Sed::new(&Vec::from_iter(rest)).steps(work)?;
+    let mut changed = Vec::new();
+    for line in lines {
+        let mut out = Text::at(first.span());
+        // Any of them may be the last.
+        steps.cycle(Text::decoded(line, first.span()).slice(), true, true, work, &mut out)?;
+        let mut new: Vec<&str> = out.as_str().lines().collect();
+        match new.iter().position(|new| new == line) {
+            Some(kept) => _ = new.remove(kept),
+            None => new.push(line),
+        }
+        changed.extend(new.into_iter().map(str::to_owned));
+    }
+    Some(changed)
+}
+
+fn key_of(line: &str) -> String {
+    line.trim_start().split(['=', ':', ' ', '\t']).next().unwrap_or_default().replace('\\', "")
+}
+
+fn is_setting(line: &str) -> bool {
+    line.split_once('=').is_some_and(|(key, _)| !key.trim().is_empty() && !key.trim().contains(' '))
+}

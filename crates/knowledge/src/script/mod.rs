@@ -1,0 +1,448 @@
+//! Shell scripts and the command strings of compose files: which commands they run, as far as the text shows.
+//!
+//! This covers as much of the shell as needed to find `kafka-storage format -t ID -c FILE`, `kafka-topics
+//! --create` and similar commands where people write them: after `&&`, in loops, in `ssh host "…"`, `docker
+//! exec` and `bash -c`. Variables that the script sets to a literal value are expanded; everything else is a
+//! hole. Nothing is executed, and no branch is chosen.
+//!
+//! Syntax errors are left to shellcheck: whatever cannot be parsed is skipped. Here-documents are read on their own.
+
+mod argparse;
+mod calls;
+mod disk;
+mod docker_run;
+mod doubt;
+mod edit;
+mod effect;
+mod heredoc;
+mod kafka_tools;
+mod keytool;
+mod makefile;
+mod node_id;
+mod parse;
+mod paths;
+mod print;
+mod programs;
+mod quadlet;
+mod requests;
+mod run_options;
+mod scram;
+mod sed;
+mod topics;
+mod unit;
+mod wrapper;
+mod writes;
+
+pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
+pub use calls::Call;
+pub use disk::{Disk, File, Original};
+pub use docker_run::{DockerRun, late_option};
+pub use doubt::Doubt;
+pub use edit::Edit;
+pub use edit::Reach;
+pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
+pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start};
+pub use keytool::Certificate;
+pub use paths::{fits, may_be_same};
+pub use requests::Request;
+pub use scram::ScramUser;
+pub use writes::Created;
+
+use reading::hash::{HashMap, HashSet};
+use reading::source::{FileId, Sources, Span, is_makefile, path};
+use reading::text::{Base, Encoding, Slice, Text};
+
+/// How many calls of `kafka-storage random-uuid` are looked at.
+const MOST_DRAWS: usize = 64;
+
+/// A word of a command, with quotes and variables resolved.
+#[derive(Debug, Clone)]
+pub struct Word {
+    /// Its text.
+    pub text: Text,
+    /// Its place in the command, including quotes.
+    pub span: Span,
+    /// Part of it is the output of `kafka-storage random-uuid`: unknown, and different each time.
+    pub random_uuid: bool,
+}
+
+/// A simple command.
+#[derive(Debug, Clone)]
+pub struct Command {
+    /// The command and its arguments, without redirections. Empty if there are only assignments.
+    pub words: Vec<Word>,
+    /// `NAME=value` before the command, on its own, or after `export`.
+    pub assignments: Vec<(Text, Text)>,
+    /// `export` or similar: the assignments apply to everything that is started later.
+    pub is_export: bool,
+    /// Where it runs, from the outside in: the host of `ssh`, the container of `docker exec`. Empty for the
+    /// script's own host.
+    pub hosts: Vec<Text>,
+    /// From its first word to its last.
+    pub span: Span,
+    /// The files that its output goes to.
+    pub writes: Vec<Text>,
+    /// Its output is added to the end of its file.
+    pub appends: bool,
+    /// What it reads. A text is only known if the [`Shell`] repeats commands.
+    pub input: Option<Input>,
+    /// It only starts other commands (`ssh`, `docker exec`, `bash -c`), which are also in the list.
+    pub delegates: bool,
+    /// If it fails, the commands after it do not run: `&&` follows, or `set -e` applies.
+    pub is_needed: bool,
+    /// It may not run: it is in a branch, a loop or a function, or behind a test.
+    pub is_conditional: bool,
+    /// It is in a loop.
+    pub is_repeated: bool,
+    /// The parser leaves it out in the end.
+    pub(crate) is_skipped: bool,
+    output: Output,
+    /// How many `$(…)` are around it.
+    substitutions: u32,
+    /// In a systemd unit: the first sign in it that only a shell would understand.
+    pub shell_sign: Option<Text>,
+}
+
+/// The standard output of a command.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum Output {
+    /// That of the commands around it.
+    #[default]
+    Inherited,
+    Pipe,
+    /// This one of the files that it writes.
+    File(usize),
+}
+
+impl Output {
+    fn file(self, writes: &[Text]) -> Option<&Text> {
+        if let Output::File(at) = self { writes.get(at) } else { None }
+    }
+}
+
+/// The commands up to the one whose output the last of `commands` reads.
+fn before_pipe(commands: &[Command]) -> Option<&[Command]> {
+    const LONGEST_PIPELINE: usize = 32;
+    let (last, before) = commands.get(commands.len().saturating_sub(LONGEST_PIPELINE)..)?.split_last()?;
+    // `… | sudo tee "$(pwd)/file"`
+    let is_part = |other: &Command| {
+        other.substitutions > last.substitutions || other.delegates && other.span.contains(last.span)
+    };
+    let end = before.iter().rposition(|other| !is_part(other))?;
+    before.get(..=end).filter(|before| before.last().is_some_and(|writer| writer.output == Output::Pipe))
+}
+
+/// The standard input of a command.
+#[derive(Debug, Clone)]
+pub enum Input {
+    /// The output of the command before it.
+    Pipe,
+    /// `< FILE`
+    File(Text),
+    /// A here-document.
+    Text(Text),
+}
+
+impl Command {
+    /// The name of its program, without the folder. Empty if it only has assignments.
+    pub fn program(&self) -> &str {
+        self.words.first().map_or("", |word| wrapper::program(&word.text))
+    }
+
+    fn arguments(&self) -> Vec<&Text> {
+        self.words.iter().skip(1).map(|word| &word.text).collect()
+    }
+
+    /// The value of the first option with this name: `--name value` or `--name=value`.
+    #[must_use]
+    pub fn value(&self, option: &str) -> Option<Slice<'_>> {
+        self.words.iter().enumerate().find_map(|(i, word)| match word.text.as_str().strip_prefix(option)? {
+            "" => Some(self.words.get(i + 1)?.text.slice()),
+            rest if rest.starts_with('=') => Some(word.text.slice().split_once(b'=')?.1),
+            _ => None,
+        })
+    }
+}
+
+/// The contents of a script.
+#[derive(Debug, Clone, Default)]
+pub struct Script {
+    /// Every simple command, in text order. Commands in `$(…)` come before the one that uses their output.
+    pub commands: Vec<Command>,
+    /// From the `#` to the end of the line.
+    pub comments: Vec<Span>,
+    /// The names of its functions.
+    pub functions: HashSet<String>,
+}
+
+/// What is known about the shell that runs a script, and how closely it is followed.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Shell<'v> {
+    /// The variables in its environment.
+    pub variables: &'v [(Text, Text)],
+    /// Nobody sets others, so `${NAME:-default}` has its default.
+    pub has_no_others: bool,
+    /// The commands of a loop are listed for each item, and those of a function for each call. If that takes long, none are.
+    pub repeats: bool,
+}
+
+impl Shell<'_> {
+    /// See [`parse_words`].
+    #[must_use]
+    pub fn words(self, text: Slice<'_>) -> Script {
+        topics::one_by_one(parse::run(text, self), text, self)
+    }
+
+    /// The commands of `text`, repeated unless that takes too long.
+    pub fn unrolled(self, text: Slice<'_>) -> Script {
+        let script = Shell { repeats: true, ..self }.words(text);
+        if script.commands.is_empty() { Shell { repeats: false, ..self }.words(text) } else { script }
+    }
+
+    /// See [`parse_argv`].
+    #[must_use]
+    pub fn argv(self, words: &[Text]) -> Script {
+        words
+            .iter()
+            .fold(parse::run_argv(words, self), |script, word| topics::one_by_one(script, word.slice(), self))
+    }
+}
+
+/// Parses a shell script, a systemd unit, a Quadlet or a makefile, which its `name` tells.
+#[must_use]
+pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
+    if name.ends_with(".service") || unit_of_drop_in(name).is_some() {
+        parse_unit(file, bytes)
+    } else if name.ends_with(".container") {
+        let words = quadlet::command(name, text_of(file, bytes).slice());
+        Script {
+            comments: comment_lines(file, bytes),
+            ..parse::run_argv(&words.unwrap_or_default(), Shell::default())
+        }
+    } else if is_makefile(name) {
+        let mut script = parse::run(makefile::script(text_of(file, bytes).slice()).slice(), Shell::default());
+        script.comments = comment_lines(file, bytes);
+        script
+    } else {
+        parse_script(file, bytes)
+    }
+}
+
+/// Does [`parse_file`] read a file with this name as a shell script?
+#[must_use]
+pub fn is_shell_script(name: &str) -> bool {
+    !name.ends_with(".service") && !name.ends_with(".container") && !is_makefile(name)
+}
+
+/// Parses a shell script.
+#[must_use]
+pub fn parse_script(file: FileId, bytes: &[u8]) -> Script {
+    parse_words(text_of(file, bytes).slice())
+}
+
+/// Parses a health check: a list starts with CMD or CMD-SHELL, a string goes to the shell.
+#[must_use]
+pub fn parse_health_test(words: &[Text]) -> Script {
+    match words {
+        [first, rest @ ..] if first.as_str() == "CMD" => parse_argv(rest),
+        [first, text, ..] if first.as_str() == "CMD-SHELL" => parse_words(text.slice()),
+        [text] => parse_words(text.slice()),
+        _ => Script::default(),
+    }
+}
+
+/// Parses a systemd unit.
+#[must_use]
+pub fn parse_unit(file: FileId, bytes: &[u8]) -> Script {
+    Script { comments: comment_lines(file, bytes), ..unit::script(&[text_of(file, bytes)]) }
+}
+
+/// Like [`parse_file`]. A unit goes on in its `drop_ins`.
+pub fn parse_source(sources: &Sources, file: FileId, drop_ins: &DropIns) -> Script {
+    let Some(others) = drop_ins.get(&file) else {
+        return parse_file(file, sources.name(file), sources.file(file).bytes());
+    };
+    let all = || std::iter::once(&file).chain(others).map(|file| (*file, sources.file(*file).bytes()));
+    let texts: Vec<Text> = all().map(|(file, bytes)| text_of(file, bytes)).collect();
+    Script {
+        comments: all().flat_map(|(file, bytes)| comment_lines(file, bytes)).collect(),
+        ..unit::script(&texts)
+    }
+}
+
+/// Does a unit or a drop-in file have one of these settings?
+pub fn unit_sets(file: FileId, bytes: &[u8], keys: &[&str]) -> bool {
+    unit::settings(text_of(file, bytes).slice()).iter().any(|(key, _)| keys.contains(&key.as_str()))
+}
+
+/// The drop-in files of the units that have some, in the order in which systemd reads them.
+pub type DropIns = HashMap<FileId, Vec<FileId>>;
+
+/// `kafka.service` for `kafka.service.d/override.conf`.
+pub fn unit_of_drop_in(name: &str) -> Option<&str> {
+    path::parent(name).strip_suffix(".d").filter(|unit| unit.ends_with(".service") && name.ends_with(".conf"))
+}
+
+/// The lines of a unit or a Dockerfile that only have a comment.
+#[must_use]
+pub fn comment_lines(file: FileId, bytes: &[u8]) -> Vec<Span> {
+    let text = text_of(file, bytes);
+    let lines = text.slice().split(b'\n').map(Slice::trim);
+    lines.filter(|l| l.as_str().starts_with(['#', ';'])).map(Slice::span).collect()
+}
+
+/// The text of a script. Bytes that are not UTF-8 are replaced.
+#[must_use]
+pub fn text_of(file: FileId, bytes: &[u8]) -> Text {
+    let mut text = Text::at(Span::new(file, 0..bytes.len()));
+    let mut at = 0;
+    for chunk in bytes.utf8_chunks() {
+        let end = at + chunk.valid().len();
+        text.push_literal(chunk.valid(), Span::new(file, at..end), SHELL);
+        at = end;
+        for _ in chunk.invalid() {
+            text.push_decoded("\u{fffd}", Span::new(file, at..at + 1));
+            at += 1;
+        }
+    }
+    text
+}
+
+const SHELL: Encoding = Encoding { base: Base::Shell, dollar: false, properties: None };
+
+/// Parses a script that is inside another file, after that file's own layers.
+#[must_use]
+pub fn parse_words(text: Slice<'_>) -> Script {
+    Shell::default().words(text)
+}
+
+/// Parses a command that is already split into words: `["bash", "-c", "…"]`, or a `command:` string that
+/// Compose split.
+#[must_use]
+pub fn parse_argv(words: &[Text]) -> Script {
+    Shell::default().argv(words)
+}
+
+/// True for a command that starts a Kafka server.
+#[must_use]
+pub fn starts_server(command: &Command) -> bool {
+    kafka_tools::server_start(command).is_some()
+}
+
+/// The folders in `rm -rf …`. Behind `xargs` they are unknown.
+fn removed_folders(command: &Command) -> Vec<Text> {
+    let mut words = command.words.iter().map(|word| &word.text);
+    if words.next().is_none_or(|program| program.as_str() != "rm") {
+        return Vec::new();
+    }
+    let (options, folders): (Vec<&Text>, Vec<&Text>) = words.partition(|word| word.as_str().starts_with('-'));
+    match options.iter().any(|option| option.as_str().contains(['r', 'R'])) {
+        true if folders.is_empty() => vec![Text::hole(command.span)],
+        true => folders.into_iter().cloned().collect(),
+        false => Vec::new(),
+    }
+}
+
+/// The options in a text such as `--name kafka --health-cmd "nc -z localhost 9092"`.
+#[must_use]
+pub fn docker_options(text: &Text) -> Option<DockerRun> {
+    let mut command = Text::decoded("docker run ", text.span());
+    command.push_slice(text.slice(), |encoding| encoding);
+    command.push_decoded(" image", text.span());
+    parse_words(command.slice()).docker_runs().pop()
+}
+
+impl Script {
+    /// The variables that `export` sets, in order. The last one of the same name counts for the commands after
+    /// it.
+    pub fn exports(&self) -> impl Iterator<Item = &(Text, Text)> {
+        self.commands.iter().filter(|c| c.is_export).flat_map(|c| &c.assignments)
+    }
+
+    /// The place of `export CLUSTER_ID=$(kafka-storage random-uuid)`, if it always runs.
+    #[must_use]
+    pub fn random_cluster_id(&self) -> Option<Span> {
+        let mut words =
+            self.commands.iter().filter(|c| c.is_export && !c.is_conditional).flat_map(|c| &c.words);
+        let is_it = |word: &&Word| {
+            word.text.as_str().split_once('=').is_some_and(|(name, _)| name.ends_with("CLUSTER_ID"))
+        };
+        words.rfind(is_it).filter(|word| word.random_uuid).map(|word| word.span)
+    }
+
+    /// The variables whose values are unknown at the end, if they are in the environment: `export` in a branch, `NAME=…` without it, `read` and `unset`.
+    pub fn uncertain(&self) -> impl Iterator<Item = &Text> {
+        let mut last: HashMap<&str, (&Text, bool)> = HashMap::default();
+        for command in &self.commands {
+            if matches!(command.program(), "read" | "unset") {
+                last.extend(command.arguments().into_iter().map(|name| (name.as_str(), (name, false))));
+            }
+            if !command.is_export && !command.words.is_empty() {
+                continue;
+            }
+            let is_certain = command.is_export && !command.is_conditional;
+            last.extend(command.assignments.iter().map(|(name, _)| (name.as_str(), (name, is_certain))));
+        }
+        last.into_values().filter(|(_, is_certain)| !is_certain).map(|(name, _)| name)
+    }
+
+    /// The calls of `kafka-storage format`.
+    #[must_use]
+    pub fn formats(&self) -> Vec<Format> {
+        let speaks = |c: &Command| c.words.iter().any(|w| w.text.as_str().contains("meta.properties"));
+        let looks_for_meta = self.commands.iter().any(speaks);
+        let draws = |c: &&Command| c.words.iter().any(|word| word.text.as_str() == "random-uuid");
+        let draws: Vec<&Command> = self.commands.iter().filter(draws).take(MOST_DRAWS).collect();
+        const FEW: usize = 16;
+        let mut removed: Vec<Text> = Vec::new();
+        let found = self.commands.iter().filter_map(|command| {
+            removed.extend(removed_folders(command).into_iter().take(FEW - removed.len()));
+            let format = kafka_tools::format(command)?;
+            let is_final = command.is_needed && !command.is_conditional && removed.is_empty();
+            let is_its = |draw: &&&Command| matches!(format.cluster_id, Some(ClusterId::Random(id)) if id.contains(draw.span));
+            let mut own = draws.iter().filter(is_its);
+            let draws_again = own.next().is_some_and(|draw| draw.is_repeated) || own.next().is_some();
+            Some(Format { looks_for_meta, removed: removed.clone(), is_final, draws_again, ..format })
+        });
+        let mut found: Vec<Format> = found.collect();
+        // One id for several commands is that of a whole cluster.
+        if found.iter().any(|format| found.first().is_some_and(|first| first.span != format.span)) {
+            found.iter_mut().for_each(|format| format.draws_again = false);
+        }
+        found
+    }
+
+    /// The calls of `kafka-topics --create`.
+    #[must_use]
+    pub fn created_topics(&self) -> Vec<CreateTopic> {
+        let mut outer: Vec<&Command> = self.commands.iter().filter(|c| c.hosts.is_empty()).collect();
+        outer.sort_by_key(|c| c.span.start);
+        // Does `ssh` or `kubectl` run the command, and not in a container of Docker there?
+        let is_remote = |command: &Command| {
+            let before = outer.partition_point(|c| c.span.start <= command.span.start);
+            let words = outer.get(..before).and_then(<[_]>::last).map_or(&[][..], |c| &c.words);
+            command.hosts.len() == 1
+                && words.iter().any(|word| matches!(word.text.as_str(), "ssh" | "kubectl" | "oc"))
+        };
+        let topic = |command: &Command| {
+            let topic = kafka_tools::create_topic(command)?;
+            Some(CreateTopic { is_remote: is_remote(command), ..topic })
+        };
+        self.commands.iter().filter_map(topic).collect()
+    }
+
+    /// The calls of `kafka-server-start`.
+    #[must_use]
+    pub fn server_starts(&self) -> Vec<ServerStart> {
+        self.commands.iter().filter_map(kafka_tools::server_start).collect()
+    }
+
+    /// The calls of `docker run` and `podman run`.
+    #[must_use]
+    pub fn docker_runs(&self) -> Vec<DockerRun> {
+        self.commands.iter().filter_map(docker_run::docker_run).collect()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,77 @@
+//! Compares the paths in a script. Where it begins, and what `$KAFKA_HOME` is, may be unknown.
+
+use reading::source::path;
+use reading::text::{HOLE, Text};
+
+/// The signs at both ends of a part that stands for any text.
+const OPEN: [char; 7] = [HOLE, '*', '?', '[', ']', '{', '}'];
+
+/// Does the shell make other names of this one?
+pub(super) fn is_pattern(path: &str) -> bool {
+    path.contains(['*', '?', '[', '{'])
+}
+
+/// Does the path say nothing about the kind of file?
+pub(super) fn is_vague(path: &str) -> bool {
+    path.ends_with([HOLE, '*'])
+}
+
+/// May `written` be `name`, once its holes and patterns are filled?
+pub fn fits(written: &str, name: &str) -> bool {
+    match written.split_once(OPEN).zip(written.rsplit_once(OPEN)) {
+        Some(((start, _), (_, end))) => name.starts_with(start) && name.ends_with(end),
+        None => written == name,
+    }
+}
+
+/// May two paths lead to the same file?
+pub fn may_be_same(a: &str, b: &str) -> bool {
+    fn parts(path: &str) -> impl Iterator<Item = &str> {
+        path.rsplit('/')
+            .filter(|part| !matches!(*part, "" | "."))
+            .take_while(|part| !matches!(*part, ".." | "~"))
+    }
+    let mut has_any = false;
+    for (a, b) in parts(a).zip(parts(b)) {
+        if !fits(a, b) && !fits(b, a) {
+            return false;
+        }
+        has_any = true;
+        // A hole may stand for several folders.
+        if a.starts_with(HOLE) || b.starts_with(HOLE) {
+            break;
+        }
+    }
+    has_any
+}
+
+/// Do two paths lead to the same file?
+pub(super) fn is_same(a: &str, b: &str) -> bool {
+    let is_end_of = |short: &str, long: &str| {
+        let tail = short.rsplit(HOLE).next().unwrap_or(short).trim_start_matches('/');
+        !short.starts_with('/')
+            && tail.contains('/')
+            && long.strip_suffix(tail).is_some_and(|rest| rest.ends_with('/'))
+    };
+    a == b || is_end_of(a, b) || is_end_of(b, a)
+}
+
+/// Is this a folder for Kafka's property files?
+pub(super) fn holds_settings(word: &str) -> bool {
+    let folder = word.trim_end_matches(['/', '.', '*']);
+    matches!(path::file_name(folder), "config" | "kraft") || folder == "/etc/kafka"
+}
+
+/// The file that `source` becomes. `target` is also a folder if it ends with a slash, or lacks the extension of the source.
+pub(super) fn copy_of(source: &Text, target: &Text, is_folder: bool) -> Text {
+    let (name, mut file) = (path::file_name(source.as_str()), target.clone());
+    let end = target.as_str().rsplit('/').next().unwrap_or_default();
+    if is_folder
+        || matches!(end, "" | "." | "..")
+        || name.ends_with(".properties") && !end.contains(['.', HOLE])
+    {
+        let slash = if end.is_empty() { "" } else { "/" };
+        file.push_decoded(&format!("{slash}{name}"), target.place());
+    }
+    file
+}

@@ -1,0 +1,48 @@
+//! Tells a typo from another word.
+
+/// Are two texts the same but for at most two letters that are missing, extra, wrong or swapped?
+pub fn is_near(a: &str, b: &str) -> bool {
+    const MOST: usize = 2;
+    // The distance takes a step for each pair of letters, so counting them first rules out most texts much faster.
+    if a.is_ascii() && b.is_ascii() && (a.len().abs_diff(b.len()) > MOST || unmatched(a, b) > MOST) {
+        return false;
+    }
+    strsim::osa_distance(a, b) <= MOST
+}
+
+/// Is one host name a slip of the finger for the other? `kafka2` and `kafka-b` are other hosts than `kafka1` and `kafka-a`.
+pub fn is_slip(a: &str, b: &str) -> bool {
+    let letters = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
+    let is_series = || a.len() == b.len() && a.bytes().rev().skip(1).eq(b.bytes().rev().skip(1));
+    a.len().abs_diff(b.len()) < 2
+        && strsim::osa_distance(a, b) == 1
+        && letters(a) != letters(b)
+        && !is_series()
+}
+
+/// How many letters of `b` are left when those of `a` are taken away.
+fn unmatched(a: &str, b: &str) -> usize {
+    let mut counts = [0_isize; 128];
+    for (text, step) in [(a, -1), (b, 1)] {
+        for letter in text.bytes() {
+            if let Some(count) = counts.get_mut(usize::from(letter)) {
+                *count += step;
+            }
+        }
+    }
+    counts.iter().filter_map(|count| usize::try_from(*count).ok()).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn agrees_with_the_distance() {
+        let words = [
+            "", "ab", "acks", "akcs", "cask", "skca", "ack", "äcks", "äöks", "ackses", "ackäö", "xyks",
+            "xyzs", "acksacks",
+        ];
+        for (a, b) in words.iter().flat_map(|a| words.map(|b| (a, b))) {
+            assert_eq!(super::is_near(a, b), strsim::osa_distance(a, b) <= 2, "{a} {b}");
+        }
+    }
+}

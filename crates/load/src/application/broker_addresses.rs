@@ -1,0 +1,116 @@
+//! Whether an address leads to a broker, as a container sees it, or in which way it just misses one.
+
+use crate::shared::addresses::host_and_port;
+use knowledge::kafka::address;
+use model::{Model, Node, Resolved, ServiceRef, Through};
+use reading::text::Text;
+
+/// How many nodes of a project are asked for a port.
+const MOST_NODES: usize = 16;
+
+/// Does a broker's listener answer there, as seen from the service?
+pub(crate) fn leads_to_broker(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let Some((host, port)) = host_and_port(address.as_str()) else { return false };
+    match model.resolve_from(Some(at), host) {
+        Resolved::Node(node) => opens(node, port),
+        Resolved::Outside(host) => {
+            let mut claimed = model.claimed(&host).iter().take(16).filter_map(|n| model.node(*n));
+            claimed.any(|node| match model.through(node, port) {
+                Through::To(_, target) => opens(node, target),
+                Through::Direct => opens(node, port),
+                Through::No | Through::Unknown => false,
+            })
+        }
+        Resolved::Unknown if address::is_docker_host(host) => model
+            .nodes_of(at.project)
+            .take(MOST_NODES)
+            .any(|node| matches!(model.through(node, port), Through::To(_, target) if opens(node, target))),
+        Resolved::Own | Resolved::OtherService | Resolved::Unknown => false,
+    }
+}
+
+/// Is this the name and a port of a broker with which the service shares no network?
+pub(crate) fn is_on_other_network(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    // Another file may put both on one network.
+    let is_beside = |node: &Node| model.service(at).is_some_and(|service| service.file == node.anchor.file);
+    host_and_port(address.as_str()).is_some_and(|(host, port)| {
+        model.out_of_reach(at, host).is_some_and(|node| opens(node, port) && is_beside(node))
+    })
+}
+
+/// Is this `localhost` in a container of its own, with the port at which the host reaches a broker?
+pub(crate) fn looks_at_itself(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let Some((host, port)) = host_and_port(address.as_str()) else { return false };
+    let reaches = |node: &Node| match model.through(node, port) {
+        Through::To(_, target) => opens(node, target),
+        Through::Direct => opens(node, port),
+        // Pods publish nothing, and nobody means another port than that of Kafka.
+        Through::Unknown => model.are_pods(node, at) && opens(node, port),
+        Through::No => false,
+    };
+    address::is_loopback(host)
+        && model.has_own_container(at)
+        && model.nodes.iter().any(reaches)
+        && !model.is_joined(at)
+}
+
+/// Is this the name of a broker's container with the port that is published on the host?
+pub(crate) fn asks_host_port(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let Some((host, port)) = host_and_port(address.as_str()) else { return false };
+    let Resolved::Node(node) = model.resolve_from(Some(at), host) else { return false };
+    matches!(model.through(node, port), Through::To(_, target) if opens(node, target)) && !opens(node, port)
+}
+
+/// Is one half of the address that of a broker in the project, and the other half wrong?
+pub(crate) fn just_misses(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let Some((host, port)) = host_and_port(address.as_str()) else { return false };
+    let has_port = || model.nodes_of(at.project).take(MOST_NODES).any(|node| opens(node, port));
+    let is_like_service = |host: &str| {
+        host.contains("kafka")
+            && !host.contains('.')
+            && model.projects.get(at.project).is_some_and(|p| p.is_manifest)
+    };
+    match model.resolve_from(Some(at), host) {
+        Resolved::Node(node) => {
+            ["KAFKA_JMX_PORT", "JMX_PORT", "KAFKA_JMX_OPTS", "KAFKA_OPTS"].iter().all(|name| {
+                node.variable(name).is_none_or(|(_, value)| {
+                    value
+                        .as_str()
+                        .split(|c: char| !c.is_ascii_digit())
+                        .all(|number| number.parse() != Ok(port))
+                })
+            })
+        }
+        Resolved::Own => model.has_own_container(at) && has_port(),
+        Resolved::Outside(_) => {
+            // A container that a script starts may lack the network of the broker.
+            let is_next_door = || {
+                let mut nodes =
+                    model.claimed(host).iter().take(MOST_NODES).filter_map(|node| model.node(*node));
+                model.projects.get(at.project).is_some_and(|p| p.is_script)
+                    && nodes.any(|node| opens(node, port))
+            };
+            model.out_of_reach(at, host).is_some()
+                || is_next_door()
+                || (model.is_unknown_to(at, host) || is_like_service(host)) && has_port()
+        }
+        Resolved::OtherService | Resolved::Unknown => false,
+    }
+}
+
+/// Is this a node's container with the port of its controller listener?
+pub(crate) fn asks_controller(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let Some((host, port)) = host_and_port(address.as_str()) else { return false };
+    let Resolved::Node(node) = model.resolve_from(Some(at), host) else { return false };
+    node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
+}
+
+/// Is this a node's container with ZooKeeper's port?
+pub(crate) fn asks_zookeeper(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let Some((host, 2181)) = host_and_port(address.as_str()) else { return false };
+    matches!(model.resolve_from(Some(at), host), Resolved::Node(node) if !opens(node, 2181))
+}
+
+fn opens(node: &Node, port: u16) -> bool {
+    node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
+}

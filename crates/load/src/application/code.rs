@@ -1,0 +1,384 @@
+//! Brokers' addresses in the code of programs: `localhost:9092` works on the developer's machine, but in a container it is the container
+//! itself.
+//!
+//! Only for services about which nothing else shows that they use Kafka, and only in the file that the container starts, in those that
+//! it imports, or in the only file of the image that has such an address.
+
+use std::cell::LazyCell;
+
+use super::broker_addresses::{leads_to_broker, looks_at_itself};
+use super::code_comments;
+use super::proxies::passes_on;
+use crate::shared::addresses::addresses;
+use crate::shared::program::Inside;
+use crate::shared::reader::{Names, Reader};
+use crate::shared::{dockerfiles, standalone};
+use knowledge::image::dockerfile::start_words;
+use knowledge::kafka::address;
+use knowledge::kafka::listener::Listener;
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::SPRING;
+use model::{Client, Form, Model, Node, ServiceRef, Unread};
+use reading::compose::{Build, Project, Service};
+use reading::container::{Mount, MountSource, Words};
+use reading::hash::HashSet;
+use reading::source::{Content, Kind, Span, path};
+use reading::text::{Encoding, Text};
+
+/// How the names of files with code end.
+const CODE: [&str; 12] =
+    [".py", ".js", ".mjs", ".cjs", ".ts", ".go", ".java", ".kt", ".cs", ".rb", ".php", ".rs"];
+
+/// Folders with the code of others, or of tests.
+const OTHERS: [&str; 10] = [
+    "test",
+    "tests",
+    "__tests__",
+    "node_modules",
+    "vendor",
+    "venv",
+    "site-packages",
+    "dist",
+    "examples",
+    "target",
+];
+
+/// Of a program with more files than this, only those that speak of Kafka are kept.
+const MANY: usize = 64;
+
+/// How many source files are searched for that in one run.
+const MOST_SEARCHED: usize = 20_000;
+
+/// Larger files are generated.
+pub(crate) const LARGEST: usize = 128 * 1024;
+
+/// Adds a client for each of `others` whose code has the address of a broker.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ServiceRef, String)]) {
+    let mut found = Vec::new();
+    let mut listed: Option<Vec<String>> = None;
+    let known: HashSet<ServiceRef> = model.clients.iter().filter_map(|client| client.service).collect();
+    for (at, name) in others {
+        let (Some(service), Some(project)) = (model.service(*at), model.projects.get(at.project)) else {
+            continue;
+        };
+        if known.contains(at) || service.environment_incomplete.is_some() || !model.has_own_container(*at) {
+            continue;
+        }
+        // An unknown argument may be the address.
+        if service.words().any(|word| word.slice().has_hole()) {
+            continue;
+        }
+        if is_chosen_by_argument(project, service) && !service.words().any(|word| is_code(word.as_str())) {
+            continue;
+        }
+        let built = service.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
+        let built = built.map(|(built, _)| built);
+        let copied = built.iter().flat_map(|built| &built.files);
+        let mut folders: Vec<&str> = service.mounts.iter().chain(copied).filter_map(source).collect();
+        // An image with several stages copies the finished program only.
+        let context = service.build.as_ref().and_then(|build| build.folder.as_deref());
+        // The project's own folder often has several programs.
+        let is_alone = || project.services.iter().filter(|s| s.build.is_some()).count() == 1;
+        folders
+            .extend(context.filter(|folder| folders.is_empty() && (*folder != project.folder || is_alone())));
+        if folders.is_empty() {
+            continue;
+        }
+        let listed = listed.get_or_insert_with(|| reader.files.listed(&is_code));
+        let mut inside: Vec<&String> = folders
+            .iter()
+            .flat_map(|folder| path::all_below(listed, folder).filter(|file| is_own(file, folder)))
+            .collect();
+        inside.sort();
+        inside.dedup();
+        let commands = start_words(service, built.as_ref());
+        let bootstrap = in_code(reader, &inside, commands, shares_code(project, service), |file, text| {
+            let all = || addresses_in(file, text).filter(|a| !is_set_by_spring(model, file, text, a));
+            // Beside the right address, `localhost` is for a run on the host.
+            let right = all().find(|a| leads_to_broker(model, *at, a));
+            right
+                .or_else(|| all().find(|a| looks_at_itself(model, *at, a)))
+                .filter(|a| !is_replaced(text, a, service))
+        });
+        let bootstrap = bootstrap.or_else(|| by_default(reader, &inside, service));
+        if let Some(bootstrap) = bootstrap {
+            found.push(Client::of_service(name.clone(), *at, (project, service), vec![bootstrap]));
+        }
+    }
+    model.clients.extend(found);
+}
+
+/// The addresses in the file called `name`, without those in its comments.
+fn addresses_in<'t>(name: &'t str, code: &'t Text) -> impl Iterator<Item = Text> + 't {
+    let comments = LazyCell::new(move || code_comments::find(name, code.as_str()));
+    let is_in_comment = move |at: usize| {
+        comments
+            .get(comments.partition_point(|comment| comment.end <= at))
+            .is_some_and(|next| next.start <= at)
+    };
+    addresses(code.slice(), true)
+        .filter(move |a| !is_in_comment(a.span().start as usize))
+        .map(|a| a.to_text())
+}
+
+/// Does one Dockerfile build several programs, with another argument for each? It is unknown which code belongs to which.
+fn is_chosen_by_argument(project: &Project, service: &Service) -> bool {
+    let Some(own) = service.build.as_ref().filter(|build| !build.args.is_empty()) else { return false };
+    let values = |build: &Build| -> Vec<String> {
+        build.args.iter().filter_map(|(_, value)| Some(value.as_ref()?.as_str().to_owned())).collect()
+    };
+    let mut others = project.services.iter().filter_map(|other| other.build.as_ref());
+    others
+        .any(|other| other.folder == own.folder && other.file() == own.file() && values(other) != values(own))
+}
+
+/// The file or folder of the host that a mount provides.
+fn source(mount: &Mount) -> Option<&str> {
+    match &mount.source {
+        MountSource::Bind(_, Some(source)) => Some(source),
+        _ => None,
+    }
+}
+
+/// Adds a client for each file with code that runs on the host and asks for a broker on `localhost`.
+pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+    let is_broker = |node: &&Node| node.is_broker() && node.service.is_some();
+    if !model.nodes.iter().any(|node| is_broker(&node)) {
+        return;
+    }
+    let services = || model.projects.iter().flat_map(|project| &project.services);
+    let contexts = services()
+        .filter(|s| s.build.is_some() && !passes_on(reader, s))
+        .filter_map(|s| s.build.as_ref()?.folder.as_deref());
+    let inside: HashSet<&str> =
+        contexts.chain(services().flat_map(|s| &s.mounts).filter_map(source)).collect();
+    let mut files = reader.files.listed(&is_code);
+    files.retain(|file| {
+        !path::upwards(file).any(|folder| inside.contains(folder)) && is_own(file, names.top(model, file))
+    });
+    for name in about_kafka(reader, files) {
+        let Some(text) = read(reader, &name).filter(|text| speaks_of_kafka(text.as_str())) else { continue };
+        // It hands the address to a tool in a container.
+        if ["--bootstrap-server", "--broker-list"].iter().any(|option| text.as_str().contains(option))
+            && has_word(text.as_str(), "exec")
+        {
+            continue;
+        }
+        let is_published = |address: &Text| {
+            let (host, port) = address.as_str().rsplit_once(':').unwrap_or_default();
+            let port = port.parse().unwrap_or_default();
+            address::is_loopback(host)
+                && model
+                    .nodes
+                    .iter()
+                    .filter(is_broker)
+                    .any(|node| model.is_machine_port(node, port) || advertises(node, port))
+        };
+        let asked =
+            addresses_in(&name, &text).find(|a| is_published(a) && !is_set_by_spring(model, &name, &text, a));
+        let Some(asked) = asked.filter(|_| !has_own_image(reader, &name, names.top(model, &name))) else {
+            continue;
+        };
+        let key = Text::decoded(path::file_name(&name), asked.span());
+        let inside = Inside { bootstrap: vec![(key, asked)], parts: Vec::new() };
+        let client = standalone::program(text.file(), names.below_root(&name), path::parent(&name), inside);
+        model.clients.push(Client { versions: VersionSet::NONE, ..client });
+    }
+}
+
+/// A Dockerfile in the folder of a program shows that it runs in a container, even if no compose file here builds it.
+fn has_own_image(reader: &Reader<'_>, file: &str, top: &str) -> bool {
+    let mut folders = path::upwards(path::parent(file)).take_while(|folder| folder.len() > top.len());
+    folders.any(|folder| reader.files.kind(&path::child(folder, "Dockerfile")) == Kind::File)
+}
+
+fn advertises(node: &Node, port: u16) -> bool {
+    let is_it = |listener: Listener<'_>| {
+        listener.port() == Some(port) && listener.host().is_some_and(address::is_loopback)
+    };
+    node.advertised().is_some_and(|(_, all)| all.iter().any(is_it))
+}
+
+/// The whole text of a file, unless it is too large.
+pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Text> {
+    let file = reader.open(name).ok()?;
+    let Content::Text(content) = reader.sources.file(file).content() else { return None };
+    let place = Span::new(file, 0..content.len());
+    if content.len() <= LARGEST {
+        return Some(Text::literal(&**content, place, Encoding::default()));
+    }
+    let sign = ["bootstrap.servers", "bootstrap_servers", ":9092"]
+        .iter()
+        .find_map(|sign| Some((content.find(sign)?, sign.len())));
+    let span = sign.map(|(start, length)| Span::new(file, start..start + length));
+    reader.unread.extend(span.map(|span| Unread { span, form: Form::LargeSource(LARGEST) }));
+    None
+}
+
+/// All `files` of a small program. Of a large one, those that speak of Kafka and are not tests.
+pub(crate) fn about_kafka<F: AsRef<str>>(reader: &mut Reader<'_>, mut files: Vec<F>) -> Vec<F> {
+    let is_large = files.len() > MANY;
+    files.retain(|file| {
+        !is_large || !is_test(path::file_name(file.as_ref())) && search(reader, file.as_ref())
+    });
+    files
+}
+
+fn is_test(name: &str) -> bool {
+    name.contains("Test")
+        || name.split(['.', '_', '-']).any(|word| matches!(word, "test" | "tests" | "spec" | "conftest"))
+}
+
+/// Does the file speak of Kafka? Only the answer is kept.
+fn search(reader: &mut Reader<'_>, name: &str) -> bool {
+    if let Some(known) = reader.searched.get(name) {
+        return *known;
+    }
+    let count = reader.searched.len();
+    if count == MOST_SEARCHED {
+        // A finding needs a file to point at, but not its text.
+        let span = Span::new(reader.sources.add(name, Vec::new()), 0..0);
+        reader.unread.push(Unread { span, form: Form::ManySources(MOST_SEARCHED) });
+    }
+    let speaks = count < MOST_SEARCHED
+        && reader.files.read(name).is_ok_and(|bytes| speaks_of_kafka(&String::from_utf8_lossy(&bytes)));
+    reader.searched.insert(name.to_owned(), speaks);
+    speaks
+}
+
+/// Does the file belong to the program in `folder`, and not to its tests or libraries? The folders above may have any name.
+pub(crate) fn is_own(file: &str, folder: &str) -> bool {
+    !file.strip_prefix(folder).unwrap_or(file).split('/').any(|part| OTHERS.contains(&part))
+}
+
+pub(crate) fn is_code(name: &str) -> bool {
+    CODE.iter().any(|end| name.ends_with(end))
+}
+
+/// Is another service built from the same folder, or does it mount one that this service mounts?
+fn shares_code(project: &Project, service: &Service) -> bool {
+    fn folders(service: &Service) -> impl Iterator<Item = &str> {
+        let built = service.build.iter().filter_map(|build| build.folder.as_deref());
+        built.chain(service.mounts.iter().filter_map(source))
+    }
+    let others = project.services.iter().filter(|other| !std::ptr::eq(*other, service));
+    others.take(MANY).flat_map(folders).any(|other| folders(service).any(|own| own == other))
+}
+
+/// The address in the code that the container starts, with the name of the file.
+fn in_code<'w>(
+    reader: &mut Reader<'_>,
+    files: &[&String],
+    commands: impl Iterator<Item = &'w Words>,
+    is_shared: bool,
+    address: impl Fn(&str, &Text) -> Option<Text>,
+) -> Option<(Text, Text)> {
+    let words: Vec<&str> = commands.flat_map(|words| &words.words).map(Text::as_str).collect();
+    let is_started = |file: &&&String| {
+        let name = path::file_name(file);
+        words.iter().flat_map(|word| word.split([' ', '/'])).any(|part| part == name)
+    };
+    let started: Vec<&String> = files.iter().filter(is_started).copied().collect();
+    let mut read = |file: &str| read(reader, file);
+    let name = |file: &str, address: &Text| Text::decoded(path::file_name(file), address.span());
+    if let [main] = started.as_slice() {
+        let text = read(main)?;
+        if let Some(found) = address(main, &text).filter(|_| speaks_of_kafka(text.as_str())) {
+            return Some((name(main, &found), found));
+        }
+        let imported = |file: &&&String| {
+            let stem = path::file_name(file).split('.').next().unwrap_or_default();
+            file != &main && stem.len() > 2 && imports(text.as_str(), stem)
+        };
+        let imported: Vec<(&String, Text)> =
+            files.iter().filter(imported).take(MANY).filter_map(|file| Some((*file, read(file)?))).collect();
+        // Programs that have nothing to do with Kafka may share a file of settings with those that do.
+        let loads_client =
+            |code: &Text| code.as_str().lines().any(|line| loads(line) && speaks_of_kafka(line));
+        let mut others = files.iter().take(MANY).filter(|_| !is_shared).filter_map(|file| read(file));
+        if !speaks_of_kafka(text.as_str())
+            && !imported.iter().any(|(_, code)| loads_client(code))
+            && !others.any(|code| loads_client(&code))
+        {
+            return None;
+        }
+        return imported.iter().find_map(|(file, code)| {
+            let found = address(file, code)?;
+            Some((name(file, &found), found))
+        });
+    }
+    if words.iter().any(|word| word.contains("http.server")) {
+        return None;
+    }
+    let files = about_kafka(reader, files.to_vec());
+    let mut found = files.iter().filter_map(|file| {
+        let text = self::read(reader, file)?;
+        let found = address(file, &text).filter(|_| speaks_of_kafka(text.as_str()))?;
+        Some((name(file, &found), found))
+    });
+    let first = found.next()?;
+    found.next().is_none().then_some(first)
+}
+
+pub(crate) fn speaks_of_kafka(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    // Two libraries for Go do not have it in their names.
+    ["kafka", "sarama", "franz-go"].iter().any(|word| text.contains(word))
+}
+
+/// NestJS asks `localhost:9092` if nothing names the brokers (`ClientKafka`, `ServerKafka`).
+fn by_default(reader: &mut Reader<'_>, files: &[&String], service: &Service) -> Option<(Text, Text)> {
+    const TRANSPORT: &str = "Transport.KAFKA";
+    if files.len() > MANY || service.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
+        return None;
+    }
+    let texts: Vec<(&str, Text)> =
+        files.iter().filter_map(|file| Some((file.as_str(), read(reader, file)?))).collect();
+    if texts.iter().any(|(_, text)| text.as_str().contains("brokers") || text.as_str().contains("client:")) {
+        return None;
+    }
+    let (file, text) = texts.iter().find(|(_, text)| text.as_str().contains(TRANSPORT))?;
+    let start = text.as_str().find(TRANSPORT)?;
+    let place = text.slice().range(start..start + TRANSPORT.len()).span();
+    Some((Text::decoded(path::file_name(file), place), Text::decoded("localhost:9092", place)))
+}
+
+fn has_word(text: &str, word: &str) -> bool {
+    text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|part| part == word)
+}
+
+/// Does the code load the module `name`? A comment that names it does not count.
+fn imports(code: &str, name: &str) -> bool {
+    code.lines().any(|line| has_word(line, name) && loads(line))
+}
+
+fn loads(line: &str) -> bool {
+    ["import", "require", "require_relative", "require_once", "include"]
+        .iter()
+        .any(|word| has_word(line, word))
+        || line.starts_with("} from")
+}
+
+/// Is the address only the default of a key that a file of the same Spring application sets: `@Value("${brokers:localhost:9092}")`?
+fn is_set_by_spring(model: &Model, file: &str, text: &Text, address: &Text) -> bool {
+    let before =
+        text.as_str().get(..address.span().start as usize).and_then(|before| before.strip_suffix(':'));
+    let key = before.and_then(|before| Some(before.rsplit('\n').next()?.rsplit_once("${")?.1));
+    let Some((key, (top, _))) = key.zip(file.split_once("src/main/")) else { return false };
+    let own = format!("{top}src/main/resources");
+    model
+        .neighbours
+        .iter()
+        .any(|n| n.program.name == SPRING && path::is_below(&n.folder, &own) && n.get(key).is_some())
+}
+
+/// Is the address only the default of a variable that the service sets?
+fn is_replaced(text: &Text, address: &Text, service: &Service) -> bool {
+    let start = address.span().start as usize;
+    let before = text.as_str().get(..start).unwrap_or_default();
+    let after = text.as_str().get(start..).unwrap_or_default();
+    let first = before.rmatch_indices('\n').nth(2).map_or(0, |(i, _)| i);
+    let end = after.match_indices('\n').nth(1).map_or(after.len(), |(i, _)| i);
+    let around = [before.get(first..).unwrap_or_default(), after.get(..end).unwrap_or_default()];
+    service.environment.iter().any(|v| around.iter().any(|text| has_word(text, v.name.as_str())))
+}

@@ -1,0 +1,58 @@
+//! Tools that a script runs in the container of a service: `docker exec kafka kafka-topics …`. They connect from there.
+
+use super::script_tools::expects_failure;
+use crate::shared::addresses::is_local;
+use crate::shared::reader::Reader;
+use knowledge::script;
+use memchr::memmem;
+use model::{Model, Runner, ServiceRef, Tool};
+use reading::hash::HashMap;
+use reading::source::path;
+
+pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
+    let mut calls = Vec::new();
+    for file in &model.all_scripts {
+        let source = reader.sources.file(*file);
+        let has = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
+        if has("docker") && has("--bootstrap") {
+            let mut found = script::parse_file(*file, source.name(), source.bytes()).calls_in_containers();
+            if expects_failure(&String::from_utf8_lossy(source.bytes())) {
+                found.iter_mut().for_each(|(_, call)| call.is_plain = false);
+            }
+            calls.extend(found.into_iter().map(|call| (path::parent(source.name()), call)));
+        }
+    }
+    if calls.is_empty() {
+        return;
+    }
+    let containers = containers(model);
+    let tools = calls.into_iter().filter_map(|(folder, (name, mut call))| {
+        // The compose file is beside the script, or in the folder above.
+        let near = path::upwards(folder).take(2).find_map(|folder| containers.get(&(folder, name.as_str())));
+        let service = (*near?)?;
+        let is_in_node = model.node_of(service).is_some();
+        let (name, asks_own_node) = (
+            is_in_node.then(|| format!("a tool in {}", name.as_str())),
+            is_in_node && is_local(&call.servers),
+        );
+        call.goes_on &= !asks_own_node;
+        Some(Tool { runner: Runner::Container(service), name, call, settings: None, asks_own_node })
+    });
+    let tools: Vec<Tool> = tools.collect();
+    model.tools.extend(tools);
+}
+
+/// The services of Compose by folder and name; `None` if several have it.
+fn containers(model: &Model) -> HashMap<(&str, &str), Option<ServiceRef>> {
+    let mut found = HashMap::default();
+    for (project, p) in model.projects.entries().filter(|(_, p)| !p.fragment) {
+        for (service, s) in p.services.iter().enumerate() {
+            let at = ServiceRef { project, service };
+            for name in std::iter::once(&s.name).chain(&s.container_name) {
+                let known = found.entry((p.folder.as_str(), name.as_str())).or_insert(Some(at));
+                known.take_if(|known| *known != at);
+            }
+        }
+    }
+    found
+}

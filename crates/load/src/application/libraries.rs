@@ -1,0 +1,157 @@
+//! The Kafka clients that applications have as libraries, according to the files beside their source code.
+
+use crate::shared::reader::Reader;
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::library;
+use model::{Client, ClientKind, Model, ServiceRef, UsedLibrary};
+use reading::compose::Service;
+use reading::source::{Content, Kind, Span, path};
+use reading::text::{Encoding, Text};
+
+/// Files that name libraries, in the folder from which an image is built.
+const FILES: [&str; 8] = [
+    "pyproject.toml",
+    "requirements.txt",
+    "Dockerfile",
+    "go.mod",
+    "package.json",
+    "pom.xml",
+    "build.gradle",
+    "build.gradle.kts",
+];
+
+/// Releases of Spring Boot, and those of Kafka's client in them (`kafka.version` in spring-boot-dependencies).
+const CLIENTS_OF_BOOT: [((u32, u32), (u32, u32)); 9] = [
+    ((2, 6), (3, 0)),
+    ((2, 7), (3, 1)),
+    ((3, 0), (3, 3)),
+    ((3, 1), (3, 4)),
+    ((3, 2), (3, 6)),
+    ((3, 3), (3, 7)),
+    ((3, 4), (3, 8)),
+    ((3, 5), (3, 9)),
+    ((4, 0), (4, 1)),
+];
+
+const BUILD_FILES: [&str; 3] = ["pom.xml", "build.gradle", "build.gradle.kts"];
+
+/// With more files than this, the code is not read.
+const MANY: usize = 64;
+
+/// Reads these files for each service that connects to Kafka.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+    let mut found = Vec::new();
+    for client in &model.clients {
+        let at = client.service.or_else(|| builder(model, client));
+        let folders = folders(model, client, at);
+        let has_any = |folder: &&String| {
+            FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
+        };
+        let Some(folder) = folders.iter().find(has_any).cloned() else { continue };
+        let mut is_patient = None;
+        for name in FILES {
+            let Ok(file) = reader.open(&path::child(&folder, name)) else { continue };
+            let Content::Text(text) = reader.sources.file(file).content() else { continue };
+            let known: Vec<_> = library::find(name, text)
+                .filter(|(facts, ..)| at.is_some() || facts.name == library::SPRING_BOOT)
+                .map(|(facts, range, is_exact)| {
+                    let text = text.get(range.clone()).unwrap_or_default();
+                    (facts, Text::literal(text, Span::new(file, range), Encoding::default()), is_exact)
+                })
+                .collect();
+            for (facts, text, is_exact) in known {
+                let asks = !facts.gives_up.is_empty();
+                let is_patient = asks && *is_patient.get_or_insert_with(|| tries_again(reader, &folder));
+                found.push(UsedLibrary { service: at, facts, text, is_exact, is_patient });
+            }
+        }
+    }
+    model.libraries = found;
+}
+
+/// The releases of Kafka's client that Spring Boot chooses for the application with settings in `folder`.
+pub(crate) fn of_spring_boot(reader: &mut Reader<'_>, folder: &str) -> Option<VersionSet> {
+    for (above, name) in path::upwards(folder).flat_map(|above| BUILD_FILES.map(|name| (above, name))) {
+        let Some(text) = reader.text(&path::child(above, name)) else { continue };
+        if ["kafka-clients", "kafka.version"].iter().any(|own| text.as_str().contains(own)) {
+            return None;
+        }
+        let mut found = library::find(name, text.as_str());
+        if let Some((_, release, is_exact)) = found.find(|(facts, ..)| facts.name == library::SPRING_BOOT) {
+            let mut numbers = text.as_str().get(release).filter(|_| is_exact)?.split('.').map(str::parse);
+            let boot = (numbers.next()?.ok()?, numbers.next()?.ok()?);
+            return Some(match CLIENTS_OF_BOOT.iter().find(|(own, _)| *own == boot) {
+                Some((_, (major, minor))) => VersionSet::minor(*major, *minor),
+                None if boot.0 < 4 => VersionSet::before((4, 0, 0)),
+                None => VersionSet::since((4, 1, 0)),
+            });
+        }
+    }
+    None
+}
+
+/// Where the files of an application may be that `at` builds.
+fn folders(model: &Model, client: &Client, at: Option<ServiceRef>) -> Vec<String> {
+    let Some(at) = at else {
+        let is_in_doubt =
+            client.bootstrap.iter().any(|(key, _)| key.as_str().starts_with("spring.kafka.properties."));
+        let top = client.folder.strip_suffix("src/main/resources").filter(|_| is_in_doubt);
+        return Vec::from_iter(top.map(|top| top.trim_end_matches('/').to_owned()));
+    };
+    let Some(build) = model.service(at).and_then(|s| s.build.as_ref()) else { return Vec::new() };
+    // With one context for several programs, the Dockerfile is in the folder of each.
+    let beside = build.file().map(|file| path::parent(&file).to_owned());
+    let mut folders: Vec<String> = beside.into_iter().chain(build.folder.clone()).collect();
+    folders.dedup();
+    folders
+}
+
+/// The only service that is built from a folder with the settings of this application.
+fn builder(model: &Model, client: &Client) -> Option<ServiceRef> {
+    let mut found = model.projects.entries().flat_map(|(at, project)| {
+        let services = project.services.iter().enumerate();
+        let is_its = |service: &Service| {
+            let folder = service.build.as_ref().and_then(|build| build.folder.as_deref());
+            folder.is_some_and(|folder| path::is_below(&client.folder, folder))
+        };
+        services.filter(move |(_, s)| is_its(s)).map(move |(service, _)| ServiceRef { project: at, service })
+    });
+    found.next().filter(|_| client.kind == ClientKind::Service && found.next().is_none())
+}
+
+/// Does a program's code, or the script that starts it, try again, wait for Kafka, or not connect at its start? Also true if no code is here.
+fn tries_again(reader: &mut Reader<'_>, folder: &str) -> bool {
+    const WORDS: [&str; 9] = [
+        "NoBrokersAvailable",
+        "KafkaConnectionError",
+        "KafkaError",
+        "sleep",
+        "retry",
+        "retries",
+        "tenacity",
+        "backoff",
+        "wait-for",
+    ];
+    let mut files = reader.files.listed(&|name| name.ends_with(".py") || name.ends_with(".sh"));
+    files.retain(|file| path::is_below(file, folder));
+    if files.len() > MANY {
+        return true;
+    }
+    let texts: Option<Vec<Text>> = files.iter().map(|name| reader.text(name)).collect();
+    let Some(texts) = texts else { return true };
+    let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.as_str().contains(word)));
+    // Servers and schedulers run functions when somebody asks.
+    let is_on_demand = has(&["flask", "fastapi", "django", "airflow", "streamlit"])
+        && !has(&["startup", "lifespan"])
+        && !texts.iter().flat_map(|text| text.as_str().lines()).any(connects_on_import);
+    has(&WORDS) || is_on_demand || !has(&["from kafka", "import kafka", "aiokafka"])
+}
+
+/// `producer = make()`, outside of any function.
+fn connects_on_import(line: &str) -> bool {
+    let is_outside =
+        ![" ", "\t", "def ", "async ", "class ", "@", "#"].iter().any(|start| line.starts_with(start));
+    is_outside
+        && line.contains('(')
+        && ["Kafka", "producer =", "consumer ="].iter().any(|word| line.contains(word))
+}

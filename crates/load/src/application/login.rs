@@ -1,0 +1,360 @@
+//! What the files of an application say about its login, and whether they say anything at all: without a login and encryption, every client
+//! library connects with PLAINTEXT.
+
+use super::code;
+use super::code_settings::{self, CodeSettings};
+use super::mounted_settings::{is_settings, producer_limit};
+use super::property_sources::ContainerLogins;
+use crate::shared::reader::{Names, Reader};
+use knowledge::kafka::listener::PROTOCOLS;
+use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use model::{Client, ClientKind, Model, Node};
+use reading::container::{MountSource, Variable};
+use reading::hash::HashSet;
+use reading::source::{Content, FileId, Kind, Span, path};
+use reading::text::{Encoding, Text};
+
+/// A program with more files than this may have a login anywhere.
+const MANY: usize = 200;
+
+/// Larger files are data.
+const LARGEST: usize = 128 * 1024;
+
+/// How the names of variables end that decide a login in many applications, and Kafka's keys for them.
+const VARIABLES: [(&str, &str); 5] = [
+    ("KAFKA_SECURITY_PROTOCOL", "security.protocol"),
+    ("KAFKA_SASL_MECHANISM", "sasl.mechanism"),
+    ("KAFKA_SASL_MECHANISMS", "sasl.mechanism"),
+    ("KAFKA_SASL_USERNAME", "sasl.username"),
+    ("KAFKA_SASL_USER", "sasl.username"),
+];
+
+/// The same for the password. Who has one may also have other settings for a login.
+const PASSWORD: (&str, &str) = ("KAFKA_SASL_PASSWORD", "sasl.password");
+
+/// The files at the top of a program's folder.
+const TOP: [&str; 9] = [
+    "pom.xml",
+    "build.gradle",
+    "build.gradle.kts",
+    "package.json",
+    "go.mod",
+    "requirements.txt",
+    "pyproject.toml",
+    "Cargo.toml",
+    "Dockerfile",
+];
+
+/// Settings of consumers and producers that a check compares with those of the brokers.
+const OF_PARTS: [(ClientKind, &[&str]); 2] = [
+    (ClientKind::Consumer, &["session.timeout.ms", "group.protocol"]),
+    (ClientKind::Producer, &["max.request.size", "compression.type"]),
+];
+
+/// Fills in [`Client::login`] and [`Client::is_whole`] of applications, and the settings of their clients that are in the code. The files
+/// are only searched for other logins if a listener of a broker wants more than PLAINTEXT.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+    let is_secured = |protocol: &str| protocol.contains("SSL") || protocol.contains("SASL");
+    let wants_more = model.nodes.iter().any(|node| {
+        node.is_broker()
+            && node.protocols().is_some_and(|(setting, _)| is_secured(&setting.value.as_str().to_uppercase()))
+    });
+    if !model.nodes.iter().any(Node::is_broker) {
+        return;
+    }
+    let mut look = Look {
+        not_theirs: not_theirs(model),
+        files: None,
+        without_settings: HashSet::default(),
+        reader,
+        root: &names.root,
+    };
+    let in_containers = wants_more.then(|| ContainerLogins::of(model));
+    let mut found = Vec::new();
+    for client in &model.clients {
+        if client.kind != ClientKind::Service {
+            found.push((KafkaSettings::default(), false, Vec::new()));
+            continue;
+        }
+        let code = look.in_code(model, client);
+        let own: Vec<FileId> = code.iter().map(|(file, _)| *file).collect();
+        let code = code.map(|(_, code)| code).unwrap_or_default();
+        // Without a protocol in the code, the library decides.
+        let is_known = own.is_empty() || code.is_plain_by_default;
+        let is_whole = is_known
+            && in_containers.as_ref().is_some_and(|logins| !look.has_more(model, logins, client, &own));
+        let mut login = login(model, client);
+        for setting in
+            code.settings.iter().filter(|s| login.get(s.key()).is_none()).cloned().collect::<Vec<_>>()
+        {
+            login.set(setting);
+        }
+        let mut parts = parts(client, &code);
+        if parts.is_empty() && client.parts.is_empty() {
+            parts.extend(look.in_mounted_file(model, client));
+        }
+        found.push((login, is_whole, parts));
+    }
+    for (client, (login, is_whole, parts)) in model.clients.iter_mut().zip(found) {
+        (client.login, client.is_whole) = (login, is_whole);
+        client.parts.extend(parts);
+    }
+}
+
+/// The settings in the code for each kind of client, if nothing else has any.
+fn parts(client: &Client, code: &CodeSettings) -> Vec<(ClientKind, KafkaSettings)> {
+    let of_kind = OF_PARTS.iter().filter(|_| client.parts.is_empty()).map(|(kind, keys)| {
+        let mut settings = KafkaSettings::default();
+        let own = code.settings.iter().filter(|s| keys.contains(&s.key()));
+        own.cloned().for_each(|setting| settings.set(setting));
+        (*kind, settings)
+    });
+    of_kind.filter(|(_, settings)| !settings.is_empty()).collect()
+}
+
+/// The files that speak of the brokers' own logins.
+fn not_theirs(model: &Model) -> HashSet<FileId> {
+    let mut files: HashSet<FileId> = model.files_of_projects();
+    files.extend(model.nodes.iter().flat_map(|node| node.files.iter().copied()));
+    files
+}
+
+/// The settings for the login that variables with common names contain.
+fn login(model: &Model, client: &Client) -> KafkaSettings {
+    let mut login = KafkaSettings::default();
+    let Some(service) = client.service.and_then(|at| model.service(at)) else { return login };
+    for (end, key) in VARIABLES.into_iter().chain([PASSWORD]) {
+        let mut named = service.environment.iter().filter(|v| v.name.as_str().ends_with(end));
+        // With several clusters, it is unclear which of them it is for.
+        let (Some(variable), None) = (named.next(), named.next()) else { continue };
+        let Some(value) = variable.value.clone() else { continue };
+        let is_protocol = || PROTOCOLS.into_iter().any(|p| p.eq_ignore_ascii_case(value.as_str().trim()));
+        // `op://…` and `ENC(…)` only lead to the password.
+        let is_password = || {
+            variable.name.as_str() == end
+                && !value.as_str().is_empty()
+                && !value.as_str().contains([':', '('])
+        };
+        if key == "security.protocol" && !is_protocol() || key == PASSWORD.1 && !is_password() {
+            continue;
+        }
+        login.set(Setting {
+            name: variable.name.clone(),
+            mapped: Some(key.into()),
+            value,
+            origin: if variable.from_file { Origin::EnvFile } else { Origin::Environment },
+            overrides: Vec::new(),
+        });
+    }
+    login
+}
+
+struct Look<'l, 'r> {
+    reader: &'l mut Reader<'r>,
+    root: &'l str,
+    not_theirs: HashSet<FileId>,
+    /// Code that has no settings of a client. Many services may be built from one folder.
+    without_settings: HashSet<FileId>,
+    /// Every file with code or settings.
+    files: Option<Vec<String>>,
+}
+
+impl Look<'_, '_> {
+    /// The producer of an unknown program, as far as the file with its address shows it.
+    fn in_mounted_file(&self, model: &Model, client: &Client) -> Option<(ClientKind, KafkaSettings)> {
+        client.service.filter(|at| model.neighbour_of(*at).is_none())?;
+        let file = client
+            .bootstrap
+            .first()
+            .map(|(_, servers)| servers.file())
+            .filter(|file| !self.not_theirs.contains(file))?;
+        let source = Some(self.reader.sources.file(file))
+            .filter(|source| is_settings(source.name()) && !source.name().ends_with(".properties"))?;
+        let Content::Text(content) = source.content() else { return None };
+        let mut settings = KafkaSettings::default();
+        settings.set(producer_limit(file, content)?);
+        Some((ClientKind::Producer, settings))
+    }
+
+    /// The settings in the client's code, if only one of its files has any.
+    fn in_code(&mut self, model: &Model, client: &Client) -> Option<(FileId, CodeSettings)> {
+        let files = match client.service {
+            None => client.files.iter().map(|file| self.reader.sources.name(*file).to_owned()).collect(),
+            Some(at) => {
+                let service = model.service(at)?;
+                let context = service.build.as_ref().and_then(|build| build.folder.clone());
+                let mounted = service.mounts.iter().filter_map(|mount| match &mount.source {
+                    MountSource::Bind(_, Some(source)) => Some(source.clone()),
+                    _ => None,
+                });
+                let folders: Vec<String> = context.into_iter().chain(mounted).collect();
+                let mut files: Vec<String> = folders
+                    .iter()
+                    .flat_map(|folder| self.below(folder, usize::MAX))
+                    .filter(|f| code::is_code(f))
+                    .collect();
+                files.sort();
+                files.dedup();
+                files
+            }
+        };
+        let files = code::about_kafka(self.reader, files);
+        let mut found = files.iter().filter_map(|name| {
+            let file = self.reader.open(name).ok().filter(|file| !self.not_theirs.contains(file))?;
+            if self.without_settings.contains(&file) {
+                return None;
+            }
+            let Content::Text(content) = self.reader.sources.file(file).content() else { return None };
+            if content.len() > LARGEST || !code_settings::may_be_in(content) {
+                self.without_settings.insert(file);
+                return None;
+            }
+            let text = Text::literal(&**content, Span::new(file, 0..content.len()), Encoding::default());
+            let code = code_settings::find(name, &text);
+            (!code.settings.is_empty()).then_some((file, code))
+        });
+        let first = found.next()?;
+        found.next().is_none().then_some(first)
+    }
+
+    /// May there be anything about a login or encryption, apart from the client's known settings and those in its `own` files?
+    fn has_more(
+        &mut self,
+        model: &Model,
+        in_containers: &ContainerLogins<'_>,
+        client: &Client,
+        own: &[FileId],
+    ) -> bool {
+        let Some(at) = client.service else {
+            // Only of some programs, all settings in their own file are known.
+            let is_read = |file: &FileId| {
+                model
+                    .neighbours
+                    .iter()
+                    .any(|n| n.service.is_none() && n.anchor.file == *file && !n.has_other_login)
+            };
+            let own: Vec<FileId> =
+                client.files.iter().copied().filter(is_read).chain(own.iter().copied()).collect();
+            let top = self.top(&client.folder);
+            let is_application =
+                client.files.iter().all(|file| !code::is_code(self.reader.sources.name(*file)));
+            return is_application && in_containers.cover(&client.folder) || self.speaks_below(&top, &own);
+        };
+        let Some(service) = model.service(at) else { return true };
+        if service.environment_incomplete.is_some()
+            || service.environment.iter().any(variable_speaks)
+            || service.words().any(|word| speaks_anywhere(word.as_str()))
+        {
+            return true;
+        }
+        match &service.build {
+            Some(build) => match build.folder.clone() {
+                // A module of Maven or Gradle may get its login from another one.
+                Some(folder) => self.speaks_below(self.whole_build(&folder), own),
+                None => true,
+            },
+            // The login is usually in the image, unless its code is mounted.
+            None => {
+                own.is_empty()
+                    || service.mounts.iter().any(|mount| match &mount.source {
+                        MountSource::Bind(_, Some(source)) => self.speaks_at(source),
+                        MountSource::Content(text) => speaks(text.as_str()),
+                        MountSource::Bind(_, None) => true,
+                        _ => false,
+                    })
+            }
+        }
+    }
+
+    /// The folder of the whole program that has settings in `folder`.
+    fn top(&self, folder: &str) -> String {
+        let is_top =
+            |top: &&str| TOP.iter().any(|name| self.reader.files.kind(&path::child(top, name)) == Kind::File);
+        let above = || path::upwards(folder).take_while(|above| above.len() >= self.root.len());
+        above().find(is_top).or_else(|| above().last()).unwrap_or(folder).to_owned()
+    }
+
+    fn whole_build<'f>(&self, module: &'f str) -> &'f str {
+        let lists_modules = |folder: &&str| {
+            ["pom.xml", "settings.gradle", "settings.gradle.kts"]
+                .iter()
+                .any(|name| self.reader.files.kind(&path::child(folder, name)) == Kind::File)
+        };
+        path::upwards(module)
+            .take(3)
+            .filter(|above| above.len() >= self.root.len())
+            .filter(lists_modules)
+            .last()
+            .unwrap_or(module)
+    }
+
+    fn speaks_at(&mut self, source: &str) -> bool {
+        match self.reader.files.kind(source) {
+            Kind::File => self.speaks_in(source),
+            // Data, or nothing at all.
+            Kind::Directory => self.below(source, usize::MAX).iter().any(|file| self.speaks_in(file)),
+            _ => true,
+        }
+    }
+
+    /// True as well if it has too many files, or none that can be read.
+    fn speaks_below(&mut self, folder: &str, own: &[FileId]) -> bool {
+        let files = self.below(folder, MANY + 1);
+        let is_own = |look: &mut Self, file: &str| look.reader.open(file).is_ok_and(|id| own.contains(&id));
+        files.is_empty()
+            || files.len() > MANY
+            || files.iter().any(|file| !is_own(self, file) && self.speaks_in(file))
+    }
+
+    fn below(&mut self, folder: &str, most: usize) -> Vec<String> {
+        let counts = |name: &str| {
+            code::is_code(name)
+                || is_settings(name)
+                || name.ends_with(".sh")
+                || name.starts_with("Dockerfile")
+        };
+        let files = self.files.get_or_insert_with(|| self.reader.files.listed(&counts));
+        path::all_below(files, folder).filter(|file| code::is_own(file, folder)).take(most).cloned().collect()
+    }
+
+    fn speaks_in(&mut self, name: &str) -> bool {
+        let Ok(file) = self.reader.open(name) else { return true };
+        if self.not_theirs.contains(&file) {
+            return false;
+        }
+        match self.reader.sources.file(file).content() {
+            Content::Text(text) => text.len() > LARGEST || speaks(text),
+            _ => false,
+        }
+    }
+}
+
+/// Is this variable about a login, apart from those in [`VARIABLES`]?
+fn variable_speaks(variable: &Variable) -> bool {
+    const SECURE: [&str; 8] = ["SASL", "SSL", "TLS", "SECUR", "JAAS", "KERBEROS", "OAUTH", "CERT"];
+    const LOGIN: [&str; 6] = ["USER", "PASS", "SECRET", "AUTH", "TOKEN", "KEY"];
+    let name = variable.name.as_str().to_ascii_uppercase();
+    let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
+    let is_known = VARIABLES.iter().any(|(end, _)| name.ends_with(end));
+    let is_about_kafka = name.contains("KAFKA") || name.contains("BROKER");
+    !is_known && (has(&SECURE) || is_about_kafka && has(&LOGIN))
+        || variable.value.as_ref().is_some_and(|value| speaks_anywhere(value.as_str()) && !is_known)
+}
+
+/// Words that are only used for logins.
+fn speaks_anywhere(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    ["sasl", "jaas", "java.security"].iter().any(|word| text.contains(word))
+}
+
+fn speaks(text: &str) -> bool {
+    const WITH_KAFKA: [&str; 5] =
+        ["ssl", "tls", "security.protocol", "security_protocol", "securityprotocol"];
+    let text = text.to_ascii_lowercase();
+    // The login of brokers, and scripts that make certificates.
+    if ["kafkaserver", "keytool", "openssl"].iter().any(|word| text.contains(word)) {
+        return false;
+    }
+    let is_about_login = || WITH_KAFKA.iter().any(|word| text.contains(word)) || code_settings::merges(&text);
+    speaks_anywhere(&text) || text.contains("kafka") && is_about_login()
+}

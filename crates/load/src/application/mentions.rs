@@ -1,0 +1,408 @@
+//! Programs that name a broker in a setting of their own, such as `SHOP_KAFKA_ADDR` or `--kafka.server`. They are found by the value: the
+//! host and port of a Kafka listener, as the program's container sees it, or `localhost` and the port of a broker, which is right on the
+//! host only.
+
+use std::cell::OnceCell;
+
+use super::broker_addresses::{
+    asks_controller, asks_host_port, asks_zookeeper, is_on_other_network, just_misses, leads_to_broker,
+    looks_at_itself,
+};
+use super::mounted_settings::{in_build, in_files};
+use super::proxies::passes_on;
+use super::{built_in, code, scrapes};
+use crate::shared::addresses::{addresses, host_and_port, is_local};
+use crate::shared::dockerfiles;
+use crate::shared::reader::Reader;
+use knowledge::kafka::hosted;
+use knowledge::neighbour::Without;
+use knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
+use knowledge::script;
+use model::{Client, Model, Node, Resolved, ServiceRef};
+use reading::compose::{Project, Service};
+use reading::container::Variable;
+use reading::hash::HashSet;
+use reading::source::path;
+use reading::text::Text;
+
+/// Programs that only look whether a port is open, and never ask Kafka anything.
+const KNOCKING: [&str; 17] = [
+    "nc",
+    "ncat",
+    "netcat",
+    "telnet",
+    "nmap",
+    "curl",
+    "wget",
+    "ping",
+    "echo",
+    "printf",
+    "socat",
+    "wait-for-it",
+    "wait-for",
+    "wait_for_it",
+    "waitforit",
+    "dockerize",
+    "wait4ports",
+];
+
+/// Programs that only work on files, whatever addresses these have.
+const PREPARING: [&str; 22] = [
+    "[",
+    "cat",
+    "cd",
+    "chmod",
+    "chown",
+    "cp",
+    "echo",
+    "envsubst",
+    "exit",
+    "grep",
+    "kafka-storage",
+    "keytool",
+    "ls",
+    "mkdir",
+    "mv",
+    "printf",
+    "rm",
+    "sed",
+    "set",
+    "tee",
+    "test",
+    "touch",
+];
+
+/// Parts of the names of settings with an address that others are given.
+const FOR_OTHERS: [&str; 5] = ["ADVERTISE", "EXTERNAL", "PUBLIC", "OUTSIDE", "ORIGIN"];
+
+/// Adds a client for each of the services that names a broker. `others` are those that are neither a node nor a known client, with the
+/// names that they have in the model.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(ServiceRef, String)>) {
+    if !model.nodes.iter().any(Node::is_broker) {
+        let clients: Vec<Client> =
+            others.into_iter().filter_map(|(at, name)| known(model, at, name)).collect();
+        model.clients.extend(clients);
+        return;
+    }
+    let mut clients = Vec::new();
+    let listed = OnceCell::new();
+    // A service that creates topics is not an application.
+    let tools: HashSet<ServiceRef> = model.topics.iter().filter_map(|t| t.service).collect();
+    for (at, name) in others.iter().filter(|(at, _)| !tools.contains(at)) {
+        let at = *at;
+        let Some(service) = model.service(at).filter(|s| !passes_on(reader, s) && !only_prepares(s)) else {
+            continue;
+        };
+        let Some(project) = model.projects.get(at.project) else { continue };
+        // Such a program reads no other setting, whatever a variable is called.
+        let is_deaf = model.neighbour_of(at).is_some_and(|n| n.is_complete && n.program.takes_options);
+        if let Some(default) = by_default(model, at, service).filter(|_| is_deaf) {
+            clients.push(Client::of_service(name.clone(), at, (project, service), vec![default]));
+            continue;
+        }
+        let mut named = in_environment(project, service);
+        named.extend(in_pairs(service));
+        named.extend(in_command(&service.words().cloned().collect::<Vec<_>>()));
+        let mut bootstrap = among(&named, |address| {
+            leads_to_broker(model, at, address) || is_on_other_network(model, at, address)
+        });
+        // Monitors, proxies and tools for operators ask that port on purpose.
+        if bootstrap.is_empty() && !service.words().any(|word| speaks_of_controllers(word.as_str())) {
+            bootstrap = among(&named, |address| asks_controller(model, at, address));
+            bootstrap
+                .retain(|(key, _)| is_for_messages(key.as_str()) && !speaks_of_controllers(key.as_str()));
+        }
+        let mut certain = Vec::new();
+        if bootstrap.is_empty() {
+            let in_files = in_files(reader, service, &listed);
+            certain = behind_bootstrap_key(reader, model, at, &named, &in_files);
+            bootstrap = among(&in_files, |address| leads_to_broker(model, at, address));
+            named.retain(|(key, address)| {
+                speaks_of_kafka(key.as_str()) || is_for_dependency(model, at, key, address)
+            });
+            if !may_override_files(service) {
+                named.extend(in_files);
+            }
+        }
+        if bootstrap.is_empty() {
+            bootstrap = among(&named, |address| looks_at_itself(model, at, address));
+        }
+        if bootstrap.is_empty() {
+            bootstrap = among(&named, |address| asks_host_port(model, at, address));
+        }
+        if bootstrap.is_empty() {
+            bootstrap = among(&named, |address| asks_zookeeper(model, at, address));
+        }
+        if bootstrap.is_empty() {
+            named.retain(|(key, _)| is_only_for_brokers(key.as_str()) || is_servers_option(key.as_str()));
+            bootstrap = among(&named, |address| just_misses(model, at, address));
+        }
+        if bootstrap.is_empty() {
+            let links = model.neighbour_of(at).into_iter().filter(|n| n.is_complete).flat_map(|n| n.links());
+            let known: Vec<_> = links
+                .map(|link| (link.servers.name.clone(), link.servers.value.clone()))
+                .filter(|(_, value)| !value.as_str().contains(['$', '{', '/', ',']))
+                .collect();
+            bootstrap = among(&known, |address| just_misses(model, at, address));
+        }
+        if bootstrap.is_empty() {
+            bootstrap = among(&certain, |address| just_misses(model, at, address));
+        }
+        if bootstrap.is_empty() && !service.environment.iter().any(|v| speaks_of_kafka(v.name.as_str())) {
+            let mut of_image = in_build(reader, service);
+            of_image.extend(in_command(&command_of_image(reader, service)));
+            bootstrap = among(&of_image, |address| is_name_of_broker(model, at, address));
+        }
+        if bootstrap.is_empty() {
+            bootstrap.extend(by_default(model, at, service));
+        }
+        bootstrap.retain(|(_, address)| !model.neighbour_of(at).is_some_and(|n| n.ignores(address, service)));
+        if bootstrap.is_empty() {
+            let is_hosted = |client: &Client| {
+                client.bootstrap.iter().all(|(_, servers)| hosted::is_only_hosted(servers.as_str()))
+            };
+            clients.extend(known(model, at, name.clone()).filter(is_hosted));
+            continue;
+        }
+        clients.push(Client::of_service(name.clone(), at, (project, service), bootstrap));
+    }
+    model.clients.extend(clients);
+    scrapes::find(reader, model, &others);
+    built_in::find(reader, model, &others);
+    code::find(reader, model, &others);
+}
+
+/// Does its command only prepare files for another container?
+fn only_prepares(service: &Service) -> bool {
+    let script = script::parse_argv(&service.words().cloned().collect::<Vec<_>>());
+    let mut programs =
+        script.commands.iter().filter(|c| !c.delegates).filter_map(|c| c.words.first()).peekable();
+    programs.peek().is_some()
+        && programs
+            .all(|word| PREPARING.contains(&path::file_name(word.text.as_str()).trim_end_matches(".sh")))
+}
+
+/// Without a broker to recognise an address by, only the settings of known programs count.
+fn known(model: &Model, at: ServiceRef, name: String) -> Option<Client> {
+    let links = model
+        .neighbour_of(at)
+        .filter(|n| n.is_complete)?
+        .links()
+        .filter(|link| link.connection.who.is_none());
+    let bootstrap: Vec<_> =
+        links.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect();
+    let place = model.projects.get(at.project).zip(model.service(at)).filter(|_| !bootstrap.is_empty())?;
+    Some(Client::of_service(name, at, place, bootstrap))
+}
+
+/// The address that a known program asks if it has none, if a broker answers there.
+fn by_default(model: &Model, at: ServiceRef, service: &Service) -> Option<(Text, Text)> {
+    let neighbour = model.neighbour_of(at).filter(|n| n.is_started_by_image)?;
+    let demands = neighbour.program.demands.iter().filter(|_| neighbour.links().next().is_none());
+    let mut asked =
+        demands.filter(|d| d.releases.has(&neighbour.release) == Some(true)).filter_map(|demand| {
+            let Without::Asks(address) = demand.without else { return None };
+            let place = service.name.span();
+            Some((Text::decoded(*demand.variables.first()?, place), Text::decoded(address, place)))
+        });
+    asked.find(|(_, address)| leads_to_broker(model, at, address))
+}
+
+/// `localhost` in the file of an image may be replaced in some way, but nobody writes the name of a service there for any other use.
+fn is_name_of_broker(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    is_of_node(model, at, address) && leads_to_broker(model, at, address)
+}
+
+fn is_of_node(model: &Model, at: ServiceRef, address: &Text) -> bool {
+    let host = host_and_port(address.as_str()).map_or("", |(host, _)| host);
+    matches!(model.resolve_from(Some(at), host), Resolved::Node(_))
+}
+
+fn among(named: &[(Text, Text)], fits: impl Fn(&Text) -> bool) -> Vec<(Text, Text)> {
+    named.iter().filter(|(_, address)| fits(address)).cloned().collect()
+}
+
+/// Is this the name of a setting with Kafka's address, and not with one that others are given?
+fn speaks_of_kafka(name: &str) -> bool {
+    let name = name.to_ascii_uppercase();
+    (name.contains("KAFKA") || name.contains("BROKER") || is_only_for_brokers(&name))
+        && !FOR_OTHERS.iter().any(|other| name.contains(other))
+}
+
+/// Does this name or word suggest that the address of a controller is meant?
+fn speaks_of_controllers(name: &str) -> bool {
+    let name = name.to_ascii_uppercase();
+    ["CONTROLLER", "CTRL", "KRAFT", "QUORUM", "VOTER"].iter().any(|word| name.contains(word))
+}
+
+/// Is this the name of a setting for a queue or similar?
+fn is_for_messages(name: &str) -> bool {
+    const LIKE_KAFKA: [&str; 8] = ["BOOTSTRAP", "BUS", "EVENT", "MESSAG", "MQ", "QUEUE", "STREAM", "TOPIC"];
+    let name = name.to_ascii_uppercase();
+    LIKE_KAFKA.iter().any(|word| name.contains(word)) && !name.contains("UPSTREAM")
+}
+
+/// Does a variable for a queue or similar have nothing but an address, in a service that depends on a broker and does not publish this
+/// port itself?
+fn is_for_dependency(model: &Model, at: ServiceRef, key: &Text, address: &Text) -> bool {
+    const OF_ITS_OWN: [&str; 4] = ["LISTEN", "BIND", "HTTP", "GRPC"];
+    let name = key.as_str().to_ascii_uppercase();
+    let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
+    let service =
+        model.service(at).filter(|_| is_for_messages(&name) && !has(&OF_ITS_OWN) && !has(&FOR_OTHERS));
+    let Some((service, (_, port))) = service.zip(host_and_port(address.as_str())) else { return false };
+    let is_it = |v: &Variable| {
+        !v.from_file
+            && v.name.span() == key.span()
+            && v.value.as_ref().is_some_and(|value| value.as_str() == address.as_str())
+    };
+    let is_broker = |name: &str| {
+        model.service_named(at.project, name).and_then(|at| model.node_of(at)).is_some_and(Node::is_broker)
+    };
+    looks_at_itself(model, at, address)
+        && service.ports.iter().all(|p| !p.target.covers(port))
+        && service.depends_on.iter().any(|on| is_broker(on.service.as_str()))
+        && service.environment.iter().any(is_it)
+}
+
+/// The addresses in the values of its variables, each with the variable.
+fn in_environment(project: &Project, service: &Service) -> Vec<(Text, Text)> {
+    // Waiting for a port is not asking Kafka; the rest is about something else than a client's connection.
+    const OTHER: [&str; 8] =
+        ["WAIT", "PRECONDITION", "HEALTH", "PROBE", "PROXY", "JMX", "METRICS", "LISTENERS"];
+    let mut out = Vec::new();
+    for variable in &service.environment {
+        let Some(value) = variable.value.as_ref().filter(|v| v.as_str().contains(':')) else { continue };
+        let name = variable.name.as_str().to_ascii_uppercase();
+        if OTHER.iter().any(|other| name.contains(other)) {
+            continue;
+        }
+        let mut found = addresses(value.slice(), true).peekable();
+        let file = variable.name.span().file;
+        // Compose's own `.env` has everything, also for programs on the host.
+        let is_shared = || {
+            project.env_files.contains(&file) && service.build.is_none() && service.depends_on.is_empty()
+                || project.shares(variable)
+        };
+        if found.peek().is_some() && variable.from_file && is_shared() {
+            continue;
+        }
+        out.extend(found.map(|a| (variable.name.clone(), a.to_text())));
+    }
+    out
+}
+
+/// The addresses that two variables have together: `KAFKA_HOST` and `KAFKA_PORT`.
+fn in_pairs(service: &Service) -> Vec<(Text, Text)> {
+    let port_of = |name: &str| {
+        let start = ["HOST", "HOSTNAME", "HOST_NAME"].into_iter().find_map(|end| name.strip_suffix(end))?;
+        let port = service.environment.iter().find(|v| v.name.as_str() == format!("{start}PORT"))?;
+        port.value.as_ref().filter(|port| port.as_str().trim().parse::<u16>().is_ok())
+    };
+    let pair = |variable: &Variable| {
+        let host = variable.value.as_ref().filter(|_| speaks_of_kafka(variable.name.as_str()))?;
+        let port = port_of(variable.name.as_str())?;
+        let mut address = Text::at(host.place());
+        address.push_slice(host.slice().trim(), |encoding| encoding);
+        address.push_decoded(":", host.place());
+        address.push_slice(port.slice().trim(), |encoding| encoding);
+        Some((variable.name.clone(), address))
+    };
+    service.environment.iter().filter_map(pair).collect()
+}
+
+/// The addresses in the words of its command, each with the option or program before it.
+fn in_command(words: &[Text]) -> Vec<(Text, Text)> {
+    if !words.iter().any(|w| w.as_str().contains(':')) {
+        return Vec::new();
+    }
+    let mut out = Vec::new();
+    for command in script::parse_argv(words).commands {
+        let mut key: Option<&Text> = None;
+        let mut knocks = false;
+        for word in &command.words {
+            let text = word.text.as_str();
+            let program = path::file_name(text);
+            knocks = match text {
+                // `wait-for-it kafka:9092 -- program …`
+                "--" => false,
+                _ => knocks || KNOCKING.contains(&program.strip_suffix(".sh").unwrap_or(program)),
+            };
+            if !knocks {
+                let key = key.unwrap_or(&word.text);
+                out.extend(addresses(word.text.slice(), false).map(|a| (key.clone(), a.to_text())));
+            }
+            key = text.starts_with('-').then_some(&word.text).or(key);
+        }
+    }
+    out
+}
+
+/// The words of `ENTRYPOINT` and `CMD` in its Dockerfile, unless the service has its own.
+fn command_of_image(reader: &mut Reader<'_>, service: &Service) -> Vec<Text> {
+    let built = service
+        .build
+        .as_ref()
+        .filter(|_| !service.has_command())
+        .and_then(|build| dockerfiles::read(reader, build));
+    built
+        .into_iter()
+        .flat_map(|(built, _)| [built.entrypoint, built.command])
+        .flatten()
+        .flat_map(|words| words.words)
+        .collect()
+}
+
+/// The addresses that a key inside a value or a mounted file says are those of brokers.
+fn behind_bootstrap_key(
+    reader: &Reader<'_>,
+    model: &Model,
+    at: ServiceRef,
+    in_values: &[(Text, Text)],
+    in_files: &[(Text, Text)],
+) -> Vec<(Text, Text)> {
+    let mut found = among(in_values, |address| is_behind_bootstrap_key(reader, address));
+    // A variable with such a name would have made it a client already, if it ran one.
+    found.retain(|(key, _)| !names_servers(key.as_str()));
+    // A variable may override a file, which then keeps the address for the host.
+    let is_final = model.service(at).is_some_and(|service| !may_override_files(service));
+    found.extend(among(in_files, |address| {
+        is_behind_bootstrap_key(reader, address)
+            && (is_of_node(model, at, address) || is_final && is_local(address))
+    }));
+    found
+}
+
+/// Does the address follow a key for the brokers inside a longer text, as in `{"bootstrap-servers": "kafka:9092"}`?
+fn is_behind_bootstrap_key(reader: &Reader<'_>, address: &Text) -> bool {
+    const ROOM: usize = 32;
+    let span = address.span();
+    let start = span.start as usize;
+    let before = reader.sources.file(span.file).text(start.saturating_sub(ROOM)..start);
+    let letters: String = before.chars().filter(char::is_ascii_alphanumeric).collect();
+    letters.to_ascii_lowercase().ends_with("bootstrapservers")
+}
+
+/// A variable for the brokers overrides the address in a file.
+fn may_override_files(service: &Service) -> bool {
+    service.environment_incomplete.is_some()
+        || service.environment.iter().any(|v| is_for_brokers(v.name.as_str()))
+}
+
+/// Does the name of a variable suggest that it has the brokers' address?
+fn is_for_brokers(name: &str) -> bool {
+    speaks_of_kafka(name) && ["SERVER", "SERVERS", "BROKER", "BROKERS"].iter().any(|end| name.ends_with(end))
+}
+
+/// Can a variable or option with this name hardly have anything else: `KAFKA_ADDR`, `--kafka.server=…`?
+pub(crate) fn is_only_for_brokers(name: &str) -> bool {
+    const ENDS: [&str; 9] =
+        ["addr", "address", "bootstrap", "bootstrapserver", "broker", "brokerurl", "host", "server", "url"];
+    // Kpow has `BOOTSTRAP`, and `BOOTSTRAP_2` for a second cluster.
+    if name.trim_end_matches(|c: char| c.is_ascii_digit() || c == '_') == "BOOTSTRAP" {
+        return true;
+    }
+    let name = bare(name.split('=').next().unwrap_or(name));
+    let end = name.rsplit_once("kafka").map_or("", |(_, end)| end);
+    ENDS.contains(&end) || end.strip_suffix('s').is_some_and(|end| ENDS.contains(&end))
+}

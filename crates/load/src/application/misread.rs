@@ -1,0 +1,247 @@
+//! What the code of applications gets wrong: it reads a variable that its service does not set, or uses the settings of another client.
+
+use super::code;
+use super::mounted_settings::is_settings;
+use super::script_tools::leaves_folder;
+use crate::shared::dockerfiles;
+use crate::shared::reader::{Names, Reader};
+use knowledge::image::reference::Reference;
+use knowledge::neighbour::library;
+use knowledge::script::{self, Command};
+use model::{Client, ForeignSetting, Misnamed, Model, Node, ServiceRef};
+use reading::compose::Service;
+use reading::hash::HashSet;
+use reading::properties::Property;
+use reading::source::{FileId, path};
+use reading::text::{Slice, Text};
+
+/// A program with more files than this may read any variable.
+const MANY: usize = 200;
+
+/// The same in a properties file that the code names.
+fn in_settings_files(reader: &Reader<'_>, model: &Model, name: &str, code: &str) -> Vec<ForeignSetting> {
+    let named = model.clients.iter().filter(|client| !client.settings.is_empty()).filter(|client| {
+        let file = client.files.first().map(|file| path::file_name(reader.sources.name(*file)));
+        file.is_some_and(|file| code.contains(file))
+    });
+    // Several programs may have a file of that name.
+    let nearness = |client: &Client| path::common(&client.folder, name).len();
+    let nearest = named.clone().map(nearness).max();
+    let found =
+        named.filter(|client| Some(nearness(client)) == nearest).flat_map(|client| client.settings.iter());
+    found.filter_map(|setting| foreign(&setting.name)).collect()
+}
+
+fn foreign(key: &Text) -> Option<ForeignSetting> {
+    Some(ForeignSetting { facts: library::foreign_to_librdkafka(key.as_str())?, key: key.clone() })
+}
+
+fn is_kcat(name: &str) -> bool {
+    name.ends_with("kcat") || name.ends_with("kafkacat")
+}
+
+/// The same for kcat, which takes the settings of librdkafka with `-X`, and from the file behind `-F`. `locate` gives the path of that file here.
+fn of_kcat(
+    reader: &mut Reader<'_>,
+    words: &[Slice<'_>],
+    locate: impl Fn(&str) -> Option<String>,
+) -> Vec<ForeignSetting> {
+    let mut found = Vec::new();
+    for (option, value) in words.iter().zip(words.iter().skip(1)) {
+        match option.as_str() {
+            "-X" => found.extend(value.split_once(b'=').and_then(|(key, _)| foreign(&key.to_text()))),
+            "-F" => {
+                let Some(file) = value.known().and_then(&locate).and_then(|name| reader.open(&name).ok())
+                else {
+                    continue;
+                };
+                let parsed = reader.parse(file);
+                let passed_on = parsed.properties.iter().filter(|property| !is_converted(property));
+                found.extend(passed_on.filter_map(|property| foreign(&property.key)));
+            }
+            _ => {}
+        }
+    }
+    found
+}
+
+/// kcat takes user and password out of a PLAIN login in its file (`try_java_conf_set`).
+fn is_converted(property: &Property) -> bool {
+    let value = property.value.as_str();
+    let is_plain = value.split_once("PlainLoginModule").is_some_and(|(_, options)| {
+        let mut words = options.split_whitespace();
+        words.next() == Some("required")
+            && ["username=\"", "password=\""]
+                .iter()
+                .all(|start| words.next().is_some_and(|word| word.starts_with(start)))
+    });
+    property.key.as_str() == "sasl.jaas.config" && (is_plain || !value.contains("LoginModule"))
+}
+
+fn of_kcat_in_container(reader: &mut Reader<'_>, service: &Service) -> Vec<ForeignSetting> {
+    if !service.image.as_ref().is_some_and(|image| is_kcat(Reference::parse(image.as_str()).name)) {
+        return Vec::new();
+    }
+    let words: Vec<Slice<'_>> =
+        service.words().flat_map(|word| word.slice().split(b' ')).map(Slice::trim).collect();
+    of_kcat(reader, &words, |file| {
+        service.mounts.iter().find(|mount| mount.target.as_str() == file)?.beside().map(str::to_owned)
+    })
+}
+
+fn of_kcat_in_script(reader: &mut Reader<'_>, file: FileId) -> Vec<ForeignSetting> {
+    let source = reader.sources.file(file);
+    let script = script::parse_file(file, source.name(), source.bytes());
+    let folder = path::parent(source.name()).to_owned();
+    let runs_kcat =
+        |command: &&Command| command.words.first().is_some_and(|word| is_kcat(word.text.as_str()));
+    let (calls, others): (Vec<&Command>, Vec<&Command>) = script.commands.iter().partition(runs_kcat);
+    // Another command may change the folder, or the file.
+    let stays = !others.iter().copied().any(leaves_folder);
+    let named =
+        others.iter().flat_map(|other| other.words.iter().map(|word| &word.text).chain(&other.writes));
+    let touched: HashSet<&str> = named.map(|word| path::file_name(word.as_str())).collect();
+    let mut found = Vec::new();
+    for command in calls {
+        let words: Vec<Slice<'_>> = command.words.iter().map(|word| word.text.slice()).collect();
+        let is_as_written = |file: &str| {
+            stays
+                && command.hosts.is_empty()
+                && !file.starts_with(['/', '~'])
+                && !touched.contains(path::file_name(file))
+        };
+        found.extend(of_kcat(reader, &words, |file| is_as_written(file).then(|| path::join(&folder, file))));
+    }
+    found
+}
+
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+    let services = model.projects.iter().flat_map(|project| &project.services).filter(|s| s.has_command());
+    model.foreign_settings = services.flat_map(|service| of_kcat_in_container(reader, service)).collect();
+    for file in &model.all_scripts {
+        if reader.mentions(*file, &["kcat ", "kafkacat "]) {
+            model.foreign_settings.extend(of_kcat_in_script(reader, *file));
+        }
+    }
+    if !model.nodes.iter().any(Node::is_broker) && model.clients.iter().all(|c| c.settings.is_empty()) {
+        return;
+    }
+    let mut files =
+        reader.files.listed(&|name| code::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
+    files.retain(|file| code::is_own(file, names.top(model, file)));
+    for name in code::about_kafka(reader, files.iter().collect()) {
+        let Some(text) = code::read(reader, name) else { continue };
+        let found = library::misplaced(text.as_str())
+            .map(|(facts, range)| ForeignSetting { key: text.slice().range(range).to_text(), facts });
+        model.foreign_settings.extend(found);
+        if library::uses_librdkafka(text.as_str()) {
+            model.foreign_settings.extend(in_settings_files(reader, model, name, text.as_str()));
+        }
+    }
+    let found: Vec<Misnamed> = model
+        .clients
+        .iter()
+        .filter_map(|c| c.service)
+        .filter_map(|at| misnamed(reader, model, at, &files))
+        .collect();
+    model.misnamed = found;
+}
+
+fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ServiceRef, files: &[String]) -> Option<Misnamed> {
+    let (service, project) = (model.service(at)?, model.projects.get(at.project)?);
+    if service.environment_incomplete.is_some() || model.neighbour_of(at).is_some() {
+        return None;
+    }
+    let build = service.build.as_ref()?;
+    let folder = build.folder.clone()?;
+    let client = model.clients.iter().find(|c| c.service == Some(at))?;
+    let is_shared = || project.services.iter().filter(|s| s.build.is_some()).count() > 1;
+    if folder == project.folder && is_shared() {
+        return None;
+    }
+    // The only variable with the address.
+    let [(set, _)] = client.bootstrap.as_slice() else { return None };
+    service.environment.iter().find(|v| v.name.as_str() == set.as_str())?;
+    let (built, _) = dockerfiles::read(reader, build)?;
+    let mut read_instead = None;
+    if path::all_below(files, &folder).nth(MANY).is_some() {
+        return None;
+    }
+    for name in path::all_below(files, &folder) {
+        let whole = code::read(reader, name)?;
+        let text = whole.as_str();
+        let lower = text.to_ascii_lowercase();
+        // These frameworks make the names of variables themselves.
+        let makes_names =
+            ["envconfig", "viper", "basesettings", "environ.env", "automaticenv", "configparser"];
+        if makes_names.iter().any(|word| lower.contains(word))
+            || lower.contains(&set.as_str().to_ascii_lowercase())
+        {
+            return None;
+        }
+        read_instead = read_instead.or_else(|| {
+            let range = variables(text).find(|range| {
+                let name = text.get(range.clone()).unwrap_or_default();
+                has_servers(name)
+                    && !is_set(service, name)
+                    && !built.variables.iter().any(|(n, _)| n.as_str() == name)
+            })?;
+            Some(whole.slice().range(range).to_text())
+        });
+    }
+    let read = read_instead?;
+    // Settings in the image may set the one variable, or refer to the other.
+    let projects = model.files_of_projects();
+    let settings = reader.files.listed(&|name| name.starts_with(".env") || is_settings(name));
+    let mut in_image = settings.iter().filter(|file| path::is_below(file, &folder));
+    let names_one = |name: &String| {
+        code::read(reader, name).is_some_and(|text| {
+            let has = |variable: &Text| text.as_str().contains(variable.as_str());
+            !projects.contains(&text.file()) && (has(&read) || has(set))
+        })
+    };
+    (!in_image.any(names_one)).then(|| Misnamed { service: at, read: read.clone(), set: set.clone() })
+}
+
+fn is_set(service: &Service, name: &str) -> bool {
+    service.environment.iter().any(|v| v.name.as_str() == name)
+}
+
+/// Is this the name of a variable with the brokers' address?
+fn has_servers(name: &str) -> bool {
+    const ENDS: [&str; 10] =
+        ["SERVERS", "SERVER", "BROKERS", "BROKER", "URL", "URI", "HOST", "HOSTS", "ADDR", "ADDRESS"];
+    let is_kafkas = ["KAFKA", "BROKER", "BOOTSTRAP"].iter().any(|word| name.contains(word));
+    is_kafkas
+        && ENDS.iter().any(|end| name.ends_with(end))
+        && !name.contains("REGISTRY")
+        && !name.contains("CONNECT")
+}
+
+/// The names of the variables that code reads.
+fn variables(text: &str) -> impl Iterator<Item = std::ops::Range<usize>> + '_ {
+    const BEFORE: [&str; 14] = [
+        "process.env.",
+        "process.env['",
+        "process.env[\"",
+        "os.environ[\"",
+        "os.environ['",
+        "os.environ.get(\"",
+        "os.environ.get('",
+        "getenv(\"",
+        "getenv('",
+        "os.Getenv(\"",
+        "os.LookupEnv(\"",
+        "ENV[\"",
+        "ENV.fetch(\"",
+        "::var(\"",
+    ];
+    BEFORE.into_iter().flat_map(move |before| {
+        text.match_indices(before).map(move |(start, _)| {
+            let start = start + before.len();
+            let rest = text.get(start..).unwrap_or_default();
+            let length = rest.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(rest.len());
+            start..start + length
+        })
+    })
+}

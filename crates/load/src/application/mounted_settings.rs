@@ -1,0 +1,197 @@
+//! The files with settings that a container mounts or has in its image, and the addresses in them.
+
+use std::cell::OnceCell;
+use std::ops::Range;
+
+use crate::shared::addresses::{addresses, host_and_port};
+use crate::shared::dockerfiles;
+use crate::shared::reader::Reader;
+use knowledge::kafka::address;
+use knowledge::kafka::setting::{Origin, Setting};
+use knowledge::neighbour::library::is_line;
+use reading::compose::Service;
+use reading::container::MountSource;
+use reading::source::{Content, FileId, Kind, Span, path};
+use reading::text::{Encoding, Slice, Text};
+
+/// Larger files are data, not settings.
+const LARGEST: usize = 256 * 1024;
+
+/// How many files of a mounted folder are read.
+const MOST: usize = 16;
+
+/// Files that programs read their settings from.
+const SETTINGS: [&str; 14] = [
+    "yml",
+    "yaml",
+    "json",
+    "toml",
+    "conf",
+    "cfg",
+    "ini",
+    "properties",
+    "xml",
+    "env",
+    "config",
+    "hcl",
+    "alloy",
+    // Flink, ClickHouse, ksqlDB.
+    "sql",
+];
+
+/// The addresses in the configuration files that it mounts, each with its line up to there. `listed`: all files with settings, in order.
+pub(crate) fn in_files(
+    reader: &mut Reader<'_>,
+    service: &Service,
+    listed: &OnceCell<Vec<String>>,
+) -> Vec<(Text, Text)> {
+    let mut out = Vec::new();
+    // Spring Cloud Config Server hands its files to other programs.
+    let is_for_others =
+        service.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_"));
+    for mount in service.mounts.iter().filter(|_| !is_for_others) {
+        let text = match &mount.source {
+            MountSource::Content(text) if !is_of_server(text.as_str()) => {
+                out.extend(addresses(text.slice(), true).map(|a| (mount.target.clone(), a.to_text())));
+                continue;
+            }
+            MountSource::Bind(_, Some(source)) => source,
+            _ => continue,
+        };
+        match reader.files.kind(text) {
+            Kind::File if is_settings(path::file_name(text)) => {
+                out.extend(in_file(reader, text, &mount.target));
+            }
+            Kind::Directory => {
+                let listed = listed.get_or_init(|| reader.files.listed(&is_settings));
+                let below = if text.is_empty() { String::new() } else { format!("{text}/") };
+                let first = listed.partition_point(|file| *file < below);
+                let below = listed.iter().skip(first).take_while(|file| file.starts_with(&below));
+                // Statements are never data, whatever the folder, nor is a file that the command names.
+                let counts = |file: &&String| {
+                    let target = mount.target.as_str();
+                    path::parent(file) == text
+                        && (has_settings(target)
+                            || file.ends_with(".sql")
+                            || is_named(service, &path::child(target, path::file_name(file))))
+                };
+                for file in below.filter(counts).take(MOST) {
+                    out.extend(in_file(reader, file, &mount.target));
+                }
+            }
+            _ => {}
+        }
+    }
+    out
+}
+
+/// The addresses in the `config.yaml` or similar file that its image gets, if nothing may replace that file.
+pub(crate) fn in_build(reader: &mut Reader<'_>, service: &Service) -> Vec<(Text, Text)> {
+    const NAMES: [&str; 8] = [
+        "config.yaml",
+        "config.yml",
+        "config.json",
+        "config.toml",
+        "settings.yaml",
+        "settings.yml",
+        "settings.json",
+        "settings.toml",
+    ];
+    let names_other = |text: &Text| text.as_str().to_ascii_lowercase().contains("conf");
+    let chooses = |variable: &str| ["ENV", "PROFILE", "STAGE"].iter().any(|word| variable.contains(word));
+    let Some(build) = service.build.as_ref().filter(|_| {
+        service.environment_incomplete.is_none()
+            && !service.has_command()
+            && !service.environment.iter().any(|v| names_other(&v.name) || chooses(v.name.as_str()))
+            && !service.mounts.iter().any(|mount| names_other(&mount.target))
+    }) else {
+        return Vec::new();
+    };
+    let folders = build
+        .folder
+        .iter()
+        .flat_map(|top| [top.clone(), path::child(top, "config"), path::child(top, "configs")]);
+    let mut files = folders.flat_map(|folder| NAMES.map(|name| path::child(&folder, name)));
+    let Some(file) = files.find(|file| reader.files.kind(file) == Kind::File) else { return Vec::new() };
+    let Some((built, _)) = dockerfiles::read(reader, build) else { return Vec::new() };
+    let copy =
+        built.files.iter().find(|copy| copy.beside().is_some_and(|source| path::is_below(&file, source)));
+    let is_replaced = built.files.iter().any(|other| {
+        names_other(&other.target) && other.beside().is_none_or(|source| !path::is_below(&file, source))
+    });
+    copy.filter(|_| !is_replaced).map_or_else(Vec::new, |copy| in_file(reader, &file, &copy.target))
+}
+
+/// The limit for messages in a file with a client's `bootstrap.servers`, in whatever format: the number that follows its key.
+pub(crate) fn producer_limit(file: FileId, content: &str) -> Option<Setting> {
+    const KEYS: [&str; 2] = ["max.request.size", "message.max.bytes"];
+    // The limit may then be for a consumer, for a pod that is read elsewhere, or for messages before they are compressed.
+    const UNCLEAR: [&str; 5] = ["group.id", "consumer", "fetch.", "apiVersion", "compression"];
+    if !content.contains("bootstrap.servers") || UNCLEAR.iter().any(|word| content.contains(word)) {
+        return None;
+    }
+    let mut found =
+        KEYS.into_iter().flat_map(|key| content.match_indices(key)).filter(|(at, _)| is_line(content, *at));
+    let ((start, key), None) = (found.next()?, found.next()) else { return None };
+    let rest = content.get(start + key.len()..)?.lines().next()?;
+    // `{name: "message.max.bytes", value: 5000000}`
+    let number = rest
+        .trim_start_matches(['"', '\'', ',', ' '])
+        .trim_start_matches("value")
+        .trim_start_matches(['"', '\'', ':', '=', '>', ' ']);
+    let digits = number.find(['"', '\'', ',', '}', ' ', '\r']).unwrap_or(number.len());
+    number.get(..digits)?.parse::<u32>().ok()?;
+    let at = start + key.len() + rest.len() - number.len();
+    let text = |range: Range<usize>| {
+        Some(Text::literal(content.get(range.clone())?, Span::new(file, range), Encoding::default()))
+    };
+    Some(Setting {
+        name: text(start..start + key.len())?,
+        mapped: Some("max.request.size".into()),
+        value: text(at..at + digits)?,
+        origin: Origin::File,
+        overrides: Vec::new(),
+    })
+}
+
+pub(crate) fn is_settings(name: &str) -> bool {
+    name.rsplit_once('.').is_some_and(|(_, end)| SETTINGS.contains(&end))
+}
+
+/// Does the service's command name this file?
+fn is_named(service: &Service, file: &str) -> bool {
+    let words = service.words();
+    words.map(Text::as_str).any(|word| word.contains(file))
+}
+
+/// Is this a folder for settings, by its name in the container? Others may have a whole program.
+fn has_settings(target: &str) -> bool {
+    target.ends_with("/etc")
+        || path::file_name(target).starts_with('.')
+        || ["/etc/", "conf", "setting", "pipeline"].iter().any(|part| target.contains(part))
+}
+
+/// The addresses in a server's own file are those at which it answers.
+fn is_of_server(content: &str) -> bool {
+    content
+        .lines()
+        .any(|line| ["process.roles", "advertised.listeners"].iter().any(|key| line.starts_with(key)))
+}
+
+/// The addresses in a file that is also about Kafka.
+fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Text)> {
+    let Ok(file) = reader.open(name) else { return Vec::new() };
+    let Content::Text(content) = reader.sources.file(file).content() else { return Vec::new() };
+    if content.len() > LARGEST || !content.contains(':') || is_of_server(content) {
+        return Vec::new();
+    }
+    let place = Span::new(file, 0..content.len());
+    let all = Text::literal(content.as_str(), place, Encoding::default());
+    let is_for_kafka =
+        ["kafka", "bootstrap.servers"].iter().any(|word| content.to_ascii_lowercase().contains(word));
+    let found = addresses(all.slice(), true);
+    let counts = |a: &Slice<'_>| {
+        is_for_kafka || !host_and_port(a.as_str()).is_some_and(|(host, _)| address::is_loopback(host))
+    };
+    found.filter(counts).map(|a| (target.clone(), a.to_text())).collect()
+}

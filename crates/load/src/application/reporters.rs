@@ -1,0 +1,66 @@
+//! Metrics reporters inside the brokers that write to Kafka as clients of their own. They get nothing of the broker's login.
+
+use crate::shared::program::Inside;
+use crate::shared::standalone;
+use knowledge::kafka::address;
+use knowledge::kafka::setting::{KafkaSettings, Setting};
+use knowledge::kafka::version::VersionSet;
+use model::{Client, ClientKind, Model, Node};
+use reading::text::Text;
+
+/// The end of each reporter's class, and where its settings are (`CruiseControlMetricsReporterConfig`, `ConfluentMetricsReporterConfig`).
+const REPORTERS: [(&str, &str); 2] = [
+    (".CruiseControlMetricsReporter", "cruise.control.metrics.reporter."),
+    (".ConfluentMetricsReporter", "confluent.metrics.reporter."),
+];
+
+/// Adds a client for each reporter whose brokers are known.
+pub(crate) fn find(model: &mut Model) {
+    let found = model.nodes.iter().filter(|node| node.is_broker()).flat_map(clients).collect::<Vec<_>>();
+    model.clients.extend(found);
+}
+
+fn clients(node: &Node) -> Vec<Client> {
+    let Some(classes) = node.settings.get("metric.reporters") else { return Vec::new() };
+    let is_used = |class: &str| classes.value.as_str().split(',').any(|used| used.trim().ends_with(class));
+    let client = |below: &str| {
+        let named = node
+            .settings
+            .get(&format!("{below}bootstrap.servers"))
+            .map(|s| (s.name.clone(), s.value.clone()));
+        let servers =
+            named.or_else(|| first_listener(node, classes).filter(|_| below.starts_with("cruise")))?;
+        let mut login = KafkaSettings::default();
+        for setting in node.settings.iter() {
+            if let Some(key) = setting.key().strip_prefix(below) {
+                login.set(Setting { mapped: Some(key.into()), ..setting.clone() });
+            }
+        }
+        let (file, bootstrap) = (servers.0.span().file, vec![servers]);
+        let inside = Inside { bootstrap, parts: Vec::new() };
+        let name = format!("the metrics reporter of {}", node.name);
+        Some(Client {
+            kind: ClientKind::Service,
+            files: node.files.clone(),
+            service: node.service,
+            is_whole: node.is_complete(),
+            login,
+            versions: VersionSet::NONE,
+            ..standalone::program(file, &name, &node.folder, inside)
+        })
+    };
+    REPORTERS.iter().filter(|(class, _)| is_used(class)).filter_map(|(_, below)| client(below)).collect()
+}
+
+/// Without an address, the reporter of Cruise Control asks the broker's first listener (`getBootstrapServers`).
+fn first_listener(node: &Node, classes: &Setting) -> Option<(Text, Text)> {
+    let first = node.listeners().filter(|_| node.is_complete())?.1.iter().next()?;
+    // The finding would not say that the reporter has a setting for its address.
+    node.settings
+        .get("controller.listener.names")
+        .filter(|names| !names.value.as_str().contains(first.name))?;
+    let host = Some(first.host.known()?)
+        .filter(|host| !host.is_empty() && !address::is_wildcard(host))
+        .unwrap_or("localhost");
+    Some((classes.name.clone(), Text::decoded(format!("{host}:{}", first.port()?), classes.value.span())))
+}

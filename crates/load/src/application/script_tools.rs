@@ -1,0 +1,213 @@
+//! The tools that a script runs against a broker, if no container has the script.
+
+use std::cell::LazyCell;
+use std::sync::Arc;
+
+use crate::shared::addresses::is_local;
+use crate::shared::program::Inside;
+use crate::shared::reader::{Names, Reader};
+use crate::shared::{standalone, tool_settings};
+use knowledge::kafka::setting::KafkaSettings;
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::variables::names_servers;
+use knowledge::script::{self, Call, Command, Script};
+use model::{Client, Model, Runner, Tool};
+use reading::container::Mount;
+use reading::hash::{HashMap, HashSet};
+use reading::source::{Content, path};
+use reading::text::Text;
+
+/// Only a script with one of these can have a tool, or start an application.
+const SIGNS: [&str; 6] = ["--bootstrap", "--broker-list", "kcat", "kafkacat", "SERVERS=", "BROKERS="];
+
+/// Where the images of brokers have Kafka's tools.
+const IN_IMAGES: [&str; 3] = ["/opt/kafka/", "/opt/bitnami/", "/kafka/bin/"];
+
+/// A script with one of these tests that a tool is refused.
+const EXPECTING_FAILURE: [&str; 11] = [
+    "&& exit 1",
+    "authentication failed",
+    "authorizationexception",
+    "be denied",
+    "be refused",
+    "be rejected",
+    "expected to fail",
+    "must fail",
+    "should fail",
+    "should not be able",
+    "should not work",
+];
+
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+    let mut scripts = model.all_scripts.clone();
+    scripts.retain(|file| reader.mentions(*file, &SIGNS));
+    let in_containers = LazyCell::new(|| in_containers(model));
+    scripts.retain(|file| {
+        let source = reader.sources.file(*file);
+        // An image that is built from the whole repository also has the script that starts its container.
+        let is_on_host = matches!(source.content(), Content::Text(text) if text.lines().any(starts_compose))
+            && !in_containers.contains(source.name());
+        is_on_host || !path::upwards(source.name()).any(|path| in_containers.contains(path))
+    });
+    drop(in_containers);
+    if scripts.is_empty() {
+        return;
+    }
+    // The host may then know the names of containers.
+    let has_hosts = reader.sources.ids().any(|file| reader.mentions(file, &["/etc/hosts"]));
+    let passed_on = passed_on(reader, model);
+    for file in scripts {
+        let source = reader.sources.file(file);
+        let Content::Text(text) = source.content().clone() else { continue };
+        let path = source.name().to_owned();
+        let (name, folder) = (names.below_root(&path), path::parent(&path));
+        let script = script::parse_file(file, &path, text.as_bytes());
+        let (calls, stays) = (script.calls(), !script.commands.iter().any(leaves_folder));
+        let starts_containers = text.lines().any(starts_compose);
+        let bootstrap = of_tool(&calls, starts_containers)
+            .or_else(|| of_application(&script).filter(|_| starts_containers));
+        model.clients.extend(bootstrap.map(|bootstrap| {
+            let client = standalone::program(
+                file,
+                name,
+                folder,
+                Inside { bootstrap: vec![bootstrap], parts: Vec::new() },
+            );
+            Client { versions: VersionSet::NONE, ..client }
+        }));
+        if expects_failure(&text) {
+            continue;
+        }
+        let is_for_images = passed_on.contains(path::file_name(&path))
+            || is_copied(reader, &path)
+            || text.split([' ', '\t', '\n', '=', '(', ':']).any(is_in_image);
+        let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();
+        for call in calls {
+            // With the name of a container, it is probably copied into one.
+            let is_on_host = !has_hosts && (starts_containers || !is_for_images && is_local(&call.servers));
+            let runner = Runner::Script { name: name.to_owned(), folder: folder.to_owned(), is_on_host };
+            let settings = call.file.as_ref().and_then(|file| {
+                let read = |file: &String| {
+                    let text = match call.is_written {
+                        true => tool_settings::written(reader, &[], &call),
+                        false => stays.then(|| beside(reader, folder, file))?,
+                    };
+                    tool_settings::read(reader, &text?)
+                };
+                known.entry(file.as_str().to_owned()).or_insert_with_key(read).clone()
+            });
+            let settings = settings.or_else(|| tool_settings::of_options(&call));
+            model.tools.push(Tool { runner, name: None, call, settings, asks_own_node: false });
+        }
+    }
+}
+
+/// `/opt/kafka/bin/…`, but not `"$HOME"/kafka/bin/…`.
+fn is_in_image(word: &str) -> bool {
+    IN_IMAGES.iter().any(|folder| word.trim_start_matches(['"', '\'', '-']).starts_with(folder))
+}
+
+/// Does the script test that a tool is refused?
+pub(crate) fn expects_failure(script: &str) -> bool {
+    let lower = script.to_lowercase();
+    let is_test = |line: &str| {
+        let is_negated = line.starts_with("! ");
+        let must_fail = line.starts_with("if ") && !line.starts_with("if !") && line.contains("exit 1");
+        (is_negated || must_fail && !line.contains("else")) && line.contains("--bootstrap")
+    };
+    EXPECTING_FAILURE.iter().any(|words| lower.contains(words))
+        || lower.lines().map(str::trim_start).any(is_test)
+}
+
+/// The option and the address of a tool that certainly runs against `localhost` on the host. Kafka's own tools are also in a broker's
+/// container, so they only count in a script that starts the containers. No image of a broker has kcat.
+fn of_tool(calls: &[Call], starts_containers: bool) -> Option<(Text, Text)> {
+    let call = calls.iter().find(|call| {
+        (starts_containers || call.file_option == "-F")
+            && call.goes_on
+            && call.is_plain
+            && is_local(&call.servers)
+    })?;
+    Some((Text::decoded(call.option, call.servers.span()), call.servers.clone()))
+}
+
+/// The variable and the address in `KAFKA_BROKERS=localhost:9092 python shop.py`, or in an `export` right before the application.
+fn of_application(script: &Script) -> Option<(Text, Text)> {
+    const RUNNERS: [&str; 16] = [
+        "cargo", "dotnet", "go", "gradle", "gradlew", "java", "mvn", "mvnw", "node", "npm", "pnpm", "pytest",
+        "python", "python3", "uv", "yarn",
+    ];
+    let is_certain = |command: &Command| command.hosts.is_empty() && !command.is_conditional;
+    let runs = |command: &Command| {
+        command.words.first().is_some_and(|word| RUNNERS.contains(&path::file_name(word.text.as_str())))
+    };
+    let only_builds = |command: &Command| {
+        const BUILDS: [&str; 7] = ["build", "ci", "clean", "compile", "install", "package", "restore"];
+        let words = command.words.iter().skip(1).map(|word| word.text.as_str());
+        let mut tasks = words.filter(|word| !word.starts_with('-')).peekable();
+        runs(command) && tasks.peek().is_some() && tasks.all(|task| BUILDS.contains(&task))
+    };
+    let mut exports: Vec<&Command> = Vec::new();
+    for command in script.commands.iter().filter(|command| !only_builds(command)) {
+        if command.is_export && is_certain(command) {
+            exports.push(command);
+            continue;
+        }
+        let given = exports.drain(..).chain([command]).rev().flat_map(|command| &command.assignments);
+        if !is_certain(command) || !runs(command) {
+            continue;
+        }
+        let mut seen = HashSet::default();
+        let mut servers =
+            given.filter(|(name, _)| names_servers(name.as_str()) && seen.insert(name.as_str()));
+        if let Some(found) = servers.find(|(_, value)| is_local(value)) {
+            return Some(found.clone());
+        }
+    }
+    None
+}
+
+/// A tool's file, if it is beside the script or below it.
+fn beside(reader: &mut Reader<'_>, folder: &str, file: &str) -> Option<Text> {
+    reader.text(&(!file.starts_with(['/', '~'])).then(|| path::join(folder, file))?)
+}
+
+/// Does it change to another folder than that of its script, `cd "$(dirname "$0")"`?
+pub(crate) fn leaves_folder(command: &Command) -> bool {
+    matches!(command.words.as_slice(), [program, folder] if matches!(program.text.as_str(), "cd" | "pushd") && !folder.text.slice().is_all_hole())
+}
+
+fn starts_compose(line: &str) -> bool {
+    let line = line.trim_start();
+    ["docker compose ", "docker-compose "].iter().any(|tool| line.starts_with(tool))
+        && line.split(' ').any(|word| word.trim() == "up")
+}
+
+/// The names of the files that scripts hand to a running container: `docker exec -i kafka sh < topics.sh`.
+fn passed_on(reader: &Reader<'_>, model: &Model) -> HashSet<String> {
+    let mut names = HashSet::default();
+    for file in &model.all_scripts {
+        let Content::Text(text) = reader.sources.file(*file).content() else { continue };
+        let lines = text.lines().filter(|line| [" exec ", " cp "].iter().any(|verb| line.contains(verb)));
+        let words =
+            lines.flat_map(|line| line.split([' ', '<', '"', '\''])).filter(|word| word.contains(".sh"));
+        names.extend(words.map(|word| path::file_name(word).to_owned()));
+    }
+    names
+}
+
+/// Does the Dockerfile beside the script name it? No compose file here has to build that one.
+fn is_copied(reader: &mut Reader<'_>, script: &str) -> bool {
+    let dockerfile = reader.text(&path::child(path::parent(script), "Dockerfile"));
+    dockerfile.is_some_and(|text| text.as_str().contains(path::file_name(script)))
+}
+
+/// The files and folders that containers may have, from a mount or from a build.
+pub(crate) fn in_containers(model: &Model) -> HashSet<&str> {
+    let services = model.projects.iter().flat_map(|project| &project.services);
+    let paths = services.flat_map(|service| {
+        let built = service.build.iter().filter_map(|build| build.folder.as_deref());
+        service.mounts.iter().filter_map(Mount::beside).chain(built)
+    });
+    paths.collect()
+}

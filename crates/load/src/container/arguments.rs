@@ -1,0 +1,34 @@
+//! Settings that reach a program as arguments inside a variable: `CMD_ARGS=--kafka.brokerConnect=…` and `JVM_OPTS=-Dkafka.brokerConnect=…`.
+
+use knowledge::image::Environment;
+use knowledge::kafka::setting::{Origin, Setting};
+use reading::text::Text;
+
+/// The variables with arguments for the program itself (Kafdrop's start script), and those with options for Java.
+const ARGUMENTS: &str = "CMD_ARGS";
+const OF_JAVA: [&str; 4] = ["JVM_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"];
+
+/// These settings, in the order in which they override each other.
+pub(super) fn settings(environment: &Environment<'_>) -> Vec<Setting> {
+    let mut out = Vec::new();
+    for variable in environment.iter() {
+        let start = match variable.name.as_str() {
+            ARGUMENTS => "--",
+            name if OF_JAVA.contains(&name) => "-D",
+            _ => continue,
+        };
+        let Some(value) = &variable.value else { continue };
+        for word in value.slice().split(b' ') {
+            let Some((key, value)) = word.split_once(b'=') else { continue };
+            let Some(own) = key.as_str().trim().strip_prefix(start) else { continue };
+            out.push(Setting {
+                name: Text::decoded(key.as_str().trim(), key.span()),
+                mapped: Some(own.to_lowercase().into()),
+                value: value.trim().to_text(),
+                origin: Origin::Override,
+                overrides: Vec::new(),
+            });
+        }
+    }
+    out
+}

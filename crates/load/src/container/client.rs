@@ -1,0 +1,100 @@
+//! Services that are configured with the brokers' addresses.
+
+use super::container::Container;
+use super::neighbour::received;
+use crate::shared::binding;
+use crate::shared::program::by_kind;
+use knowledge::image::{self, Environment, Family};
+use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use knowledge::neighbour::variables::names_servers;
+use knowledge::neighbour::{Program, clients};
+use model::{Client, ClientKind, Neighbour, ServiceRef};
+use reading::compose::{Project, Service};
+use reading::container::Variable;
+use reading::source::FileId;
+use reading::text::Text;
+
+/// A service that is configured with the brokers' addresses.
+pub(super) fn client(
+    project: &Project,
+    at: ServiceRef,
+    service: &Service,
+    environment: &Environment<'_>,
+    name: &str,
+    neighbour: Option<&Neighbour>,
+) -> Option<Client> {
+    let program = neighbour.map(|neighbour| neighbour.program);
+    // A program that writes its own file prefers that to its variables.
+    let is_replaced = |v: &Variable| {
+        let writer = neighbour.filter(|n| !n.program.writes_file_with.is_empty());
+        writer.and_then(|n| n.get(&n.program.key(v.name.as_str())?)).is_some_and(|s| s.origin == Origin::File)
+    };
+    let all = || environment.iter().filter(|v| names_servers(v.name.as_str()));
+    // If it has an address of its own, those in a shared env file are probably for other services.
+    let is_for_others = |v: &Variable| v.from_file && all().any(|own| !own.from_file) && project.shares(v);
+    let named = all()
+        .filter(|v| !is_for_others(v) && !is_replaced(v))
+        .filter_map(|v| Some((v.name.clone(), v.value.clone()?)))
+        .filter(|(_, value)| !value.as_str().trim().is_empty())
+        .map(|(name, value)| (name, if program.is_none() { without_json(value) } else { value }));
+    let mut bootstrap = binding::lists(named);
+    if bootstrap.is_empty() {
+        return None;
+    }
+    bootstrap.shrink_to_fit();
+    let client = Client::of_service(name.to_owned(), at, (project, service), bootstrap);
+    Some(Client { parts: parts(environment, program), ..client })
+}
+
+/// `["a:9092", "b:9092"]` as a list with commas.
+fn without_json(value: Text) -> Text {
+    if !value.as_str().starts_with("[\"") || value.known().is_none() {
+        return value;
+    }
+    let mut list = Text::at(value.place());
+    for (i, address) in value.slice().split(b'"').skip(1).step_by(2).enumerate() {
+        list.push_decoded(if i > 0 { "," } else { "" }, address.span());
+        list.push_slice(address, |encoding| encoding);
+    }
+    list
+}
+
+/// The env file that alone gives a service the brokers' addresses, if nothing in the service itself has to do with Kafka. Several
+/// services often share such a file, and most of them only need a part of it.
+pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment<'_>) -> Option<FileId> {
+    let speaks = |text: &str| text.to_ascii_lowercase().contains("kafka");
+    let mut file = None;
+    for variable in environment.iter() {
+        let name = variable.name.as_str();
+        let names = names_servers(name);
+        if !variable.from_file && (names || speaks(name)) {
+            return None;
+        }
+        if variable.from_file && names {
+            file = file.or(Some(variable.name.span().file));
+        }
+    }
+    let in_image = container.reference().is_some_and(|image| {
+        speaks(image.as_str()) || image::recognise(image, &[]).family != Family::Unknown
+    });
+    let in_command = container.words.iter().any(|word| speaks(word.as_str()));
+    file.filter(|_| !in_image && !in_command)
+}
+
+/// The settings of the clients in a program.
+fn parts(environment: &Environment<'_>, program: Option<&Program>) -> Vec<(ClientKind, KafkaSettings)> {
+    let of_client = environment.iter().filter_map(|variable| {
+        let value = variable.value.as_ref()?;
+        let found = clients::of_variable(variable.name.as_str(), value.as_str())?;
+        let value = program.map_or_else(|| value.clone(), |program| received(program, value));
+        let setting = Setting {
+            name: variable.name.clone(),
+            mapped: None,
+            value,
+            origin: if variable.from_file { Origin::EnvFile } else { Origin::Environment },
+            overrides: variable.overrides.clone(),
+        };
+        Some((found, setting))
+    });
+    by_kind(of_client.collect())
+}

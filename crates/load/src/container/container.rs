@@ -1,0 +1,222 @@
+//! The parts of a container: its service, and the image that Compose builds for it.
+
+use std::borrow::Cow;
+
+use super::run::{Program, Run, is_assignment};
+use crate::shared::dockerfiles;
+use crate::shared::reader::Reader;
+use knowledge::image::dockerfile::Built;
+use knowledge::image::reference::Reference;
+use knowledge::image::scripts::{mentions_entrypoint, replaces_scripts};
+use knowledge::image::{self, Environment, Family, Image};
+use knowledge::kafka::placeholder;
+use knowledge::kafka::setting::Origin;
+use knowledge::secret::is_secret_key;
+use reading::compose::Service;
+use reading::container::{Mount, Variable, Words};
+use reading::source::FileId;
+use reading::text::Text;
+
+/// A container before it is known what its image does.
+#[derive(Debug)]
+pub(super) struct Container<'s> {
+    pub(super) service: &'s Service,
+    /// The image's Dockerfile, if Compose builds the image and the file is available.
+    pub(super) built: Option<Built>,
+    /// The file with the Dockerfile.
+    pub(super) dockerfile: Option<FileId>,
+    /// Entrypoint and command, unless both are those of the image.
+    pub(super) words: Vec<Text>,
+}
+
+impl<'s> Container<'s> {
+    pub(super) fn new(reader: &mut Reader<'_>, service: &'s Service) -> Container<'s> {
+        let read = service.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
+        let (built, dockerfile) = read.map_or((None, None), |(built, file)| (Some(built), file));
+        let of = |words: &Option<Words>| words.as_ref().map(|w| w.words.clone());
+        let entrypoint = of(&service.entrypoint);
+        let mut command = of(&service.command);
+        let mut words = match (entrypoint, &built) {
+            (Some(words), _) => words,
+            (None, Some(built)) => {
+                command = command.or_else(|| of(&built.command));
+                of(&built.entrypoint).unwrap_or_default()
+            }
+            (None, None) => own_program(service).into_iter().collect(),
+        };
+        words.extend(command.unwrap_or_default());
+        Container { service, built, dockerfile, words }
+    }
+
+    /// Files in it that come from elsewhere: a mount hides files that the Dockerfile copied.
+    pub(super) fn mounts(&self) -> impl Iterator<Item = &Mount> {
+        self.service.mounts.iter().chain(self.built.iter().flat_map(|b| &b.files))
+    }
+
+    /// The mount that provides `path`: at exactly this path, or at a folder above it.
+    pub(super) fn mount_at(&self, path: &str) -> Option<&Mount> {
+        let path = path.trim_end_matches('/');
+        let fits = |m: &&Mount| {
+            let target = target(m);
+            // A relative path starts at the image's working directory, which is unknown.
+            target == path || !path.starts_with('/') && target.ends_with(&format!("/{path}"))
+        };
+        self.mounts().find(fits).or_else(|| {
+            self.mounts().find(|m| path.strip_prefix(target(m)).is_some_and(|rest| rest.starts_with('/')))
+        })
+    }
+
+    /// The image that it runs, or that its own image is based on.
+    pub(super) fn reference(&self) -> Option<&Text> {
+        self.built.as_ref().map(|b| &b.base).or(self.service.image.as_ref())
+    }
+
+    /// What is known about that image. If the user described an image, its own name counts.
+    pub(super) fn image(&self, told: &[(String, Family)]) -> Image {
+        let named = self.service.image.as_ref();
+        let of = |reference: Option<&Text>| {
+            reference.map_or_else(Image::unknown, |reference| image::recognise(reference, told))
+        };
+        let is_told =
+            !told.is_empty() && named.is_some_and(|n| image::recognise(n, &[]).family != of(named).family);
+        if is_told { of(named) } else { of(self.reference()) }
+    }
+
+    /// True if the user's own image starts something unknown.
+    pub(super) fn is_foreign(&self, run: &Run) -> bool {
+        let is_foreign = |b: &Built| !image::recognise(&b.base, &[]).family.is_kafka();
+        run.program == Program::Unknown && self.built.as_ref().is_some_and(is_foreign)
+    }
+
+    /// True if the image's own entrypoint runs, and nothing before it.
+    pub(super) fn is_undisturbed(&self) -> bool {
+        let parts = [&self.service.entrypoint, &self.service.command];
+        if parts.into_iter().flatten().any(|w| w.words.is_empty()) {
+            return false;
+        }
+        let mut words = self.words.iter().map(Text::as_str).peekable();
+        while matches!(words.peek(), Some(&("bash" | "sh" | "/bin/bash" | "/bin/sh"))) {
+            words.next();
+        }
+        words.all(|word| is_assignment(word) || !word.contains([' ', '\n', ';']) && mentions_entrypoint(word))
+    }
+
+    /// True if the image is the vendor's: at most, files and variables that we know were added, and no script
+    /// is replaced by a mount.
+    pub(super) fn is_pristine(&self) -> bool {
+        let official = self.reference().is_some_and(|image| Reference::parse(image.as_str()).is_official());
+        let plain = match &self.built {
+            Some(built) => !built.is_changed,
+            None => self.service.build.is_none(),
+        };
+        // Bash reads this file before each script.
+        let is_it = |variable: &Variable| variable.name.as_str() == "BASH_ENV";
+        let is_prepared = self.service.environment.iter().any(is_it) || self.of_image(&[]).any(|v| is_it(&v));
+        official && plain && !is_prepared && !self.mounts().any(|m| replaces_scripts(m.target.as_str()))
+    }
+
+    /// The variables of the Dockerfile that the service's `own` do not override.
+    pub(super) fn of_image(&self, own: &[Variable]) -> impl Iterator<Item = Variable> {
+        let is_own = |name: &Text| own.iter().any(|v| v.name.as_str() == name.as_str());
+        let built = self.built.iter().flat_map(|b| &b.variables).filter(move |(name, _)| !is_own(name));
+        built.map(|(name, value)| {
+            let (name, value) = (name.clone(), Some(value.clone()));
+            Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
+        })
+    }
+
+    /// The variables of its shell. A finding shows where a value comes from, so those that may be secrets are unknown.
+    pub(super) fn variables(&self) -> Vec<(Text, Text)> {
+        let own = &self.service.environment;
+        let all = self.of_image(own).chain(own.iter().cloned()).map(|Variable { name, value, .. }| {
+            let value = value.filter(|_| !is_secret_key(name.as_str()));
+            let value = value.as_ref().map_or_else(|| Text::hole(name.span()), placeholder::unknown);
+            (name, value)
+        });
+        all.collect()
+    }
+
+    /// See [`model::Node`].
+    pub(super) fn for_scripts(&self, run: &Run) -> Vec<Variable> {
+        const READ: [&str; 3] = ["JMX_PORT", "KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS"];
+        let changes_scripts =
+            |text: &Text| text.as_str().contains("kafka-run-class") || text.as_str().contains("patch ");
+        let has_heap = |v: &Variable| {
+            !READ.contains(&v.name.as_str()) && v.value.as_ref().is_some_and(|v| v.as_str().contains("-Xmx"))
+        };
+        let is_unclear = run.more_variables.is_some()
+            || self
+                .built
+                .iter()
+                .flat_map(|built| &built.runs)
+                .map(|run| &run.text)
+                .chain(&run.touched)
+                .any(changes_scripts)
+            || self.mounts().any(|mount| mount.target.as_str().contains("/bin/kafka-"))
+            || self.service.environment.iter().any(has_heap)
+            || self.of_image(&[]).any(|v| has_heap(&v));
+        let counts = |v: &Variable| {
+            let name = v.name.as_str();
+            READ.contains(&name)
+                && !is_unclear
+                && !run.touched.iter().any(|word| word.as_str().starts_with(name))
+        };
+        let own = &self.service.environment;
+        self.of_image(own).filter(counts).chain(own.iter().filter(|v| counts(v)).cloned()).collect()
+    }
+
+    /// Are these all that the user gives it?
+    pub(super) fn has_no_other_variables(&self) -> bool {
+        // Somebody's own image may set any.
+        let is_public = self.reference().is_some_and(|name| {
+            let image = Reference::parse(name.as_str());
+            image.is_official()
+                || image.is_of_docker_hub() && matches!(image.space, "" | "library" | "azul" | "bellsoft")
+        });
+        self.service.environment_incomplete.is_none()
+            && self.service.build.is_some() == self.built.is_some()
+            && (is_public || self.built.is_none())
+    }
+
+    /// The variables that the entrypoint receives: those of the Dockerfile that the service does not override, the service's `own`,
+    /// then `export` lines before the entrypoint, and words after it.
+    pub(super) fn environment<'v>(&self, own: &'v [Variable], run: &Run) -> Environment<'v> {
+        let mut environment =
+            Environment::new(self.of_image(own).map(Cow::Owned).chain(own.iter().map(Cow::Borrowed)));
+        for (name, value) in &run.script.exports {
+            environment.set(name.clone(), Some(value.clone()), Origin::Override);
+        }
+        for name in &run.script.uncertain {
+            if let Some(old) = environment.get(name.as_str()) {
+                environment.set(name.clone(), Some(Text::hole(old.span())), Origin::Override);
+            }
+        }
+        for word in &run.assigned {
+            if let Some((name, value)) = word.slice().split_once(b'=') {
+                environment.set(name.to_text(), Some(value.to_text()), Origin::Override);
+            }
+        }
+        environment
+    }
+}
+
+/// The program that an image runs with the options in `command`, if it is one of the tools that we know.
+fn own_program(service: &Service) -> Option<Text> {
+    let first = service.command.as_ref()?.words.first().filter(|word| word.as_str().starts_with('-'))?;
+    let image = Reference::parse(service.image.as_ref()?.as_str());
+    let program = match (image.space, image.name) {
+        ("edenhill", "kcat" | "kafkacat") => "kcat",
+        ("curlimages", "curl") => "curl",
+        _ => return None,
+    };
+    Some(Text::decoded(program, first.span()))
+}
+
+fn target(mount: &Mount) -> &str {
+    mount.target.as_str().trim_end_matches('/')
+}
+
+/// The part of `path` below the target of `mount`; empty for the target itself.
+pub(super) fn below<'p>(mount: &Mount, path: &'p str) -> &'p str {
+    path.strip_prefix(target(mount)).unwrap_or("").trim_start_matches('/')
+}

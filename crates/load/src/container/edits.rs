@@ -1,0 +1,197 @@
+//! The property file with which a container's command starts Kafka, after the commands of its Dockerfile and its own have changed it.
+
+use super::container::{Container, below};
+use super::files::config_file;
+use super::program;
+use crate::shared::reader::Reader;
+use crate::shared::{edited, standalone};
+use knowledge::image::Family;
+use knowledge::image::dockerfile::Built;
+use knowledge::image::reference::Reference;
+use knowledge::kafka::placeholder;
+use knowledge::kafka::version::VersionSet;
+use knowledge::script::{self, Command, Disk, Doubt, Edit, Format, Original, Script, ServerStart};
+use model::{Node, gap};
+use reading::container::{Mount, MountSource};
+use reading::properties::Properties;
+use reading::source::{Span, path};
+use reading::text::Text;
+
+/// Gives the node the settings of that file, and returns the command that starts it. `None` if the file is unknown, or simply mounted.
+pub(super) fn follow(
+    reader: &mut Reader<'_>,
+    node: &mut Node,
+    container: &Container<'_>,
+) -> Option<ServerStart> {
+    let script = program::unrolled(reader, container);
+    let mut starts = script.server_starts();
+    let start = starts.pop().filter(|start| start.host.is_none())?;
+    let (before, config) = (before_start(&script)?, start.config.as_ref()?);
+    // Which file counts depends on a condition.
+    if starts.iter().filter_map(|other| other.config.as_ref()).any(|other| other.as_str() != config.as_str())
+    {
+        return None;
+    }
+    let versions = with_sample(reader, node, container);
+    let mut read = Vec::new();
+    let mut original = |path: &str| match container.mount_at(path) {
+        Some(mount) if edited::may_be_read(path) => mounted(reader, mount, path, &mut read),
+        Some(_) => None,
+        None if container.mounts().any(|mount| may_provide(mount, path)) => None,
+        None => edited::sample(path, versions?, config.span()),
+    };
+    let mut disk = Disk::new(&container.variables());
+    if let Some(built) = &container.built {
+        build(&mut disk, built, &mut original);
+        disk.forget(|path| container.service.mounts.iter().any(|mount| provides(mount, path)));
+    }
+    let formats = script.formats();
+    for (end, command) in (1..).zip(before) {
+        disk.run(before.get(..end)?, &mut original);
+        // The user's own program, somewhere in the PATH.
+        let is_it = |mount: &Mount| {
+            command
+                .words
+                .first()
+                .is_some_and(|word| word.text.as_str() == path::file_name(mount.target.as_str()))
+        };
+        if !command.delegates && container.mounts().any(is_it) {
+            disk.lose();
+        }
+        if let [Format { span, config: Some(file), .. }] = formats.as_slice()
+            && *span == command.span
+        {
+            node.formatted_dirs = disk.read(file.as_str(), &mut original).as_ref().and_then(edited::log_dirs);
+        }
+    }
+    if !disk.has(config.as_str()) && container.mount_at(&disk.path(config.as_str())).is_some() {
+        return None;
+    }
+    let file = disk.read(config.as_str(), &mut original)?;
+    let parsed = edited::parse(&file.text)?;
+    reader.comments.extend(&parsed.comments);
+    // A custom image may change the file in other ways, too.
+    let value = if node.image.family == Family::Unknown { placeholder::unknown } else { Text::clone };
+    edited::apply(node, &parsed, config.span(), value);
+    for name in read.iter().filter(|name| name.ends_with(".properties")) {
+        let Some(id) = reader.sources.find(name) else { continue };
+        if file.text.slice().spans().iter().any(|span| span.file == id) && reader.properties(name).is_ok() {
+            node.files.push(id);
+        }
+    }
+    Some(start)
+}
+
+/// If the commands cannot be followed: gives the node the settings with which the file at `path` begins, apart from those in doubt.
+pub(super) fn approximate(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, path: &Text) {
+    let (own, name) = (program::possible_edits(reader, container), path.as_str());
+    let mut written = own
+        .iter()
+        .enumerate()
+        .filter(|(_, edit)| edit.file.as_str() == name)
+        .filter_map(|(at, edit)| Some((at, edit.content()?)));
+    if let (Some((at, text)), None) = (written.next(), written.next())
+        && let Some(parsed) = edited::parse(text).filter(|parsed| !parsed.properties.is_empty())
+        && container.mount_at(name).is_none()
+    {
+        reader.comments.extend(&parsed.comments);
+        node.replace_settings(standalone::settings(&parsed, Text::clone));
+        return node.blur(&Doubt::after(&own, at, |_| false));
+    }
+    let of_build: Vec<Edit> = container.built.iter().flat_map(Built::edits).collect();
+    // The file may be created from another one.
+    let sources = of_build
+        .iter()
+        .chain(&own)
+        .filter(|edit| edit.file.as_str() == name)
+        .filter_map(|edit| edit.source.as_ref());
+    let mounted = [path]
+        .into_iter()
+        .chain(sources)
+        .find_map(|path| Some((container.mount_at(path.as_str())?, path.as_str())));
+    if let Some((mount, origin)) = mounted {
+        let file = config_file(reader, node, mount, origin);
+        (node.settings, node.incomplete) = (file.settings, file.incomplete);
+        let is_fixed = mount.read_only && origin == name;
+        let edits = of_build.iter().filter(|edit| edit.follows(mount.target.span())).chain(&own);
+        node.blur(&Doubt::about_path(origin, edits.filter(|edit| edit.is_evident || !is_fixed)));
+    } else if let Some(sample) = strimzis_sample(node, container, path) {
+        edited::apply(node, &sample, path.span(), Text::clone);
+        node.blur(&Doubt::about_path(name, &own));
+    } else {
+        node.incomplete = Some(gap(path.span(), format!("{name} is inside the image")));
+    }
+}
+
+/// Kafka's sample file, which Strimzi's image has as it is (strimzi-kafka-operator `docker-images/kafka-based`).
+fn strimzis_sample(node: &Node, container: &Container<'_>, path: &Text) -> Option<Properties> {
+    container
+        .reference()
+        .filter(|image| container.built.is_none() && image.as_str().contains("strimzi/kafka"))?;
+    edited::parse(&edited::sample(path.known()?, node.versions, path.span())?)
+}
+
+/// The commands that run before Kafka starts. An entrypoint may get the command for that as its arguments, and end with `exec "$@"`.
+fn before_start(script: &Script) -> Option<&[Command]> {
+    fn program(command: &Command) -> Option<&Text> {
+        command.words.first().map(|word| &word.text)
+    }
+    let start = script.commands.iter().rposition(script::starts_server)?;
+    let name = path::file_name(program(script.commands.get(start)?)?.as_str());
+    let is_passed_on = |command: &Command| program(command).is_some_and(|word| word.slice().is_all_hole());
+    let end = match name.starts_with("kafka-") || name == "java" {
+        true => start,
+        false => script.commands.iter().rposition(is_passed_on).filter(|end| *end > start)?,
+    };
+    script.commands.get(..end)
+}
+
+/// Runs the commands of a Dockerfile, and goes to its working directory.
+pub(crate) fn build(disk: &mut Disk, built: &Built, original: &mut Original<'_>) {
+    let is_copied_after = |path: &str, run: Span| {
+        built.files.iter().any(|copy| provides(copy, path) && copy.target.span().start > run.end)
+    };
+    for run in &built.runs {
+        disk.enter(&run.folder);
+        let script = run.script();
+        let ends = 1..=script.commands.len();
+        ends.filter_map(|end| script.commands.get(..end)).for_each(|commands| disk.run(commands, original));
+        disk.forget(|path| is_copied_after(path, run.text.span()));
+    }
+    disk.enter(&built.folder);
+}
+
+fn provides(mount: &Mount, path: &str) -> bool {
+    path::is_below(path, mount.target.as_str().trim_end_matches('/'))
+}
+
+/// `COPY config/* /opt/kafka/config/`
+fn may_provide(mount: &Mount, path: &str) -> bool {
+    let target = mount.target.as_str();
+    target.contains('*') && !target.ends_with(".jar") && path::is_below(path, path::parent(target))
+}
+
+/// The text that `mount` provides at `path`. Adds the name of its file to `read`.
+fn mounted(reader: &mut Reader<'_>, mount: &Mount, path: &str, read: &mut Vec<String>) -> Option<Text> {
+    match &mount.source {
+        MountSource::Bind(_, Some(source)) => {
+            let name = path::join(source, below(mount, path));
+            let text = reader.text(&name);
+            read.push(name);
+            text
+        }
+        MountSource::Content(text) => Some(text.clone()),
+        _ => None,
+    }
+}
+
+/// The releases of Kafka in the image, if it has the sample files as they are in Kafka's archive.
+fn with_sample(reader: &Reader<'_>, node: &Node, container: &Container<'_>) -> Option<VersionSet> {
+    let name = Reference::parse(container.reference()?.as_str());
+    let is_known = container.built.is_some() || container.service.build.is_none();
+    if is_known && matches!((name.space, name.name), ("apache" | "strimzi", "kafka")) {
+        return Some(node.versions);
+    }
+    let unpacked = edited::unpacked(container.built.as_ref()?.releases.iter().map(Text::as_str))?;
+    Some(reader.kafka_version.unwrap_or(unpacked))
+}

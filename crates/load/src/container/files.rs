@@ -1,0 +1,198 @@
+//! Property files in a container that come from outside: mounted, or copied by its Dockerfile.
+
+use super::container::{Container, below};
+use super::setting;
+use crate::host::templates;
+use crate::shared::owner::{self, Owner};
+use crate::shared::reader::Reader;
+use knowledge::image::{ConfigFile, Environment, Family, variable};
+use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use knowledge::kafka::version::VersionSet;
+use knowledge::kafka::{pem, placeholder};
+use knowledge::script::Certificate;
+use model::{JaasFile, Node, gap};
+use reading::compose::{Problem, Project};
+use reading::container::{Mount, MountSource, Variable};
+use reading::jinja::{self, Syntax};
+use reading::properties;
+use reading::source::{ReadError, path};
+use reading::text::Text;
+
+/// Reads the property file that `mount` provides at `path` in the container of `node`.
+pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, path: &str) -> ConfigFile {
+    let mut file = ConfigFile::default();
+    let below = below(mount, path);
+    match &mount.source {
+        MountSource::Bind(written, Some(source)) => {
+            let source = path::join(source, below);
+            match reader.properties(&source) {
+                Ok((id, properties)) => {
+                    node.files.push(id);
+                    for property in &properties.properties {
+                        // A custom image may change the file before the start.
+                        let value = match node.image.family {
+                            Family::Unknown => placeholder::unknown(&property.value),
+                            _ => property.value.clone(),
+                        };
+                        file.settings.set(setting(property.key.clone(), value, Origin::File));
+                    }
+                    file.is_blank = properties.properties.is_empty() && properties.comments.is_empty();
+                }
+                Err(reason) => {
+                    if reason == ReadError::Directory {
+                        reader.problems.push(Problem::Unreadable {
+                            asked: Some(written.span()),
+                            path: source.clone(),
+                            reason: reason.clone(),
+                        });
+                    }
+                    file.incomplete =
+                        Some(gap(mount.target.span(), format!("{source} could not be read: {reason}")));
+                }
+            }
+        }
+        MountSource::Content(text) => {
+            let (parsed, has_all_keys) = match jinja::has_tags(text.as_str()) {
+                true => templates::certain(text, Syntax::Jinja),
+                false => (properties::parse_text(text.slice()), true),
+            };
+            file.incomplete = (!has_all_keys)
+                .then(|| gap(mount.target.span(), "it is a template that another program fills in"));
+            reader.comments.extend(&parsed.comments);
+            file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
+            for property in &parsed.properties {
+                file.settings.set(setting(property.key.clone(), property.value.clone(), Origin::File));
+            }
+            reader.inline = Some(parsed);
+        }
+        _ => {
+            let why = format!("the files mounted at {path} are not available here");
+            file.incomplete = Some(gap(mount.target.span(), why));
+        }
+    }
+    file
+}
+
+/// The complete configuration file for the entrypoint.
+pub(super) fn config_mount<'s>(
+    container: &'s Container<'_>,
+    family: Family,
+    environment: &Environment<'_>,
+) -> Option<(&'s Mount, String)> {
+    let folder = family.config_folder().and_then(|name| environment.get(name));
+    if let Some(folder) = folder.filter(|f| !f.as_str().is_empty()) {
+        let path = format!("{}/server.properties", folder.as_str().trim_end_matches('/'));
+        return container.mount_at(&path).map(|mount| (mount, path));
+    }
+    let is_setting = |v: &Variable| variable::property(family, v.name.as_str(), VersionSet::all()).is_some();
+    let default = family
+        .default_file()
+        .filter(|path| container.mount_at(path).is_some() && !environment.iter().any(is_setting));
+    family.config_files().iter().chain(&default).find_map(|path| {
+        let mount = container.mount_at(path)?;
+        // A volume for the whole of /bitnami contains data. It may also contain a configuration, but rarely
+        // does.
+        let is_file = mount.target.as_str().trim_end_matches('/') == *path;
+        let config_folder = mount.target.as_str().trim_end_matches('/').ends_with("config");
+        (is_file || config_folder).then(|| (mount, (*path).to_owned()))
+    })
+}
+
+/// Is it a new volume that nothing fills: neither another container, nor this one's own image or command? Without roles in the
+/// variables, somebody is meant to fill it by hand.
+pub(super) fn stays_empty(project: &Project, container: &Container<'_>, mount: &Mount) -> bool {
+    let MountSource::Volume(name) = &mount.source else { return false };
+    let is_it = |other: &&Mount| matches!(&other.source, MountSource::Volume(other) if other.as_str() == name.as_str());
+    let service = container.service;
+    let is_plain = service.build.is_none() && !service.is_prepared && container.words.is_empty();
+    is_plain
+        && service.environment.iter().any(|variable| variable.name.as_str() == "KAFKA_PROCESS_ROLES")
+        && mount.target.as_str().starts_with("/mnt/")
+        && !project.is_script
+        && !project.is_manifest
+        && project.volumes.iter().any(|volume| volume.starts_empty && volume.name.as_str() == name.as_str())
+        && project.services.iter().flat_map(|s| &s.mounts).filter(is_it).count() == 1
+}
+
+/// For an unknown image: a mounted property file with the settings of a server.
+pub(super) fn server_mount<'s>(
+    reader: &mut Reader<'_>,
+    container: &'s Container<'_>,
+) -> Option<(&'s Mount, String)> {
+    container.mounts().find_map(|mount| {
+        let target = mount.target.as_str();
+        let is_server = match &mount.source {
+            MountSource::Bind(_, Some(source)) if target.ends_with(".properties") => {
+                let read = reader.peek(source);
+                read.is_some_and(|p| matches!(owner::of("", &p), Some(Owner::Server)))
+            }
+            MountSource::Content(text) => {
+                matches!(owner::of("", &properties::parse_text(text.slice())), Some(Owner::Server))
+            }
+            _ => false,
+        };
+        is_server.then(|| (mount, target.to_owned()))
+    })
+}
+
+/// The JAAS file that the options of the JVM name.
+pub(super) fn jaas_file(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    environment: &Environment<'_>,
+) -> Option<JaasFile> {
+    let mut values = environment.iter().filter_map(|v| v.value.as_ref());
+    let path = values.find_map(|options| JaasFile::named_in(options.as_str()))?;
+    JaasFile::parse(text_at(reader, container, path)?)
+}
+
+/// With a file of this name, Bitnami's scripts write no users of their own, and give the file to Java (`kafka_initialize`, `run.sh`).
+pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Container<'_>, node: &mut Node) {
+    const FILES: [&str; 2] =
+        ["/bitnami/kafka/config/kafka_jaas.conf", "/opt/bitnami/kafka/config/kafka_jaas.conf"];
+    let is_by_image = |s: &Setting| s.origin == Origin::Image && s.key().ends_with(".sasl.jaas.config");
+    if node.image.family != Family::Bitnami || !node.settings.iter().any(is_by_image) {
+        return;
+    }
+    match FILES.iter().find_map(|file| JaasFile::parse(text_at(reader, container, file)?)) {
+        Some(file) => {
+            let mut others = KafkaSettings::default();
+            node.settings.iter().filter(|s| !is_by_image(s)).for_each(|s| others.set(s.clone()));
+            node.replace_settings(others);
+            node.jaas = Some(Box::new(file));
+        }
+        None => {
+            let mount = container.mounts().find(|mount| FILES.contains(&mount.target.as_str()));
+            let unknown =
+                mount.map(|mount| gap(mount.target.span(), "its users are in a file that could not be read"));
+            node.incomplete = node.incomplete.take().or(unknown);
+        }
+    }
+}
+
+/// The certificate of a broker, if its key store is a PEM file.
+pub(super) fn certificate(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    node: &Node,
+) -> Option<Certificate> {
+    let store = &node.settings.get("ssl.keystore.location")?.value;
+    let text = text_at(reader, container, store.known()?.trim())?;
+    let first = text.slice().split(b'\n').find(|line| line.as_str().starts_with("-----BEGIN CERTIFICATE"))?;
+    let names = pem::names(text.as_str(), first.span())?;
+    Some(Certificate { store: store.clone(), names, signed_at: None })
+}
+
+/// A file in the container that comes from outside.
+pub(super) fn text_at(reader: &mut Reader<'_>, container: &Container<'_>, path: &str) -> Option<Text> {
+    let mount = container.mount_at(path)?;
+    let below = below(mount, path);
+    Some(match &mount.source {
+        MountSource::Bind(_, Some(source)) => {
+            let source = path::join(source, below);
+            reader.text(&source)?
+        }
+        MountSource::Content(text) => text.clone(),
+        _ => return None,
+    })
+}

@@ -1,0 +1,62 @@
+//! Invisible characters in the variables of a container. They are removed, as in property files, so that the
+//! rest of the node is checked as it was meant.
+
+use std::borrow::Cow;
+
+use model::{NodeRef, Unseen};
+use reading::container::Variable;
+use reading::invisible;
+use reading::source::Span;
+use reading::text::{Part, Text};
+
+/// `environment` without them, and where they were. It belongs to `node`, if it is one.
+pub(crate) fn take_out(environment: &[Variable], node: NodeRef) -> (Cow<'_, [Variable]>, Vec<Unseen>) {
+    let mut meant = Cow::Borrowed(environment);
+    let mut found = Vec::new();
+    for (at, variable) in environment.iter().enumerate() {
+        let value = variable.value.as_ref().map_or("", Text::as_str);
+        if variable.name.as_str().is_ascii() && value.is_ascii() {
+            continue;
+        }
+        let name = invisible::meant(variable.name.as_str());
+        let name = name.map_or_else(|| variable.name.as_str().to_owned(), |(meant, _)| meant);
+        if !name.starts_with("KAFKA_") && name != "CLUSTER_ID" {
+            continue;
+        }
+        let before = found.len();
+        let mut see = |part, span, character| {
+            found.push(Unseen { node, span, character, variable: name.clone(), part });
+        };
+        let clean = (
+            without(&variable.name, Part::Key, &mut see),
+            variable.value.as_ref().map(|value| without(value, Part::Value, &mut see)),
+        );
+        if found.len() > before
+            && let Some(variable) = meant.to_mut().get_mut(at)
+        {
+            (variable.name, variable.value) = clean;
+        }
+    }
+    (meant, found)
+}
+
+/// `text` without its invisible characters, each of which is passed to `see`.
+fn without(text: &Text, part: Part, see: &mut dyn FnMut(Part, Span, char)) -> Text {
+    let mut out = Text::at(text.place());
+    let mut from = 0;
+    for (at, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
+        let end = at + character.len_utf8();
+        let span = text.slice().range(at..end).span();
+        out.push_slice(text.slice().range(from..at), |e| e);
+        if part == Part::Value {
+            out.push_decoded(invisible::replacement(character), span);
+        }
+        see(part, span, character);
+        from = end;
+    }
+    if from == 0 {
+        return text.clone();
+    }
+    out.push_slice(text.slice().range(from..text.as_str().len()), |e| e);
+    out
+}

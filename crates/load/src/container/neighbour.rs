@@ -1,0 +1,267 @@
+//! The program beside the brokers that a container runs, with its variables, options and configuration files.
+
+use super::arguments;
+use super::container::Container;
+use super::files::text_at;
+use super::run::Program as Purpose;
+use crate::application::{program_files, property_sources};
+use crate::shared::reader::Reader;
+use knowledge::image::Environment;
+use knowledge::image::reference::Reference;
+use knowledge::image::scripts::replaces_scripts;
+use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use knowledge::neighbour::login::is_on;
+use knowledge::neighbour::{self, Change, Parser, Program, burrow};
+use model::{JaasFile, Neighbour, ServiceRef};
+use reading::container::{MountSource, Variable};
+use reading::source::{Span, path};
+use reading::text::Text;
+use reading::{properties, yaml};
+
+/// The program in `container`, if it is a known one and its own start script may run.
+pub(super) fn neighbour(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    purpose: Purpose,
+    environment: &Environment<'_>,
+    at: ServiceRef,
+    name: &str,
+    folder: &str,
+) -> Option<Neighbour> {
+    if matches!(purpose, Purpose::Idle | Purpose::Client | Purpose::Server) {
+        return None;
+    }
+    let service = container.service;
+    let image = container.reference().map_or("", Text::as_str);
+    let of_image = neighbour::of_image(image);
+    let names = environment.iter().map(|v| v.name.as_str());
+    let program = of_image.or_else(|| neighbour::of_variables(names))?;
+    let mut settings = KafkaSettings::default();
+    let syntax_error = syntax_error(reader, container, program);
+    let has_other_files = files(reader, container, program, &mut settings) || syntax_error.is_some();
+    // A variable overrides a file, unless the program can write the file itself.
+    let writes = |v: &Variable| {
+        program.writes_file_with == v.name.as_str()
+            && v.value.as_ref().is_some_and(|v| v.known().is_some_and(is_on))
+    };
+    let is_written = environment.iter().any(writes);
+    for variable in environment.iter() {
+        let inside =
+            variable.value.as_ref().filter(|_| program.file_variables.contains(&variable.name.as_str()));
+        inside.iter().flat_map(|text| program_files::in_yaml(text)).for_each(|setting| settings.set(setting));
+        let (Some(key), Some(value)) = (program.key(variable.name.as_str()), &variable.value) else {
+            continue;
+        };
+        if is_written && settings.get(&key).is_some_and(|s| s.origin == Origin::File) {
+            continue;
+        }
+        settings.set(Setting {
+            name: variable.name.clone(),
+            mapped: Some(key.into()),
+            value: received(program, value),
+            origin: if variable.from_file { Origin::EnvFile } else { Origin::Environment },
+            overrides: Vec::new(),
+        });
+    }
+    if program.takes_options {
+        arguments::settings(environment).into_iter().for_each(|setting| settings.set(setting));
+        options(&container.words, &mut settings);
+    }
+    let inside = |packed: &Setting| {
+        let is_base64 = program.changes.contains(&Change::Base64("kafka.properties"));
+        neighbour::packed::settings(packed, is_base64)
+    };
+    let packed: Vec<Setting> =
+        settings.iter().filter(|s| program.is_packed(s.key())).flat_map(inside).collect();
+    packed.into_iter().for_each(|setting| settings.set(setting));
+    let has_other_files = has_other_files
+        || !kafdrops_file(reader, container, &mut settings)
+        || environment.iter().any(|v| v.name.as_str() == "SPRING_APPLICATION_JSON");
+    burrow::follow_profiles(&mut settings);
+    // Spring also reads variables with dots in their names.
+    let is_dotted =
+        |v: &Variable| v.name.as_str().contains('.') && property_sources::is_for_login(v.name.as_str());
+    let has_other_login = environment.iter().any(|v| is_dotted(v) && program.key(v.name.as_str()).is_none())
+        || settings.iter().any(|s| program.is_packed(s.key()) && s.value.slice().is_all_hole());
+    let login_file = login_file(program, environment, &settings).map(str::to_owned);
+    let login_file = login_file.and_then(|path| text_at(reader, container, &path));
+    // A Dockerfile that is here shows whether it has its own entrypoint.
+    let is_vendors = of_image.is_some() && (service.build.is_none() || container.built.is_some());
+    let is_pristine = !container.mounts().any(|m| replaces_scripts(m.target.as_str()));
+    let has_all_variables = of_image.is_some() && service.environment_incomplete.is_none();
+    // A program without configuration files gets its options after the image's own entrypoint.
+    let has_only_options = program.takes_options
+        && program.formats.is_empty()
+        && container.words.first().is_some_and(|word| word.as_str().starts_with('-'));
+    Some(Neighbour {
+        program,
+        name: name.to_owned(),
+        service: Some(at),
+        folder: folder.to_owned(),
+        anchor: service.name.span(),
+        release: release(image),
+        settings,
+        is_complete: has_all_variables && !has_other_files,
+        is_started_by_image: has_all_variables
+            && is_vendors
+            && is_pristine
+            && (purpose == Purpose::Standard || has_only_options),
+        has_other_files,
+        has_other_login,
+        login_file,
+        build_steps: container
+            .built
+            .iter()
+            .flat_map(|built| &built.runs)
+            .map(|run| run.text.clone())
+            .collect(),
+        syntax_error,
+        profile: None,
+    })
+}
+
+/// Adds the settings in the file that Kafdrop is told to read. Returns false if that file is not here.
+fn kafdrops_file(reader: &mut Reader<'_>, container: &Container<'_>, settings: &mut KafkaSettings) -> bool {
+    let Some(file) = settings.get("kafka.properties.file").cloned() else { return true };
+    let Some(value) = text_at(reader, container, file.value.as_str()) else { return false };
+    let packed = Setting { mapped: Some("kafka.properties".into()), value, ..file };
+    neighbour::packed::settings(&packed, false).into_iter().for_each(|setting| settings.set(setting));
+    true
+}
+
+/// The image of a Java program writes its variables to a property file, where a backslash continues a line or escapes a quote.
+pub(super) fn received(program: &Program, value: &Text) -> Text {
+    if program.parser != Parser::Java
+        || !["\\\n", "\\\""].iter().any(|escape| value.as_str().contains(escape))
+    {
+        return value.clone();
+    }
+    let lines = properties::parse_value(Text::decoded("key", value.span()), value).properties;
+    lines.into_iter().next().map_or_else(|| value.clone(), |line| line.value)
+}
+
+/// The path of the JAAS file that a setting or an option for Java names.
+fn login_file<'e>(
+    program: &Program,
+    environment: &'e Environment<'_>,
+    settings: &'e KafkaSettings,
+) -> Option<&'e str> {
+    let set = settings.iter().find(|s| s.key().ends_with(".jaas.path")).and_then(|s| s.value.known());
+    let is_read = |name: &str| match program.java_options {
+        "" => name.contains("OPT"),
+        read => name == read || name == "JAVA_TOOL_OPTIONS",
+    };
+    let mut options = environment.iter().filter(|v| is_read(v.name.as_str()));
+    set.or_else(|| options.find_map(|v| JaasFile::named_in(v.value.as_ref()?.as_str())))
+}
+
+/// The numbers in the tag. Without a tag, or with `latest`, it is the newest release.
+fn release(image: &str) -> Vec<u32> {
+    let reference = Reference::parse(image);
+    // Its tag begins with the release of the connector.
+    if reference.name.ends_with("-datagen") {
+        return Vec::new();
+    }
+    let numbers = reference.numbers();
+    // Karapace has moved to aiven-open, so the last image under its old name is not the newest.
+    let has_moved = (reference.space, reference.name) == ("aiven", "karapace");
+    let is_newest = matches!(reference.tag, None | Some("latest")) && !has_moved && !image.contains('@');
+    if numbers.is_empty() && is_newest { vec![u32::MAX] } else { numbers }
+}
+
+/// Reads the program's configuration files. Returns true if there may be others.
+fn files(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    program: &Program,
+    settings: &mut KafkaSettings,
+) -> bool {
+    let has_format = |path: &str| program.formats.iter().any(|format| path.ends_with(format));
+    let mut has_others = false;
+    for mount in container.mounts() {
+        let target = mount.target.as_str().trim_end_matches('/');
+        let below = |file: &&str| path::is_below(file, target) && *file != target;
+        let inside: Vec<&str> = program.files.iter().copied().filter(below).collect();
+        let (is_file, is_folder) = (has_format(target), !inside.is_empty());
+        if !is_file && !is_folder {
+            continue;
+        }
+        let source = match &mount.source {
+            MountSource::Bind(_, Some(source)) => source,
+            MountSource::Content(text) if !program_files::is_yaml(target) || text.known().is_some() => {
+                let found = program_files::in_content(target, text);
+                found.into_iter().for_each(|setting| settings.set(setting));
+                continue;
+            }
+            _ => {
+                has_others = true;
+                continue;
+            }
+        };
+        let sources: Vec<String> = match is_file {
+            true => vec![source.clone()],
+            false => {
+                let paths = inside.iter().filter_map(|f| {
+                    Some(path::join(source, f.strip_prefix(target)?.trim_start_matches('/')))
+                });
+                paths.flat_map(|path| matching(reader, path)).collect()
+            }
+        };
+        let read = sources.iter().filter_map(|source| program_files::read(reader, source));
+        let read = read.map(|found| found.into_iter().for_each(|setting| settings.set(setting))).count();
+        has_others |= read == 0;
+    }
+    has_others
+}
+
+/// The first mistake in a YAML file that is mounted where the program looks for it. Some programs fill in placeholders first.
+fn syntax_error(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    program: &Program,
+) -> Option<(Span, String)> {
+    let is_read = |target: &str| {
+        program.files.contains(&target) && (target.ends_with(".yml") || target.ends_with(".yaml"))
+    };
+    let source = container.mounts().find(|mount| is_read(mount.target.as_str()))?.beside()?;
+    let tree = reader.open(source).ok().map(|file| reader.yaml(file))?;
+    let is_template = ["{{", "{%", "${"].iter().any(|sign| tree.source().contains(sign));
+    tree.problems().iter().find_map(|problem| match problem {
+        yaml::Problem::Syntax { message, .. } if !is_template => Some((tree.place(problem), message.clone())),
+        _ => None,
+    })
+}
+
+/// The files that a path stands for: `pipeline/*.conf` may be several.
+fn matching(reader: &Reader<'_>, path: String) -> Vec<String> {
+    let Some((folder, end)) = path.split_once("/*") else { return vec![path] };
+    let mut found = reader.files.listed(&|name| name.ends_with(end));
+    found.retain(|file| path::parent(file) == folder);
+    found
+}
+
+/// Adds the options of a command: `--key=value`, `--key value`, and `--key` for a switch.
+pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
+    let mut words = words.iter().peekable();
+    while let Some(word) = words.next() {
+        let Some(option) = word.as_str().strip_prefix("--").filter(|option| !option.is_empty()) else {
+            continue;
+        };
+        let start = word.as_str().len() - option.len();
+        let whole = word.slice().range(start..word.as_str().len());
+        let (key, value) = match whole.split_once(b'=') {
+            Some((key, value)) => (key, value.to_text()),
+            None => match words.next_if(|next| !next.as_str().starts_with('-')) {
+                Some(next) => (whole, next.clone()),
+                None => (whole, Text::decoded("true", word.span())),
+            },
+        };
+        settings.set(Setting {
+            name: Text::decoded(format!("--{}", key.as_str()), key.span()),
+            mapped: Some(key.as_str().to_lowercase().into()),
+            value,
+            origin: Origin::Override,
+            overrides: Vec::new(),
+        });
+    }
+}

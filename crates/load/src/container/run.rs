@@ -1,0 +1,48 @@
+//! What the command of a container does, as plain data. `program` finds it out.
+
+use crate::shared::commands::Commands;
+use reading::container::Gap;
+use reading::text::Text;
+
+/// The purpose of a container. If it does several things, the last one in this order counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub(super) enum Program {
+    /// Nothing that passes its variables to Kafka: it sleeps, waits for a user's shell, or copies files.
+    #[default]
+    Idle,
+    /// One of Kafka's programs that is not a server: a tool, or Connect.
+    Client,
+    /// Unknown.
+    Unknown,
+    /// The image's own entrypoint, possibly after other commands.
+    Standard,
+    /// A server that the command starts directly.
+    Server,
+}
+
+/// What the command of a container does.
+#[derive(Debug, Default)]
+pub(super) struct Run {
+    pub(super) program: Program,
+    pub(super) script: Commands,
+    /// Nothing that runs before the entrypoint changes what it does.
+    pub(super) is_harmless: bool,
+    /// Its last real command is `kafka-topics`, so it ends afterwards.
+    pub(super) ends_with_tool: bool,
+    /// `NAME=value` words after the entrypoint: they override the environment.
+    pub(super) assigned: Vec<Text>,
+    /// The variables that its commands set or unset, and the files that they edit.
+    pub(super) touched: Vec<Text>,
+    /// A file that the shell reads before the entrypoint, and that may export any variable.
+    pub(super) more_variables: Option<Gap>,
+    /// `--override key=value` after an entrypoint that passes its arguments to the server (Bitnami's `run.sh`,
+    /// Ubuntu's).
+    pub(super) overrides: Vec<(Text, Text)>,
+}
+
+/// Is this a `NAME=value` word?
+pub(super) fn is_assignment(word: &str) -> bool {
+    word.split_once('=').is_some_and(|(name, _)| {
+        !name.is_empty() && name.chars().all(|c| c.is_ascii_uppercase() || c.is_ascii_digit() || c == '_')
+    })
+}

@@ -1,0 +1,66 @@
+//! The tools that a container runs against a broker, with the settings in their files.
+
+use std::sync::Arc;
+
+use super::Read;
+use super::container::Container;
+use super::files::text_at;
+use crate::shared::addresses::is_local;
+use crate::shared::reader::Reader;
+use crate::shared::tool_settings;
+use knowledge::kafka::setting::KafkaSettings;
+use knowledge::script::{self, Call};
+use model::{Runner, ServiceRef, Tool};
+use reading::hash::HashMap;
+
+/// `calls`: those in the command of the container. `read`: what else it is.
+pub(super) fn of(
+    reader: &mut Reader<'_>,
+    container: &Container<'_>,
+    at: ServiceRef,
+    read: &Read,
+    mut calls: Vec<Call>,
+) -> Vec<Tool> {
+    let service = container.service;
+    let mut checks = Vec::new();
+    if let Some(node) = &read.node {
+        // A node that runs other tools mostly looks whether it has started, or what the other nodes do.
+        calls.retain(|call| read.topics.iter().any(|topic| topic.span == call.span));
+        let test = service.health_test.as_ref().filter(|test| {
+            node.entry.is_some() && test.words.iter().any(|word| word.as_str().contains("config"))
+        });
+        checks.extend(
+            test.into_iter()
+                .flat_map(|test| script::parse_health_test(&test.words).calls())
+                .filter(|call| call.file.is_some()),
+        );
+    } else if let Some(test) = service
+        .health_test
+        .as_ref()
+        .filter(|test| test.words.iter().any(|word| word.as_str().contains("kafka")))
+    {
+        // An unknown image may have a broker of its own.
+        let is_for_others = |call: &Call| read.neighbour.is_some() || !is_local(&call.servers);
+        calls.extend(script::parse_health_test(&test.words).calls().into_iter().filter(is_for_others));
+    }
+    let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();
+    let all = calls.into_iter().map(|call| (call, false)).chain(checks.into_iter().map(|call| (call, true)));
+    let tools = all.map(|(mut call, is_check)| {
+        call.goes_on &= !is_check;
+        // kcat also finds a file with settings by itself.
+        call.is_plain &= call.file_option != "-F" || service.mounts.is_empty() && service.build.is_none();
+        let settings = call.file.as_ref().and_then(|file| {
+            let read = |path: &String| {
+                let text = match call.is_written {
+                    true => tool_settings::written(reader, &container.words, &call),
+                    false => text_at(reader, container, path),
+                };
+                tool_settings::read(reader, &text?)
+            };
+            known.entry(file.as_str().to_owned()).or_insert_with_key(read).clone()
+        });
+        let settings = settings.or_else(|| tool_settings::of_options(&call));
+        Tool { runner: Runner::Container(at), name: None, call, settings, asks_own_node: is_check }
+    });
+    tools.collect()
+}

@@ -1,0 +1,482 @@
+//! Which cluster a client, a topic or a format command belongs to: the one with the servers that it names,
+//! otherwise the nearest one.
+
+mod formats;
+mod guesses;
+
+use super::grouping;
+use crate::shared::commands::{self, ScriptFile};
+use formats::{Formats, Target};
+use guesses::Guesses;
+use knowledge::kafka::{address, hosted};
+use model::folders::home;
+use model::{
+    Client, Cluster, ClusterRef, Clusters, Model, Neighbour, Node, NodeRef, ProjectRef, Resolved, Runner,
+    ServiceRef, Table, Through, Topic, cluster_of,
+};
+use reading::hash::HashMap;
+use reading::source::{Files, Sources, path};
+use reading::text::Text;
+
+/// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
+pub(crate) fn assign(
+    model: &mut Model,
+    clusters: &mut Clusters,
+    files: &dyn Files,
+    sources: &Sources,
+    scripts: &[ScriptFile],
+) {
+    let cluster_of = cluster_of(clusters, model);
+    let near = Near::new(model, clusters, &cluster_of);
+    let mut search = Search::new(model, &cluster_of);
+
+    let mut client = |client: &Client| {
+        let values = client.bootstrap.iter().map(|(_, v)| v);
+        if !client.bootstrap.is_empty()
+            && values.clone().all(|servers| hosted::is_only_hosted(servers.as_str()))
+        {
+            return None;
+        }
+        let named = search.named(values, client.service, &client.folder);
+        // With a setting for each cluster, it belongs to the first one.
+        let mut each = client
+            .bootstrap
+            .iter()
+            .filter(|_| client.bootstrap.len() > 1)
+            .map(|(_, value)| std::iter::once(value));
+        named
+            .or_else(|| each.find_map(|value| search.named(value, client.service, &client.folder)))
+            .or_else(|| near.only(&client.folder, client.service))
+            .or_else(|| near.meant(&client.folder, client.service, client.bootstrap.iter().map(|(_, v)| v)))
+    };
+    // Containers of Compose and pods never meet.
+    let is_pod = |at: ServiceRef| model.projects.get(at.project).is_some_and(|p| p.is_manifest);
+    let meets = |cluster: ClusterRef, from: Option<ServiceRef>| {
+        let nodes = clusters.get(cluster).map(|c| c.nodes.as_slice()).unwrap_or_default();
+        from.is_none_or(|from| {
+            let mut nodes = nodes.iter().filter_map(|n| model.node(*n)?.service);
+            nodes.all(|node| is_pod(node) == is_pod(from))
+        })
+    };
+    let mut guesses = Guesses::new(model, sources, files);
+    let mut is_for = |home: ClusterRef,
+                      from: Option<ServiceRef>,
+                      folder: &str,
+                      profile: Option<&str>,
+                      servers: &mut dyn Iterator<Item = &Text>| {
+        let cluster = clusters.get(home).filter(|_| from.is_none());
+        meets(home, from) && !cluster.is_some_and(|c| guesses.is_one(c, folder, profile, servers))
+    };
+    let home = |c: &Client| {
+        let mut servers = c.bootstrap.iter().map(|(_, servers)| servers);
+        client(c).filter(|home| is_for(*home, c.service, &c.folder, c.profile.as_deref(), &mut servers))
+    };
+    let homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
+    // MirrorMaker and user interfaces have a setting for each cluster.
+    let mut visits = Vec::new();
+    for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
+        let Some(home) = home.filter(|_| client.bootstrap.len() > 1) else { continue };
+        for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
+            let named = search.named(std::iter::once(value), client.service, &client.folder);
+            let other = named.filter(|other| *other != home && meets(*other, client.service));
+            visits.extend(other.map(|other| ((i, setting), home, other)));
+        }
+    }
+    let mut neighbour = |neighbour: &Neighbour| {
+        let values = neighbour.links().map(|link| &link.servers.value);
+        let named = search.named(values, neighbour.service, &neighbour.folder);
+        let mut links = neighbour.links().map(|link| &link.servers.value).peekable();
+        let extra_hosts = neighbour.service.and_then(|at| model.service(at)).map(|s| &s.extra_hosts);
+        let is_own_machine = |host: &str| {
+            let is_gateway =
+                |(name, to): &(Text, Text)| name.as_str() == host && to.as_str() == "host-gateway";
+            address::is_docker_host(host) || extra_hosts.is_some_and(|all| all.iter().any(is_gateway))
+        };
+        let is_away = |servers: &Text| {
+            hosted::is_only_hosted(servers.as_str())
+                || neighbour.service.is_some()
+                    && is_elsewhere(model, servers)
+                    && !is_own_machine(address::host_of(servers.as_str()))
+        };
+        if named.is_none() && links.peek().is_some() && links.all(is_away) {
+            return None;
+        }
+        // Its clients have the same name.
+        let client = || model.clients.iter().position(|client| client.name == neighbour.name);
+        named
+            .or_else(|| near.only(&neighbour.folder, neighbour.service))
+            .or_else(|| homes.get(client()?).copied().flatten())
+    };
+    let home = |n: &Neighbour| {
+        let mut servers = n.links().map(|link| &link.servers.value);
+        neighbour(n).filter(|home| is_for(*home, n.service, &n.folder, n.profile.as_deref(), &mut servers))
+    };
+    let neighbours: Vec<Option<ClusterRef>> = model.neighbours.iter().map(home).collect();
+    let mut command = |servers: Option<&Text>, from: Option<ServiceRef>, folder: &str| {
+        let named = search.named(servers.into_iter(), from, folder);
+        let is_elsewhere = servers.is_some_and(|servers| is_elsewhere(model, servers));
+        named
+            .or_else(|| near.only(folder, from).filter(|_| !is_elsewhere))
+            .or_else(|| near.meant(folder, from, servers.into_iter()))
+            .filter(|home| is_for(*home, from, folder, None, &mut servers.into_iter()))
+    };
+    let is_in_docker = |cluster: ClusterRef| {
+        let mut nodes =
+            clusters.get(cluster).into_iter().flat_map(|c| &c.nodes).filter_map(|n| model.node(*n));
+        nodes.all(|node| node.service.is_some() && !model.is_pod(node))
+    };
+    let mut topic = |t: &Topic| {
+        command(t.bootstrap.as_ref(), t.service, &t.folder)
+            .filter(|home| !t.is_remote || !is_in_docker(*home))
+    };
+    let topics: Vec<Option<ClusterRef>> = model.topics.iter().map(&mut topic).collect();
+    let tools: Vec<Option<ClusterRef>> = model
+        .tools
+        .iter()
+        .map(|t| {
+            let folder = match &t.runner {
+                Runner::Container(at) => &model.projects.get(at.project)?.folder,
+                Runner::Script { folder, .. } => folder,
+            };
+            command(Some(&t.call.servers), t.service(), folder)
+        })
+        .collect();
+    let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
+    let mut homeless = Cluster::default();
+    for (client, home) in homes.into_iter().enumerate() {
+        match home.and_then(|c| clusters.get_mut(c)) {
+            Some(cluster) => cluster.clients.push(client),
+            None => homeless.clients.push(client),
+        }
+    }
+    for (setting, home, other) in visits {
+        clusters.get_mut(home).into_iter().for_each(|home| home.elsewhere.push((setting, other)));
+        clusters.get_mut(other).into_iter().for_each(|other| other.guests.push(setting));
+    }
+    hand_out(neighbours, clusters, |cluster| &mut cluster.neighbours);
+    hand_out(topics, clusters, |cluster| &mut cluster.topics);
+    hand_out(tools, clusters, |cluster| &mut cluster.tools);
+    for (target, format) in formats {
+        let id = commands::cluster_id(format);
+        match target {
+            Target::Node(n) => {
+                // A node that mounts the script has the command already.
+                if let Some(node) = model
+                    .nodes
+                    .get_mut(n)
+                    .filter(|node| node.formats.iter().all(|own| own.span != format.span))
+                {
+                    node.cluster_ids.extend(id);
+                    node.formats.push(format.clone());
+                }
+            }
+            Target::Cluster(c) | Target::Some(c) => {
+                let is_told = matches!(target, Target::Cluster(_));
+                if let Some(cluster) = clusters.get_mut(c) {
+                    cluster.ids.extend(id.filter(|_| is_told));
+                    cluster.formats.push(format.clone());
+                }
+            }
+        }
+    }
+    if !homeless.clients.is_empty() {
+        homeless.name = "clients".to_owned();
+        homeless.evidence.push("no node in these files matches the servers of these clients".to_owned());
+        clusters.push(homeless);
+    }
+}
+
+/// Are these all full names that no node here has?
+fn is_elsewhere(model: &Model, servers: &Text) -> bool {
+    let mut hosts = grouping::servers(servers).into_iter().map(|(host, _)| host).peekable();
+    hosts.peek().is_some()
+        && hosts.all(|host| {
+            let full = host.filter(|host| host.contains('.') && !address::is_ip(host));
+            full.is_some_and(|host| model.claimed(&host).is_empty())
+        })
+}
+
+/// Adds the position of each item to the `list` of the cluster that is its home.
+fn hand_out(
+    homes: Vec<Option<ClusterRef>>,
+    clusters: &mut Clusters,
+    list: fn(&mut Cluster) -> &mut Vec<usize>,
+) {
+    for (item, home) in homes.into_iter().enumerate() {
+        if let Some(cluster) = home.and_then(|c| clusters.get_mut(c)) {
+            list(cluster).push(item);
+        }
+    }
+}
+
+/// Do a client's servers lead to one of these brokers: by a name that it claims, or by `localhost` or an IP address that no node has, with
+/// a port that the only broker publishes? A container that a script starts may also look for a broker on itself. Many clusters have a
+/// container called `kafka`, so from another project the port has to fit, too.
+fn means<'t>(
+    model: &Model,
+    brokers: &[&Node],
+    service: Option<ServiceRef>,
+    servers: impl Iterator<Item = &'t Text>,
+) -> bool {
+    let opens = |node: &Node, port: u16| {
+        service.is_none()
+            || node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
+    };
+    let project = service.and_then(|at| model.projects.get(at.project));
+    let is_free = project.is_none_or(|project| project.is_script || project.is_manifest);
+    let mut servers = servers.flat_map(grouping::servers);
+    servers.any(|(host, port)| {
+        let (Some(host), Some(port)) = (host, port) else { return false };
+        let claimed = model.claimed(&host);
+        let is_machine = address::is_loopback(&host) || claimed.is_empty() && address::is_ip(&host);
+        match brokers {
+            [only] if model.is_pod(only) && address::is_loopback(&host) => {
+                service.is_some() && opens(only, port)
+            }
+            [only] if is_machine => is_free && model.is_machine_port(only, port),
+            _ => brokers.iter().any(|n| claimed.binary_search(&n.at).is_ok() && opens(n, port)),
+        }
+    })
+}
+
+/// For each folder, the only cluster with nodes in it; `None` if there are several.
+#[derive(Default)]
+struct Sight<'m> {
+    inside: HashMap<&'m str, Option<ClusterRef>>,
+    below: HashMap<&'m str, Option<ClusterRef>>,
+    /// By the folder that the nodes' files belong to; see [`home`].
+    at_home: HashMap<&'m str, Option<ClusterRef>>,
+}
+
+impl<'m> Sight<'m> {
+    fn add(&mut self, node: &'m Node, cluster: ClusterRef) {
+        let note = |map: &mut HashMap<&'m str, Option<ClusterRef>>, folder: &'m str| {
+            let known = map.entry(folder).or_insert(Some(cluster));
+            *known = known.filter(|c| *c == cluster);
+        };
+        note(&mut self.inside, &node.folder);
+        path::upwards(&node.folder).for_each(|folder| note(&mut self.below, folder));
+        note(&mut self.at_home, home(&node.folder));
+    }
+}
+
+/// Finds the cluster that the servers of a client refer to.
+struct Search<'m, 'p> {
+    model: &'m Model,
+    cluster_of: &'p Table<NodeRef, Option<ClusterRef>>,
+    /// Nodes by address, with a port of the host if the address alone is not enough.
+    addresses: HashMap<(String, Option<u16>), Sight<'m>>,
+    /// Nodes by a port that they open.
+    ports: HashMap<u16, Sight<'m>>,
+    /// The clusters of the nodes behind the ports of a project's host, as far as someone has asked.
+    published: HashMap<(ProjectRef, u16), Option<ClusterRef>>,
+}
+
+impl<'m, 'p> Search<'m, 'p> {
+    fn new(model: &'m Model, cluster_of: &'p Table<NodeRef, Option<ClusterRef>>) -> Search<'m, 'p> {
+        let mut ports: HashMap<u16, Sight<'_>> = HashMap::default();
+        // Only clients in files look for nodes on their own host.
+        let asks = model.clients.iter().any(|c| c.service.is_none())
+            || model.topics.iter().any(|t| t.service.is_none())
+            || model.tools.iter().any(|t| t.service().is_none());
+        for (node, cluster) in model.nodes.iter().zip(cluster_of).filter(|_| asks) {
+            let listeners = node.listeners().map(|(_, l)| l).unwrap_or_default();
+            for (port, cluster) in listeners.iter().filter_map(|l| l.port()).zip(std::iter::repeat(*cluster))
+            {
+                cluster.into_iter().for_each(|c| ports.entry(port).or_default().add(node, c));
+            }
+        }
+        Search { model, cluster_of, addresses: HashMap::default(), ports, published: HashMap::default() }
+    }
+
+    /// The cluster that the nearest matches are in, if it is the same for all of them.
+    fn named<'t>(
+        &mut self,
+        values: impl Iterator<Item = &'t Text>,
+        from: Option<ServiceRef>,
+        folder: &str,
+    ) -> Option<ClusterRef> {
+        // The number of folders to go up, and the cluster.
+        let mut best: Option<(usize, Option<ClusterRef>)> = None;
+        let mut mistaken = None;
+        for (host, port) in values.flat_map(grouping::servers) {
+            let Some(host) = host else { continue };
+            let found = match self.model.resolve_from(from, &host) {
+                Resolved::Node(node) => return self.cluster_of.get(node.at).copied().flatten(),
+                Resolved::Outside(host) => self.outside(host.into_owned(), port, from, folder),
+                Resolved::Own if from.is_none() => {
+                    let sight = port.and_then(|p| self.ports.get(&p));
+                    let inside = sight.and_then(|s| s.inside.get(folder)).map(|c| (0, *c));
+                    inside.or_else(|| Some((1, *sight?.below.get(folder)?)))
+                }
+                // A container that looks for a broker on itself means the one that has this port on the host.
+                Resolved::Own => {
+                    mistaken = mistaken.or_else(|| self.published(from?.project, port?));
+                    None
+                }
+                _ => None,
+            };
+            best = match (best, found) {
+                (Some((up, c)), Some((other, d))) if up == other => Some((up, c.filter(|_| c == d))),
+                (Some(a), Some(b)) => Some(if b.0 < a.0 { b } else { a }),
+                (a, b) => a.or(b),
+            };
+        }
+        best.map_or(mistaken, |(_, c)| c)
+    }
+
+    /// The cluster of the first node of a project that has this port on the host.
+    fn published(&mut self, project: ProjectRef, port: u16) -> Option<ClusterRef> {
+        let (model, cluster_of) = (self.model, self.cluster_of);
+        *self.published.entry((project, port)).or_insert_with(|| {
+            let mut nodes = model.nodes_of(project);
+            cluster_of.get(nodes.find(|node| model.is_machine_port(node, port))?.at).copied().flatten()
+        })
+    }
+
+    fn outside(
+        &mut self,
+        host: String,
+        port: Option<u16>,
+        from: Option<ServiceRef>,
+        folder: &str,
+    ) -> Option<(usize, Option<ClusterRef>)> {
+        let anywhere = host.contains(['.', ':']);
+        // Only the name of a host leads out of the project, and only to a port of that host.
+        let port = match from {
+            Some(_) if !anywhere => Some(port?),
+            _ => None,
+        };
+        let (model, cluster_of) = (self.model, self.cluster_of);
+        let sight = self.addresses.entry((host, port)).or_insert_with_key(|(host, port)| {
+            let mut sight = Sight::default();
+            for n in model.claimed(host) {
+                let cluster = cluster_of.get(*n).copied().flatten();
+                if let Some((node, cluster)) = model.node(*n).zip(cluster)
+                    && !model.is_in_workflow(node)
+                    && port.is_none_or(|p| model.is_machine_port(node, p))
+                {
+                    sight.add(node, cluster);
+                }
+            }
+            sight
+        });
+        if let Some(cluster) = sight.inside.get(folder) {
+            return Some((0, *cluster));
+        }
+        // A common name such as `kafka` only refers to a node if both belong to the same application.
+        let own = home(folder);
+        path::upwards(folder).enumerate().find_map(|(up, f)| {
+            let near = anywhere || path::is_below(f, own);
+            let found = if near { sight.below.get(f) } else { sight.at_home.get(f) };
+            found.map(|c| (up + 1, *c))
+        })
+    }
+}
+
+/// Finds the clusters around a folder.
+struct Near<'m> {
+    model: &'m Model,
+    cluster_of: &'m Table<NodeRef, Option<ClusterRef>>,
+    by_folder: HashMap<&'m str, Around<'m>>,
+    by_project: HashMap<ProjectRef, Vec<ClusterRef>>,
+}
+
+/// The contents of a folder and those below it.
+#[derive(Default)]
+struct Around<'m> {
+    brokers: Vec<&'m Node>,
+    clusters: Vec<ClusterRef>,
+    nodes: Vec<NodeRef>,
+}
+
+impl<'m> Near<'m> {
+    fn new(
+        model: &'m Model,
+        clusters: &Clusters,
+        cluster_of: &'m Table<NodeRef, Option<ClusterRef>>,
+    ) -> Near<'m> {
+        let mut near =
+            Near { model, cluster_of, by_folder: HashMap::default(), by_project: HashMap::default() };
+        // Clusters are added one after the other, so only the last one can already be there.
+        let add = |list: &mut Vec<ClusterRef>, c: ClusterRef| {
+            if list.last() != Some(&c) {
+                list.push(c);
+            }
+        };
+        for (c, cluster) in clusters.entries() {
+            for node in cluster.nodes.iter().filter_map(|n| model.node(*n)) {
+                if let Some(at) = node.service {
+                    add(near.by_project.entry(at.project).or_default(), c);
+                }
+                // The tests of a repository say nothing about the application.
+                for folder in path::upwards(&node.folder).filter(|_| !model.is_in_workflow(node)) {
+                    let around = near.by_folder.entry(folder).or_default();
+                    add(&mut around.clusters, c);
+                    around.nodes.push(node.at);
+                    around.brokers.extend(Some(node).filter(|n| n.is_broker()));
+                }
+            }
+        }
+        near
+    }
+
+    /// The contents of the nearest folder with clusters, going up.
+    fn around(&self, folder: &str) -> Option<&Around<'m>> {
+        path::upwards(folder).find_map(|f| self.by_folder.get(f))
+    }
+
+    /// A client's file or a script in another folder may be for the only cluster of its setup, if its servers lead there.
+    fn meant<'t>(
+        &self,
+        folder: &str,
+        from: Option<ServiceRef>,
+        servers: impl Iterator<Item = &'t Text>,
+    ) -> Option<ClusterRef> {
+        let around = self.around(folder)?;
+        match one(&around.clusters) {
+            Some(only) => means(self.model, &around.brokers, from, servers).then_some(only),
+            None if from.is_none() => self.on_this_machine(&around.nodes, servers),
+            None => None,
+        }
+    }
+
+    /// A program on the host means the only cluster that has its port on `localhost`. Pods have no ports there.
+    fn on_this_machine<'t>(
+        &self,
+        nodes: &[NodeRef],
+        servers: impl Iterator<Item = &'t Text>,
+    ) -> Option<ClusterRef> {
+        // A folder with more has many setups.
+        const FEW: usize = 16;
+        (nodes.len() <= FEW).then_some(())?;
+        let (host, port) = servers.flat_map(grouping::servers).next()?;
+        let port = port.filter(|_| host.is_some_and(|host| address::is_loopback(&host)))?;
+        let may_answer =
+            |node: &&Node| !self.model.is_pod(node) && !matches!(self.model.through(node, port), Through::No);
+        let mut found = nodes.iter().filter_map(|at| self.model.node(*at)).filter(may_answer);
+        let only =
+            found.next().filter(|node| self.model.is_machine_port(node, port) && found.next().is_none())?;
+        self.cluster_of.get(only.at).copied().flatten()
+    }
+
+    /// The only cluster in the client's project, otherwise in its folder. For a client in a file, and for a container that a script
+    /// starts, the whole application counts.
+    fn only(&self, folder: &str, at: Option<ServiceRef>) -> Option<ClusterRef> {
+        if let Some(around) = at.and_then(|at| self.by_project.get(&at.project)) {
+            return one(around);
+        }
+        let project = at.and_then(|at| self.model.projects.get(at.project));
+        let home =
+            if project.is_some_and(|p| !p.is_script && !p.is_manifest) { folder } else { home(folder) };
+        let mut up = path::upwards(folder).take_while(|f| f.len() >= home.len());
+        one(&up.find_map(|f| self.by_folder.get(f))?.clusters)
+    }
+}
+
+fn one(clusters: &[ClusterRef]) -> Option<ClusterRef> {
+    match clusters {
+        [only] => Some(*only),
+        _ => None,
+    }
+}

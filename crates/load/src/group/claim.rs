@@ -1,0 +1,352 @@
+//! What a node says about its quorum, and how others find it.
+//!
+//! A voter list refers to its nodes by id, by address or by a port on the same host. Each of these is a
+//! [`Token`]: an entry accepts some tokens, a node gives some, and if they have one in common, the entry
+//! matches the node. Nodes are therefore matched by lookups instead of comparing each with each.
+
+use std::borrow::Cow;
+
+use knowledge::kafka::listener::Listener;
+use knowledge::kafka::{address, voter};
+use model::{Model, Node, NodeRef, ProjectRef, Resolved, Stack, Table, copies};
+use reading::hash::HashMap;
+
+/// Something by which an entry finds a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Token {
+    /// The id of a controller.
+    Id(i32),
+    /// An outside address, by its number.
+    Address(u32),
+    /// This node.
+    Node(NodeRef),
+    /// A port of a host, by its number, and the id of the node that opens it.
+    Local(u32, Port, Id),
+}
+
+/// The port of a node that uses the ports of its host.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Port {
+    /// This port.
+    Of(u16),
+    /// It is unknown.
+    Unknown,
+    /// Every node gives this, for entries without a port.
+    Every,
+}
+
+/// The id of such a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(crate) enum Id {
+    /// This id.
+    Of(i32),
+    /// It is unknown.
+    Unknown,
+    /// Every node gives this, for entries without an id.
+    Every,
+}
+
+impl Token {
+    /// Does it show that nodes belong together? An id or an unknown port matches nodes anywhere.
+    pub(crate) fn joins(self) -> bool {
+        matches!(self, Token::Address(_) | Token::Node(_) | Token::Local(_, Port::Of(_), _))
+    }
+}
+
+/// The contents of an entry, independent of its node.
+pub(crate) type Words = (Option<i32>, Option<u16>, Option<u32>);
+
+/// One voter or bootstrap server, from the point of view of one node.
+#[derive(Debug)]
+pub(crate) struct Entry {
+    pub(crate) words: Words,
+    /// It refers to the node itself.
+    pub(crate) own: bool,
+    /// It refers to any node that gives one of these.
+    pub(crate) accepts: Vec<Token>,
+    /// The number of its address, if that is outside and its port is known.
+    pub(crate) outside: Option<u32>,
+}
+
+impl Entry {
+    /// The tokens that show that the nodes with them belong together with this one.
+    pub(crate) fn joining(&self) -> impl Iterator<Item = Token> {
+        self.accepts.iter().copied().filter(|t| t.joins())
+    }
+}
+
+/// What one node says about its quorum.
+#[derive(Debug, Default)]
+pub(crate) struct Claim {
+    /// The entries of the voter list or the bootstrap servers.
+    pub(crate) entries: Vec<Entry>,
+    /// The numbers of what nodes of the same cluster share: outside addresses, whole lists.
+    pub(crate) keys: Vec<u32>,
+    /// Weaker evidence, for nodes that do not form a complete cluster anywhere.
+    pub(crate) weak: Vec<u32>,
+    /// True if part of the list is unknown.
+    pub(crate) incomplete: bool,
+    /// How others find it.
+    pub(crate) gives: Vec<Token>,
+    /// The numbers of the hosts that it claims.
+    pub(crate) hosts: Vec<u32>,
+}
+
+/// Something that several nodes may have in common.
+#[derive(Debug, PartialEq, Eq, Hash)]
+enum Common<'m> {
+    /// A host that they claim.
+    Host(Cow<'m, str>),
+    /// An outside address that they refer to.
+    Address(Cow<'m, str>, Option<u16>),
+    /// `zookeeper.connect`, with the place in which its names count.
+    ZooKeeper(String),
+    /// A voter list, sorted, with the project in which its names count.
+    List(Option<ProjectRef>, Vec<Cow<'m, str>>),
+    /// The same with unknown parts.
+    OpenList(ProjectRef, Vec<Cow<'m, str>>),
+    /// The ids of the voters, sorted.
+    Ids(Vec<i32>),
+    /// These ids, by their number, in one project.
+    IdsIn(u32, ProjectRef),
+    /// These ids in folders that only differ in one name.
+    IdsNear(u32, String),
+    /// The host whose ports they use.
+    Machine(&'m Stack),
+}
+
+/// Assigns a number to each of them.
+#[derive(Debug, Default)]
+struct Numbers<'m>(HashMap<Common<'m>, u32>);
+
+impl<'m> Numbers<'m> {
+    fn of(&mut self, common: Common<'m>) -> u32 {
+        let next = u32::try_from(self.0.len()).unwrap_or(u32::MAX);
+        *self.0.entry(common).or_insert(next)
+    }
+}
+
+/// The claims of all nodes.
+pub(crate) fn claims(model: &Model) -> Table<NodeRef, Claim> {
+    let mut reader = Reader { model, numbers: Numbers::default(), asked: HashMap::default() };
+    reader.numbers.0.reserve(4 * model.nodes.len());
+    let mut claims: Table<_, _> = model.nodes.iter().map(|node| reader.claim(node)).collect();
+    for (broker, node) in super::migrations::left_out(model) {
+        let key = reader.numbers.of(Common::ZooKeeper(format!("of node {node}")));
+        for at in [broker, node] {
+            claims.get_mut(at).into_iter().for_each(|claim| claim.keys.push(key));
+        }
+    }
+    for (host, ports) in &reader.asked {
+        reader.answer(host, ports, &mut claims);
+    }
+    claims
+}
+
+struct Reader<'m> {
+    model: &'m Model,
+    numbers: Numbers<'m>,
+    /// Outside hosts that nodes refer to: the number of the address for each port.
+    asked: HashMap<Cow<'m, str>, HashMap<Option<u16>, u32>>,
+}
+
+impl<'m> Reader<'m> {
+    fn claim(&mut self, node: &'m Node) -> Claim {
+        let hosts = hosts(node).map(|h| self.numbers.of(Common::Host(h))).collect();
+        let mut claim = Claim { hosts, ..Claim::default() };
+        let in_quorum = may_join_quorum(node);
+        if let Some(setting) = node.settings.get("zookeeper.connect")
+            && let Some(text) = setting.value.known().map(str::trim).filter(|t| !t.is_empty())
+            && (!in_quorum || migrates(node))
+        {
+            // A name without dots is only valid in its project or on its host; elsewhere it is a different one.
+            let scope = match node.service {
+                _ if text.contains('.') => String::new(),
+                Some(at) => format!("in {} ", at.project),
+                None => format!("below {} ", node.folder),
+            };
+            claim.keys.push(self.numbers.of(Common::ZooKeeper(scope + &text.to_lowercase())));
+        }
+        claim.gives.push(Token::Node(node.at));
+        if !in_quorum {
+            return claim;
+        }
+        if node.roles().is_none_or(|r| r.controller) {
+            claim.gives.extend(node.id().map(Token::Id));
+        }
+        if let Some(machine) = self.machine(node) {
+            let ids = [node.id().map_or(Id::Unknown, Id::Of), Id::Every];
+            let ports = opened(node).into_iter().chain([Port::Every]);
+            claim.gives.extend(ports.flat_map(|p| ids.map(|id| Token::Local(machine, p, id))));
+        }
+        if let Some((setting, voters)) = node.voters() {
+            claim.incomplete |= voters.incomplete;
+            let (mut spelled, mut ids) = (Vec::new(), Vec::new());
+            for v in voters.iter() {
+                claim.entries.push(self.entry(node, v.id, v.host(), v.port()));
+                spelled.push(address::lower(v.entry.as_str()));
+                ids.extend(v.id);
+            }
+            spelled.sort();
+            ids.sort();
+            let outside = claim.entries.iter().all(|e| e.outside.is_some());
+            // A list with a single loopback voter is in every example, and names in one project mean nothing in
+            // another.
+            if !setting.value.slice().has_hole() {
+                if outside || spelled.len() > 1 {
+                    let project = node.service.filter(|_| !outside).map(|at| at.project);
+                    claim.keys.push(self.numbers.of(Common::List(project, spelled)));
+                }
+            } else if let Some(at) = node.service {
+                claim.keys.push(self.numbers.of(Common::OpenList(at.project, spelled)));
+            }
+            // Every example has the voters 1, 2 and 3, so this only counts for neighbours.
+            if ids.len() > 1 {
+                let ids = self.numbers.of(Common::Ids(ids));
+                let unit = node.service.map(|at| Common::IdsIn(ids, at.project));
+                let near = copies::patterns(&node.name).map(|p| Common::IdsNear(ids, p));
+                claim.weak.extend(unit.into_iter().chain(near).map(|key| self.numbers.of(key)));
+            }
+        } else if let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {
+            claim.incomplete |= setting.value.slice().has_hole();
+            for server in voter::bootstrap_servers(setting.value.slice()) {
+                if let Some(a) = server.address {
+                    claim.entries.push(self.entry(node, None, a.host.known(), a.port()));
+                }
+            }
+        }
+        claim.keys.extend(claim.entries.iter().filter_map(|e| e.outside));
+        claim
+    }
+
+    /// The number of the host whose ports the node uses, if other nodes may use them too.
+    fn machine(&mut self, node: &'m Node) -> Option<u32> {
+        let is_on_host = matches!(node.stack, Stack::SomeHost | Stack::HostOfProject(_) | Stack::Host(_));
+        is_on_host.then(|| self.numbers.of(Common::Machine(&node.stack)))
+    }
+
+    fn entry(&mut self, node: &'m Node, id: Option<i32>, host: Option<&'m str>, port: Option<u16>) -> Entry {
+        let mut entry = Entry { words: (id, port, None), own: false, accepts: Vec::new(), outside: None };
+        entry.accepts.extend(id.map(Token::Id));
+        let Some(host) = host else { return entry };
+        // A connection to 0.0.0.0 stays in the container.
+        let host = if host == "0.0.0.0" && node.stack == Stack::Container { "localhost" } else { host };
+        match self.model.resolve(node, host) {
+            Resolved::Own => {
+                // Its own name or loopback: the node itself, if it opens that port for the quorum.
+                entry.own = may_be(node, id) && listens(node, port);
+                let loopback = address::is_loopback(host);
+                entry.own &= loopback || node.roles().is_none_or(|r| r.controller);
+                if let Some(machine) = self.machine(node).filter(|_| loopback) {
+                    let ports = port.map_or([Port::Every; 2], |p| [Port::Of(p), Port::Unknown]);
+                    let ids = id.map_or([Id::Every; 2], |id| [Id::Of(id), Id::Unknown]);
+                    let all = ports.iter().flat_map(|p| ids.map(|id| Token::Local(machine, *p, id)));
+                    entry.accepts.extend(all);
+                }
+            }
+            Resolved::Node(other) => entry.accepts.push(Token::Node(other.at)),
+            Resolved::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
+            Resolved::Outside(host) => {
+                let is_claimed = !self.model.claimed(&host).is_empty();
+                let apart = node.service.filter(|_| !is_claimed);
+                let apart = apart.and_then(|at| self.model.out_of_reach(at, &host));
+                entry.accepts.extend(apart.map(|node| Token::Node(node.at)));
+                let ports = self.asked.entry(host.clone()).or_default();
+                let address =
+                    *ports.entry(port).or_insert_with(|| self.numbers.of(Common::Address(host, port)));
+                entry.accepts.push(Token::Address(address));
+                entry.outside = port.map(|_| address);
+                entry.words.2 = entry.outside;
+            }
+            Resolved::OtherService | Resolved::Unknown => {}
+        }
+        entry
+    }
+
+    /// Records by which of the requested addresses nodes that claim `host` are found.
+    fn answer(&self, host: &str, asked: &HashMap<Option<u16>, u32>, claims: &mut Table<NodeRef, Claim>) {
+        let claimed = self.model.claimed(host).iter().filter_map(|n| self.model.node(*n));
+        let claimed: Vec<&Node> = claimed.filter(|node| may_join_quorum(node)).collect();
+        for node in &claimed {
+            let Some(claim) = claims.get_mut(node.at) else { continue };
+            let opened = opened(node);
+            // If only one node claims the host, it matches even if its port is wrong; otherwise the port
+            // decides.
+            if claimed.len() == 1 || opened.contains(&Port::Unknown) {
+                claim.gives.extend(asked.values().copied().map(Token::Address));
+                continue;
+            }
+            let mut found: Vec<u32> = asked.get(&None).copied().into_iter().collect();
+            let mut add = |port: u16| found.extend(asked.get(&Some(port)));
+            for port in opened {
+                if let Port::Of(port) = port {
+                    add(port);
+                }
+            }
+            let service = node.service.and_then(|at| self.model.service(at));
+            for range in service.into_iter().flat_map(|s| &s.ports).filter_map(|p| p.published) {
+                if range.count() <= asked.len() {
+                    (range.start..=range.end).for_each(&mut add);
+                } else {
+                    asked.keys().flatten().copied().filter(|p| range.covers(*p)).for_each(&mut add);
+                }
+            }
+            found.sort();
+            found.dedup();
+            claim.gives.extend(found.into_iter().map(Token::Address));
+        }
+    }
+}
+
+/// The ports that a node opens, or may open, for its quorum.
+fn opened(node: &Node) -> Vec<Port> {
+    let Some(listeners) = quorum_listeners(node) else { return vec![Port::Unknown] };
+    listeners.iter().map(|l| l.port().map_or(Port::Unknown, Port::Of)).collect()
+}
+
+/// The hosts that the node claims, in lower case.
+fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
+    let all = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, l)| l.iter());
+    let known = all.filter_map(|l| l.host().map(address::lower));
+    known.filter(|h| !address::is_wildcard(h) && !address::is_loopback(h))
+}
+
+/// Does `node` open `port` for the quorum (or for anything, if its controller listeners are unknown)?
+fn listens(node: &Node, port: Option<u16>) -> bool {
+    let Some(port) = port else { return true };
+    let has = |all: Vec<Listener<'_>>| all.iter().any(|l| l.port().is_none_or(|p| p == port));
+    quorum_listeners(node).is_none_or(has)
+}
+
+/// Can the node be part of a quorum? A ZooKeeper-mode broker cannot, unless it is migrating.
+fn may_join_quorum(node: &Node) -> bool {
+    let is_set = |key: &str| node.settings.get(key).is_some_and(|s| !s.value.as_str().trim().is_empty());
+    is_set("process.roles") || !is_set("zookeeper.connect") || migrates(node)
+}
+
+/// Is the node migrating from ZooKeeper to KRaft?
+pub(crate) fn migrates(node: &Node) -> bool {
+    let flag = node.settings.get("zookeeper.metadata.migration.enable");
+    flag.is_some_and(|s| s.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true")))
+}
+
+/// Does the voter list name several hosts, so that a copy of the files is for another one of them?
+pub(crate) fn names_hosts(node: &Node) -> bool {
+    let Some((_, voters)) = node.voters() else { return false };
+    let mut hosts = voters.iter().filter_map(|v| v.host()).filter(|h| !address::is_loopback(h));
+    let first = hosts.next();
+    hosts.any(|h| Some(h) != first)
+}
+
+/// Can the node be the voter with that id?
+fn may_be(node: &Node, id: Option<i32>) -> bool {
+    id.is_none() || node.id().is_none() || node.id() == id
+}
+
+/// The listeners that the quorum may use: all, if no setting names them. `None` if they are unknown.
+fn quorum_listeners(node: &Node) -> Option<Vec<Listener<'_>>> {
+    if node.controller_names().is_some() {
+        return node.controller_listeners();
+    }
+    node.listeners().filter(|(_, l)| !l.incomplete).map(|(_, l)| l.iter().collect())
+}

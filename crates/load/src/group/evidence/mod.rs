@@ -1,0 +1,164 @@
+//! Which Kafka release a node runs: the evidence in the files, strongest first, with its place.
+//!
+//! `--kafka-version`, the image's tag, a Dockerfile and paths name the release directly. Only if all of these
+//! are missing, keys and values that not every release knows decide, and then the other nodes of the cluster. A
+//! key that contradicts a direct statement is a finding (KL502, KL504), not evidence.
+
+mod scripts;
+mod settings;
+mod tools;
+mod unpacked;
+
+use crate::shared::reader::Reader;
+use knowledge::image::Family;
+use knowledge::kafka::mention::{self, Mention};
+use knowledge::kafka::version::{Named, VersionSet, with_kraft};
+use model::{Clusters, Evidence, Model, Node, NodeRef, Table, Witness};
+use reading::compose::Service;
+use reading::source::{Candidate, FileId, Span};
+use reading::text::Text;
+use scripts::Scripts;
+use unpacked::Unpacked;
+
+/// Determines the Kafka release of each node.
+pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+    tools::weigh(reader, model);
+    let scripts = Scripts::read(&reader.sources, model, candidates);
+    let unpacked = Unpacked::find(reader.files);
+    let projects = &model.projects;
+    for node in &mut model.nodes {
+        let service = node.service.and_then(|at| projects.get(at.project)?.services.get(at.service));
+        // These are custom version numbers: KRaft was added in 2.8, which no one runs.
+        if node.image.early && node.image.family == Family::Unknown && is_kraft(node) {
+            (node.versions, node.image.early, node.image.tagged) = (VersionSet::all(), false, false);
+        }
+        let nearby = || unpacked.around(&node.folder).or_else(|| of_scripts(node, &scripts));
+        if let Some(evidence) = outright(reader, node, service).or_else(|| service.is_none().then(nearby)?) {
+            node.conclude(evidence);
+            if node.is_early() && is_kraft(node) {
+                // The settings are not for this image (KL605), so they are checked against the releases that
+                // they are for.
+                node.versions = with_kraft();
+            } else if node.service.is_none() && node.evidence.iter().all(|e| e.witness == Witness::Path) {
+                settings::choose(node);
+            }
+            continue;
+        }
+        if let Some(image) = reference(node, service).filter(|_| node.versions != VersionSet::all()) {
+            node.conclude(of_image(Witness::Image, image, Named::of(node.versions)));
+        }
+        settings::narrow(node);
+    }
+}
+
+/// The first piece of evidence that names a node's Kafka release directly.
+fn outright(reader: &Reader<'_>, node: &Node, service: Option<&Service>) -> Option<Evidence> {
+    if let Some(versions) = reader.kafka_version {
+        let (words, named) = ("--kafka-version".to_owned(), Named::of(versions));
+        return Some(Evidence { witness: Witness::Option, words, span: None, named });
+    }
+    if let Some(image) = reference(node, service).filter(|_| node.image.tagged) {
+        let witness = if node.built.is_some() { Witness::Dockerfile } else { Witness::Tag };
+        let named = Named { versions: node.versions, early: node.image.early };
+        return Some(of_image(witness, image, named));
+    }
+    let built = node.built.iter().flat_map(|b| &b.releases);
+    let words = service.iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten().flat_map(|w| &w.words);
+    let targets = service.iter().flat_map(|s| &s.mounts).map(|m| &m.target);
+    let programs = node.starts.iter().map(|start| &start.program);
+    built
+        .map(|text| (Witness::Dockerfile, text))
+        .chain(words.chain(targets).chain(programs).map(|text| (Witness::Path, text)))
+        .find_map(|(witness, text)| of_text(witness, text))
+        .or_else(|| node.files.iter().find_map(|file| of_path(reader.sources.name(*file), *file)))
+}
+
+/// The release that the scripts near a node name.
+fn of_scripts(node: &Node, scripts: &Scripts) -> Option<Evidence> {
+    // A migration from ZooKeeper comes before the upgrade to Kafka 4 that another script may do.
+    let migrates = node.settings.get("zookeeper.metadata.migration.enable").is_some();
+    let is_later = |found: &Evidence| {
+        migrates
+            && found.named.versions.within(VersionSet::since((4, 0, 0)))
+            && found.span.is_none_or(|span| span.file != node.anchor.file)
+    };
+    scripts.near(&node.folder).filter(|found| !is_later(found))
+}
+
+/// The image that a container runs or that its own image is based on.
+fn reference<'t>(node: &'t Node, service: Option<&'t Service>) -> Option<&'t Text> {
+    node.built.as_ref().map(|b| &b.base).or_else(|| service?.image.as_ref())
+}
+
+fn is_kraft(node: &Node) -> bool {
+    node.roles().is_some_and(|roles| roles.broker || roles.controller)
+}
+
+/// `kafka_2.13-4.1.0/config/server.properties`.
+fn of_path(name: &str, file: FileId) -> Option<Evidence> {
+    let Mention { range, named } = mention::releases(name).pop()?;
+    let words = name.get(range).unwrap_or("").to_owned();
+    Some(Evidence { witness: Witness::Path, words, span: Some(Span { file, start: 0, end: 0 }), named })
+}
+
+/// Adds evidence from the commands that format a cluster's nodes, and from its other nodes: all nodes run the
+/// same release, or two releases during an upgrade.
+pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
+    for cluster in clusters {
+        for n in &cluster.nodes {
+            let Some(node) = nodes.get_mut(*n).filter(|n| !n.is_release_told()) else { continue };
+            // Only KRaft mode needs formatting, so the old key is a leftover.
+            if node.is_early() && !(node.formats.is_empty() && cluster.formats.is_empty()) {
+                (node.versions, node.evidence) = (VersionSet::all(), Vec::new());
+            }
+            let found: Vec<Evidence> = node
+                .formats
+                .iter()
+                .chain(&cluster.formats)
+                .filter_map(|f| settings::of_format(f, node.versions))
+                .collect();
+            for evidence in found {
+                let left = node.versions.and(evidence.named.versions);
+                if !left.is_empty() && left != node.versions {
+                    node.conclude(Evidence { named: Named::of(left), ..evidence });
+                }
+            }
+        }
+        let told: Vec<&Node> =
+            cluster.nodes.iter().filter_map(|n| nodes.get(*n)).filter(|n| n.is_release_told()).collect();
+        let all = |nodes: &[&Node]| nodes.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions));
+        let common = if told.is_empty() {
+            let members = cluster.nodes.iter().filter_map(|n| nodes.get(*n));
+            let narrowest = members.min_by_key(|n| n.versions.iter().count());
+            narrowest.map(|n| (n.versions, n))
+        } else {
+            told.first().map(|first| (all(&told), *first))
+        };
+        let Some((versions, from)) = common else { continue };
+        let evidence = Evidence {
+            witness: Witness::Cluster,
+            words: from.name.clone(),
+            span: from.evidence.last().and_then(|e| e.span),
+            named: Named { versions, early: from.is_early() },
+        };
+        for n in &cluster.nodes {
+            let Some(node) = nodes.get_mut(*n).filter(|n| !n.is_release_told()) else { continue };
+            let left = node.versions.and(versions);
+            if left.is_empty() || left == node.versions {
+                continue;
+            }
+            node.conclude(Evidence { named: Named { versions: left, ..evidence.named }, ..evidence.clone() });
+        }
+    }
+}
+
+fn of_image(witness: Witness, image: &Text, named: Named) -> Evidence {
+    Evidence { witness, words: image.as_str().to_owned(), span: Some(image.span()), named }
+}
+
+/// The first release named in a text.
+fn of_text(witness: Witness, text: &Text) -> Option<Evidence> {
+    let Mention { range, named } = mention::releases(text.as_str()).into_iter().next()?;
+    let words = text.slice().range(range);
+    Some(Evidence { witness, words: words.as_str().to_owned(), span: Some(words.span()), named })
+}

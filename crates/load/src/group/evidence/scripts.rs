@@ -1,0 +1,60 @@
+//! The releases named in scripts and systemd units, for nodes with files near them.
+
+use knowledge::kafka::mention;
+use model::{Evidence, Model, Witness};
+use reading::hash::HashMap;
+use reading::source::{Candidate, FileId, Role, Sources, Span, path};
+
+/// The releases named in scripts, by folder: the script's own, the one above it, and the next one.
+#[derive(Debug, Default)]
+pub(super) struct Scripts(HashMap<String, [Option<Evidence>; 3]>);
+
+impl Scripts {
+    pub(super) fn read(sources: &Sources, model: &Model, candidates: &[(Candidate, FileId)]) -> Scripts {
+        let mut scripts = Scripts::default();
+        for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
+            let Ok(text) = std::str::from_utf8(sources.file(*file).bytes()) else { continue };
+            let mut at = 0;
+            for line in text.split_inclusive('\n') {
+                let start = at;
+                at += line.len();
+                if line.trim_start().starts_with('#') {
+                    continue;
+                }
+                for mention in mention::releases(line) {
+                    let words = line.get(mention.range.clone()).unwrap_or("").to_owned();
+                    let span = Span::new(*file, start + mention.range.start..start + mention.range.end);
+                    let named = mention.named;
+                    let evidence = Evidence { witness: Witness::Path, words, span: Some(span), named };
+                    scripts.add(path::parent(&candidate.path), model.setup(&candidate.path), &evidence);
+                }
+            }
+        }
+        scripts
+    }
+
+    fn add(&mut self, folder: &str, setup: &str, evidence: &Evidence) {
+        for (depth, folder) in
+            path::upwards(folder).take_while(|above| above.len() >= setup.len()).enumerate().take(3)
+        {
+            let at = self.0.entry(folder.to_owned()).or_default();
+            match at.get_mut(depth) {
+                // If there are several, the node may run any of them; one before 3.0 is where an upgrade
+                // started.
+                Some(Some(known)) if known.named.early == evidence.named.early => {
+                    known.named.versions = known.named.versions.or(evidence.named.versions);
+                }
+                Some(Some(known)) if evidence.named.early => {}
+                Some(slot) => *slot = Some(evidence.clone()),
+                None => {}
+            }
+        }
+    }
+
+    /// The releases named in the scripts nearest to `folder`: in it, above it, or in folders next to it.
+    pub(super) fn near(&self, folder: &str) -> Option<Evidence> {
+        path::upwards(folder).enumerate().find_map(|(up, folder)| {
+            self.0.get(folder)?.iter().take(3_usize.saturating_sub(up).max(1)).flatten().next().cloned()
+        })
+    }
+}

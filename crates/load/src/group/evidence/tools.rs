@@ -1,0 +1,28 @@
+//! The release of a client's file that a tool reads in a container: that of the container's image.
+
+use crate::shared::reader::Reader;
+use knowledge::image;
+use knowledge::kafka::version::VersionSet;
+use model::Model;
+use reading::hash::HashMap;
+use reading::source::FileId;
+
+pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
+    let mut releases: HashMap<FileId, VersionSet> = HashMap::default();
+    for tool in &model.tools {
+        let Some(first) = tool.settings.iter().flat_map(|settings| settings.iter()).next() else { continue };
+        let service =
+            tool.service().and_then(|at| model.service(at)).filter(|service| service.build.is_none());
+        let image =
+            service.and_then(|service| Some(image::recognise(service.image.as_ref()?, reader.images)));
+        let known = image.filter(|image| image.family.is_kafka() && image.tagged && !image.early);
+        let all = releases.entry(first.name.file()).or_insert(VersionSet::NONE);
+        *all = all.or(known.map_or_else(VersionSet::all, |image| image.versions));
+    }
+    for client in model.clients.iter_mut().filter(|client| client.kind.scope().is_some()) {
+        let known = releases.get(&client.anchor.file).filter(|known| !known.is_empty());
+        if let Some(known) = known.filter(|_| client.versions == VersionSet::all()) {
+            client.versions = *known;
+        }
+    }
+}

@@ -1,0 +1,30 @@
+//! The release of a Kafka that is unpacked among the files, by the name of its jar: `libs/kafka_2.13-3.8.1.jar`.
+
+use knowledge::kafka::mention;
+use model::{Evidence, Witness};
+use reading::hash::HashMap;
+use reading::source::{Files, path};
+
+/// The releases, by the folder that has `libs` and `config`.
+#[derive(Debug)]
+pub(super) struct Unpacked(HashMap<String, Evidence>);
+
+impl Unpacked {
+    pub(super) fn find(files: &dyn Files) -> Unpacked {
+        let jars = files.listed(&|name| name.starts_with("kafka_2.") && name.ends_with(".jar"));
+        let found =
+            jars.iter().filter(|jar| path::file_name(path::parent(jar)) == "libs").filter_map(|jar| {
+                let name = path::file_name(jar);
+                let named = mention::releases(name).pop()?.named;
+                let evidence = Evidence { witness: Witness::Path, words: name.to_owned(), span: None, named };
+                Some((path::parent(path::parent(jar)).to_owned(), evidence))
+            });
+        Unpacked(found.collect())
+    }
+
+    /// The release that has `folder` in its `config`.
+    pub(super) fn around(&self, folder: &str) -> Option<Evidence> {
+        let config = path::upwards(folder).find(|above| path::file_name(above) == "config")?;
+        self.0.get(path::parent(config)).cloned()
+    }
+}

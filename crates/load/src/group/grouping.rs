@@ -1,0 +1,462 @@
+//! Which nodes form a cluster.
+//!
+//! A cluster is complete at the smallest scope (project or file, folder, parent folder …) in which each voter
+//! or bootstrap server has a node. Nodes that do not form a complete cluster anywhere join those with which
+//! they share an entry, or else those beside them (`strays`).
+//! Complete clusters are never merged: ten examples in one folder are ten clusters.
+
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::claim::{self, Claim, Entry, Token};
+use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
+use super::scopes::{Scope, Scopes};
+use super::strays;
+use crate::options::Options;
+use knowledge::kafka::{address, list};
+use model::copies::names_host;
+use model::{Cluster, Clusters, Model, Node, NodeRef, Table};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{Sources, path};
+
+/// Groups the nodes of `model` into clusters. [`crate::stages`] then adds the clients and topics.
+pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, root_name: &str) -> Clusters {
+    let mut clusters = Vec::new();
+    let mut free: Vec<NodeRef> = model.nodes.refs().collect();
+    if options.one_cluster && !free.is_empty() {
+        clusters.push(cluster(
+            std::mem::take(&mut free),
+            "all nodes are one cluster: --one-cluster".into(),
+            true,
+        ));
+    }
+    for wanted in options.clusters {
+        let inside = |n: &NodeRef| {
+            let files = model.nodes.get(*n).map_or(&[][..], |n| &n.files);
+            files.iter().any(|f| wanted.paths.iter().any(|p| path::is_below(sources.name(*f), p)))
+        };
+        let (nodes, rest): (Vec<_>, Vec<_>) = free.iter().copied().partition(inside);
+        free = rest;
+        if !nodes.is_empty() {
+            let mut declared = cluster(nodes, "declared in kraftlint.toml".into(), true);
+            declared.name = wanted.name.clone().unwrap_or_default();
+            clusters.push(declared);
+        }
+    }
+    let claims = claim::claims(model);
+    let mut grouper = Grouper::new(&model.nodes, &claims);
+    let samples = samples(&model.nodes, &free);
+    let (apart, own): (Vec<NodeRef>, Vec<NodeRef>) = free.iter().copied().partition(|n| samples.contains(n));
+    for stage in stages(&model.nodes, own).chain([apart]) {
+        grouper.run(&stage);
+        let mut found = grouper.finish(&stage);
+        strays::bring_home(&mut found, model, sources);
+        clusters.extend(found);
+    }
+    for cluster in &mut clusters {
+        let mut members = BTreeSet::new();
+        members.extend(&cluster.nodes);
+        cluster.complete = grouper.closes(&members);
+        if cluster.name.is_empty() {
+            cluster.name = name(model, &cluster.nodes, root_name);
+        }
+    }
+    clusters.sort_by_key(|c| c.nodes.first().copied());
+    let mut seen: HashMap<String, usize> = HashMap::default();
+    for cluster in &mut clusters {
+        let count = seen.entry(cluster.name.clone()).or_insert(0);
+        *count += 1;
+        if *count > 1 {
+            cluster.name = format!("{}#{count}", cluster.name);
+        }
+    }
+    clusters.into()
+}
+
+/// Kafka's own sample files next to edited copies, such as `server-1.properties` and `server-2.properties`: if
+/// one of the copies has the same id, the sample does not count as a node.
+fn samples(nodes: &Table<NodeRef, Node>, free: &[NodeRef]) -> HashSet<NodeRef> {
+    const STOCK: [&str; 4] = ["server", "broker", "controller", "reconfig-server"];
+    let files = || free.iter().filter_map(|n| nodes.get(*n).filter(|n| n.service.is_none()));
+    let mut made: HashMap<&str, Vec<Option<i32>>> = HashMap::default();
+    for node in files().filter(|n| names_host(path::file_name(&n.name))) {
+        made.entry(&node.folder).or_default().push(node.id());
+    }
+    made.retain(|_, ids| ids.len() > 1);
+    let is_sample = |node: &&Node| {
+        let ids = made.get(node.folder.as_str());
+        STOCK.contains(&path::file_name(&node.name))
+            && (path::file_name(&node.name) != "controller" || node.is_controller())
+            && node.id().is_some()
+            && ids.is_some_and(|ids| ids.contains(&node.id()))
+    };
+    files().filter(is_sample).map(|node| node.at).collect()
+}
+
+/// The nodes of each step of a migration, if several hosts have a folder for it: `host1/step-2` and `host2/step-2`. All other nodes come first.
+fn stages(nodes: &Table<NodeRef, Node>, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef>> {
+    let is_stage = |name: &str| {
+        let mut rests = ["step", "phase", "stage"].into_iter().filter_map(|word| name.strip_prefix(word));
+        rests.any(|rest| rest.trim_start_matches(['-', '_']).starts_with(|c: char| c.is_ascii_digit()))
+    };
+    let folder = |n: NodeRef| path::upwards(&nodes.get(n)?.folder).find(|f| is_stage(path::file_name(f)));
+    let mut copies: HashMap<&str, HashSet<&str>> = HashMap::default();
+    for folder in free.iter().filter_map(|n| folder(*n)) {
+        copies.entry(path::file_name(folder)).or_default().insert(folder);
+    }
+    let mut stages: BTreeMap<Option<&str>, Vec<NodeRef>> = BTreeMap::new();
+    for n in free {
+        let stage =
+            folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
+        stages.entry(stage).or_default().push(n);
+    }
+    stages.into_values()
+}
+
+fn cluster(nodes: Vec<NodeRef>, why: String, declared: bool) -> Cluster {
+    Cluster { nodes, evidence: vec![why], declared, ..Cluster::default() }
+}
+
+/// A name that the user recognises: that of the project or file for a single host, otherwise that of the folder
+/// that contains all nodes.
+fn name(model: &Model, nodes: &[NodeRef], root_name: &str) -> String {
+    let members: Vec<&Node> = nodes.iter().filter_map(|n| model.nodes.get(*n)).collect();
+    if let [only] = members.as_slice() {
+        return only.name.clone();
+    }
+    let mut names = members.iter().map(|n| n.name.as_str());
+    let first = names.next().map_or("", path::parent);
+    let common = names.fold(first, path::common);
+    if common.is_empty() { root_name.to_owned() } else { common.to_owned() }
+}
+
+struct Grouper<'m> {
+    all: Nodes<'m>,
+    /// The group of each node: the first node in it. Only merged groups are stored.
+    group: Table<NodeRef, NodeRef>,
+    members: HashMap<NodeRef, BTreeSet<NodeRef>>,
+    closed: HashSet<NodeRef>,
+    /// Groups with a broker.
+    serving: HashSet<NodeRef>,
+    evidence: HashMap<NodeRef, String>,
+    /// How often groups were changed.
+    changes: usize,
+}
+
+impl<'m> Grouper<'m> {
+    fn new(nodes: &'m Table<NodeRef, Node>, claims: &'m Table<NodeRef, Claim>) -> Grouper<'m> {
+        let serving = nodes.iter().filter(|n| n.is_broker()).map(|n| n.at);
+        Grouper {
+            all: Nodes { nodes, claims },
+            group: nodes.refs().collect(),
+            members: HashMap::default(),
+            closed: HashSet::default(),
+            serving: serving.collect(),
+            evidence: HashMap::default(),
+            changes: 0,
+        }
+    }
+
+    fn run(&mut self, free: &[NodeRef]) {
+        let scopes = Scopes::of(self.all, free);
+        for pass in [Grouper::close, Grouper::join] {
+            scopes.walk(|scope| {
+                let before = self.changes;
+                pass(self, scope);
+                self.changes != before
+            });
+        }
+    }
+
+    fn finish(&mut self, free: &[NodeRef]) -> Vec<Cluster> {
+        let mut roots: BTreeMap<NodeRef, Vec<NodeRef>> = BTreeMap::new();
+        for n in free {
+            roots.entry(self.root(*n)).or_default().push(*n);
+        }
+        let mut out = Vec::new();
+        for (root, nodes) in roots {
+            let why = self.evidence.remove(&root).unwrap_or_else(|| "no other node shares its quorum".into());
+            out.push(Cluster { complete: self.closed.contains(&root), ..cluster(nodes, why, false) });
+        }
+        out
+    }
+
+    fn root(&self, node: NodeRef) -> NodeRef {
+        self.group.get(node).copied().unwrap_or(node)
+    }
+
+    fn of(&self, node: NodeRef) -> BTreeSet<NodeRef> {
+        let root = self.root(node);
+        self.members.get(&root).cloned().unwrap_or_else(|| BTreeSet::from([node]))
+    }
+
+    fn is_closed(&self, node: NodeRef) -> bool {
+        self.closed.contains(&self.root(node))
+    }
+
+    fn persist(&mut self, nodes: BTreeSet<NodeRef>, why: String, closed: bool) {
+        let Some(root) = nodes.first().copied() else { return };
+        self.changes += 1;
+        let mut serves = false;
+        for n in &nodes {
+            let old = self.root(*n);
+            self.members.remove(&old);
+            self.closed.remove(&old);
+            serves |= self.serving.contains(&old);
+            if let Some(g) = self.group.get_mut(*n) {
+                *g = root;
+            }
+        }
+        if closed {
+            self.closed.insert(root);
+        }
+        if serves {
+            self.serving.insert(root);
+        }
+        self.evidence.insert(root, why);
+        self.members.insert(root, nodes);
+    }
+
+    /// Does every voter or bootstrap server of `members` have a node among them?
+    fn closes(&self, members: &BTreeSet<NodeRef>) -> bool {
+        let claims = || members.iter().filter_map(|n| self.all.claims.get(*n));
+        if claims().any(|c| c.incomplete) || claims().all(|c| c.entries.is_empty()) {
+            return false;
+        }
+        let given = Given::by(self.all, members);
+        claims().flat_map(|c| &c.entries).all(|e| given.answers(e))
+    }
+
+    /// The connected components of `nodes`: those that share an address or a list, or refer to each other.
+    fn components(&self, nodes: &[NodeRef], weak: bool) -> Vec<BTreeSet<NodeRef>> {
+        if let [only] = nodes {
+            return vec![BTreeSet::from([*only])];
+        }
+        let claims = || nodes.iter().enumerate().filter_map(|(i, n)| Some((i, self.all.claims.get(*n)?)));
+        let mut parts = Union::new(nodes.len());
+        let mut keys: HashMap<u32, usize> = HashMap::default();
+        // Each address that nodes refer to, and the first node that has it.
+        let mut asked: HashMap<Token, Option<usize>> = HashMap::default();
+        for (i, claim) in claims() {
+            let more = if weak { claim.weak.as_slice() } else { &[] };
+            for key in claim.keys.iter().chain(more) {
+                parts.join(i, *keys.entry(*key).or_insert(i));
+            }
+            asked.extend(claim.entries.iter().flat_map(Entry::joining).map(|t| (t, None)));
+        }
+        for (i, claim) in claims() {
+            for token in &claim.gives {
+                if let Some(first) = asked.get_mut(token) {
+                    parts.join(i, *first.get_or_insert(i));
+                }
+            }
+        }
+        for (i, claim) in claims() {
+            for token in claim.entries.iter().flat_map(Entry::joining) {
+                if let Some(Some(first)) = asked.get(&token) {
+                    parts.join(i, *first);
+                }
+            }
+        }
+        let sets = parts.sets().into_iter();
+        sets.map(|set| set.into_iter().filter_map(|i| nodes.get(i).copied()).collect()).collect()
+    }
+
+    /// First pass: finds the clusters that are complete in this scope.
+    fn close(&mut self, scope: &Scope<'_>) {
+        let (shut, open): (Vec<NodeRef>, Vec<NodeRef>) =
+            scope.members.iter().partition(|n| self.is_closed(**n));
+        if open.is_empty() {
+            return;
+        }
+        let mut closed: Option<Closed> = None;
+        for part in self.components(&open, false) {
+            let given = Given::by(self.all, &part);
+            let mut lacks = false;
+            let mut whole = Whole::new(part.clone());
+            // A node in an incomplete cluster may belong with one that seemed complete on its own, because it
+            // was a majority: they share an address.
+            for entry in part.iter().flat_map(|n| self.all.entries(*n)).filter(|e| !given.answers(e)) {
+                lacks = true;
+                if shut.is_empty() {
+                    break;
+                }
+                let closed = closed.get_or_insert_with(|| Closed::new(self.all, &shut));
+                let has_broker = |n: NodeRef| self.serving.contains(&self.root(n));
+                let alone = closed.at_address(entry).or_else(|| closed.on_machine(entry, has_broker));
+                alone.into_iter().for_each(|alone| whole.take_in(self, alone));
+            }
+            let whole = whole.members;
+            if !(lacks && whole.len() == part.len()) && self.closes(&whole) {
+                let voters = self.voter_count(&whole);
+                let why = match voters {
+                    1 => format!("the only voter has a node in {scope}"),
+                    n => format!("all {n} voters or bootstrap servers have a node in {scope}"),
+                };
+                self.persist(whole, why, true);
+            }
+        }
+    }
+
+    fn voter_count(&self, members: &BTreeSet<NodeRef>) -> usize {
+        members.iter().map(|n| self.all.entries(*n).len()).max().unwrap_or(0)
+    }
+
+    /// Second pass: joins nodes that share an entry, if that gives more voters a node or does not cause an id
+    /// conflict.
+    fn join(&mut self, scope: &Scope<'_>) {
+        let (shut, open): (Vec<NodeRef>, Vec<NodeRef>) =
+            scope.members.iter().partition(|n| self.is_closed(**n));
+        if open.is_empty() {
+            return;
+        }
+        if !shut.is_empty() {
+            let closed = Closed::new(self.all, &shut);
+            for part in self.components(&open, false) {
+                // Not every entry has a node, but one of them may be in a cluster that was complete without
+                // these.
+                let mut whole = Whole::new(part.clone());
+                for entry in part.iter().flat_map(|n| self.all.entries(*n)) {
+                    closed.at_address(entry).into_iter().for_each(|alone| whole.take_in(self, alone));
+                }
+                if whole.members.len() > part.len() {
+                    let why = format!("they share voters in {scope}, though not every voter has a node");
+                    self.persist(whole.members, why, true);
+                }
+            }
+        }
+        let open: Vec<NodeRef> = scope.members.iter().copied().filter(|n| !self.is_closed(*n)).collect();
+        if open.len() < 2 {
+            return;
+        }
+        for part in self.components(&open, true) {
+            let mut roots = HashSet::default();
+            let firsts: Vec<NodeRef> = part.iter().copied().filter(|n| roots.insert(self.root(*n))).collect();
+            let groups: Vec<BTreeSet<NodeRef>> = firsts.into_iter().map(|n| self.of(n)).collect();
+            let Some((first, rest)) = groups.split_first().filter(|(_, rest)| !rest.is_empty()) else {
+                continue;
+            };
+            let all = self.all;
+            let all_single = groups.iter().all(|g| g.len() == 1);
+            let mut whole = first.clone();
+            let mut crowd = Crowd::of(all, first);
+            let mut doubles = Doubles::default();
+            doubles.add(all, first);
+            let mut copies: Option<Copies> = None;
+            let mut behind = Vec::new();
+            for group in rest {
+                let clash = group.iter().any(|n| all.id(*n).is_some_and(|id| crowd.has_id(id)));
+                let mut is_double = |n: NodeRef| {
+                    let says_where = all.claims.get(n).is_some_and(|c| !c.hosts.is_empty());
+                    says_where
+                        && doubles.of(all, n).any(|other| {
+                            let copies = copies.get_or_insert_with(|| Copies::among(all, &part));
+                            !copies.has(all, n, other)
+                        })
+                };
+                let may_clash = clash && all_single && !group.iter().any(|n| is_double(*n));
+                if !clash || may_clash || crowd.gains(&Crowd::of(all, group)) {
+                    crowd.add(all, group);
+                    doubles.add(all, group);
+                    whole.extend(group);
+                } else {
+                    behind.push(group);
+                }
+            }
+            // The remaining nodes keep their group.
+            for group in behind {
+                self.persist(group.clone(), format!("they share voters in {scope}"), false);
+            }
+            if whole.len() > 1 {
+                let why = format!("they share voters in {scope}, though not every voter has a node");
+                self.persist(whole, why, false);
+            }
+        }
+    }
+}
+
+/// The nodes of incomplete clusters, and the complete groups that they absorb.
+struct Whole {
+    members: BTreeSet<NodeRef>,
+    doubles: Option<Doubles>,
+    /// Groups that do not fit, and will not fit with more members either.
+    refused: HashSet<NodeRef>,
+}
+
+impl Whole {
+    fn new(members: BTreeSet<NodeRef>) -> Whole {
+        Whole { members, doubles: None, refused: HashSet::default() }
+    }
+
+    /// Adds the group of `other`, unless both contain the same node in different configurations: these are two
+    /// examples, not one cluster.
+    fn take_in(&mut self, grouper: &Grouper<'_>, other: NodeRef) {
+        let root = grouper.root(other);
+        if self.members.contains(&other) || self.refused.contains(&root) {
+            return;
+        }
+        let all = grouper.all;
+        let doubles = self.doubles.get_or_insert_with(|| {
+            let mut doubles = Doubles::default();
+            doubles.add(all, &self.members);
+            doubles
+        });
+        let group = grouper.of(other);
+        if group.iter().any(|n| doubles.of(all, *n).next().is_some()) {
+            self.refused.insert(root);
+        } else {
+            doubles.add(all, &group);
+            self.members.extend(group);
+        }
+    }
+}
+
+/// Disjoint sets of 0..n.
+struct Union {
+    parent: Vec<usize>,
+}
+
+impl Union {
+    fn new(n: usize) -> Union {
+        Union { parent: (0..n).collect() }
+    }
+
+    fn find(&mut self, mut i: usize) -> usize {
+        while let Some(&p) = self.parent.get(i) {
+            if p == i {
+                break;
+            }
+            let grand = self.parent.get(p).copied().unwrap_or(p);
+            if let Some(slot) = self.parent.get_mut(i) {
+                *slot = grand;
+            }
+            i = grand;
+        }
+        i
+    }
+
+    fn join(&mut self, a: usize, b: usize) {
+        let (a, b) = (self.find(a), self.find(b));
+        if let Some(slot) = self.parent.get_mut(a.max(b)) {
+            *slot = a.min(b);
+        }
+    }
+
+    fn sets(&mut self) -> Vec<Vec<usize>> {
+        let mut out: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        for i in 0..self.parent.len() {
+            out.entry(self.find(i)).or_default().push(i);
+        }
+        out.into_values().collect()
+    }
+}
+
+/// The servers in the list of a client or topic, which determine its cluster.
+pub(crate) fn servers(value: &reading::text::Text) -> Vec<(Option<Cow<'_, str>>, Option<u16>)> {
+    list::filled(value.slice())
+        .filter_map(|e| {
+            let a = address::host_port(e)?;
+            Some((a.host.known().map(address::lower), a.port()))
+        })
+        .collect()
+}

@@ -1,0 +1,236 @@
+//! Sets of nodes that are being joined: which entries they match, and which nodes are the same node twice.
+
+use std::collections::BTreeSet;
+
+use super::claim::{Claim, Entry, Id, Token, Words, names_hosts};
+use model::{Node, NodeRef, Table, copies};
+use reading::hash::{HashMap, HashSet};
+
+/// The nodes with their claims.
+#[derive(Clone, Copy)]
+pub(crate) struct Nodes<'m> {
+    pub(crate) nodes: &'m Table<NodeRef, Node>,
+    pub(crate) claims: &'m Table<NodeRef, Claim>,
+}
+
+impl<'m> Nodes<'m> {
+    pub(crate) fn entries(self, n: NodeRef) -> &'m [Entry] {
+        self.claims.get(n).map_or(&[], |c| &c.entries)
+    }
+
+    pub(crate) fn gives(self, n: NodeRef) -> &'m [Token] {
+        self.claims.get(n).map_or(&[], |c| &c.gives)
+    }
+
+    pub(crate) fn id(self, n: NodeRef) -> Option<i32> {
+        self.nodes.get(n).and_then(Node::id)
+    }
+}
+
+/// The tokens that some nodes give, sorted.
+pub(crate) struct Given(Vec<Token>);
+
+impl Given {
+    pub(crate) fn by<'n>(all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) -> Given {
+        let mut tokens = Vec::new();
+        members.into_iter().for_each(|n| tokens.extend_from_slice(all.gives(*n)));
+        tokens.sort_unstable();
+        Given(tokens)
+    }
+
+    /// Does an entry of one of them match a node among them?
+    pub(crate) fn answers(&self, entry: &Entry) -> bool {
+        entry.own || entry.accepts.iter().any(|t| self.0.binary_search(t).is_ok())
+    }
+}
+
+/// Some nodes, the entries that they match, and the entries that still need a node.
+#[derive(Default)]
+pub(crate) struct Crowd {
+    given: HashSet<Token>,
+    answered: HashSet<Words>,
+    waiting: HashMap<Token, HashSet<Words>>,
+    ids: HashSet<i32>,
+}
+
+impl Crowd {
+    pub(crate) fn of<'n>(all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) -> Crowd {
+        let mut crowd = Crowd::default();
+        crowd.add(all, members);
+        crowd
+    }
+
+    pub(crate) fn add<'n>(&mut self, all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
+        for n in members {
+            self.ids.extend(all.id(*n));
+            for token in all.gives(*n) {
+                if self.given.insert(*token) {
+                    self.answered.extend(self.waiting.remove(token).into_iter().flatten());
+                }
+            }
+            for entry in all.entries(*n) {
+                if entry.own || entry.accepts.iter().any(|t| self.given.contains(t)) {
+                    self.answered.insert(entry.words);
+                } else {
+                    for token in &entry.accepts {
+                        self.waiting.entry(*token).or_default().insert(entry.words);
+                    }
+                }
+            }
+        }
+    }
+
+    /// Does one of them have this id?
+    pub(crate) fn has_id(&self, id: i32) -> bool {
+        self.ids.contains(&id)
+    }
+
+    /// Do the two together match more entries than each on its own?
+    pub(crate) fn gains(&mut self, other: &Crowd) -> bool {
+        let answered = &self.answered;
+        let is_new = |words: &Words| !answered.contains(words) && !other.answered.contains(words);
+        for token in &other.given {
+            if let Some(waiting) = self.waiting.get_mut(token) {
+                // Entries that another token has matched in the meantime can be skipped.
+                waiting.retain(|words| !answered.contains(words));
+                if waiting.iter().any(is_new) {
+                    return true;
+                }
+            }
+        }
+        let mut found = other.waiting.iter().filter(|(token, _)| self.given.contains(*token));
+        if found.any(|(_, waiting)| waiting.iter().any(is_new)) {
+            return true;
+        }
+        let more = other.answered.iter().filter(|words| !answered.contains(*words)).count();
+        more > 0 && answered.len() + more > other.answered.len()
+    }
+}
+
+/// The nodes of a set, indexed by what makes two of them the same node in different configurations: they have
+/// the same id and roles, and nothing shows that they have different addresses.
+#[derive(Default)]
+pub(crate) struct Doubles {
+    /// Also by a host of the node; `None` for a node without a known host, and [`ALL`] for all nodes.
+    by: HashMap<(Person, Option<u32>), Vec<NodeRef>>,
+}
+
+/// The id and, if it is known, whether the node is a broker and a controller.
+type Person = (i32, Option<(bool, bool)>);
+
+const ALL: u32 = u32::MAX;
+
+impl Doubles {
+    pub(crate) fn add<'n>(&mut self, all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
+        // If there are many duplicates, a few are enough.
+        const FEW: usize = 4;
+        for n in members {
+            let Some((person, hosts)) = person(all, *n) else { continue };
+            let none = hosts.is_empty().then_some(None);
+            for host in hosts.iter().copied().map(Some).chain(none).chain([Some(ALL)]) {
+                let found = self.by.entry((person, host)).or_default();
+                if found.len() < FEW {
+                    found.push(*n);
+                }
+            }
+        }
+    }
+
+    /// Nodes that may be the same as `n`; if there are many, only some of them.
+    pub(crate) fn of(&self, all: Nodes<'_>, n: NodeRef) -> impl Iterator<Item = NodeRef> {
+        let found = person(all, n);
+        let hosts = found.map_or(&[][..], |(_, hosts)| hosts).iter().copied().map(Some);
+        let rest = if hosts.len() == 0 { Some(ALL) } else { None };
+        hosts.chain([rest]).filter_map(move |host| self.by.get(&(found?.0, host))).flatten().copied()
+    }
+}
+
+/// The identity of a node, and the hosts that it claims.
+fn person(all: Nodes<'_>, n: NodeRef) -> Option<(Person, &[u32])> {
+    let roles = all.nodes.get(n)?.roles().map(|r| (r.broker, r.controller));
+    Some(((all.id(n)?, roles), &all.claims.get(n)?.hosts))
+}
+
+/// Which of some nodes use copies of another node's files, adapted to a different host.
+pub(crate) struct Copies {
+    /// The ids of neighbouring nodes: if they differ, each node has its own host.
+    near: HashMap<String, HashSet<i32>>,
+}
+
+impl Copies {
+    pub(crate) fn among(all: Nodes<'_>, members: &BTreeSet<NodeRef>) -> Copies {
+        let mut near: HashMap<String, HashSet<i32>> = HashMap::default();
+        for n in members {
+            let node = all.nodes.get(*n).filter(|n| names_hosts(n));
+            let Some((node, id)) = node.zip(all.id(*n)) else { continue };
+            for pattern in copies::patterns(&node.name) {
+                near.entry(pattern).or_default().insert(id);
+            }
+        }
+        Copies { near }
+    }
+
+    pub(crate) fn has(&self, all: Nodes<'_>, a: NodeRef, b: NodeRef) -> bool {
+        let (Some(a), Some(b)) = (all.nodes.get(a), all.nodes.get(b)) else { return false };
+        let has_host = |p: String| self.near.get(&p).is_some_and(|ids| ids.len() > 1);
+        names_hosts(a) && (copies::for_two_hosts(&a.name, &b.name) || copies::patterns(&a.name).any(has_host))
+    }
+}
+
+/// Nodes of complete clusters, indexed by how nodes of incomplete clusters find them.
+pub(crate) struct Closed {
+    /// The first node that refers to an address or has it.
+    addresses: HashMap<Token, NodeRef>,
+    /// Controllers by host. Those before the number have a broker in their cluster.
+    controllers: HashMap<Token, (Vec<NodeRef>, usize)>,
+}
+
+impl Closed {
+    /// `nodes` in ascending order.
+    pub(crate) fn new(all: Nodes<'_>, nodes: &[NodeRef]) -> Closed {
+        let mut closed = Closed { addresses: HashMap::default(), controllers: HashMap::default() };
+        for n in nodes {
+            let asked = all.entries(*n).iter().filter_map(|e| e.outside).map(Token::Address);
+            let is_controller = all.nodes.get(*n).is_some_and(Node::is_controller);
+            for token in asked.chain(all.gives(*n).iter().copied()) {
+                match token {
+                    Token::Address(_) | Token::Node(_) => {
+                        closed.addresses.entry(token).or_insert(*n);
+                    }
+                    Token::Local(..) if is_controller => {
+                        closed.controllers.entry(token).or_default().0.push(*n);
+                    }
+                    Token::Local(..) | Token::Id(_) => {}
+                }
+            }
+        }
+        closed
+    }
+
+    /// The node that claims the outside address, or also refers to it.
+    pub(crate) fn at_address(&self, entry: &Entry) -> Option<NodeRef> {
+        entry.outside?;
+        entry.accepts.iter().filter_map(|t| self.addresses.get(t)).min().copied()
+    }
+
+    /// A controller on the host of the entry's node; preferably one whose cluster has no broker yet.
+    pub(crate) fn on_machine(
+        &mut self,
+        entry: &Entry,
+        has_broker: impl Fn(NodeRef) -> bool,
+    ) -> Option<NodeRef> {
+        let (mut first, mut free) = (None::<NodeRef>, None::<NodeRef>);
+        let least = |a: Option<NodeRef>, b: Option<NodeRef>| a.into_iter().chain(b).min();
+        // Here, the id must be known to match.
+        for token in entry.accepts.iter().filter(|t| !matches!(t, Token::Local(_, _, Id::Unknown))) {
+            let Some((nodes, next)) = self.controllers.get_mut(token) else { continue };
+            first = least(first, nodes.first().copied());
+            // Clusters gain brokers but never lose them.
+            while nodes.get(*next).is_some_and(|n| has_broker(*n)) {
+                *next += 1;
+            }
+            free = least(free, nodes.get(*next).copied());
+        }
+        free.or(first)
+    }
+}

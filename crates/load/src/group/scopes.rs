@@ -1,0 +1,128 @@
+//! Where the nodes of a cluster are looked for: each project or file, then each folder, from the deepest up.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use std::fmt;
+use std::ops::Range;
+
+use super::claim::Token;
+use super::members::Nodes;
+use model::folders::by_folder;
+use model::{NodeRef, ProjectRef};
+use reading::hash::{HashMap, HashSet};
+use reading::source::path;
+
+/// Nodes that are looked at together.
+pub(crate) struct Scope<'m> {
+    /// A folder, or a single project or file.
+    folder: Option<&'m str>,
+    /// In ascending order.
+    pub(crate) members: Vec<NodeRef>,
+}
+
+impl fmt::Display for Scope<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.folder {
+            None => f.write_str("one project or file"),
+            Some("") => f.write_str("the working directory"),
+            Some(folder) => write!(f, "{folder}/"),
+        }
+    }
+}
+
+/// All scopes.
+pub(crate) struct Scopes<'m> {
+    /// Projects and files, each with its folder.
+    units: Vec<(&'m str, Scope<'m>)>,
+    /// The nodes, folder by folder, so that what is below a folder is one range.
+    nodes: Vec<NodeRef>,
+    /// The deepest first.
+    folders: Vec<(&'m str, Range<usize>)>,
+    /// The folders in which nodes meet that have something in common, but no folder further down.
+    meeting: HashSet<&'m str>,
+}
+
+impl<'m> Scopes<'m> {
+    pub(crate) fn of(all: Nodes<'m>, free: &[NodeRef]) -> Scopes<'m> {
+        let folder = |n: NodeRef| all.nodes.get(n).map_or("", |n| n.folder.as_str());
+        let mut units: BTreeMap<(Option<ProjectRef>, &str), Vec<NodeRef>> = BTreeMap::new();
+        for n in free {
+            let Some(node) = all.nodes.get(*n) else { continue };
+            let unit = match node.service {
+                Some(at) => (Some(at.project), ""),
+                None => (None, node.name.as_str()),
+            };
+            units.entry(unit).or_default().push(*n);
+        }
+        let units = units.into_values().filter_map(|members| {
+            let folder = folder(*members.first()?);
+            Some((folder, Scope { folder: None, members }))
+        });
+
+        let mut nodes = free.to_vec();
+        nodes.sort_by(|a, b| by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
+        let mut ranges: HashMap<&str, Range<usize>> = HashMap::default();
+        let mut start = 0;
+        for same in nodes.chunk_by(|a, b| folder(*a) == folder(*b)) {
+            let end = start + same.len();
+            for above in same.first().into_iter().flat_map(|n| path::upwards(folder(*n))) {
+                ranges.entry(above).or_insert(start..end).end = end;
+            }
+            start = end;
+        }
+        let mut folders: Vec<_> = ranges.into_iter().collect();
+        let depth = |folder: &str| folder.split('/').filter(|p| !p.is_empty()).count();
+        folders.sort_by_cached_key(|(folder, _)| (Reverse(depth(folder)), *folder));
+        let meeting = meeting(all, &nodes);
+        Scopes { units: units.collect(), nodes, folders, meeting }
+    }
+
+    /// Shows `visit` each scope in which there may be something to do: it says whether it changed anything. A folder whose nodes have
+    /// nothing more in common than those of each folder in it was dealt with there, unless something has changed since.
+    pub(crate) fn walk(&self, mut visit: impl FnMut(&Scope<'m>) -> bool) {
+        let mut changed: HashSet<&str> = HashSet::default();
+        for (folder, scope) in &self.units {
+            if visit(scope) {
+                changed.insert(folder);
+            }
+        }
+        for (folder, range) in &self.folders {
+            if !self.meeting.contains(folder) && !changed.contains(folder) {
+                continue;
+            }
+            let mut members = self.nodes.get(range.clone()).unwrap_or_default().to_vec();
+            members.sort();
+            if visit(&Scope { folder: Some(folder), members }) {
+                changed.extend(path::upwards(folder).nth(1));
+            }
+        }
+    }
+}
+
+/// The folders in which nodes meet that share a text, or of which one may ask for the other. `nodes` are ordered by folder.
+fn meeting<'m>(all: Nodes<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
+    /// An id fits nodes anywhere, so it brings none together.
+    fn links(tokens: &[Token]) -> impl Iterator<Item = Token> {
+        tokens.iter().copied().filter(|t| !matches!(t, Token::Id(_)))
+    }
+    let asked = nodes.iter().flat_map(|n| all.entries(*n)).flat_map(|e| links(&e.accepts));
+    let asked: HashSet<Token> = asked.collect();
+    let (mut texts, mut tokens) = (HashMap::default(), HashMap::default());
+    let mut found = HashSet::default();
+    for n in nodes {
+        let Some((node, claim)) = all.nodes.get(*n).zip(all.claims.get(*n)) else { continue };
+        let here = (*n, node.folder.as_str());
+        let mut meet = |last: Option<(NodeRef, &'m str)>| {
+            found
+                .extend(last.filter(|(other, _)| other != n).map(|(_, folder)| path::common(folder, here.1)));
+        };
+        for text in claim.keys.iter().chain(&claim.weak) {
+            meet(texts.insert(*text, here));
+        }
+        let given = links(&claim.gives).filter(|t| asked.contains(t));
+        for token in given.chain(claim.entries.iter().flat_map(|e| links(&e.accepts))) {
+            meet(tokens.insert(token, here));
+        }
+    }
+    found
+}

@@ -1,0 +1,178 @@
+//! Finds the cluster of nodes that a fault has cut off from it.
+//!
+//! Voters and ids are what joins nodes, so a wrong voter or a repeated id would put its node in a cluster of its own, where no rule
+//! could compare it with the others. Such a *stray* joins the nodes beside it that name nearly the same quorum.
+
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
+use knowledge::kafka::{address, voter};
+use model::{Cluster, Model, Naming, Node};
+use reading::hash::HashMap;
+use reading::source::Sources;
+
+/// More clusters than this in one place are a collection of examples. The limit also bounds the comparisons.
+const FEW: usize = 16;
+
+/// Moves the nodes of incomplete clusters to the cluster that they were meant for.
+pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) {
+    if clusters.len() < 2 || !clusters.iter().any(|cluster| may_be_stray(model, cluster)) {
+        return;
+    }
+    let by_name = |node: &Node| Some(Naming::of_file(node, sources).stem);
+    let by_folder = |node: &Node| node.service.is_none().then(|| node.folder.clone());
+    for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder] {
+        // For each place, the clusters there, each with its first node there.
+        let mut places: BTreeMap<String, BTreeMap<usize, &Node>> = BTreeMap::new();
+        for (at, cluster) in clusters.iter().enumerate() {
+            for node in nodes(model, cluster).filter(|node| node.is_kraft() && node.id().is_some()) {
+                if let Some(place) = place(node) {
+                    places.entry(place).or_default().entry(at).or_insert(node);
+                }
+            }
+        }
+        for near in places.values().filter(|near| (2..=FEW).contains(&near.len())) {
+            for stray in near.keys() {
+                let Some(home) = home(clusters, *stray, near, model) else { continue };
+                let Ok([stray, home]) = clusters.get_disjoint_mut([*stray, home]) else { continue };
+                let moved = nodes(model, stray).map(|n| {
+                    format!("{} is beside them, and names the same or nearly the same quorum", n.name)
+                });
+                home.evidence.extend(moved);
+                home.nodes.append(&mut stray.nodes);
+                home.nodes.sort();
+            }
+        }
+        clusters.retain(|cluster| !cluster.nodes.is_empty());
+    }
+}
+
+/// A copy of the only controller is complete by itself, and may have taken some of the brokers in its folder.
+fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
+    let mut controllers = nodes(model, cluster).filter(|node| node.is_controller());
+    let may_be_copy =
+        controllers.next().is_some_and(|only| !only.is_broker()) && controllers.next().is_none();
+    (1..=FEW).contains(&cluster.nodes.len()) && (!cluster.complete || may_be_copy)
+}
+
+fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
+    cluster.nodes.iter().filter_map(|n| model.node(*n))
+}
+
+/// The cluster among those `near` that fits the one `at` best. `None` if two complete ones fit equally well.
+fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &Model) -> Option<usize> {
+    let stray = clusters.get(at).filter(|c| may_be_stray(model, c))?;
+    let node = *near.get(&at)?;
+    let ids: HashMap<i32, &Node> = nodes(model, stray).filter_map(|n| Some((n.id()?, n))).collect();
+    let is_variant =
+        |other: &Node| other.id().and_then(|id| ids.get(&id)).is_some_and(|own| !are_two(own, other));
+    let rank = |(other, peer): (&usize, &&Node)| {
+        let cluster = clusters.get(*other).filter(|c| *other != at && !c.nodes.is_empty())?;
+        let likeness = likeness(node, peer)?;
+        let has_other_id =
+            node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(a, b)| a != b);
+        let is_copy = || {
+            let is_beside = node.service.is_none() && node.folder == peer.folder;
+            likeness == Likeness::Same
+                && cluster.nodes.len() > 1
+                && (stray.nodes.len() == 1 || is_beside)
+                && are_siblings(node, peer)
+        };
+        // Without the controllers, nothing shows that another quorum is a wrong one.
+        let fits = (cluster.complete || likeness == Likeness::Same)
+            && (!stray.complete || is_copy())
+            && !has_other_id
+            && model.together(node, peer)
+            && !nodes(model, cluster).any(is_variant);
+        let needs_brokers = nodes(model, cluster).any(|n| n.is_controller() && !n.is_broker());
+        fits.then_some(((cluster.complete, likeness, needs_brokers), *other))
+    };
+    let mut ranked: Vec<_> = near.iter().filter_map(rank).collect();
+    ranked.sort_unstable();
+    let (best @ (is_complete, ..), home) = ranked.pop()?;
+    (!is_complete || ranked.last().is_none_or(|(second, _)| *second != best)).then_some(home)
+}
+
+fn are_siblings(a: &Node, b: &Node) -> bool {
+    Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
+}
+
+/// Are two nodes with one id meant to run side by side? Otherwise they are one node in two configurations.
+fn are_two(a: &Node, b: &Node) -> bool {
+    let ports = |node: &Node| -> Option<Vec<u16>> { node.listeners()?.1.iter().map(|l| l.port()).collect() };
+    let has_own_ports =
+        ports(a).zip(ports(b)).is_some_and(|(a, b)| !a.iter().take(FEW).any(|port| b.contains(port)));
+    let has_own_data = a.lookup("log.dirs").known() != b.lookup("log.dirs").known();
+    let is_one_project = a.service.zip(b.service).is_some_and(|(a, b)| a.project == b.project);
+    are_siblings(a, b) || has_own_ports && a.roles() == b.roles() && (has_own_data || is_one_project)
+}
+
+/// How much the quorums that two nodes name have in common.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Likeness {
+    /// They differ only in ids, only in ports, or in the host of their only entry.
+    Near,
+    /// They have an entry in common.
+    Overlapping,
+    Same,
+}
+
+fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
+    let (own, theirs) = (quorum(stray)?, quorum(peer)?);
+    if own == theirs {
+        return Some(Likeness::Same);
+    }
+    if own.iter().any(|entry| theirs.binary_search(entry).is_ok()) {
+        return Some(Likeness::Overlapping);
+    }
+    let all = |same: fn(&Address<'_>, &Address<'_>) -> bool| {
+        own.len() == theirs.len() && own.iter().zip(&theirs).all(|(a, b)| same(a, b))
+    };
+    let is_near = match (own.as_slice(), theirs.as_slice()) {
+        ([a], [b]) if a.host != b.host => {
+            let (name, other) = (Naming::of(&stray.name), Naming::of(&peer.name));
+            // Kafka's own sample files have localhost, and often stay beside the one that was edited.
+            let is_sample =
+                |entry: &Address<'_>, name: &Naming| entry.host == "localhost" && !name.is_numbered();
+            (a.id, a.port) == (b.id, b.port)
+                && name.is_sibling_of(&other)
+                && !is_sample(a, &name)
+                && !is_sample(b, &other)
+        }
+        _ => all(|a, b| a.host == b.host) && (all(|a, b| a.id == b.id) || all(|a, b| a.port == b.port)),
+    };
+    is_near.then_some(Likeness::Near)
+}
+
+/// A voter, or a bootstrap server, which has no id.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Address<'n> {
+    host: Cow<'n, str>,
+    id: Option<i32>,
+    port: u16,
+}
+
+/// The controllers that a node names, sorted. `None` if there are none, or if a part is unknown.
+fn quorum<'n>(node: &'n Node) -> Option<Vec<Address<'n>>> {
+    let entry = |id, host: Option<&'n str>, port: Option<u16>| {
+        let host = if address::is_loopback(host?) { "localhost" } else { host? };
+        Some(Address { host: address::lower(host), id, port: port? })
+    };
+    let mut all: Vec<Address<'n>> = match node.voters() {
+        Some((_, voters)) if voters.incomplete => return None,
+        Some((_, voters)) => {
+            voters.iter().map(|v| entry(Some(v.id?), v.host(), v.port())).collect::<Option<_>>()?
+        }
+        None => {
+            let servers = voter::bootstrap_servers(
+                node.settings.get("controller.quorum.bootstrap.servers")?.value.slice(),
+            );
+            servers
+                .iter()
+                .map(|s| entry(None, s.address?.host.known(), s.address?.port()))
+                .collect::<Option<_>>()?
+        }
+    };
+    all.sort();
+    (!all.is_empty()).then_some(all)
+}

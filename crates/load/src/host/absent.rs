@@ -1,0 +1,231 @@
+//! Files that are referred to but missing: is there a sign that they are missing on purpose?
+
+use crate::application::code;
+use crate::shared::reader::Reader;
+use knowledge::image::Family;
+use knowledge::image::scripts::start_scripts;
+use knowledge::neighbour::connect;
+use knowledge::script::Created;
+use model::{Absent, Model, Neighbour, Node};
+use reading::compose::{Problem, Service};
+use reading::container::{Mount, MountKind, MountSource};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{Files, Glob, Kind, path};
+
+/// Checks the surroundings of every missing file that the projects and the nodes' mounts refer to.
+pub(crate) fn find(files: &dyn Files, model: &Model, created: &Created) -> HashMap<String, Absent> {
+    let mut looker = Looker { files, created, folders: HashMap::default() };
+    let mut absent = HashMap::default();
+    for project in &model.projects {
+        for problem in &project.problems {
+            let Problem::MissingReference { path, .. } = problem else { continue };
+            let look = || Absent { seen_from: seen_from(files, &project.folder, path), ..looker.look(path) };
+            absent.entry(path.clone()).or_insert_with(look);
+        }
+    }
+    for node in &model.nodes {
+        let service = node.service.and_then(|at| model.service(at));
+        for mount in service.into_iter().flat_map(|s| &s.mounts) {
+            let Some(source) = mount.beside() else { continue };
+            let is_written = mount.kind == MountKind::Config || is_configuration(mount.target.as_str());
+            if is_written && files.kind(source) == Kind::Missing {
+                absent.entry(source.to_owned()).or_insert_with(|| looker.look(source));
+            }
+        }
+    }
+    for source in of_programs(files, model) {
+        absent.entry(source.to_owned()).or_insert_with(|| looker.look(source));
+    }
+    for (source, other) in moved(files, model) {
+        let known = absent.entry(source.to_owned()).or_insert_with(|| looker.look(source));
+        known.elsewhere = Some(other);
+    }
+    absent
+}
+
+/// People write paths for the folder in which they start Compose, but it counts them from the compose file.
+fn seen_from(files: &dyn Files, project: &str, missing: &str) -> Option<(String, String)> {
+    let written = missing.strip_prefix(project)?.strip_prefix('/')?;
+    let mut above = path::upwards(project).enumerate().skip(1).take(2);
+    let (steps, folder) = above.find(|(_, folder)| files.kind(&path::join(folder, written)) == Kind::File)?;
+    let right = match path::join(folder, written).strip_prefix(&format!("{project}/")) {
+        Some(below) => below.to_owned(),
+        None => format!("{}{written}", "../".repeat(steps)),
+    };
+    Some((folder.to_owned(), right))
+}
+
+/// A README may say how to start Compose, or how to prepare a host folder that is not there yet.
+pub(crate) fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
+    let mut folders: Vec<&String> =
+        model.absent.values().filter_map(|a| Some(&a.seen_from.as_ref()?.0)).collect();
+    folders.sort();
+    for folder in folders {
+        _ = reader.open(&path::child(folder, "README.md"));
+    }
+    let lacks_folder = |service: &Service| {
+        service
+            .mounts
+            .iter()
+            .filter_map(|mount| mount.beside())
+            .any(|folder| model.absent_folders.contains(folder))
+    };
+    for node in model
+        .nodes
+        .iter()
+        .filter(|node| node.service.and_then(|at| model.service(at)).is_some_and(lacks_folder))
+    {
+        _ = reader.open(&path::child(&node.folder, "README.md"));
+    }
+}
+
+/// Missing files with the configuration of programs beside the brokers, or with their scripts.
+fn of_programs<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'m str> {
+    let mut found = Vec::new();
+    for (at, service) in model.programs() {
+        let known = model.neighbour_of(at).map(|n| n.program);
+        for mount in &service.mounts {
+            let (Some(source), target) = (mount.beside(), mount.target.as_str()) else { continue };
+            let is_run =
+                target.ends_with(".sh") && service.words().any(|word| word.as_str().contains(target));
+            let is_its_own = is_run || known.is_some_and(|program| program.files.contains(&target));
+            if is_its_own && files.kind(source) == Kind::Missing {
+                found.push(source);
+            }
+        }
+    }
+    found
+}
+
+/// Missing files that nodes and their programs mount, and the only other file with the same name. Docker creates folders, too, but those have
+/// no name like `mysql-connector.jar`.
+fn moved<'m>(files: &dyn Files, model: &'m Model) -> Vec<(&'m str, String)> {
+    let services =
+        model.nodes.iter().filter_map(|n| n.service).chain(model.clients.iter().filter_map(|c| c.service));
+    let mounts = services.filter_map(|at| model.service(at)).flat_map(|service| &service.mounts);
+    let missing: HashSet<&str> = mounts
+        .filter_map(Mount::beside)
+        .filter(|source| path::file_name(source).trim_start_matches('.').contains('.'))
+        .filter(|source| files.kind(source) == Kind::Missing)
+        .collect();
+    let elsewhere = |source: &str| {
+        let mut named = files.listed(&|name| name == path::file_name(source));
+        // Each program has one.
+        named.retain(|file| path::file_name(file) != "entrypoint.sh");
+        named.retain(|file| code::is_own(file, path::common(file, source)));
+        <[String; 1]>::try_from(named).ok().map(|[other]| other)
+    };
+    missing.into_iter().filter_map(|source| Some((source, elsewhere(source)?))).collect()
+}
+
+/// The host folders that the nodes mount and that are not among the files. Docker creates them.
+pub(crate) fn folders(files: &dyn Files, model: &Model) -> HashSet<String> {
+    let services = model.nodes.iter().filter_map(|n| model.service(n.service?));
+    let sources = services.flat_map(|s| &s.mounts).filter_map(|mount| Some((mount, mount.beside()?)));
+    let sources =
+        sources.flat_map(|(mount, source)| [Some(source.to_owned()), start_scripts(mount, source)]).flatten();
+    sources.filter(|source| files.kind(source) == Kind::Missing).collect()
+}
+
+/// The files in the host folders that nodes and other programs mount, if one of their variables names a Java agent or a key store.
+pub(crate) fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
+    const NAMING: [&str; 4] = ["KAFKA_OPTS", "EXTRA_ARGS", "KAFKA_JMX_OPTS", "KAFKA_SSL_KEYSTORE_FILENAME"];
+    // Bitnami's scripts look for certificates by fixed names.
+    let has_names =
+        |n: &&Node| n.image.family == Family::Bitnami && n.settings.get("ssl.keystore.type").is_some();
+    let naming = model.nodes.iter().filter(|n| {
+        has_names(n)
+            || n.settings.get("ssl.keystore.location").is_some()
+            || NAMING.iter().any(|name| n.variable(name).is_some())
+    });
+    let has_store = |n: &&Neighbour| n.settings.iter().any(|s| s.key().ends_with("store.location"));
+    let others = model
+        .neighbours
+        .iter()
+        .filter(|n| has_store(n) || connect::is_worker(n.program))
+        .filter_map(|n| n.service);
+    let services = naming.filter_map(|n| n.service).chain(others).filter_map(|at| model.service(at));
+    let folders: Vec<&String> = services
+        .flat_map(|s| &s.mounts)
+        .filter_map(|mount| match &mount.source {
+            MountSource::Bind(_, Some(source)) if files.kind(source) == Kind::Directory => Some(source),
+            _ => None,
+        })
+        .collect();
+    if folders.is_empty() {
+        return Vec::new();
+    }
+    let mut found = files.listed(&|_| true);
+    found.retain(|file| folders.iter().any(|folder| path::is_below(file, folder)));
+    found
+}
+
+/// True for the path of a file that someone writes by hand; keys and similar files are generated on the host.
+fn is_configuration(target: &str) -> bool {
+    const ENDS: [&str; 8] = [".properties", ".conf", ".cfg", ".xml", ".yml", ".yaml", ".sh", ".config"];
+    ENDS.iter().any(|e| target.ends_with(e))
+}
+
+struct Looker<'f> {
+    files: &'f dyn Files,
+    created: &'f Created,
+    /// The patterns of a folder's `.gitignore` (false for a negation), and whether it is the top of a
+    /// repository.
+    folders: HashMap<String, (Vec<(bool, Glob)>, bool)>,
+}
+
+impl Looker<'_> {
+    fn look(&mut self, file: &str) -> Absent {
+        let (written, is_outside) = (self.created.has(file), file.starts_with("../") && self.folder("").1);
+        let mut absent = Absent { sample: self.sample(file), written, is_outside, ..Absent::default() };
+        let mut folder = path::parent(file).to_owned();
+        let mut decided = false;
+        loop {
+            let (patterns, top) = self.folder(&folder);
+            absent.repository |= *top || !patterns.is_empty();
+            let below = file.strip_prefix(folder.as_str()).unwrap_or(file).trim_start_matches('/');
+            if !decided
+                && let Some((ignored, _)) = patterns.iter().rev().find(|(_, glob)| glob.matches(below))
+            {
+                absent.ignored = *ignored;
+                decided = true;
+            }
+            let up = path::parent(&folder).len();
+            if up >= folder.len() || folder == "." || folder.starts_with("..") || *top {
+                return absent;
+            }
+            folder.truncate(up);
+        }
+    }
+
+    fn folder(&mut self, folder: &str) -> &(Vec<(bool, Glob)>, bool) {
+        let files = self.files;
+        self.folders.entry(folder.to_owned()).or_insert_with(|| {
+            let bytes = files.read(&path::join(folder, ".gitignore")).unwrap_or_default();
+            let text = String::from_utf8_lossy(&bytes);
+            let patterns = text.lines().filter_map(|line| match line.strip_prefix('!') {
+                Some(line) => Some((false, Glob::new(line).ok()?)),
+                None => Some((true, Glob::new(line).ok()?)),
+            });
+            let top = matches!(files.kind(&path::join(folder, ".git")), Kind::Directory | Kind::File);
+            (patterns.collect(), top)
+        })
+    }
+
+    /// A file next to it with a similar name that is meant to be copied.
+    fn sample(&self, file: &str) -> Option<String> {
+        const WORDS: [&str; 7] = ["example", "sample", "template", "dist", "default", "tmpl", "tpl"];
+        let (folder, name) = (path::parent(file), path::file_name(file));
+        let (stem, end) = name.rsplit_once('.').unwrap_or((name, ""));
+        let names = WORDS.iter().flat_map(|word| {
+            [
+                format!("{name}.{word}"),
+                format!("{word}.{}", name.trim_start_matches('.')),
+                format!("{stem}.{word}.{end}"),
+                format!("{name}-{word}"),
+                format!("{stem}-{word}.{end}"),
+            ]
+        });
+        names.into_iter().map(|n| path::join(folder, &n)).find(|n| self.files.kind(n) == Kind::File)
+    }
+}

@@ -1,0 +1,213 @@
+//! Property files inside other files: in a script's here-document, in cloud-init's `write_files`, in a Kubernetes ConfigMap, in an Ansible
+//! task. Each of them configures a node.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::{starts, templates};
+use crate::shared::owner::{self, Owner};
+use crate::shared::reader::{Names, Notes, Reader};
+use crate::shared::standalone;
+use knowledge::kafka::version::VersionSet;
+use knowledge::script::{self, Doubt, Edit, HereDocument, Reach, Script, Shell};
+use model::{Document, DocumentKind, Model, NodeRef, gap};
+use reading::container::Gap;
+use reading::jinja::{self, Syntax};
+use reading::properties;
+use reading::source::{Candidate, Content, FileId, Role, Span, path};
+use reading::text::Text;
+use reading::yaml::{Kind, NodeId, Tree};
+
+/// A file without any of these has no configuration of a server.
+const SIGNS: [&str; 3] = ["process.roles", "controller.quorum.voters", "controller.listener.names"];
+
+/// Adds the nodes that scripts and YAML files contain.
+pub(crate) fn find(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    names: &Names,
+    notes: &mut Notes,
+) {
+    let used = model.files_of_projects();
+    let mut read = None;
+    for (candidate, file) in candidates.iter().filter(|(_, file)| !used.contains(file)) {
+        let source = reader.sources.file(*file);
+        let Content::Text(content) = source.content() else { continue };
+        if !SIGNS.iter().any(|sign| content.contains(sign)) {
+            continue;
+        }
+        let (texts, more, scripts) = match candidate.role {
+            Role::Script => (
+                script::here_documents(*file, content.as_bytes()),
+                None,
+                vec![Shell::default().unrolled(script::text_of(*file, content.as_bytes()).slice())],
+            ),
+            Role::Yaml => {
+                let tree = reader.yaml(*file);
+                let scripts = texts_with(&tree, ".properties")
+                    .into_iter()
+                    .map(|text| Shell::default().unrolled(text.slice()));
+                (long_texts(&tree), in_kubernetes(&tree).or_else(|| appended(&tree)), scripts.collect())
+            }
+            _ => continue,
+        };
+        let edits: Vec<Edit> = scripts.iter().flat_map(Script::possible_edits).collect();
+        let mut overriding: Vec<_> = scripts.iter().flat_map(Script::server_starts).collect();
+        overriding.retain(|start| !start.overrides.is_empty());
+        let mut found = 0;
+        // Such a file has just enough for the storage tool.
+        let only_formats = !["cp ", "mv ", "install "].iter().any(|command| content.contains(command))
+            && scripts.iter().any(|script| !script.formats().is_empty() && script.server_starts().is_empty());
+        for HereDocument { text, is_appended, command } in texts {
+            if is_manifest(text.as_str()) || only_formats && command.contains("/tmp/") {
+                continue;
+            }
+            let (parsed, has_all_keys) = match jinja::is_for_terraform(&candidate.path) {
+                true => templates::certain(&text, Syntax::Terraform),
+                false => (properties::parse_text(text.slice()), true),
+            };
+            if !matches!(owner::of("", &parsed), Some(Owner::Server)) {
+                continue;
+            }
+            let place = text.span();
+            let mut after = read
+                .get_or_insert_with(|| places_of_settings(model))
+                .range(Span { end: place.start, ..place }..);
+            if let Some((_, node)) = after.next().filter(|(setting, _)| place.contains(**setting)) {
+                // Its lines are checked, although commands have made more of it.
+                if model.node(*node).is_some_and(|node| node.service.is_none()) {
+                    let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
+                    model.documents.push(Document {
+                        file: *file,
+                        properties,
+                        kind,
+                        node: Some(*node),
+                        client: None,
+                    });
+                }
+                continue;
+            }
+            found += 1;
+            let name = reader.sources.name(*file);
+            let shown = names.of_file(name);
+            let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
+            let shown = if found == 1 { shown.to_owned() } else { format!("{shown}-{found}") };
+            let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+            let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
+            let before =
+                is_appended.then(|| gap(node.anchor, "these lines are added to a file that may have others"));
+            let filled =
+                (!has_all_keys).then(|| gap(node.anchor, "it is a template that another program fills in"));
+            node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
+            match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
+                Some((at, origin)) => {
+                    node.blur(&Doubt::after(&edits, at, writes_server));
+                    let is_it = |file: &Text| script::may_be_same(file.as_str(), origin.file.as_str());
+                    starts::change(
+                        &mut node,
+                        &Vec::from_iter(overriding.iter().filter(|start| start.config.iter().any(is_it))),
+                    );
+                }
+                // Its path is unknown.
+                None => node.blur(&Doubt::about_path(
+                    "*.properties",
+                    edits.iter().filter(|edit| may_change_server(edit)),
+                )),
+            }
+            if candidate.role == Role::Script {
+                let line = parsed.properties.iter().find(|property| property.key.known().is_none());
+                let open = line.map(|line| gap(line.key.span(), "this line may stand for any settings"));
+                node.incomplete = node.incomplete.take().or(open);
+                node.is_written_by_script = true;
+            }
+            reader.comments.extend(&parsed.comments);
+            let node = Some(model.add(node));
+            let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
+            model.documents.push(Document { file: *file, properties, kind, node, client: None });
+        }
+        if found > 0 {
+            notes.add(&candidate.path, true, "server properties inside");
+        }
+    }
+}
+
+/// Does the edit write this here-document?
+fn writes(edit: &Edit, document: &Text) -> bool {
+    let has_text = matches!(&edit.reach, Reach::Lines(text) if text.place().contains(document.slice().range(0..1).span()));
+    let is_on_its_line =
+        document.place().contains(edit.file.place()) && !document.place().contains(document.span());
+    edit.is_evident && (has_text || is_on_its_line)
+}
+
+/// Such a text has a node of its own.
+fn writes_server(edit: &Edit) -> bool {
+    edit.content().is_some_and(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))
+}
+
+fn may_change_server(edit: &Edit) -> bool {
+    let name = path::file_name(edit.file.as_str());
+    name.ends_with(".properties")
+        && (edit.is_sed()
+            || edit.appends && ["server", "broker", "controller"].iter().any(|word| name.contains(word)))
+}
+
+/// A compose file or a Kubernetes manifest also parses as properties, and may have some inside.
+fn is_manifest(text: &str) -> bool {
+    text.lines().any(|line| line.starts_with("services:") || line.starts_with("apiVersion:"))
+}
+
+/// Where the nodes have their settings from. A text with such a place is mounted or written by commands, and has its node already.
+fn places_of_settings(model: &Model) -> BTreeMap<Span, NodeRef> {
+    model
+        .nodes
+        .iter()
+        .flat_map(|node| node.settings.iter().map(|setting| (setting.name.span(), node.at)))
+        .collect()
+}
+
+/// The values in a YAML file that contain `part`.
+fn texts_with(tree: &Tree, part: &str) -> Vec<Text> {
+    let mut out = Vec::new();
+    let mut rest: Vec<NodeId> = tree.documents().to_vec();
+    while let Some(node) = rest.pop() {
+        match tree.kind(node) {
+            Kind::Mapping(pairs) => rest.extend(pairs.iter().map(|pair| pair.1)),
+            Kind::Sequence(items) => rest.extend(items),
+            Kind::Scalar(text) if text.contains(part) => out.extend(tree.text(node)),
+            // What an alias refers to is in the list anyway.
+            _ => {}
+        }
+    }
+    out.sort_by_key(|text| text.span().start);
+    out
+}
+
+/// The texts of several lines in a YAML file. Of a script, only the here-documents count.
+fn long_texts(tree: &Tree) -> Vec<HereDocument> {
+    let contents = |text: Text| match script::here_documents_in(text.slice()) {
+        inside if inside.is_empty() => {
+            vec![HereDocument { text, is_appended: false, command: String::new() }]
+        }
+        inside => inside,
+    };
+    texts_with(tree, "\n").into_iter().flat_map(contents).collect()
+}
+
+/// In Kubernetes, the pods of one ConfigMap get an id of their own from a start script.
+fn in_kubernetes(tree: &Tree) -> Option<Gap> {
+    let has =
+        |root: &NodeId, key: &str| tree.entries(*root).iter().any(|entry| tree.str(entry.key) == Some(key));
+    let root = tree.documents().iter().find(|root| has(root, "apiVersion") && has(root, "kind"))?;
+    let place: Span = tree.span(*root);
+    Some(gap(Span { end: place.start, ..place }, "in Kubernetes, the start script of a pod may add settings"))
+}
+
+/// A command such as `echo key=value >> server.properties` adds to what the file has.
+fn appended(tree: &Tree) -> Option<Gap> {
+    let appends = |line: &str| {
+        !line.contains("<<") && line.split_once(">>").is_some_and(|(_, to)| to.contains(".properties"))
+    };
+    let command = texts_with(tree, ">>").into_iter().find(|text| text.as_str().lines().any(appends))?;
+    Some(gap(command.span(), "this command adds settings"))
+}

@@ -1,0 +1,43 @@
+//! Settings that nodes mount by their path on the host, such as `~/shop/kafka/config`. The end of that path may be a folder among the files.
+
+use model::Model;
+use reading::container::MountSource;
+use reading::hash::HashSet;
+use reading::source::path;
+
+/// The ends of these paths: `shop/kafka/config` and `kafka/config`.
+pub(crate) struct HostMounts(HashSet<String>);
+
+impl HostMounts {
+    pub(crate) fn of_nodes(model: &Model) -> HostMounts {
+        // Longer paths are only compared by their end.
+        const DEPTH: usize = 8;
+        let services = model
+            .nodes
+            .iter()
+            .filter(|node| !node.is_complete())
+            .filter_map(|node| model.service(node.service?))
+            .filter(|service| !service.has_command());
+        let written = services.flat_map(|service| &service.mounts).filter_map(|mount| match &mount.source {
+            MountSource::Bind(written, _)
+                if mount.beside().is_none() && mount.target.as_str().contains("conf") =>
+            {
+                Some(written.as_str().trim_end_matches('/'))
+            }
+            _ => None,
+        });
+        let ends = written
+            .flat_map(|path| path.rmatch_indices('/').take(DEPTH).filter_map(|(at, _)| path.get(at + 1..)));
+        // Nearly every setup has a folder with such a name.
+        HostMounts(
+            ends.filter(|end| !matches!(*end, "config" | "conf" | "server.properties"))
+                .map(str::to_owned)
+                .collect(),
+        )
+    }
+
+    /// May one of the mounts be this file or its folder? `name` is relative to the root.
+    pub(crate) fn may_have(&self, name: &str) -> bool {
+        self.0.contains(name) || self.0.contains(path::parent(name))
+    }
+}

@@ -1,0 +1,206 @@
+//! Scripts that set up nodes on a machine: they write or change a property file, and then format and start Kafka with it.
+
+use super::starts;
+use crate::shared::owner::{self, Owner};
+use crate::shared::reader::{Names, Reader};
+use crate::shared::{commands, edited, standalone};
+use knowledge::kafka::placeholder;
+use knowledge::kafka::setting::KafkaSettings;
+use knowledge::kafka::version::VersionSet;
+use knowledge::script::{self, Disk, Doubt, Edit, File, Format, Script, ServerStart, Shell};
+use model::{Model, Node, NodeRef, gap};
+use reading::compose::Problem;
+use reading::container::Gap;
+use reading::hash::HashSet;
+use reading::properties::Properties;
+use reading::source::{FileId, Span, path};
+use reading::text::{HOLE, Text};
+
+/// A script with more nodes is not followed.
+const MOST: usize = 32;
+
+/// A property file as Kafka gets it.
+struct Config {
+    path: String,
+    file: File,
+    start: Option<ServerStart>,
+    formats: Vec<Format>,
+    formatted_dirs: Option<Box<Text>>,
+}
+
+/// Adds the nodes of a script. False if any of their files is unknown, or if all are just as they are written somewhere.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, names: &Names) -> bool {
+    let script = Shell { repeats: true, ..Shell::default() }.words(text.slice());
+    let (file, formats) = (text.file(), script.formats());
+    let first = script.server_starts().into_iter().filter_map(|start| start.config);
+    let Some(sample) = first.chain(formats.iter().filter_map(|f| f.config.clone())).next().map(|c| c.place())
+    else {
+        return false;
+    };
+    let name = reader.sources.name(file).to_owned();
+    let (folder, shown) = (path::parent(&name), names.of_file(&name));
+    let lines = text.as_str().lines().filter(|line| !line.trim_start().starts_with('#'));
+    let versions = edited::unpacked(lines).map(|unpacked| reader.kafka_version.unwrap_or(unpacked));
+    let mut original = |path: &str| {
+        // `$(dirname "$0")/server.properties`
+        let beside = path.strip_prefix(HOLE).map_or(Some(path), |rest| rest.strip_prefix('/'));
+        let beside = beside.filter(|path| !path.starts_with('/') && edited::may_be_read(path));
+        beside
+            .and_then(|path| reader.text(&path::join(folder, path)))
+            .or_else(|| edited::sample(path, versions?, sample))
+    };
+    let Some(configs) = configs(&script, formats, &mut original) else {
+        reader
+            .problems
+            .extend(versions.and_then(|versions| lost_sample(&script, versions)).map(Problem::NotSeen));
+        return false;
+    };
+    let origins: HashSet<Span> = configs.iter().map(|config| config.file.text.place()).collect();
+    // `embedded` finds the here-documents of the script itself, but not those in `bash -c '…'`.
+    let is_hidden = |config: &Config| {
+        config.file.text.file() == file && script::here_documents_in(text.slice()).is_empty()
+    };
+    let is_new =
+        |config: &Config| config.file.is_edited || config.file.text.place() == sample || is_hidden(config);
+    let parsed: Option<Vec<Properties>> = configs.iter().map(|config| server(&config.file.text)).collect();
+    let Some(parsed) = parsed.filter(|_| origins.len() < configs.len() || configs.iter().any(is_new)) else {
+        return false;
+    };
+    // The results are among the files, too.
+    let is_here = |config: &Config| {
+        let result = reader.sources.find(&path::join(folder, &config.path));
+        result.is_some_and(|result| result != config.file.text.file() && node_of(model, result).is_some())
+    };
+    if configs.iter().any(is_here) {
+        return false;
+    }
+    let mut taken = HashSet::default();
+    for (i, (config, parsed)) in configs.into_iter().zip(parsed).enumerate() {
+        let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
+        let shown = if i == 0 { shown.to_owned() } else { format!("{shown}-{}", i + 1) };
+        let all = reader.kafka_version.unwrap_or_else(VersionSet::all);
+        let mut node = standalone::node(file, &shown, folder, &parsed, all, false);
+        edited::apply(&mut node, &parsed, sample, placeholder::unknown);
+        starts::change(&mut node, &Vec::from_iter(&config.start));
+        node.is_written_by_script = true;
+        node.cluster_ids.extend(config.formats.iter().filter_map(commands::cluster_id));
+        // Another command may move the formatted folder, or make a link to it.
+        let is_named = |dirs: &Text| {
+            script
+                .commands
+                .iter()
+                .flat_map(|command| &command.words)
+                .any(|word| word.text.as_str().starts_with(dirs.as_str()))
+        };
+        node.formatted_dirs =
+            config.formatted_dirs.filter(|dirs| config.formats.len() == 1 && !is_named(dirs));
+        node.formats = config.formats;
+        let mut parts: Vec<FileId> = config.file.text.slice().spans().iter().map(|span| span.file).collect();
+        parts.retain(|part| *part != file && taken.insert(*part));
+        replace(model, node, &parts);
+    }
+    true
+}
+
+/// Why there is no node, although the script starts Kafka with its sample file.
+fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
+    let config = script.server_starts().into_iter().find_map(|start| start.config)?;
+    edited::sample(config.as_str(), versions, config.span())?;
+    let edits = script.possible_edits();
+    let replaces_it = |edit: &Edit| {
+        (edit.content().is_some()
+            || !edit.changes && edit.source.iter().any(|source| source.as_str().ends_with(".properties")))
+            && script::may_be_same(edit.file.as_str(), config.as_str())
+    };
+    Doubt::about_path(config.as_str(), &edits).reason().filter(|_| !edits.iter().any(replaces_it))?;
+    Some(gap(
+        config.place(),
+        "the commands that may change this file before Kafka starts could not all be followed",
+    ))
+}
+
+/// The node of a property file.
+fn node_of(model: &Model, file: FileId) -> Option<NodeRef> {
+    model
+        .nodes
+        .iter()
+        .find(|node| node.service.is_none() && node.anchor.file == file && node.files == [file])
+        .map(|node| node.at)
+}
+
+/// Adds a node that is made from `parts`. These files are no nodes as they are, so it takes the place of the first one.
+fn replace(model: &mut Model, node: Node, parts: &[FileId]) {
+    let parts: Vec<NodeRef> = parts.iter().filter_map(|part| node_of(model, *part)).collect();
+    for other in model.nodes.iter_mut().filter(|other| parts.iter().skip(1).any(|part| *part == other.at)) {
+        other.incomplete = Some(gap(other.anchor, "its lines are added to another file"));
+        other.replace_settings(KafkaSettings::default());
+    }
+    match parts.first().and_then(|first| model.nodes.get_mut(*first)) {
+        Some(old) => {
+            let (name, files, folder) = (old.name.clone(), old.files.clone(), old.folder.clone());
+            *old = Node { at: old.at, anchor: old.anchor, name, files, folder, ..node };
+        }
+        None => _ = model.add(node),
+    }
+}
+
+/// The files with which the script starts Kafka. If it leaves that to others, those that it formats, as they are in the end.
+fn configs(
+    script: &Script,
+    formats: Vec<Format>,
+    original: &mut script::Original<'_>,
+) -> Option<Vec<Config>> {
+    let mut disk = Disk::new(&[]);
+    let mut configs: Vec<Config> = Vec::new();
+    let mut formatted: Vec<(String, Format, Option<Box<Text>>)> = Vec::new();
+    let mut formats = formats.into_iter().peekable();
+    for end in 1..=script.commands.len() {
+        let commands = script.commands.get(..end)?;
+        let command = commands.last()?;
+        disk.run(commands, original);
+        if let Some(format) = formats.next_if(|format| format.span == command.span) {
+            let name = format.config.as_ref().filter(|_| format.host.is_none())?;
+            let dirs = disk.read(name.as_str(), original).as_ref().and_then(edited::log_dirs);
+            formatted.push((disk.path(name.as_str()), format, dirs));
+        } else if let Some(start) = script::server_start(command) {
+            let name = start.config.as_ref().filter(|_| start.host.is_none())?.as_str();
+            let (path, file) = (disk.path(name), disk.read(name, original)?);
+            // The same file again may be another node, or the same one later.
+            (configs.len() < MOST && configs.iter().all(|other| other.path != path)).then_some(())?;
+            configs.push(Config {
+                path,
+                file,
+                start: Some(start),
+                formats: Vec::new(),
+                formatted_dirs: None,
+            });
+        }
+    }
+    // The parts of a script may run in any order: `case $1 in start) … configure) …`.
+    if script.commands.iter().any(|command| command.is_conditional && script::starts_server(command)) {
+        for config in &configs {
+            let last = disk.read(config.start.as_ref()?.config.as_ref()?.as_str(), original)?;
+            (last.text.as_str() == config.file.text.as_str()).then_some(())?;
+        }
+    }
+    let starts_any = !configs.is_empty();
+    for (path, format, formatted_dirs) in formatted {
+        let is_full = starts_any || configs.len() == MOST;
+        match configs.iter_mut().find(|config| config.path == path) {
+            Some(config) => {
+                config.formats.push(format);
+                config.formatted_dirs = formatted_dirs;
+            }
+            None if is_full => return None,
+            None => {
+                let file = disk.read(format.config.as_ref()?.as_str(), original)?;
+                configs.push(Config { path, file, start: None, formats: vec![format], formatted_dirs });
+            }
+        }
+    }
+    Some(configs)
+}
+
+fn server(text: &Text) -> Option<Properties> {
+    edited::parse(text).filter(|parsed| matches!(owner::of("", parsed), Some(Owner::Server)))
+}

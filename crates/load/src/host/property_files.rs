@@ -1,0 +1,323 @@
+//! The property files below the roots: what they are for, and the nodes, clients and formatted directories that
+//! they define.
+
+use std::collections::BTreeMap;
+use std::hash::Hash;
+use std::sync::Arc;
+
+use super::host_mounts::HostMounts;
+use crate::application::libraries;
+use crate::shared::framework::{self, Application};
+use crate::shared::owner::{self, Owner};
+use crate::shared::program::{self, Inside};
+use crate::shared::reader::{Names, Notes, Reader};
+use crate::shared::standalone;
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use knowledge::kafka::setting::{Origin, Setting};
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::{Parser, SPRING, application, connect};
+use model::folders::is_for_tests;
+use model::{
+    Client, ClientKind, Connector, Document, DocumentKind, Meta, Model, Neighbour, Node, NodeRef, gap, given,
+};
+use reading::container::{Mount, MountSource};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{self, Candidate, FileId, Files, Role, path};
+use reading::text::Text;
+
+/// Reads every property file and adds to the model what it configures.
+pub(crate) fn property_files(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    names: &Names,
+    notes: &mut Notes,
+) {
+    let mut metas = Vec::new();
+    let mut applications = Vec::new();
+    // Files that containers mount provide the settings of their nodes.
+    let mut by_file: BTreeMap<FileId, Option<NodeRef>> = BTreeMap::new();
+    for node in &model.nodes {
+        for file in &node.files {
+            if reader.mounted.contains(file) {
+                by_file.insert(*file, Some(node.at));
+            }
+        }
+    }
+    let mut read: Vec<(FileId, bool)> = by_file.keys().map(|f| (*f, true)).collect();
+    let unread: HashSet<&str> =
+        model.nodes.iter().filter_map(|node| model.unread_file(node)?.beside()).collect();
+    for (candidate, file) in
+        candidates.iter().filter(|(c, f)| c.role == Role::Properties && !by_file.contains_key(f))
+    {
+        // A script may also start it on the host.
+        let starts_it = |(script, file): &(Candidate, FileId)| {
+            script.role == Role::Script
+                && reader.mentions(*file, &["kafka-server-start"])
+                && reader.mentions(*file, &[path::file_name(&candidate.path)])
+        };
+        match unread.contains(candidate.path.as_str())
+            && !candidate.named
+            && !candidates.iter().any(starts_it)
+        {
+            true => notes.add(&candidate.path, false, "in a container whose image does not read it"),
+            false => read.push((*file, false)),
+        }
+    }
+    read.sort_by(|a, b| reader.sources.name(a.0).cmp(reader.sources.name(b.0)));
+    let on_hosts = HostMounts::of_nodes(model);
+    let is_alone = candidates.iter().all(|(candidate, _)| candidate.role == Role::Properties);
+    for (file, is_mounted) in read {
+        let name = reader.sources.name(file).to_owned();
+        let parsed = reader.parse(file);
+        let owner = if is_mounted { Some(Owner::Server) } else { owner::of(&name, &parsed) };
+        // A file for librdkafka may have no key that only it knows. But clients in Java have no message.max.bytes.
+        let has_limit =
+            || parsed.properties.iter().any(|property| property.key.as_str() == "message.max.bytes");
+        let owner = match owner {
+            Some(Owner::Client(..)) if has_limit() && reader.mentions(file, &["rdkafka"]) => {
+                Some(Owner::Program(&application::LIBRDKAFKA))
+            }
+            other => other,
+        };
+        let Some(owner) = owner else {
+            notes.add(&name, false, "no settings of a Kafka server or client");
+            continue;
+        };
+        let shown = names.of_file(&name);
+        let folder = path::parent(&name).to_owned();
+        let mut node = by_file.get(&file).copied().flatten();
+        let mut client = None;
+        let (what, kind) = match owner {
+            Owner::Server => {
+                if !is_mounted {
+                    let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+                    // A build or a test fills in the placeholders of its resources.
+                    let place = names.below_root(&name);
+                    let is_alone = is_alone && !place.contains("/resources/") && !is_for_tests(place);
+                    let mut made = standalone::node(file, &shown, &folder, &parsed, versions, is_alone);
+                    if on_hosts.may_have(names.below_root(&name)) {
+                        let why = "a container may get it from its host, and add settings from variables";
+                        made.incomplete.get_or_insert_with(|| gap(made.anchor, why));
+                    }
+                    node = Some(model.add(made));
+                }
+                ("server properties".to_owned(), Some(DocumentKind::Server))
+            }
+            Owner::Client(kind) => {
+                let mut made = standalone::client(file, &shown, &folder, kind, &parsed);
+                find_login(reader.files, &mut made);
+                client = Some(made);
+                ("client properties".to_owned(), Some(DocumentKind::Client(kind)))
+            }
+            Owner::Program(program) if program.parser == Parser::Framework => {
+                applications.extend(Application::of_properties(file, program, &parsed, &reader.sources));
+                continue;
+            }
+            Owner::Program(program) => {
+                model.connectors.extend(
+                    Connector::of_properties(&parsed).filter(|_| program.name == connect::CONNECTOR.name),
+                );
+                if !program.connections.is_empty() {
+                    let entries = program::entries(&parsed);
+                    model.neighbours.push(program::of_file(program, file, &shown, &folder, entries));
+                }
+                let Some(inside) = Inside::new(program, &program::entries(&parsed)) else {
+                    notes.add(&name, false, format!("{}, without Kafka's clients", program::title(program)));
+                    continue;
+                };
+                client = Some(standalone::program(file, &shown, &folder, inside));
+                let is_java = program.parser == Parser::Java;
+                (program::title(program), is_java.then_some(DocumentKind::Client(ClientKind::Service)))
+            }
+            Owner::Template => {
+                notes.add(&name, false, "a template: another program decides which of its lines count");
+                continue;
+            }
+            Owner::Directory => {
+                metas.push(standalone::meta(file, &folder, &parsed));
+                ("meta.properties of a formatted directory".to_owned(), Some(DocumentKind::Meta))
+            }
+        };
+        notes.add(&name, true, what);
+        let client = client.map(|client| add_client(reader, model, client));
+        model.documents.extend(kind.map(|kind| Document {
+            file,
+            properties: Arc::clone(&parsed),
+            kind,
+            node,
+            client,
+        }));
+    }
+    framework::read_yaml(reader, model, candidates, &mut applications);
+    // The note of a profile with clients replaces this one.
+    for Application { file, program, .. } in &applications {
+        notes.add(
+            reader.sources.name(*file),
+            false,
+            format!("{}, without Kafka's clients", program::title(program)),
+        );
+    }
+    for (application, (inside, profile)) in
+        applications.iter().zip(framework::clients(&applications, &reader.sources))
+    {
+        let name = reader.sources.name(application.file).to_owned();
+        let (shown, folder) = (application.name(&reader.sources, names), path::parent(&name));
+        if !application.program.connections.is_empty() {
+            let entries = application.entries.clone();
+            let program = program::of_file(application.program, application.file, &shown, folder, entries);
+            model.neighbours.push(Neighbour { profile: profile.clone(), ..program });
+        }
+        let Some(inside) = inside else { continue };
+        notes.add(&name, true, program::title(application.program));
+        let client = standalone::program(application.file, &shown, folder, inside);
+        let has_settings = application.program.name == SPRING && !client.parts.is_empty();
+        let of_build = has_settings.then(|| libraries::of_spring_boot(reader, &client.folder)).flatten();
+        add_client(
+            reader,
+            model,
+            Client { versions: of_build.unwrap_or(client.versions), profile, ..client },
+        );
+    }
+    let owners: Vec<Option<NodeRef>> = match metas.is_empty() {
+        true => Vec::new(),
+        false => {
+            let owners = Owners::new(&model.nodes);
+            metas.iter().map(|meta| owners.of(meta).filter(|node| may_see(model, *node, meta))).collect()
+        }
+    };
+    for (meta, node) in metas.into_iter().zip(owners) {
+        if let Some(node) = node.and_then(|n| model.nodes.get_mut(n)) {
+            node.files.push(meta.file);
+            if let Some(id) = &meta.cluster_id {
+                node.cluster_ids.push(ClusterId {
+                    value: IdValue::Known(id.clone()),
+                    source: IdSource::Meta,
+                    span: id.span(),
+                });
+            }
+            node.metas.push(meta);
+        }
+    }
+}
+
+/// The login of a client may be in a JAAS file next to its own, which is passed to the JVM: it then exists, but
+/// is unknown.
+fn find_login(files: &dyn Files, client: &mut Client) {
+    const NAMES: [&str; 8] = [
+        "kafka_client_jaas.conf",
+        "client_jaas.conf",
+        "kafka_jaas.conf",
+        "jaas.conf",
+        "producer_jaas.conf",
+        "consumer_jaas.conf",
+        "kafka_cli_jaas.conf",
+        "client-jaas.conf",
+    ];
+    let protocol = client.settings.get("security.protocol").map_or("", |s| s.value.as_str().trim());
+    let key = "sasl.jaas.config";
+    if !protocol.to_ascii_uppercase().starts_with("SASL") || client.settings.get(key).is_some() {
+        return;
+    }
+    let is_there = |name: &&str| files.kind(&path::join(&client.folder, name)) == source::Kind::File;
+    if NAMES.iter().any(is_there) {
+        client.settings.set(Setting {
+            name: given(key, client.anchor),
+            mapped: None,
+            value: Text::hole(client.anchor),
+            origin: Origin::File,
+            overrides: Vec::new(),
+        });
+    }
+}
+
+/// Adds a client to the model, and returns its index.
+fn add_client(reader: &Reader<'_>, model: &mut Model, client: Client) -> usize {
+    let versions = reader.kafka_version.unwrap_or(client.versions);
+    model.clients.push(Client { versions, ..client });
+    model.clients.len() - 1
+}
+
+/// The entries of `log.dirs` and similar keys.
+fn log_dirs(node: &Node) -> Vec<String> {
+    let set = |key: &str| node.settings.get(key);
+    let dirs = set("log.dirs").or_else(|| set("log.dir")).into_iter().chain(set("metadata.log.dir"));
+    dirs.flat_map(|s| {
+        s.value.as_str().split(',').map(|d| d.trim().trim_end_matches('/').to_owned()).collect::<Vec<_>>()
+    })
+    .filter(|d| !d.is_empty())
+    .collect()
+}
+
+/// Finds log directories that are available like a formatted one of the same node, but are not formatted.
+pub(crate) fn find_unformatted(files: &dyn Files, model: &mut Model) {
+    for node in model.nodes.iter_mut().filter(|node| !node.metas.is_empty()) {
+        let dirs = log_dirs(node);
+        if dirs.len() < 2 {
+            continue;
+        }
+        // If `/data/d1` of the node is at `host/data/d1`, its `/data/d2` would be at `host/data/d2`.
+        let below = |meta: &Meta, dir: &str| meta.folder.strip_suffix(dir).map(str::to_owned);
+        let prefix = node.metas.iter().find_map(|m| dirs.iter().find_map(|d| below(m, d)));
+        let Some(prefix) = prefix else { continue };
+        let missing = dirs.iter().filter(|dir| {
+            let folder = format!("{prefix}{dir}");
+            !node.metas.iter().any(|m| m.folder == folder) && files.kind(&folder) == source::Kind::Directory
+        });
+        node.unformatted = missing.cloned().collect();
+    }
+}
+
+/// The nodes below each folder, and those that are unique there in some way: `None` if there are several.
+struct Owners<'n> {
+    nodes: HashMap<&'n str, Option<NodeRef>>,
+    /// By the last part of a log directory.
+    by_dir: HashMap<(&'n str, String), Option<NodeRef>>,
+    by_id: HashMap<(&'n str, i32), Option<NodeRef>>,
+}
+
+impl<'n> Owners<'n> {
+    fn new(nodes: &'n [Node]) -> Owners<'n> {
+        let mut owners =
+            Owners { nodes: HashMap::default(), by_dir: HashMap::default(), by_id: HashMap::default() };
+        for node in nodes {
+            let mut dirs: Vec<String> =
+                log_dirs(node).iter().map(|d| path::file_name(d).to_owned()).collect();
+            dirs.sort();
+            dirs.dedup();
+            for folder in path::upwards(&node.folder) {
+                only(&mut owners.nodes, folder, node.at);
+                node.id().into_iter().for_each(|id| only(&mut owners.by_id, (folder, id), node.at));
+                dirs.iter().for_each(|dir| only(&mut owners.by_dir, (folder, dir.clone()), node.at));
+            }
+        }
+        owners
+    }
+
+    /// The node that the log directory of a `meta.properties` belongs to: the only one nearby, otherwise the
+    /// one whose `log.dirs` ends like the folder, otherwise the one with that id.
+    fn of(&self, meta: &Meta) -> Option<NodeRef> {
+        let found = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f));
+        let (folder, only) = found?;
+        let last = path::file_name(&meta.folder).to_owned();
+        let id = meta.node_id.as_ref().or(meta.broker_id.as_ref());
+        let id = || id.and_then(|t| t.known()?.trim().parse().ok());
+        let by_id = || *self.by_id.get(&(*folder, id()?))?;
+        only.or_else(|| *self.by_dir.get(&(*folder, last))?).or_else(by_id)
+    }
+}
+
+/// A container only gets to a directory outside of its own folder through a mount.
+fn may_see(model: &Model, node: NodeRef, meta: &Meta) -> bool {
+    let Some((node, service)) = model.node(node).and_then(|node| Some((node, model.service(node.service?)?)))
+    else {
+        return true;
+    };
+    let leads_there = |mount: &Mount| matches!(&mount.source, MountSource::Bind(_, folder) if folder.as_ref().is_none_or(|folder| path::is_below(&meta.folder, folder)));
+    path::is_below(&meta.folder, &node.folder) || service.mounts.iter().any(leads_there)
+}
+
+/// Records the owner of a key: `None` if there are several.
+fn only<K: Eq + Hash>(known: &mut HashMap<K, Option<NodeRef>>, key: K, node: NodeRef) {
+    known.entry(key).and_modify(|n| *n = None).or_insert(Some(node));
+}

@@ -1,0 +1,149 @@
+//! The scripts below the roots: their Kafka commands, and what they prove about hosts.
+
+use super::installs;
+use crate::platform::ansible;
+use crate::shared::cloud_init;
+use crate::shared::commands::{Commands, ScriptFile};
+use crate::shared::reader::{Names, Notes, Reader};
+use knowledge::script::{self, Created, Shell};
+use model::{Model, Stack, Topic};
+use reading::source::{Candidate, FileId, Role, path};
+use reading::text::Text;
+
+/// Reads every script and adds the topics that it creates to the model.
+pub(crate) fn scripts(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    names: &Names,
+    notes: &mut Notes,
+) -> (Vec<ScriptFile>, Created) {
+    let mut out = std::mem::take(&mut reader.formats);
+    let mut created = Created::default();
+    for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
+        let content = reader.sources.file(*file).content().clone();
+        let parsed = script::parse_source(&reader.sources, *file, &reader.drop_ins);
+        model.all_scripts.push(*file);
+        if !reader.files.is_executable(&candidate.path) {
+            model.not_executable.insert(*file);
+        }
+        model.deploys_stack |= reader.mentions(*file, &["stack deploy"]);
+        let mut script = Commands::of(&parsed);
+        let folder = path::parent(&candidate.path).to_owned();
+        created.add(&folder, &parsed);
+        model.certificates.extend(parsed.certificates());
+        model.scram_users.extend(script.scram_users.iter().cloned());
+        if !reader.in_containers.contains(file) {
+            model.requests.extend(script.requests.iter().map(|request| (None, request.clone())));
+        }
+        let speaks = !script.formats.is_empty()
+            || !script.topics.is_empty()
+            || !script.starts.is_empty()
+            || !script.docker_runs.is_empty()
+            || !script.requests.is_empty()
+            || !script.edits.is_empty();
+        let possible = match script::is_shell_script(&candidate.path) {
+            _ if script.edits.is_empty() && !reader.mentions(*file, &[".properties"]) => Vec::new(),
+            true => {
+                Shell::default().unrolled(script::text_of(*file, content.bytes()).slice()).possible_edits()
+            }
+            false => parsed.possible_edits(),
+        };
+        script.possible_edits = possible;
+        let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
+        notes.add(&candidate.path, speaks, what);
+        if !speaks {
+            out.extend((!script.possible_edits.is_empty()).then_some(ScriptFile { folder, script }));
+            continue;
+        }
+        model.scripts.push(*file);
+        model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
+        model.comments.extend(parsed.comments.iter().copied());
+        if script::is_shell_script(&candidate.path) && !reader.in_containers.contains(file) {
+            follow(reader, model, &script::text_of(*file, content.bytes()), &mut script, names);
+        }
+        out.push(ScriptFile { folder, script });
+    }
+    for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
+        let lines = cloud_init::commands(&reader.sources, *file, "kafka-");
+        let mut script = lines.as_ref().map(|lines| {
+            let parsed = script::parse_words(lines.slice());
+            Commands { possible_edits: parsed.possible_edits(), ..Commands::of(&parsed) }
+        });
+        if let Some((lines, script)) = lines.zip(script.as_mut())
+            && !reader.mentions(*file, &["write_files"])
+            && follow(reader, model, &lines, script, names)
+        {
+            notes.add(&candidate.path, true, "commands for Kafka");
+        }
+        let edits = ansible::edits(reader, *file);
+        if !edits.is_empty() {
+            script = Some(Commands { possible_edits: edits, ..Commands::default() });
+        }
+        out.extend(
+            script.map(|script| ScriptFile { folder: path::parent(&candidate.path).to_owned(), script }),
+        );
+    }
+    (out, created)
+}
+
+/// Opens the files in `NAME.service.d` beside each unit.
+pub(crate) fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], notes: &mut Notes) {
+    if !candidates.iter().any(|(candidate, _)| candidate.path.ends_with(".service")) {
+        return;
+    }
+    for name in reader.files.listed(&|name| name.ends_with(".conf")) {
+        if let Some(unit) = script::unit_of_drop_in(&name).and_then(|unit| reader.sources.find(unit))
+            && let Ok(file) = reader.open(&name)
+        {
+            reader.drop_ins.entry(unit).or_default().push(file);
+            notes.add(&name, true, "a part of a systemd unit");
+        }
+    }
+}
+
+/// If the script in `text` sets up nodes of its own, its commands are not meant for any others.
+fn follow(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    text: &Text,
+    script: &mut Commands,
+    names: &Names,
+) -> bool {
+    let may_install = (!script.starts.is_empty() || !script.formats.is_empty())
+        && (script.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"))
+            || text.as_str().contains(".tgz"));
+    let installs = may_install && installs::find(reader, model, text, names);
+    if installs {
+        (script.starts, script.formats, script.possible_edits) = Default::default();
+    }
+    installs
+}
+
+/// If one script has `docker run --network host -v …/node1:…` for several folders, the nodes in them share a
+/// host.
+pub(crate) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
+    for file in scripts {
+        let runs = file.script.docker_runs.iter();
+        let runs: Vec<_> =
+            runs.filter(|run| run.network.as_ref().and_then(|n| n.known()) == Some("host")).collect();
+        let starts_inside = file.script.starts.iter().any(|start| start.host.is_some());
+        for node in model.nodes.iter_mut().filter(|node| !runs.is_empty() && node.stack == Stack::SomeHost) {
+            let is_its_folder = |volume: &Text| {
+                let source = volume.as_str().split(':').next().unwrap_or("");
+                let last = path::file_name(source.trim_end_matches('/'));
+                // A loop may mount one folder after the other.
+                let is_it = |part: &str| part == last || starts_inside && script::fits(last, part);
+                !last.is_empty() && node.folder.split('/').any(is_it)
+            };
+            let mut own = runs.iter().filter(|run| run.volumes.iter().any(is_its_folder));
+            let Some(run) = own.next().filter(|_| path::is_below(&node.folder, &file.folder)) else {
+                continue;
+            };
+            if own.next().is_none() {
+                model.run_volumes.insert(node.at, run.volumes.clone());
+            }
+            node.stack = Stack::Host(file.folder.clone());
+        }
+    }
+}

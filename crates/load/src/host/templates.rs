@@ -1,0 +1,123 @@
+//! `server.properties.j2`: a Jinja template counts as one node, as far as its settings are the same on every host.
+
+use std::sync::Arc;
+
+use crate::shared::owner::{self, Owner};
+use crate::shared::reader::{Names, Notes, Reader};
+use crate::shared::standalone;
+use knowledge::kafka::setting::Origin;
+use knowledge::kafka::version::VersionSet;
+use model::{Document, DocumentKind, Model, Node, gap};
+use reading::hash::HashSet;
+use reading::jinja::{self, Syntax};
+use reading::properties::{self, Properties};
+use reading::source::{Candidate, FileId, Role, Span, path};
+use reading::text::Text;
+
+/// Signs of a task that may add settings to the result of a template.
+const EDITS: [&str; 5] = ["lineinfile", "blockinfile", "ini_file", "assemble:", "--override"];
+
+/// Adds a node for each template. If a finished file may have been made from it, it only counts if the user names it.
+pub(crate) fn find(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    names: &Names,
+    notes: &mut Notes,
+) {
+    let is_wanted =
+        |c: &Candidate| matches!(c.role, Role::Lookalike | Role::Properties) && jinja::is_template(&c.path);
+    let templates: Vec<_> = candidates.iter().filter(|(candidate, _)| is_wanted(candidate)).collect();
+    if templates.is_empty() {
+        return;
+    }
+    let is_edited = candidates
+        .iter()
+        .any(|(candidate, file)| candidate.role == Role::Yaml && reader.mentions(*file, &EDITS));
+    let paths = templates.iter().map(|(candidate, _)| candidate.path.as_str());
+    let in_roles: HashSet<&str> = paths.filter(|file| is_in_role(file)).map(path::file_name).collect();
+    let settings = model.nodes.iter().flat_map(|node| node.settings.iter());
+    let read: HashSet<FileId> =
+        settings.filter(|s| s.origin == Origin::File).map(|s| s.name.file()).collect();
+    let finished = model.nodes.len();
+    for (candidate, file) in templates.into_iter().filter(|(_, file)| !read.contains(file)) {
+        let Some(text) = reader.text(&candidate.path) else { continue };
+        let (parsed, has_all_keys) = certain(&text, Syntax::Jinja);
+        if !matches!(owner::of("", &parsed), Some(Owner::Server)) {
+            continue;
+        }
+        let mut with_files = model.nodes.iter().take(finished).filter(|_| !candidate.named);
+        if with_files.any(|node| may_be_made_from(node, &parsed) || shares_voters(node, &parsed)) {
+            continue;
+        }
+        let name = names.below_root(&candidate.path);
+        let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+        let mut node = standalone::node(*file, name, path::parent(&candidate.path), &parsed, versions, false);
+        // Ansible looks in a role first, so one with the same name elsewhere may never be used.
+        let is_shadowed = !is_in_role(&candidate.path) && in_roles.contains(path::file_name(&candidate.path));
+        if !has_all_keys || is_edited || is_shadowed {
+            node.incomplete = Some(gap(node.anchor, "it is a template that another program fills in"));
+        }
+        let (node, properties) = (Some(model.add(node)), Arc::new(parsed));
+        model.documents.push(Document {
+            file: *file,
+            properties,
+            kind: DocumentKind::Server,
+            node,
+            client: None,
+        });
+        // For its comments.
+        reader.parse(*file);
+        notes.add(&candidate.path, true, "a template of server properties");
+    }
+}
+
+/// A file that was made from a template has all of its keys, and the values that need no filling in.
+fn may_be_made_from(node: &Node, template: &Properties) -> bool {
+    template.properties.iter().all(|property| {
+        let own = node.settings.get(property.key.as_str()).filter(|own| own.origin == Origin::File);
+        let fixed = property.value.known().map(str::trim);
+        own.is_some_and(|own| fixed.is_none_or(|fixed| own.value.as_str().trim() == fixed))
+    })
+}
+
+/// The template of a cluster whose files are here is not one more node of it.
+fn shares_voters(node: &Node, template: &Properties) -> bool {
+    let mut lists = template.properties.iter().filter(|p| p.key.as_str().starts_with("controller.quorum."));
+    lists.any(|list| {
+        let own = node.settings.get(list.key.as_str()).filter(|own| own.origin == Origin::File);
+        let mut addresses =
+            list.value.slice().split(b',').filter_map(|entry| entry.as_str().trim().rsplit('@').next());
+        own.is_some_and(|own| {
+            addresses
+                .any(|a| a.contains(':') && !a.starts_with("localhost") && own.value.as_str().contains(a))
+        })
+    })
+}
+
+fn is_in_role(file: &str) -> bool {
+    file.split('/').any(|folder| folder == "roles")
+}
+
+/// The properties that every host gets, and whether there are no others. One that a condition may set again is unknown.
+pub(crate) fn certain(template: &Text, syntax: Syntax) -> (Properties, bool) {
+    let rendered = jinja::render(template.slice(), syntax);
+    let again = rendered.uncertain.iter().flat_map(|part| properties::parse_text(*part).properties);
+    let again: HashSet<String> = again.map(|property| property.key.as_str().to_owned()).collect();
+    let mut parsed = properties::parse_text(rendered.text.slice());
+    let has_all_keys = !["{%", "%{"].iter().any(|statement| template.as_str().contains(statement))
+        && rendered.blocks.is_empty()
+        && parsed.properties.iter().all(|p| p.key.known().is_some());
+    parsed.properties.retain(|property| property.key.known().is_some());
+    // A block may add entries to a list.
+    let has_block = |value: Span| {
+        let next = rendered.blocks.partition_point(|block| block.start < value.start);
+        rendered.blocks.get(next).is_some_and(|block| value.contains(*block))
+    };
+    for property in
+        parsed.properties.iter_mut().filter(|p| again.contains(p.key.as_str()) || has_block(p.value.span()))
+    {
+        property.value = Text::hole(property.value.span());
+    }
+    (parsed, has_all_keys)
+}

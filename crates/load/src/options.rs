@@ -1,0 +1,21 @@
+//! What the user can say about loading.
+
+use knowledge::image::Family;
+use knowledge::kafka::version::VersionSet;
+use model::ClusterGroup;
+use reading::compose;
+
+/// The settings that change the model.
+#[derive(Debug, Clone, Copy)]
+pub struct Options<'s> {
+    /// Overrides the tags of images.
+    pub kafka_version: Option<VersionSet>,
+    /// Repositories with images of a known family, whatever their names.
+    pub images: &'s [(String, Family)],
+    /// Which Compose projects to read.
+    pub compose: &'s compose::Options,
+    /// The clusters that the user has declared.
+    pub clusters: &'s [ClusterGroup],
+    /// All nodes belong to one cluster, and no node is missing.
+    pub one_cluster: bool,
+}

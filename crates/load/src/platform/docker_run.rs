@@ -1,0 +1,353 @@
+//! Containers that scripts start with `docker run`. Each script with one for Kafka, or for a program beside it, is read like a Compose
+//! project, whose services are the containers.
+
+use super::workflows;
+use crate::shared::cloud_init;
+use crate::shared::reader::{Notes, Reader};
+use knowledge::neighbour::variables::{is_servers_option, names_servers};
+use knowledge::script::{self, Command, DockerRun, Script, Shell};
+use knowledge::{image, neighbour};
+use memchr::memmem;
+use model::gap;
+use reading::compose::{self, Attachment, Network, Project, Service, Volume};
+use reading::container::{MountSource, Variable, Words};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{Candidate, FileId, Kind, Role, path};
+use reading::text::{HOLE, Slice, Text};
+
+/// The network of containers that name none.
+const DEFAULT: &str = "bridge";
+
+const WORKFLOWS: &str = ".github/workflows/";
+
+pub(crate) fn projects(
+    reader: &mut Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+    notes: &mut Notes,
+) -> Vec<Project> {
+    let mut projects = Vec::new();
+    for (candidate, file) in candidates {
+        for script in scripts(reader, candidate, *file) {
+            let mut runs = script.docker_runs();
+            // A function or a loop may start one container again, or one release after the other.
+            let mut seen = HashMap::default();
+            let mut names = HashSet::default();
+            runs.retain(|run| {
+                let text = |text: Option<&Text>| text.map(|text| text.as_str().to_owned());
+                *seen.entry(run.span).or_insert_with(|| text(run.image.as_ref())) == text(run.image.as_ref())
+                    && names.insert((run.span, text(run.name.as_ref())))
+            });
+            // The steps of a workflow run at the top of the repository.
+            let top = candidate.path.split_once(WORKFLOWS).filter(|_| candidate.role == Role::Yaml);
+            let folder = top.map_or(path::parent(&candidate.path), |(top, _)| top.trim_end_matches('/'));
+            for run in &mut runs {
+                if candidate.role == Role::Script
+                    && run.env_files.iter().all(|file| is_untouched(&script, file))
+                {
+                    read_env_files(reader, folder, run, notes);
+                }
+                pass_on(&script, run);
+            }
+            let Some(mut project) = project(reader, *file, folder, runs) else { continue };
+            for command in &script.commands {
+                connect(&mut project, command);
+                create_bridge(&mut project, command);
+            }
+            if candidate.path.ends_with(".container") {
+                project.services.iter_mut().for_each(|service| of_quadlet(reader, &candidate.path, service));
+            }
+            if candidate.role == Role::Yaml {
+                notes.add(&candidate.path, true, "commands for Kafka");
+                reader.comments.extend(reader.yaml(*file).comments());
+            }
+            projects.push(project);
+        }
+    }
+    projects
+}
+
+/// The scripts in a file that may start containers: the file itself, the jobs of a workflow, or cloud-init's `runcmd`.
+fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Script> {
+    let bytes = reader.sources.file(file).bytes();
+    let has = |word: &str| memmem::find(bytes, word.as_bytes()).is_some();
+    let may_run = || has(" run") && ["docker", "podman", "nerdctl"].into_iter().any(has);
+    let texts = match candidate.role {
+        Role::Script if !may_run() && !has("[Container]") => return Vec::new(),
+        Role::Script if !script::is_shell_script(&candidate.path) => {
+            return vec![script::parse_source(&reader.sources, file, &reader.drop_ins)];
+        }
+        Role::Script => vec![vec![script::text_of(file, bytes)]],
+        Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => workflows::steps(&reader.yaml(file)),
+        Role::Yaml => {
+            cloud_init::commands(&reader.sources, file, " run ").map(|text| vec![text]).into_iter().collect()
+        }
+        _ => return Vec::new(),
+    };
+    let parse = |text: &Text| {
+        let script = script::parse_words(text.slice());
+        let is_open = |run: &DockerRun| {
+            run.open || [name(run), run.image.clone()].iter().flatten().any(|text| text.known().is_none())
+        };
+        let is_remote = || ["DOCKER_HOST", "docker -H", "--context"].into_iter().any(has);
+        // A loop or a function may give each container its name. It may also choose another machine for each.
+        let repeated = (script.docker_runs().iter().any(is_open) && !is_remote())
+            .then(|| Shell { repeats: true, ..Shell::default() }.words(text.slice()));
+        repeated.filter(|repeated| !repeated.commands.is_empty()).unwrap_or(script)
+    };
+    let join = |steps: &Vec<Text>| Script {
+        commands: steps.iter().flat_map(|step| parse(step).commands).collect(),
+        ..Script::default()
+    };
+    texts.iter().map(join).collect()
+}
+
+/// `-e NAME` passes on the value that the script has exported, if it does so once.
+fn pass_on(script: &Script, run: &mut DockerRun) {
+    for entry in run.env.iter_mut().filter(|entry| !entry.as_str().contains('=')) {
+        let all = script
+            .commands
+            .iter()
+            .flat_map(|command| command.assignments.iter().map(move |set| (command, set)));
+        let mut own = all.filter(|(_, (name, _))| name.as_str() == entry.as_str());
+        if let (Some((command, (_, value))), None) = (own.next(), own.next())
+            && command.is_export
+            && !command.is_conditional
+        {
+            entry.push_decoded("=", entry.span());
+            entry.push_slice(value.slice(), |encoding| encoding);
+        }
+    }
+}
+
+/// Who owns a volume depends on how Podman maps users. Drop-in files are not read, and may add anything.
+fn of_quadlet(reader: &Reader<'_>, file: &str, service: &mut Service) {
+    service.is_prepared = true;
+    if reader.files.kind(&format!("{file}.d")) == Kind::Directory {
+        service.environment_incomplete = Some(gap(service.name.span(), "its drop-in files were not read"));
+        service.ports_incomplete = true;
+    }
+}
+
+/// `docker network connect [--alias NAME] NETWORK CONTAINER`
+fn connect(project: &mut Project, command: &Command) {
+    let words: Vec<&Text> = command.words.iter().map(|word| &word.text).collect();
+    let is_it = |pair: &[&Text]| matches!(pair, [a, b] if (a.as_str(), b.as_str()) == ("network", "connect"));
+    let (true, [.., name, container]) = (words.windows(2).any(is_it), words.as_slice()) else { return };
+    let service = project.services.iter_mut().find(|s| s.name.as_str() == container.as_str());
+    let Some(service) = service.filter(|s| s.network_mode.is_none()) else { return };
+    let aliases = command.value("--alias").map(Slice::to_text).into_iter().collect();
+    service.networks.push(Attachment { name: name.as_str().to_owned(), aliases, address: None });
+    if project.networks.iter().all(|n| n.name.as_str() != name.as_str()) {
+        project.networks.push(network(name.as_str(), &service.name));
+    }
+}
+
+/// `docker network create [--driver bridge] NETWORK`. Other options may give it the addresses of the host's network.
+fn create_bridge(project: &mut Project, command: &Command) {
+    let words: Vec<&str> = command.words.iter().map(|word| word.text.as_str()).collect();
+    if let ["docker", "network", "create", rest @ ..] = words.as_slice()
+        && let [name] | [name, "-d" | "--driver", "bridge"] | ["-d" | "--driver", "bridge", name] = rest
+        && let Some(network) = project.networks.iter_mut().find(|n| n.name.as_str() == *name)
+    {
+        network.maps_ports = Some(true);
+    }
+}
+
+/// Does the script use the file as it is, and where it is?
+fn is_untouched(script: &Script, file: &Text) -> bool {
+    let is_it = |text: &Text| path::file_name(text.as_str()) == path::file_name(file.as_str());
+    script.commands.iter().all(|command| {
+        let words: Vec<&Text> = command.words.iter().map(|word| &word.text).collect();
+        // `cd "$(dirname "$0")"` is unknown, and leads to the script's own folder.
+        let moves = match words.as_slice() {
+            [first, to] => matches!(first.as_str(), "cd" | "pushd") && !to.slice().is_all_hole(),
+            _ => false,
+        };
+        let reads = words.iter().any(|word| word.as_str().starts_with("--env-file"));
+        !moves && !command.writes.iter().any(is_it) && (reads || !words.into_iter().any(is_it))
+    })
+}
+
+/// Adds the variables of `--env-file`, if all of these files are here. Docker takes each line as it is, and `--env` overrides it.
+fn read_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun, notes: &mut Notes) {
+    let files: Option<Vec<Text>> =
+        run.env_files.iter().map(|name| reader.text(&path::join(folder, name.known()?))).collect();
+    let Some(files) = files.filter(|files| !files.is_empty()) else { return };
+    let lines = files.iter().flat_map(|file| file.slice().split(b'\n')).map(|line| {
+        let text = line.as_str();
+        line.range(
+            text.len() - text.trim_start_matches(['\u{feff}', ' ', '\t']).len()
+                ..text.trim_end_matches('\r').len(),
+        )
+    });
+    let (comments, lines): (Vec<_>, Vec<_>) =
+        lines.filter(|line| !line.is_empty()).partition(|line| line.as_str().starts_with('#'));
+    reader.comments.extend(comments.into_iter().map(Slice::span));
+    files
+        .iter()
+        .for_each(|file| notes.add(reader.sources.name(file.file()), true, "variables for docker run"));
+    let mut all: Vec<Text> = lines.into_iter().map(Slice::to_text).chain(run.env.drain(..)).collect();
+    let mut seen = HashSet::default();
+    all.reverse();
+    all.retain(|entry| seen.insert(entry.as_str().split('=').next().map(str::to_owned)));
+    all.reverse();
+    (run.env, run.env_files) = (all, Vec::new());
+}
+
+pub(crate) fn project(
+    reader: &Reader<'_>,
+    file: FileId,
+    folder: &str,
+    mut runs: Vec<DockerRun>,
+) -> Option<Project> {
+    // What is only known when the script runs may stand for several containers.
+    runs.retain(|r| r.host.is_none() && !r.open && name(r).is_some_and(|name| name.known().is_some()));
+    let is_ours = |r: &DockerRun| {
+        r.env.iter().any(|v| v.as_str().split('=').next().is_some_and(names_servers))
+            || r.command.iter().any(|word| is_servers_option(word.as_str()))
+            || r.image.as_ref().is_some_and(|image| {
+                image::recognise(image, reader.images).family.is_kafka()
+                    || neighbour::of_image(image.as_str()).is_some()
+            })
+    };
+    if !runs.iter().any(is_ours) {
+        return None;
+    }
+    // A script may have two ways to start the same container. One without a name gives way to others.
+    let names: Vec<(String, bool)> =
+        runs.iter().filter_map(|r| Some((name(r)?.as_str().to_owned(), r.name.is_some()))).collect();
+    let is_single = |r: &DockerRun| {
+        let is_rival = |(other, is_named): &&(String, bool)| {
+            (*is_named || r.name.is_none()) && name(r).is_some_and(|name| name.as_str() == other)
+        };
+        names.iter().filter(is_rival).count() == 1
+    };
+    let services: Vec<Service> =
+        runs.iter().filter(|r| is_single(r)).filter_map(|r| service(reader, file, folder, r)).collect();
+    let mut project = Project {
+        folder: folder.to_owned(),
+        files: vec![file],
+        fragment: true,
+        is_script: true,
+        ..Project::default()
+    };
+    for service in &services {
+        for attachment in &service.networks {
+            if !project.networks.iter().any(|n| n.name.as_str() == attachment.name) {
+                // Docker's default network has no names.
+                let shared =
+                    attachment.name != DEFAULT || reader.mentions(file, &["--link", "network connect"]);
+                project.networks.push(Network { shared, ..network(&attachment.name, &service.name) });
+            }
+        }
+        for mount in &service.mounts {
+            if let MountSource::Volume(name) = &mount.source
+                && !project.volumes.iter().any(|v| v.name.as_str() == name.as_str())
+            {
+                project.volumes.push(Volume { name: name.clone(), starts_empty: true, file_system: None });
+            }
+        }
+    }
+    project.services = services;
+    Some(project)
+}
+
+/// The container's name, or else that of its image.
+fn name(run: &DockerRun) -> Option<Text> {
+    if let Some(name) = &run.name {
+        return Some(name.clone());
+    }
+    let image = run.image.as_ref()?.slice();
+    let last = image.rsplit_once(b'/').map_or(image, |(_, last)| last);
+    Some(last.split_once(b':').map_or(last, |(name, _)| name).to_text())
+}
+
+fn network(name: &str, anchor: &Text) -> Network {
+    let text = Text::decoded(name, anchor.span());
+    Network {
+        name: text.clone(),
+        // Anybody can attach a container to it.
+        shared: true,
+        fixed_name: Some(text),
+        maps_ports: (name == DEFAULT).then_some(true),
+        is_overlay: false,
+        subnets: Vec::new(),
+    }
+}
+
+fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> Option<Service> {
+    let words = |words: Vec<Text>| (!words.is_empty()).then_some(Words { words, span: run.span });
+    let mut service = Service::named(name(run)?, file);
+    add_options(&mut service, run);
+    service.image.clone_from(&run.image);
+    service.container_name.clone_from(&run.name);
+    service.command = words(run.command.clone());
+    service.entrypoint = words(run.entrypoint.iter().cloned().collect());
+    service.environment_incomplete =
+        run.env_files.first().map(|file| gap(file.span(), format!("{} was not read", file.as_str())));
+    // What is missing then is only in the wrong place.
+    if let Some(option) = script::late_option(&run.command) {
+        service.environment_incomplete = Some(gap(option.span(), "Docker takes no options behind the image"));
+    }
+    for entry in &run.publishes {
+        match compose::ports(entry) {
+            Some(ports) => service.ports.extend(ports),
+            None => service.ports_incomplete = true,
+        }
+    }
+    service.ports_key = run.publishes.first().map(Text::span);
+    let volumes = run.volumes.iter().map(|entry| from_here(reader, entry));
+    service.mounts = volumes.filter_map(|entry| compose::mount(&entry, folder)).collect();
+    // `--mount` has another syntax. With the option `U`, Podman gives a volume to the user of the container.
+    let is_given = |volume: &Text| volume.as_str().rsplit([':', ',']).take(3).any(|option| option == "U");
+    service.is_prepared = !run.mounts.is_empty() || run.volumes.iter().any(is_given);
+    match run.network.as_ref() {
+        Some(mode) if mode.known().is_none_or(|m| matches!(m, "host" | "none") || m.contains(':')) => {
+            service.network_mode = Some(mode.clone());
+        }
+        named => {
+            let name = named.map_or(DEFAULT, |n| n.as_str()).to_owned();
+            service.networks = vec![Attachment { name, aliases: run.aliases.clone(), address: None }];
+        }
+    }
+    Some(service)
+}
+
+/// The options that also a workflow gives to its services.
+pub(crate) fn add_options(service: &mut Service, run: &DockerRun) {
+    service.hostname.clone_from(&run.hostname);
+    service.user.clone_from(&run.user);
+    service.memory.clone_from(&run.memory);
+    service.health_test = run.health.as_ref().map(|test| Words {
+        words: vec![Text::decoded("CMD-SHELL", test.span()), test.clone()],
+        span: test.span(),
+    });
+    service.environment.extend(run.env.iter().map(variable));
+    service.extra_hosts.clone_from(&run.hosts);
+}
+
+/// `$(pwd)/config:/config`: most scripts are started in their own folder.
+fn from_here(reader: &Reader<'_>, entry: &Text) -> Text {
+    const HERE: [&str; 4] = ["$(pwd)", "$PWD", "${PWD}", "`pwd`"];
+    let written = reader.sources.text(entry.span());
+    let written = written.trim_start_matches(['"', '\'']);
+    let rest = entry.as_str().strip_prefix(HOLE).filter(|rest| rest.starts_with(['/', ':']));
+    match rest.filter(|_| HERE.iter().any(|here| written.starts_with(here))) {
+        Some(rest) => {
+            let mut text = Text::decoded(".", entry.span());
+            let start = entry.as_str().len() - rest.len();
+            text.push_slice(entry.slice().range(start..entry.as_str().len()), |encoding| encoding);
+            text
+        }
+        None => entry.clone(),
+    }
+}
+
+/// `NAME=value`; a name alone takes its value from the shell.
+fn variable(entry: &Text) -> Variable {
+    let (name, value) = match entry.slice().split_once(b'=') {
+        Some((name, value)) => (name.to_text(), value.to_text()),
+        None => (entry.clone(), Text::hole(entry.span())),
+    };
+    Variable { name, value: Some(value), from_file: false, listed: true, overrides: Vec::new() }
+}

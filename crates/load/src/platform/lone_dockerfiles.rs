@@ -1,0 +1,89 @@
+//! Dockerfiles that configure and start Kafka, if no other file near them has a node. Each is read like a project with one service, of which
+//! only the image is known.
+
+use crate::shared::dockerfiles;
+use crate::shared::reader::{Notes, Reader};
+use knowledge::image::dockerfile;
+use knowledge::script;
+use model::{Model, gap};
+use reading::compose::{Build, Project, Service};
+use reading::container::Variable;
+use reading::hash::HashSet;
+use reading::source::path;
+use reading::text::Text;
+
+/// A Dockerfile without any of these configures no server.
+const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.properties"];
+
+/// `Dockerfile.dev` and the like are variants of another one.
+pub(crate) fn is_dockerfile(name: &str) -> bool {
+    dockerfile::variant(name).is_some_and(|variant| matches!(variant, "" | "kafka"))
+}
+
+/// `named`: those that the user has named.
+pub(crate) fn projects(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    named: &[String],
+    notes: &mut Notes,
+) -> Vec<Project> {
+    let mut files = reader.files.listed(&is_dockerfile);
+    files.extend(named.iter().cloned());
+    files.sort();
+    files.dedup();
+    if files.is_empty() {
+        return Vec::new();
+    }
+    let builds = model.projects.iter().flat_map(|project| &project.services).filter_map(|s| s.build.as_ref());
+    let built: HashSet<String> =
+        builds.filter_map(|build| Some(path::parent(&build.file()?).to_owned())).collect();
+    let with_nodes: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
+    let above_nodes: HashSet<&str> =
+        with_nodes.iter().flat_map(|folder| path::upwards(folder).chain([""])).collect();
+    // Such a node may run this image, with other values.
+    let is_near_node = |folder: &str| {
+        above_nodes.contains(path::parent(folder))
+            || path::upwards(folder).any(|above| with_nodes.contains(above))
+    };
+    for name in named {
+        notes.add(name, false, "no image that runs Kafka on its own");
+    }
+    files.retain(|name| !built.contains(path::parent(name)) && !is_near_node(path::parent(name)));
+    let project = |name: &String| {
+        let file = reader.open(name).ok()?;
+        let text = Some(script::text_of(file, reader.sources.file(file).bytes()))
+            .filter(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))?;
+        (named.contains(name) || !reader.files.is_ignored(name)).then_some(())?;
+        let project = project(reader, name, &text)?;
+        notes.add(name, true, "an image for Kafka");
+        Some(project)
+    };
+    files.iter().filter_map(project).collect()
+}
+
+fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> {
+    let (file, folder) = (text.file(), path::parent(name));
+    let start = text.as_str().find("FROM ").or_else(|| text.as_str().find("from "))?;
+    let place = text.slice().range(start..start + "FROM".len()).span();
+    let own = Text::decoded(path::file_name(name), place);
+    let build = Build { folder: Some(folder.to_owned()), dockerfile: Some(own.clone()), ..Build::default() };
+    let (built, _) = dockerfiles::read(reader, &build)?;
+    // `ENV KAFKA_NODE_ID=""` says that the value comes later.
+    let to_fill =
+        built.variables.into_iter().filter(|(_, value)| value.as_str().is_empty()).map(|(name, value)| {
+            let value = Some(Text::hole(value.span()));
+            Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
+        });
+    let service = Service {
+        build: Some(Box::new(build)),
+        environment: to_fill.collect(),
+        environment_incomplete: Some(gap(place, "whoever runs this image may set more variables")),
+        network_mode: Some(Text::hole(place)),
+        replicas: Some(Text::hole(place)),
+        ports_incomplete: true,
+        is_prepared: true,
+        ..Service::named(own, file)
+    };
+    let (folder, files, services) = (folder.to_owned(), vec![file], vec![service]);
+    Some(Project { folder, files, services, fragment: true, is_script: true, ..Project::default() })
+}

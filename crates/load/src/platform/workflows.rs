@@ -1,0 +1,222 @@
+//! Service containers in the workflows of GitHub and GitLab. Each job with one for Kafka is read like a Compose project.
+
+use super::docker_run::add_options;
+use super::gitlab;
+use crate::shared::reader::{Notes, Reader};
+use crate::shared::references::without_references;
+use crate::shared::yaml_fields::{at, items};
+use knowledge::neighbour::variables::names_servers;
+use knowledge::{image, script};
+use model::STEPS;
+use reading::compose::{self, Attachment, Network, Project, Service};
+use reading::container::Variable;
+use reading::source::{Candidate, Content, FileId, Role, path};
+use reading::text::Text;
+use reading::yaml::{NodeId, Tree};
+
+/// The network of the services of a job.
+const NETWORK: &str = "job";
+
+pub(crate) fn projects(
+    reader: &mut Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+    notes: &mut Notes,
+) -> Vec<Project> {
+    let mut out = Vec::new();
+    for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
+        let is_gitlab = candidate.path.ends_with(".gitlab-ci.yml");
+        let is_github = path::parent(&candidate.path).ends_with("/workflows")
+            || path::parent(&candidate.path) == "workflows";
+        let source = reader.sources.file(*file);
+        let Content::Text(text) = source.content() else { continue };
+        if !(is_gitlab || is_github) || !text.contains("services:") || !text.contains("kafka") {
+            continue;
+        }
+        let tree = reader.yaml(*file);
+        let Some(root) = tree.documents().first() else { continue };
+        let workflow = Workflow { reader, tree: &tree, file: *file, path: &candidate.path };
+        let found = if is_gitlab { workflow.of_gitlab() } else { workflow.of_github(*root) };
+        if !found.is_empty() {
+            notes.add(&candidate.path, true, "services of a workflow");
+            reader.comments.extend(tree.comments());
+            out.extend(found);
+        }
+    }
+    out
+}
+
+struct Workflow<'w, 'r> {
+    reader: &'w Reader<'r>,
+    tree: &'w Tree,
+    file: FileId,
+    path: &'w str,
+}
+
+impl Workflow<'_, '_> {
+    /// The value at a path of keys, without the expressions in it.
+    fn text(&self, from: NodeId, keys: &[&str]) -> Option<Text> {
+        Some(self.plain(&self.tree.text(at(self.tree, from, keys)?)?))
+    }
+
+    fn plain(&self, text: &Text) -> Text {
+        without_references(text, "${{", "}}")
+    }
+
+    /// `jobs.NAME.services`. The steps run on the host, unless the job has a `container`.
+    fn of_github(&self, root: NodeId) -> Vec<Project> {
+        let jobs = at(self.tree, root, &["jobs"]).map(|jobs| self.tree.entries(jobs)).unwrap_or_default();
+        let found = jobs.iter().filter_map(|job| {
+            let name = self.tree.text(job.key)?;
+            let services = self.tree.entries(at(self.tree, job.value, &["services"])?);
+            let mut services: Vec<Service> = services
+                .iter()
+                .filter_map(|service| self.github_service(self.tree.text(service.key)?, service.value))
+                .collect();
+            let mut steps = Service::named(Text::decoded(STEPS, name.span()), self.file);
+            let container = at(self.tree, job.value, &["container"]);
+            match container {
+                Some(container) => {
+                    steps.image =
+                        self.text(container, &["image"]).or_else(|| self.text(job.value, &["container"]));
+                    steps.networks = network();
+                    let options = self.text(container, &["options"]);
+                    if let Some(options) = options.and_then(|text| script::docker_options(&text)) {
+                        add_options(&mut steps, &options);
+                    }
+                }
+                None => steps.network_mode = Some(Text::decoded("host", name.span())),
+            }
+            let of_steps = items(self.tree, at(self.tree, job.value, &["steps"]));
+            let places = of_steps.into_iter().chain(container).chain([job.value, root]);
+            for variable in places.flat_map(|place| self.variables(place, "env")) {
+                // Steps may set the same variable to different values.
+                if !steps.environment.iter().any(|v| v.name.as_str() == variable.name.as_str()) {
+                    steps.environment.push(variable);
+                }
+            }
+            // A step that starts a container on the job's network asks there.
+            let joins = [".network }}", ".network}}"].iter().any(|part| self.tree.source().contains(part));
+            if container.is_none()
+                && !joins
+                && !steps.environment.iter().any(|v| names_servers(v.name.as_str()))
+            {
+                steps.environment.extend(services.iter().find(|s| self.is_kafka(s)).and_then(published));
+            }
+            // The steps may know the names of the services after all.
+            if !self.tree.source().contains("/etc/hosts") {
+                services.push(steps);
+            }
+            self.project(name.as_str(), services)
+        });
+        found.collect()
+    }
+
+    fn github_service(&self, name: Text, value: NodeId) -> Option<Service> {
+        let mut service = Service::named(name, self.file);
+        service.image = Some(self.text(value, &["image"])?);
+        service.environment = self.variables(value, "env");
+        service.networks = network();
+        for entry in items(self.tree, at(self.tree, value, &["ports"])) {
+            match self.tree.text(entry).and_then(|entry| compose::ports(&self.plain(&entry))) {
+                Some(ports) => service.ports.extend(ports),
+                None => service.ports_incomplete = true,
+            }
+        }
+        service.ports_key = at(self.tree, value, &["ports"]).map(|ports| self.tree.span(ports));
+        let volumes = items(self.tree, at(self.tree, value, &["volumes"]));
+        let volumes = volumes.into_iter().filter_map(|entry| self.tree.text(entry));
+        service.mounts = volumes.filter_map(|entry| compose::mount(&self.plain(&entry), "")).collect();
+        if let Some(options) = self.text(value, &["options"]).and_then(|text| script::docker_options(&text)) {
+            add_options(&mut service, &options);
+            service.networks.iter_mut().for_each(|n| n.aliases.clone_from(&options.aliases));
+        }
+        Some(service)
+    }
+
+    fn of_gitlab(&self) -> Vec<Project> {
+        gitlab::jobs(self.tree)
+            .into_iter()
+            .filter_map(|(name, services)| self.project(name, services))
+            .collect()
+    }
+
+    fn variables(&self, from: NodeId, key: &str) -> Vec<Variable> {
+        let entries = at(self.tree, from, &[key]).map(|env| self.tree.entries(env)).unwrap_or_default();
+        entries
+            .iter()
+            .filter_map(|e| Some(variable(self.tree.text(e.key)?, self.text(e.value, &[])?)))
+            .collect()
+    }
+
+    fn is_kafka(&self, service: &Service) -> bool {
+        let recognise = |image| image::recognise(image, self.reader.images);
+        service.image.as_ref().is_some_and(|image| recognise(image).family.is_kafka())
+    }
+
+    /// The job as a project, if Kafka is among its services.
+    fn project(&self, name: &str, services: Vec<Service>) -> Option<Project> {
+        let first = services.iter().find(|s| self.is_kafka(s))?.name.span();
+        let network = Network {
+            name: Text::decoded(NETWORK, first),
+            shared: false,
+            fixed_name: None,
+            maps_ports: Some(true),
+            is_overlay: false,
+            subnets: Vec::new(),
+        };
+        Some(Project {
+            folder: path::parent(self.path).to_owned(),
+            home: Some(path::join(self.path, name)),
+            files: vec![self.file],
+            services,
+            networks: vec![network],
+            is_workflow: true,
+            ..Project::default()
+        })
+    }
+}
+
+/// The address that the steps of a job ask if they name none: a port is only published for them.
+fn published(kafka: &Service) -> Option<Variable> {
+    let port = kafka.ports.first()?;
+    let number = port.published.filter(|range| range.start == range.end)?.start;
+    let place = kafka.ports_key?;
+    let address = Text::decoded(format!("localhost:{number}"), port.text.span());
+    Some(variable(Text::decoded("KAFKA_BOOTSTRAP_SERVERS", place), address))
+}
+
+pub(crate) fn variable(name: Text, value: Text) -> Variable {
+    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+}
+
+pub(crate) fn network() -> Vec<Attachment> {
+    vec![Attachment { name: NETWORK.to_owned(), aliases: Vec::new(), address: None }]
+}
+
+/// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.
+pub(crate) fn steps(tree: &Tree) -> Vec<Vec<Text>> {
+    let jobs = tree
+        .documents()
+        .iter()
+        .filter_map(|root| at(tree, *root, &["jobs"]))
+        .flat_map(|jobs| tree.entries(jobs));
+    let mut all = Vec::new();
+    for job in jobs {
+        let mut together = Vec::new();
+        for step in items(tree, at(tree, job.value, &["steps"])) {
+            let Some(run) = at(tree, step, &["run"]).and_then(|run| tree.text(run)) else { continue };
+            if ["docker rm", "docker stop", "docker kill"]
+                .iter()
+                .any(|command| run.as_str().contains(command))
+            {
+                all.push(std::mem::take(&mut together));
+            }
+            match at(tree, step, &["if"]) {
+                Some(_) => all.push(vec![run]),
+                None => together.push(run),
+            }
+        }
+        all.push(together);
+    }
+    all
+}

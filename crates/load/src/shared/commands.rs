@@ -1,0 +1,116 @@
+//! Sorts the commands of a script or a container by what they do.
+
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use knowledge::script::{
+    self, Call, CreateTopic, DockerRun, Edit, Format, Request, ScramUser, Script, ServerStart,
+};
+use model::JaasFile;
+use reading::source::{Span, path};
+use reading::text::{Slice, Text};
+
+/// The commands that matter for a cluster.
+#[derive(Debug, Default)]
+pub(crate) struct Commands {
+    pub(crate) formats: Vec<Format>,
+    pub(crate) topics: Vec<CreateTopic>,
+    pub(crate) calls: Vec<Call>,
+    pub(crate) requests: Vec<Request>,
+    pub(crate) scram_users: Vec<ScramUser>,
+    pub(crate) starts: Vec<ServerStart>,
+    pub(crate) docker_runs: Vec<DockerRun>,
+    pub(crate) edits: Vec<Edit>,
+    /// See [`Script::possible_edits`]. Only filled for a script on a host.
+    pub(crate) possible_edits: Vec<Edit>,
+    /// `export NAME=value`, in order.
+    pub(crate) exports: Vec<(Text, Text)>,
+    /// See [`Script::uncertain`].
+    pub(crate) uncertain: Vec<Text>,
+    /// See [`Script::random_cluster_id`].
+    pub(crate) random_id: Option<Span>,
+    /// The JAAS file with which it starts servers.
+    pub(crate) jaas: Option<String>,
+}
+
+impl Commands {
+    pub(crate) fn of(script: &Script) -> Commands {
+        Commands {
+            formats: script.formats(),
+            topics: script.created_topics().into_iter().chain(altered_topics(script)).collect(),
+            calls: script.calls(),
+            requests: script.requests(),
+            scram_users: script.scram_users(),
+            starts: script.server_starts(),
+            docker_runs: script.docker_runs(),
+            edits: script.edits(),
+            possible_edits: Vec::new(),
+            exports: script.exports().cloned().collect(),
+            uncertain: script.uncertain().cloned().collect(),
+            random_id: script.random_cluster_id(),
+            jaas: jaas(script),
+        }
+    }
+}
+
+/// The JAAS file that the JVM of a server is given. Of several, it is unclear which one is for the server.
+fn jaas(script: &Script) -> Option<String> {
+    let last = script.commands.iter().rposition(script::starts_server)?;
+    let commands = script.commands.iter().take(last + 1).filter(|c| c.is_export || script::starts_server(c));
+    let options = commands.flat_map(|c| &c.assignments).filter(|(name, _)| name.as_str() == "KAFKA_OPTS");
+    let mut files = options.map(|(_, value)| JaasFile::named_in(value.as_str())).skip_while(Option::is_none);
+    let first = files.next()??;
+    files.all(|other| other == Some(first)).then(|| first.to_owned())
+}
+
+/// `kafka-configs --alter --entity-type topics`: its settings belong to the topic, as if it had been created
+/// with them.
+fn altered_topics(script: &Script) -> Vec<CreateTopic> {
+    let mut out = Vec::new();
+    for command in &script.commands {
+        let mut words = command.words.iter().map(|w| &w.text);
+        let program = words.next().map_or("", |w| path::file_name(w.as_str()));
+        if program.strip_suffix(".sh").unwrap_or(program) != "kafka-configs" {
+            continue;
+        }
+        let words: Vec<&Text> = words.collect();
+        let has = |word: &str| words.iter().any(|w| w.as_str() == word);
+        let value = |option: &str| command.value(option).map(Slice::to_text);
+        if !has("--alter") || !(has("topics") || has("--topic")) {
+            continue;
+        }
+        let added = value("--add-config").unwrap_or_else(|| Text::at(command.span));
+        let configs = added
+            .slice()
+            .split(b',')
+            .filter_map(|pair| pair.split_once(b'='))
+            .map(|(k, v)| (k.trim().to_text(), v.trim().to_text()));
+        out.push(CreateTopic {
+            name: value("--entity-name").or_else(|| value("--topic")),
+            partitions: None,
+            replication_factor: None,
+            configs: configs.collect(),
+            bootstrap: value("--bootstrap-server"),
+            is_remote: false,
+            host: command.hosts.first().cloned(),
+
+            open: false,
+            span: command.span,
+        });
+    }
+    out
+}
+
+/// The cluster id of a format command, if it has one.
+pub(crate) fn cluster_id(format: &Format) -> Option<ClusterId> {
+    let (value, span) = match format.cluster_id.as_ref()? {
+        script::ClusterId::Known(text) => (IdValue::Known(text.clone()), text.span()),
+        script::ClusterId::Random(span) => (IdValue::Random, *span),
+        script::ClusterId::Unknown(span) => (IdValue::Unknown, *span),
+    };
+    Some(ClusterId { value, source: IdSource::Format, span })
+}
+
+/// The contents of a script, and its place.
+pub(crate) struct ScriptFile {
+    pub(crate) folder: String,
+    pub(crate) script: Commands,
+}

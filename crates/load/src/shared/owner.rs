@@ -1,0 +1,119 @@
+//! Which program a property file is for: a server, a client, another known program, or none. The keys in it
+//! decide; its name only matters if they are ambiguous.
+
+use knowledge::kafka::catalog::{self, Scope};
+use knowledge::neighbour::variables::names_servers;
+use knowledge::neighbour::{self, Program, application};
+use model::ClientKind;
+use reading::properties::Properties;
+use reading::source::path;
+
+/// The program that a property file is for.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Owner {
+    /// A broker or controller.
+    Server,
+    /// One of Kafka's Java clients, or a program that passes the whole file to one.
+    Client(ClientKind),
+    /// Another program that contains clients.
+    Program(&'static Program),
+    /// A formatted log directory.
+    Directory,
+    /// A template in which another program decides by conditions which lines to include: `{% if … %}`.
+    Template,
+}
+
+/// The start of a line that only occurs in templates.
+const TEMPLATE: [&str; 5] = ["{%", "{{", "{#", "<%", "<#"];
+
+/// Keys that only servers have.
+const SERVER: [&str; 5] = [
+    "process.roles",
+    "controller.quorum.voters",
+    "controller.quorum.bootstrap.servers",
+    "controller.listener.names",
+    "inter.broker.listener.name",
+];
+
+/// Keys that servers have, but other programs as well.
+const PERHAPS_SERVER: [&str; 3] = ["node.id", "broker.id", "advertised.listeners"];
+
+/// The program that the file `name` with these `properties` is for; `None` if nothing in it is for Kafka.
+pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
+    let name = path::file_name(name).to_lowercase();
+    // Even an empty one makes its directory count as formatted.
+    if name == "meta.properties" {
+        return Some(Owner::Directory);
+    }
+    let keys: Vec<&str> = properties.properties.iter().map(|p| p.key.as_str()).collect();
+    let has = |key: &str| keys.contains(&key);
+    if keys.iter().any(|key| TEMPLATE.iter().any(|start| key.starts_with(start))) {
+        return Some(Owner::Template);
+    }
+    if SERVER.iter().any(|key| has(key)) {
+        return Some(Owner::Server);
+    }
+    let is_ini = properties.properties.iter().any(|p| {
+        let end = if p.value.as_str().is_empty() { &p.key } else { &p.value };
+        p.key.as_str().starts_with('[') && end.as_str().trim_end().ends_with(']')
+    });
+    let names_brokers = keys.iter().any(|key| names_servers(key));
+    if is_ini {
+        return names_brokers.then_some(Owner::Program(&application::INI));
+    }
+    // Its file may have no key that only it knows.
+    let is_rest_proxy = name.starts_with("kafka-rest") && names_brokers | has("zookeeper.connect");
+    if let Some(program) = neighbour::of_keys(&keys).or(is_rest_proxy.then_some(neighbour::REST_PROXY)) {
+        return Some(Owner::Program(program));
+    }
+    let of_server =
+        keys.iter().filter(|key| !catalog::defs(Scope::Server, key).is_empty() || catalog::is_extra(key));
+    if PERHAPS_SERVER.iter().any(|key| has(key)) && 2 * of_server.count() > keys.len() {
+        return Some(Owner::Server);
+    }
+    by_counting(&name, &keys).or_else(|| names_brokers.then_some(Owner::Program(&application::OTHER)))
+}
+
+/// For a file without a decisive key, counts the keys that only one kind of program has.
+fn by_counting(name: &str, keys: &[&str]) -> Option<Owner> {
+    // Kafka's own file names, which tell what the file is for.
+    let called = match name {
+        "producer.properties" => Some((ClientKind::Producer, Scope::Producer)),
+        "consumer.properties" => Some((ClientKind::Consumer, Scope::Consumer)),
+        "admin.properties" => Some((ClientKind::Admin, Scope::Admin)),
+        _ => None,
+    };
+    if let Some((kind, scope)) = called
+        && (keys.is_empty() || keys.iter().any(|key| !catalog::defs(scope, key).is_empty()))
+    {
+        return Some(Owner::Client(kind));
+    }
+    let (mut server, mut producer, mut consumer) = (0, 0, 0);
+    for key in keys {
+        let known = |scope| !catalog::defs(scope, key).is_empty();
+        let (s, p, c) = (known(Scope::Server), known(Scope::Producer), known(Scope::Consumer));
+        server += usize::from(s && !p && !c);
+        producer += usize::from(p && !c && !s);
+        consumer += usize::from(c && !p && !s);
+    }
+    let has_servers = keys.contains(&"bootstrap.servers");
+    if server >= 3 && !has_servers && server > producer + consumer {
+        return Some(Owner::Server);
+    }
+    let named = |part: &str| name.contains(part);
+    let is_named_so = named("producer") && producer > 0 || named("consumer") && consumer > 0;
+    if !has_servers && !is_named_so {
+        return None;
+    }
+    // A file for both programs is not specific to either.
+    let both = producer > 0 && consumer > 0 && !named("producer") && !named("consumer");
+    Some(Owner::Client(if both {
+        ClientKind::Admin
+    } else if producer > consumer || producer == consumer && named("producer") {
+        ClientKind::Producer
+    } else if consumer > producer || named("consumer") {
+        ClientKind::Consumer
+    } else {
+        ClientKind::Admin
+    }))
+}

@@ -1,0 +1,148 @@
+//! What the file or the variables of a program say about the Kafka clients inside it. The facts about programs are in
+//! [`knowledge::neighbour`].
+
+use knowledge::kafka::catalog::Scope;
+use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use knowledge::neighbour::clients::{ClientSetting, Clients};
+use knowledge::neighbour::variables::names_servers;
+use knowledge::neighbour::{self, Program, application};
+use model::{ClientKind, Neighbour};
+use reading::properties::{Properties, Property};
+use reading::source::{FileId, Span};
+use reading::text::Text;
+
+/// A setting as in the file; in YAML, with the keys on its path joined by dots.
+#[derive(Debug, Clone)]
+pub(crate) struct Entry {
+    pub(crate) key: Text,
+    pub(crate) value: Text,
+}
+
+/// The entries of a property file.
+pub(crate) fn entries(properties: &Properties) -> Vec<Entry> {
+    let entry = |p: &Property| Entry { key: p.key.clone(), value: p.value.clone() };
+    properties.properties.iter().map(entry).collect()
+}
+
+/// A file's settings for the clients in a program.
+#[derive(Debug)]
+pub(crate) struct Inside {
+    /// The values with brokers' addresses, and their keys.
+    pub(crate) bootstrap: Vec<(Text, Text)>,
+    /// Their settings, by kind of client.
+    pub(crate) parts: Vec<(ClientKind, KafkaSettings)>,
+}
+
+impl Inside {
+    /// The client settings in `entries`; `None` if there are none.
+    pub(crate) fn new(program: &Program, entries: &[Entry]) -> Option<Inside> {
+        Inside { bootstrap: bootstrap(entries), parts: parts(program, entries) }.filled()
+    }
+
+    pub(crate) fn filled(self) -> Option<Inside> {
+        (!self.bootstrap.is_empty() || !self.parts.is_empty()).then_some(self)
+    }
+}
+
+pub(crate) fn bootstrap<'e>(entries: impl IntoIterator<Item = &'e Entry>) -> Vec<(Text, Text)> {
+    let named =
+        entries.into_iter().filter(|e| names_servers(e.key.as_str()) && !e.value.as_str().trim().is_empty());
+    named.map(|e| (e.key.clone(), e.value.clone())).collect()
+}
+
+/// How the list of files calls a program's file.
+pub(crate) fn title(program: &Program) -> String {
+    format!("settings of {}", program.name)
+}
+
+/// The settings of the clients in a program, by kind.
+pub(crate) fn parts(program: &Program, entries: &[Entry]) -> Vec<(ClientKind, KafkaSettings)> {
+    let mut found = Vec::new();
+    for (rank, clients) in program.clients.iter().enumerate() {
+        for entry in entries {
+            let Some(key) = clients.key(entry.key.as_str(), entry.value.as_str()) else { continue };
+            let setting = Setting {
+                name: entry.key.clone(),
+                mapped: None,
+                value: entry.value.clone(),
+                origin: Origin::File,
+                overrides: Vec::new(),
+            };
+            found.push((ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank }, setting));
+        }
+    }
+    if program.name == application::LIBRDKAFKA.name {
+        found.extend(limit_of_librdkafka(entries));
+    }
+    by_kind(found)
+}
+
+/// In librdkafka, the limit of a producer has the name of the broker's.
+fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
+    let get = |key: &str| entries.iter().rfind(|entry| entry.key.as_str() == key);
+    // Consumers have this setting, too. With compression, the broker gets less.
+    let is_other = |key: &str| {
+        ["group.", "offset", "fetch.", "partition.eof", "queued.", "compression."]
+            .iter()
+            .any(|part| key.contains(part))
+    };
+    let is_plain_producer = !entries.iter().any(|entry| is_other(entry.key.as_str()));
+    let Entry { key: name, value } = get("message.max.bytes").filter(|_| is_plain_producer)?.clone();
+    let of = ClientSetting { key: "max.request.size".to_owned(), kinds: &[Scope::Producer], rank: 0 };
+    Some((of, Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() }))
+}
+
+/// Gives each kind of client its settings. Those that none of them knows are the program's own.
+pub(crate) fn by_kind(mut found: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKind, KafkaSettings)> {
+    found.sort_by_key(|(of, _)| of.rank);
+    let kinds = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin].into_iter();
+    let of_kind = kinds.filter_map(|kind| {
+        let scope = kind.scope()?;
+        let mut settings = KafkaSettings::default();
+        for (of, setting) in &found {
+            if of.kinds.contains(&scope) && Clients::knows(scope, &of.key) {
+                settings.set(Setting { mapped: Some(of.key.as_str().into()), ..setting.clone() });
+            }
+        }
+        let is_used = settings.iter().next().is_some();
+        is_used.then_some((kind, settings))
+    });
+    of_kind.collect()
+}
+
+/// The program that a file configures. Its keys are as written.
+pub(crate) fn of_file(
+    program: &'static Program,
+    file: FileId,
+    name: &str,
+    folder: &str,
+    entries: Vec<Entry>,
+) -> Neighbour {
+    let first = entries.first().map(|entry| entry.key.span());
+    let mut settings = KafkaSettings::default();
+    entries.into_iter().for_each(|entry| settings.set(in_file(entry.key, entry.value, false)));
+    neighbour::burrow::follow_profiles(&mut settings);
+    Neighbour {
+        program,
+        name: name.to_owned(),
+        service: None,
+        folder: folder.to_owned(),
+        anchor: first.unwrap_or(Span { file, start: 0, end: 0 }),
+        release: Vec::new(),
+        settings,
+        is_complete: true,
+        is_started_by_image: false,
+        has_other_files: false,
+        has_other_login: false,
+        login_file: None,
+        build_steps: Vec::new(),
+        syntax_error: None,
+        profile: None,
+    }
+}
+
+/// A setting from a file. Programs that also read variables ignore the case of their keys.
+pub(crate) fn in_file(key: Text, value: Text, is_folded: bool) -> Setting {
+    let folded = is_folded.then(|| key.as_str().to_lowercase().into());
+    Setting { name: key, mapped: folded, value, origin: Origin::File, overrides: Vec::new() }
+}

@@ -1,0 +1,63 @@
+//! References in a value that another program replaces, such as `$(NAME)` in a pod.
+
+use reading::text::{Text, Use};
+
+/// Values that refer to each other could grow without end.
+const LONGEST: usize = 1024;
+
+/// Without the references that another program replaces, from `open` to `close`.
+pub(crate) fn without_references(value: &Text, open: &str, close: &str) -> Text {
+    replaced(value, open, close, |_| None)
+}
+
+/// With the values of `earlier` variables in place of `$(NAME)`.
+pub(crate) fn expanded<'v>(value: &Text, earlier: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    replaced(value, "$(", ")", |name| earlier(name).filter(|known| known.as_str().len() <= LONGEST))
+}
+
+/// With the `known` values in place of `$NAME` and `${NAME}`, and `$` for `$$`.
+pub(crate) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    let mut out = Text::at(value.span());
+    let mut rest = value.slice();
+    while let Some((before, after)) = rest.split_once(b'$') {
+        out.push_slice(before, |encoding| encoding);
+        let (text, start) = (after.as_str(), before.as_str().len());
+        let length = match text.as_bytes().first() {
+            Some(b'$') => 1,
+            Some(b'{') => text.find('}').map_or(text.len(), |close| close + 1),
+            _ => text.bytes().take_while(|b| b.is_ascii_alphanumeric() || *b == b'_').count(),
+        };
+        let span = rest.range(start..start + 1 + length).span();
+        let name = after.range(0..length).as_str().trim_matches(['{', '}']);
+        match known(name).filter(|found| found.as_str().len() <= LONGEST) {
+            Some(found) => out.push_use(found.slice(), Use { span, name: name.into() }),
+            None if matches!(name, "" | "$") => out.push_decoded("$", span),
+            None => out.push_hole(span),
+        }
+        rest = after.range(length..text.len());
+    }
+    out.push_slice(rest, |encoding| encoding);
+    out
+}
+
+fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> Option<&'v Text>) -> Text {
+    let mut out = Text::at(value.span());
+    let mut rest = value.slice();
+    while let Some(start) = rest.as_str().find(open) {
+        let (text, end) = (rest.as_str(), rest.as_str().len());
+        out.push_slice(rest.range(0..start), |encoding| encoding);
+        let after =
+            text.get(start..).and_then(|name| name.find(close)).map_or(end, |at| start + at + close.len());
+        let name =
+            text.get(start + open.len()..after).and_then(|name| name.strip_suffix(close)).unwrap_or("");
+        match known(name).filter(|found| found.known().is_some()) {
+            Some(found) => {
+                out.push_use(found.slice(), Use { span: rest.range(start..after).span(), name: name.into() })
+            }
+            None => out.push_hole(value.span()),
+        }
+        rest = rest.range(after..end);
+    }
+    out.push_slice(rest, |encoding| encoding);
+    out
+}

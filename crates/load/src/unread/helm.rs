@@ -1,0 +1,192 @@
+//! Charts that deploy Kafka, their releases and their values.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+use super::kubernetes;
+use super::signs::{self, names_server};
+use crate::shared::reader::Reader;
+use crate::shared::yaml_fields::at;
+use model::{Form, Unread};
+use reading::hash::HashSet;
+use reading::source::{Candidate, FileId, Role, Span, path};
+use reading::yaml::{NodeId, Tree};
+
+/// Values that only a chart for Kafka has (bitnami/charts `kafka`, 22 to 32).
+const OWN_VALUES: [&[&str]; 14] = [
+    &["kraft", "enabled"],
+    &["kraft", "clusterId"],
+    &["listeners", "client", "protocol"],
+    &["listeners", "controller", "protocol"],
+    &["listeners", "interbroker"],
+    &["sasl", "client", "users"],
+    &["sasl", "interbroker"],
+    &["auth", "interBrokerProtocol"],
+    &["controller", "controllerOnly"],
+    &["controller", "minId"],
+    &["broker", "minId"],
+    &["provisioning", "topics"],
+    &["offsetsTopicReplicationFactor"],
+    &["autoCreateTopicsEnable"],
+];
+
+/// Values that other charts have, too.
+const COMMON_VALUES: [&[&str]; 6] = [
+    &["controller", "replicaCount"],
+    &["broker", "replicaCount"],
+    &["replicaCount"],
+    &["extraConfig"],
+    &["extraConfigYaml"],
+    &["overrideConfiguration"],
+];
+
+/// The folders with a `Chart.yaml`.
+pub(super) struct Charts<'c> {
+    /// For each, whether it deploys Kafka.
+    folders: BTreeMap<&'c str, bool>,
+    pub(super) unread: Vec<Unread>,
+}
+
+impl<'c> Charts<'c> {
+    pub(super) fn find(reader: &Reader<'_>, candidates: &'c [(Candidate, FileId)]) -> Charts<'c> {
+        let charts = || candidates.iter().filter(|(c, _)| path::file_name(&c.path) == "Chart.yaml");
+        let mut parts: BTreeMap<&str, Vec<FileId>> =
+            charts().map(|(c, _)| (path::parent(&c.path), Vec::new())).collect();
+        for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
+            if let Some(folder) = folders_above(&candidate.path).find(|folder| parts.contains_key(folder)) {
+                parts.entry(folder).or_default().push(*file);
+            }
+        }
+        let mut found = Charts { folders: BTreeMap::new(), unread: Vec::new() };
+        for (candidate, file) in charts() {
+            let folder = path::parent(&candidate.path);
+            let unread = chart(reader, *file, parts.get(folder).map_or(&[], Vec::as_slice));
+            found.folders.insert(folder, unread.is_some());
+            found.unread.extend(unread);
+        }
+        found
+    }
+
+    /// Is the file a part of a chart?
+    pub(super) fn have(&self, file: &str) -> bool {
+        folders_above(file).any(|folder| self.folders.contains_key(folder))
+    }
+
+    /// Is the file a template or the values of a chart that is reported as a whole?
+    pub(super) fn explain(&self, file: &str) -> bool {
+        let is_part =
+            |folder: &str| is_values(file) || path::is_below(file, &path::child(folder, "templates"));
+        folders_above(file).any(|folder| self.folders.get(folder) == Some(&true) && is_part(folder))
+    }
+}
+
+fn folders_above(file: &str) -> impl Iterator<Item = &str> {
+    path::upwards(path::parent(file))
+}
+
+fn is_values(file: &str) -> bool {
+    path::file_name(file).contains("values")
+}
+
+/// A chart deploys Kafka if its name, that of a dependency, or one of its `parts` says so.
+fn chart(reader: &Reader<'_>, file: FileId, parts: &[FileId]) -> Option<Unread> {
+    let text = |file: FileId| reader.sources.file(file).bytes();
+    let names = |file| {
+        signs::lines(text(file)).filter_map(|line| Some((line, line.pair().filter(|p| p.0 == "name")?.1)))
+    };
+    // Jobs use the same image for its tools.
+    let has_set = parts.iter().any(|part| reader.mentions(*part, &["StatefulSet"]));
+    let deploys = |part: &FileId| {
+        let is_server = |(key, value): (&str, &str)| match key {
+            "kind" => kubernetes::KINDS.contains(&value),
+            "image" | "repository" => has_set && names_server(value),
+            "name" => reader.sources.name(*part).ends_with("requirements.yaml") && names_server(value),
+            _ => false,
+        };
+        signs::server_settings(text(*part)).is_some()
+            || signs::lines(text(*part)).filter_map(|l| l.pair()).any(is_server)
+    };
+    let by_name = names(file).find(|(_, name)| names_server(name));
+    let (line, name) = by_name.or_else(|| names(file).next().filter(|_| parts.iter().any(deploys)))?;
+    let folder = path::parent(reader.sources.name(file));
+    let values = parts.iter().map(|part| reader.sources.name(*part)).filter(|name| is_values(name));
+    let form = Form::Chart(values.map(|name| path::relative(name, folder)).collect());
+    Some(Unread { span: Span::new(file, line.place(name)), form })
+}
+
+/// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
+pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
+    signs::has_any(text, &["helm", "chart", "Chart"]).then_some(())?;
+    signs::has_any(text, &["kafka", "kraft", "cp-"]).then_some(())?;
+    let mut is_in_command = false;
+    signs::lines(text).find_map(|line| {
+        let words = || line.text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@']));
+        let installs = is_in_command
+            || words().skip_while(|word| *word != "helm").any(|word| matches!(word, "install" | "upgrade"));
+        is_in_command = installs && line.text.ends_with('\\');
+        let chart = match line.pair() {
+            // A word without a slash is the name of the release or of its namespace.
+            _ if installs => words()
+                .find(|word| (word.contains('/') || line.text.contains("--repo")) && names_server(word))?,
+            // With a version, it is the label of a rendered object.
+            Some(("chart", label))
+                if label.ends_with(|c: char| c.is_ascii_digit()) && !label.contains('/') =>
+            {
+                return None;
+            }
+            Some(("chart" | "chart_ref" | "remoteChart" | "repoURL" | "url", chart))
+                if !chart.starts_with("http") =>
+            {
+                chart
+            }
+            _ => return None,
+        };
+        let is_chart = line.pair().is_none_or(|(key, _)| !matches!(key, "repoURL" | "url"))
+            || chart.starts_with("oci://");
+        (is_chart && names_server(chart)).then(|| line.place(chart))
+    })
+}
+
+/// The releases in `files`, and the values files among `candidates`.
+pub(super) fn releases_and_values(
+    reader: &Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+    files: &[FileId],
+) -> Vec<Unread> {
+    let place = |file: &FileId| Some(Span::new(*file, release(reader.sources.file(*file).bytes())?));
+    let mut found: Vec<Unread> =
+        files.iter().filter_map(place).map(|span| Unread { span, form: Form::Release }).collect();
+    let with_release: HashSet<&str> =
+        found.iter().map(|one| path::parent(reader.sources.name(one.span.file))).collect();
+    let may_be_values = |(candidate, file): &&(Candidate, FileId)| {
+        let text = reader.sources.file(*file).bytes();
+        let has_all = |keys: &&[&str]| keys.iter().all(|key| signs::has_any(text, &[key]));
+        candidate.role == Role::Yaml
+            && !signs::has_any(text, &["\nkind:"])
+            && OWN_VALUES.iter().chain(&COMMON_VALUES).any(has_all)
+    };
+    for (candidate, file) in candidates.iter().filter(may_be_values) {
+        let (folder, name) = (path::parent(&candidate.path), path::file_name(&candidate.path));
+        let stem = name.split('.').next().unwrap_or(name).replace("values", "");
+        let is_named = names_server(&stem)
+            || name.starts_with("values") && (names_server(folder) || with_release.contains(folder));
+        found.extend(values(&reader.yaml(*file), is_named).map(|span| Unread { span, form: Form::Values }));
+    }
+    found
+}
+
+/// A key that shows values for Kafka: at the top, or one level down as in an umbrella chart.
+fn values(tree: &Tree, is_named: bool) -> Option<Span> {
+    let sign = |node: NodeId, is_named: bool| {
+        let has_both_roles =
+            ["controller", "broker"].iter().all(|role| at(tree, node, &[role, "replicaCount"]).is_some());
+        let image = at(tree, node, &["image", "repository"]).and_then(|image| tree.str(image));
+        let common = COMMON_VALUES.iter().filter(|_| image.map_or(is_named || has_both_roles, names_server));
+        let keys = OWN_VALUES.iter().chain(common).find(|keys| at(tree, node, keys).is_some())?;
+        Some(tree.span(tree.get(node, keys.first()?)?.key))
+    };
+    let root = *tree.documents().first().filter(|root| tree.get(**root, "kind").is_none())?;
+    let mut below = tree.entries(root).into_iter();
+    sign(root, is_named)
+        .or_else(|| below.find_map(|entry| sign(entry.value, tree.str(entry.key).is_some_and(names_server))))
+}

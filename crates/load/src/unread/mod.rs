@@ -1,0 +1,136 @@
+//! Whatever looks like a Kafka deployment, but gave no node or only a part of one. "No findings" says nothing about it, so it is named.
+//!
+//! Each form is recognised by a few signs, after all readers had their turn.
+
+mod env_files;
+mod helm;
+mod inventories;
+mod kubernetes;
+mod signs;
+
+use std::cell::LazyCell;
+
+use crate::options::Options;
+use crate::shared::reader::Reader;
+use model::file_note::FileNote;
+use model::{Form, Model, Unread};
+use reading::compose::Problem;
+use reading::hash::HashSet;
+use reading::source::{Candidate, Content, FileId, Role, Span, path, role_of};
+
+/// How the names of templates end.
+const TEMPLATES: [&str; 10] =
+    ["j2", "jinja", "jinja2", "tpl", "tmpl", "tftpl", "template", "gotmpl", "erb", "epp"];
+
+/// How the names of files for other deployment tools end.
+const OTHER_TOOLS: [&str; 10] =
+    ["tf", "hcl", "nomad", "jsonnet", "libsonnet", "cue", "nix", "pp", "sls", "bicep"];
+
+/// Finds all of it. `candidates` are the files that are not for Compose.
+pub(crate) fn find(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    candidates: &[(Candidate, FileId)],
+    notes: &[FileNote],
+    options: &Options<'_>,
+) -> Vec<Unread> {
+    let note = |name: &str| notes.get(notes.binary_search_by(|note| note.path.as_str().cmp(name)).ok()?);
+    let is_used = |name: &str| note(name).is_some_and(|note| note.used);
+    let of_nodes = LazyCell::new(|| files_of_nodes(model));
+    let mut others: Vec<FileId> = candidates
+        .iter()
+        .filter(|(candidate, _)| match candidate.role {
+            // With `-f`, the user has chosen among the compose files.
+            Role::Yaml => options.compose.files.is_empty(),
+            // The others are copies, or `lookalikes` reports them.
+            Role::Lookalike => is_template(&candidate.path),
+            Role::Properties | Role::Script => true,
+            Role::Dotenv => false,
+        })
+        .map(|(_, file)| *file)
+        .collect();
+    others.extend(open_where(reader, is_for_other_tool, |name, text| {
+        // Reports, baselines and dashboards name settings, too.
+        let is_data = extension(name) == "json"
+            && !signs::has_any(text, &["\"apiVersion\"", "\"containerDefinitions\""]);
+        !is_used(name)
+            && !is_data
+            && (signs::server_settings(text).is_some() || helm::release(text).is_some())
+    }));
+
+    let charts = helm::Charts::find(reader, candidates);
+    let mut found = kubernetes::find(reader, model, candidates, &charts);
+    found.append(&mut reader.unread);
+    found.extend(helm::releases_and_values(reader, candidates, &others));
+    found.extend(inventories::find(reader, candidates, &others));
+    for file in others.iter().filter(|file| !reader.in_containers.contains(file)) {
+        let source = reader.sources.file(*file);
+        // A script counts as used for any command of Kafka's.
+        if is_used(source.name()) && role_of(source.name()) != Some(Role::Script) {
+            continue;
+        }
+        if let Some(sign) = signs::server_settings(source.bytes()).filter(|_| !of_nodes.contains(file)) {
+            let form = if is_template(source.name()) { Form::Template } else { Form::Settings };
+            found.push(Unread { span: Span::new(*file, sign), form });
+        }
+    }
+    // With `--env-file`, the user has chosen one of them.
+    if options.compose.env_files.is_empty() {
+        let env_files = env_files::find(reader, model, &found, |name| !is_used(name));
+        found.extend(env_files.into_iter().filter(|one| !of_nodes.contains(&one.span.file)));
+    }
+    found.retain(|one| !charts.explain(reader.sources.name(one.span.file)));
+    found.splice(0..0, kubernetes::overlays(reader, model, candidates, &found));
+    found.extend(charts.unread);
+    // The first sign in a file is the most telling one.
+    let told =
+        |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };
+    let mut seen: HashSet<FileId> = reader.problems.iter().filter_map(told).collect();
+    found.retain(|one| seen.insert(one.span.file));
+    found
+}
+
+/// The files from which nodes have something.
+fn files_of_nodes(model: &Model) -> HashSet<FileId> {
+    let mut files = HashSet::default();
+    for node in &model.nodes {
+        files.extend(node.files.iter().copied().chain(node.incomplete.iter().map(|gap| gap.span.file)));
+        files.extend(node.settings.iter().flat_map(|setting| [setting.name.file(), setting.value.file()]));
+        files.extend(node.starts.iter().map(|start| start.span.file));
+    }
+    files
+}
+
+fn extension(name: &str) -> &str {
+    path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension)
+}
+
+fn is_template(name: &str) -> bool {
+    TEMPLATES.contains(&extension(name))
+}
+
+/// JSON is mostly data, so its name has to suggest a deployment.
+fn is_for_other_tool(name: &str) -> bool {
+    const WORDS: [&str; 7] = ["kafka", "kraft", "broker", "statefulset", "deployment", "manifest", "task"];
+    match extension(name) {
+        "json" => WORDS.iter().any(|word| path::file_name(name).to_ascii_lowercase().contains(word)),
+        other => is_template(name) && !env_files::is_env_file(name) || OTHER_TOOLS.contains(&other),
+    }
+}
+
+/// Opens the files with a `wanted` path whose text `counts`. The others are not kept.
+fn open_where(
+    reader: &mut Reader<'_>,
+    wanted: impl Fn(&str) -> bool,
+    mut counts: impl FnMut(&str, &[u8]) -> bool,
+) -> Vec<FileId> {
+    let files = reader.files;
+    let is_candidate = |name: &str| matches!(extension(name), "yml" | "yaml" | "properties" | "sh");
+    let mut names = files.listed(&|name| !is_candidate(name) && !crate::application::code::is_code(name));
+    names.retain(|name| {
+        wanted(name)
+            && files.read(name).is_ok_and(|bytes| counts(name, Content::from(bytes).bytes()))
+            && !files.is_ignored(name)
+    });
+    names.iter().filter_map(|name| reader.open(name).ok()).collect()
+}

@@ -1,0 +1,360 @@
+//! What answers at an address that a program asks.
+
+use super::Place;
+use super::onward::is_name_of_container;
+use crate::{Client, Cluster, Model, Node, Resolved, ServiceRef, Stack, Through};
+use knowledge::kafka::listener::Listener;
+use knowledge::kafka::placeholder;
+use knowledge::kafka::voter::Server;
+use knowledge::kafka::{address, hosted};
+use reading::source::path;
+use reading::text::Slice;
+
+/// A listener of a node that answers.
+#[derive(Debug, Clone, Copy)]
+pub struct Answer<'m> {
+    /// The node.
+    pub node: &'m Node,
+    /// The listener that it opens.
+    pub listener: Listener<'m>,
+}
+
+/// What answers at an address.
+#[derive(Debug, Clone, Copy)]
+pub enum Route<'m> {
+    /// A broker's listener.
+    Broker(Answer<'m>),
+    /// A listener that only the quorum uses.
+    Controller(Answer<'m>),
+    /// This node, but none of its listeners.
+    NoListener(&'m Node),
+    /// This node, but the two share no network.
+    OutOfReach(&'m Node),
+    /// No node of this cluster.
+    Nobody,
+    /// The files do not say.
+    Unknown,
+}
+
+/// What answers at `server`, and where the caller runs.
+pub(super) fn find<'m>(
+    model: &'m Model,
+    cluster: &'m Cluster,
+    client: Option<&Client>,
+    from: Option<ServiceRef>,
+    server: &Server<'_>,
+) -> (Route<'m>, Place) {
+    let from = from.map(|at| model.stack_owner(at));
+    let own = from.filter(|at| model.has_own_container(*at)).map(Place::Container);
+    let place = own.unwrap_or(if from.is_some() { Place::Host } else { Place::Unknown });
+    let address = server.address.and_then(|a| Some((a.host.known()?, a.port()?)));
+    // Some libraries add the port themselves.
+    let is_alone = |at: ServiceRef| model.node_of(at).is_none() && !model.is_joined(at);
+    if server.entry.as_str() == "localhost" && own.is_some() && from.is_some_and(is_alone) {
+        return (Route::Nobody, place);
+    }
+    let entry = server.entry.as_str();
+    let Some((host, port)) =
+        address.filter(|_| !placeholder::is_in(entry) && hosted::service(entry).is_none())
+    else {
+        return (Route::Unknown, place);
+    };
+    let search = Search { model, cluster, port };
+    match model.resolve_from(from, host) {
+        Resolved::Node(node) if from.is_some_and(|at| model.missing_namespace(at, node, host).is_some()) => {
+            (Route::OutOfReach(node), place)
+        }
+        Resolved::Node(node) => (on_port(node, port), place),
+        Resolved::Outside(host) => search.outside(client, from, &host, place),
+        Resolved::Own if from.is_none() => search.localhost(client),
+        // In its own container, localhost is the client itself.
+        Resolved::Own if own.is_some() => {
+            let route = match from.and_then(|at| model.node_of(at)) {
+                Some(node) => on_port(node, port),
+                None if from.is_some_and(|at| model.is_joined(at)) => Route::Unknown,
+                None => Route::Nobody,
+            };
+            (route, place)
+        }
+        Resolved::Own if from.is_some_and(|at| model.is_on_host(at)) => {
+            (search.machine_of(from), Place::Host)
+        }
+        Resolved::Unknown if own.is_some() && address::is_docker_host(host) => {
+            (search.published_by_any(), place)
+        }
+        // A proxy, another product, or the client's own stack.
+        Resolved::Own | Resolved::OtherService | Resolved::Unknown => (Route::Unknown, place),
+    }
+}
+
+/// What becomes of the `route` to the address that a script has `asked`. A script may be for any cluster, so it only counts if a node answers.
+pub(super) fn of_script<'m>(
+    model: &Model,
+    route: Route<'m>,
+    asked: Slice<'_>,
+    is_on_host: bool,
+) -> Option<(Route<'m>, Place)> {
+    let (Route::Broker(answer) | Route::Controller(answer)) = route else { return None };
+    let host = address::host_port(asked)?.host.as_str();
+    Some(match is_on_host && answer.node.stack == Stack::Container {
+        true if is_name_of_container(model, answer.node, host) => {
+            (Route::OutOfReach(answer.node), Place::Host)
+        }
+        true if address::is_loopback(host) => (route, Place::Host),
+        _ => (route, Place::Unknown),
+    })
+}
+
+struct Search<'m> {
+    model: &'m Model,
+    cluster: &'m Cluster,
+    port: u16,
+}
+
+impl<'m> Search<'m> {
+    fn nodes(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        let model = self.model;
+        self.cluster.nodes.iter().filter_map(|n| model.node(*n))
+    }
+
+    /// An address that is not a name in the client's project.
+    fn outside(
+        &self,
+        client: Option<&Client>,
+        from: Option<ServiceRef>,
+        host: &str,
+        place: Place,
+    ) -> (Route<'m>, Place) {
+        let model = self.model;
+        if from
+            .and_then(|at| model.service(at)?.network_mode.as_ref())
+            .is_some_and(|mode| mode.known().is_none())
+        {
+            return (Route::Unknown, place);
+        }
+        // Another file may put both on one network.
+        let in_one_file =
+            |node: &&Node| from.and_then(|at| model.service(at)).is_some_and(|s| s.file == node.anchor.file);
+        if let Some(node) = from.and_then(|at| model.out_of_reach(at, host)).filter(in_one_file) {
+            return (Route::OutOfReach(node), place);
+        }
+        if let Some(node) = from.and_then(|at| self.next_door(at, host).or_else(|| self.off_host(at, host))) {
+            return (Route::OutOfReach(node), place);
+        }
+        // A program with more addresses may well use a cluster on other machines.
+        let is_only = client
+            .is_some_and(|c| matches!(c.bootstrap.as_slice(), [(_, value)] if !value.as_str().contains(',')));
+        if let Some(node) = from.filter(|_| is_only).and_then(|at| model.behind_own_host(at, host, self.port))
+        {
+            return (self.published(node), place);
+        }
+        let mut claimed = model.claimed_by(self.cluster, host);
+        // Of several variants of a broker, a client means the nearest one.
+        if let Some(client) = client.filter(|_| claimed.len() > 1) {
+            let nearness = |node: &&Node| path::common(&client.folder, &node.folder).len();
+            let nearest = claimed.iter().map(nearness).max();
+            claimed.retain(|node| Some(nearness(node)) == nearest);
+        }
+        if claimed.is_empty() {
+            if client.map_or_else(
+                || from.is_some_and(|at| model.is_unknown_to(at, host)),
+                |client| self.may_judge(client),
+            ) {
+                return (Route::Nobody, place);
+            }
+            return self
+                .machine(from, host)
+                .map_or((Route::Unknown, place), |route| (route, Place::Elsewhere));
+        }
+        let place = if from.is_none() && is_on_another_machine(client, &claimed, host) {
+            Place::Elsewhere
+        } else {
+            place
+        };
+        let mut found: Vec<Route<'m>> = claimed.iter().map(|node| self.published(node)).collect();
+        if from.is_none_or(|at| model.joins_other_projects(at)) {
+            // The client may also be inside the network, where the container's own ports apply.
+            found.extend(claimed.iter().map(|node| on_port(node, self.port)));
+            if claimed.iter().any(|node| node.service.is_some()) {
+                return (certain(best(found)), place);
+            }
+        }
+        (best(found), place)
+    }
+
+    /// The broker in a container of another project that has this name and opens this port, if the two share no network.
+    fn next_door(&self, from: ServiceRef, host: &str) -> Option<&'m Node> {
+        let model = self.model;
+        // A name with dots may also be that of a machine, which then has to publish the port.
+        let is_inner = |node: &Node, at: ServiceRef| {
+            !host.contains('.') && !model.on_shared_network(node)
+                || model.service_at(at.project, host) == Some(at)
+                    && matches!(model.through(node, self.port), Through::No)
+        };
+        let is_it = |node: &&Node| {
+            node.service.is_some_and(|at| {
+                at.project != from.project && model.has_own_container(at) && is_inner(node, at)
+            }) && matches!(on_port(node, self.port), Route::Broker(_))
+        };
+        let is_cut_off =
+            !host.contains(':') && model.has_own_container(from) && !model.joins_other_projects(from);
+        is_cut_off.then(|| model.claimed_by(self.cluster, host))?.into_iter().find(is_it)
+    }
+
+    /// The broker that a container on the host's network calls by the name of its service. The host may know that name, too, but only a
+    /// published port is of any use then.
+    fn off_host(&self, from: ServiceRef, host: &str) -> Option<&'m Node> {
+        let model = self.model;
+        let node = model.node_of(
+            (model.is_on_host(from) && model.service(from)?.extra_hosts.is_empty())
+                .then(|| model.service_at(from.project, host))??,
+        )?;
+        matches!(model.through(node, self.port), Through::No).then_some(node)
+    }
+
+    /// An IP address in a file of its own that no node names: probably the host of the only broker that publishes the port.
+    fn machine(&self, from: Option<ServiceRef>, host: &str) -> Option<Route<'m>> {
+        let mut brokers = self.nodes().filter(|n| n.is_broker());
+        let (only, None) = (brokers.next()?, brokers.next()) else { return None };
+        let is_apart = matches!(only.stack, Stack::Container | Stack::SomeHost);
+        let is_machine = from.is_none() && address::is_ip(host) && is_apart;
+        Some(self.published(only)).filter(|route| is_machine && matches!(route, Route::Broker(_)))
+    }
+
+    /// `localhost` for a program on the network of the host: the ports that its project publishes there.
+    fn machine_of(&self, from: Option<ServiceRef>) -> Route<'m> {
+        let is_beside = |node: &&Node| {
+            node.service.zip(from).is_some_and(|(node, program)| node.project == program.project)
+        };
+        certain(best(self.nodes().filter(is_beside).map(|n| self.published(n)).collect()))
+    }
+
+    /// The port of a machine on which any of the nodes may run.
+    fn published_by_any(&self) -> Route<'m> {
+        let nodes = self.nodes().filter(|n| n.stack != Stack::Unknown);
+        certain(best(nodes.map(|n| self.published(n)).collect()))
+    }
+
+    /// `localhost` in a file on an unknown host: any node may run there.
+    fn localhost(&self, client: Option<&Client>) -> (Route<'m>, Place) {
+        let route = self.published_by_any();
+        let Route::Broker(answer) = route else { return (route, Place::Unknown) };
+        // A file of Kafka's own tools may also be used in the broker's container.
+        let is_inside = answer.listener.port() == Some(self.port)
+            && client.is_none_or(|c| self.may_be_in_broker(c, answer.node));
+        let is_built = client.is_some_and(|c| self.model.is_built(&c.folder) && !self.model.is_script(c));
+        (route, if is_inside || is_built { Place::Unknown } else { Place::Host })
+    }
+
+    /// May a client's file be for the tools in the container of this broker? Not if it also asks other containers on `localhost`.
+    fn may_be_in_broker(&self, client: &Client, broker: &Node) -> bool {
+        let urls =
+            client.settings.iter().filter_map(|s| s.value.as_str().trim().strip_prefix("http://localhost:"));
+        let is_of_another = |port: u16| {
+            let others =
+                broker.service.and_then(|at| Some((self.model.projects.get(at.project)?, at.service)));
+            others.is_some_and(|(project, own)| {
+                project
+                    .services
+                    .iter()
+                    .enumerate()
+                    .any(|(i, s)| i != own && s.ports.iter().any(|p| p.publishes(port)))
+            })
+        };
+        let mut mounts =
+            broker.service.and_then(|at| self.model.service(at)).into_iter().flat_map(|s| &s.mounts);
+        let is_mounted = mounts.any(|mount| mount.beside().is_some_and(|file| is_file_of(client, file)));
+        is_mounted
+            || client.kind.scope().is_some()
+                && !urls.filter_map(|port| port.trim_end_matches('/').parse().ok()).any(is_of_another)
+    }
+
+    /// May an unclaimed address be reported? Not for a client's file next to containers, which may be meant for any cluster, nor for a
+    /// program with several bootstrap settings, which may use clusters outside these files.
+    fn may_judge(&self, client: &Client) -> bool {
+        let containers = self.nodes().any(|n| n.service.is_some());
+        self.all_known() && client.bootstrap.len() == 1 && !(client.service.is_none() && containers)
+    }
+
+    /// Are the addresses of all brokers known, so that an unclaimed address certainly leads to none of them?
+    fn all_known(&self) -> bool {
+        let mut brokers = self.nodes().filter(|n| n.is_broker()).peekable();
+        brokers.peek().is_some() && brokers.all(Node::says_where_it_is)
+    }
+
+    /// The port of the node's host, seen from outside.
+    fn published(&self, node: &'m Node) -> Route<'m> {
+        match self.model.through(node, self.port) {
+            Through::Direct => on_port(node, self.port),
+            Through::To(_, target) => on_port(node, target),
+            // Not published by this service, but a proxy in front of it may publish it.
+            Through::No => Route::NoListener(node),
+            Through::Unknown => Route::Unknown,
+        }
+    }
+}
+
+/// Are the files collected by machine, those of the node in a folder with the name `host`, and those of the client in another one?
+/// Or does a client in another folder ask a broker outside of containers by its IP address?
+fn is_on_another_machine(client: Option<&Client>, nodes: &[&Node], host: &str) -> bool {
+    let short = host.split('.').next().filter(|_| !address::is_ip(host)).unwrap_or(host);
+    let is_named = |part: &str| part.eq_ignore_ascii_case(host) || part.eq_ignore_ascii_case(short);
+    let is_there = |name: &str| path::parent(name).split('/').any(is_named);
+    let is_beside = |client: &Client| client.name.contains('/') && !is_there(&client.name);
+    let is_far = |client: &Client| {
+        address::is_ip(host)
+            && !address::stays_on_machine(host)
+            && nodes.iter().all(|n| n.service.is_none() && n.folder != client.folder)
+    };
+    host.contains('.') && client.is_some_and(is_beside) && nodes.iter().all(|node| is_there(&node.name))
+        || client.is_some_and(is_far)
+}
+
+/// A port inside the node's network stack.
+fn on_port(node: &Node, port: u16) -> Route<'_> {
+    let Some((_, listeners)) = node.listeners() else { return Route::Unknown };
+    if listeners.incomplete || listeners.iter().any(|l| l.port().is_none() || l.port() == Some(0)) {
+        return Route::Unknown;
+    }
+    let names = node.controller_names().map(|(_, names)| names).unwrap_or_default();
+    if names.iter().any(Slice::has_hole) {
+        return Route::Unknown;
+    }
+    let is_quorum = |l: &Listener<'_>| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(l.name));
+    let mut route = Route::NoListener(node);
+    for listener in listeners.iter().filter(|l| l.port() == Some(port)) {
+        let answer = Answer { node, listener };
+        if !is_quorum(&listener) {
+            return Route::Broker(answer);
+        }
+        route = Route::Controller(answer);
+    }
+    route
+}
+
+/// The route that gets furthest.
+fn best(found: Vec<Route<'_>>) -> Route<'_> {
+    let rank = |route: &Route<'_>| match route {
+        Route::Broker(_) => 0,
+        Route::Unknown => 1,
+        Route::Controller(_) => 2,
+        Route::NoListener(_) | Route::OutOfReach(_) => 3,
+        Route::Nobody => 4,
+    };
+    found.into_iter().min_by_key(rank).unwrap_or(Route::Nobody)
+}
+
+/// A dead end is unknown if the client's file may be meant for another place.
+fn certain(route: Route<'_>) -> Route<'_> {
+    match route {
+        Route::NoListener(_) | Route::Nobody => Route::Unknown,
+        route => route,
+    }
+}
+
+/// Is this the file after which the client is named?
+fn is_file_of(client: &Client, file: &str) -> bool {
+    let name = path::file_name(file);
+    path::parent(file) == client.folder
+        && name.rsplit_once('.').map_or(name, |(stem, _)| stem) == path::file_name(&client.name)
+}

@@ -1,0 +1,65 @@
+//! The connectors that Connect workers run.
+
+use crate::table::ServiceRef;
+use knowledge::kafka::class;
+use knowledge::neighbour::connect::has_own_clients;
+use reading::json_object::Object;
+use reading::properties::Properties;
+use reading::text::Text;
+
+/// The settings of one connector.
+#[derive(Debug)]
+pub struct Connector {
+    /// `connector.class`.
+    pub class: Text,
+    /// All of them.
+    pub settings: Object,
+    /// The container of the worker that runs it, if that is known.
+    pub worker: Option<ServiceRef>,
+}
+
+impl Connector {
+    /// The connector of a property file, as a standalone worker takes it.
+    pub fn of_properties(parsed: &Properties) -> Option<Connector> {
+        // A provider or a script may replace it.
+        let value = |text: &Text| match text.as_str().contains(['$', '{', '<']) {
+            true => Text::hole(text.span()),
+            false => text.slice().trim().to_text(),
+        };
+        let members = parsed.properties.iter().map(|p| (p.key.clone(), value(&p.value))).collect();
+        let settings = Object { members, is_complete: true };
+        Some(Connector { class: settings.get("connector.class")?.clone(), settings, worker: None })
+    }
+
+    /// Does it read from Kafka? Nearly all such classes say so in their name.
+    #[must_use]
+    pub fn is_sink(&self) -> bool {
+        ["SinkConnector", "Sink"].iter().any(|end| self.class.as_str().ends_with(end))
+    }
+
+    /// Does it write to topics in its worker's cluster, with the worker's producer? MirrorMaker has clients of its own.
+    #[must_use]
+    pub fn is_source(&self) -> bool {
+        let class = self.class.as_str();
+        let is_debezium = class.starts_with("io.debezium.connector.") && !self.is_sink();
+        (is_debezium || class.ends_with("SourceConnector")) && !has_own_clients(class)
+    }
+
+    /// The classes that its worker must have, each with its key.
+    pub fn classes(&self) -> impl Iterator<Item = (&'static str, &Text)> {
+        const KEYS: [&str; 3] = ["connector.class", "key.converter", "value.converter"];
+        let found = KEYS.into_iter().filter_map(|key| Some((key, self.settings.get(key)?)));
+        found.filter(|(_, value)| value.known().is_some_and(class::is_name))
+    }
+}
+
+/// A setting of Debezium's connectors with the name that it had up to release 1.
+#[derive(Debug)]
+pub struct OldSetting {
+    /// The setting.
+    pub key: Text,
+    /// Its name from release 2 on.
+    pub now: &'static str,
+    /// The worker that runs the connector.
+    pub worker: ServiceRef,
+}

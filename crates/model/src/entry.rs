@@ -1,0 +1,18 @@
+//! What the entrypoint of a container's image receives, apart from settings.
+
+use reading::container::Variable;
+use reading::source::Span;
+
+/// A container that runs its image's own entrypoint, with nothing in between that changes the environment.
+#[derive(Debug)]
+pub struct Entry {
+    /// The variables that do not become settings, in order.
+    pub rest: Vec<Variable>,
+    /// The place where a complete configuration file for the entrypoint is mounted.
+    pub file: Option<Span>,
+    /// False if there may be more variables than those that are known.
+    pub complete: bool,
+    /// True if the image is the vendor's: it is not the base of a custom image, and no script in it is replaced
+    /// by a mount.
+    pub pristine: bool,
+}

@@ -1,0 +1,103 @@
+//! The usual layout of folders: which files belong together.
+
+use std::cmp::Ordering;
+
+use crate::node::Node;
+use crate::table::NodeRef;
+use crate::tables::Model;
+use reading::hash::HashMap;
+use reading::source::path;
+
+impl Model {
+    /// The nearest folder above a file that has nodes, in it or below. The file says nothing about the nodes of other folders: a repository
+    /// may have many examples side by side. A folder for scripts serves those beside it, even if one of them starts a node.
+    #[must_use]
+    pub fn setup<'f>(&self, file: &'f str) -> &'f str {
+        path::upwards(path::parent(file))
+            .find(|folder| {
+                self.setups().contains_key(*folder) && !matches!(path::file_name(folder), "scripts" | "bin")
+            })
+            .unwrap_or("")
+    }
+
+    fn setups(&self) -> &HashMap<String, Vec<NodeRef>> {
+        self.setups.get_or_init(|| {
+            let mut all: HashMap<String, Vec<NodeRef>> = HashMap::default();
+            for node in &self.nodes {
+                for folder in path::upwards(&node.folder) {
+                    match all.get_mut(folder) {
+                        Some(nodes) => nodes.push(node.at),
+                        None => _ = all.insert(folder.to_owned(), vec![node.at]),
+                    }
+                }
+            }
+            all
+        })
+    }
+
+    /// The nodes in the setup of this file.
+    pub fn nodes_near(&self, file: &str) -> impl Iterator<Item = &Node> + Clone + use<'_> {
+        let setup = self.setup(file);
+        let (all, own) = match setup {
+            "" => (Some(&self.nodes), None),
+            _ => (None, self.setups().get(setup)),
+        };
+        all.into_iter().flatten().chain(own.into_iter().flatten().filter_map(|at| self.node(*at)))
+    }
+
+    /// Is the node in the setup of this file?
+    #[must_use]
+    pub fn concerns(&self, file: &str, node: &Node) -> bool {
+        let setup = self.setup(file);
+        setup.is_empty() || path::is_below(&node.folder, setup)
+    }
+}
+
+/// An order in which each folder is followed by all that are below it.
+pub fn by_folder(a: &str, b: &str) -> Ordering {
+    let rank = |byte: u8| if byte == b'/' { 0 } else { byte };
+    a.starts_with('/').cmp(&b.starts_with('/')).then_with(|| a.bytes().map(rank).cmp(b.bytes().map(rank)))
+}
+
+/// Does a folder on this path hold tests?
+pub fn is_for_tests(path: &str) -> bool {
+    const NAMES: [&str; 9] =
+        ["test", "tests", "__tests__", "testing", "testdata", "testFixtures", "fixtures", "it", "e2e"];
+    const ENDS: [&str; 6] = ["-tests", "_tests", "Tests", "integration-test", "integrationTest", "intTest"];
+    path.split('/').any(|name| NAMES.contains(&name) || ENDS.iter().any(|end| name.ends_with(end)))
+}
+
+/// The folder of the application that the files in `folder` belong to, skipping folders that only describe
+/// their contents.
+pub fn home(folder: &str) -> &str {
+    const KINDS: [&str; 23] = [
+        "src",
+        "main",
+        "test",
+        "tests",
+        "resources",
+        "config",
+        "configs",
+        "configuration",
+        "conf",
+        "etc",
+        "docker",
+        "compose",
+        "docker-compose",
+        "deploy",
+        "deployment",
+        "deployments",
+        "infra",
+        "infrastructure",
+        "local",
+        "env",
+        "kafka",
+        "kraft",
+        "client",
+    ];
+    let mut folder = folder;
+    while KINDS.contains(&path::file_name(folder)) {
+        folder = path::parent(folder);
+    }
+    folder
+}

@@ -1,0 +1,46 @@
+//! The JAAS file of a JVM: which option names it, and which sections it has.
+
+use knowledge::kafka::jaas::{self, Section};
+use reading::text::Text;
+
+/// The JAAS file that the JVM of a node reads.
+#[derive(Debug)]
+pub struct JaasFile {
+    /// Its text.
+    text: Text,
+    sections: Vec<Section>,
+}
+
+impl JaasFile {
+    /// Parses the file. `None` if the JVM cannot read it.
+    #[must_use]
+    pub fn parse(text: Text) -> Option<JaasFile> {
+        let sections = jaas::sections(text.known()?)?;
+        Some(JaasFile { text, sections })
+    }
+
+    /// Its whole text.
+    #[must_use]
+    pub fn text(&self) -> &Text {
+        &self.text
+    }
+
+    /// The file that JVM options name.
+    pub fn named_in(options: &str) -> Option<&str> {
+        const OPTION: &str = "-Djava.security.auth.login.config=";
+        // Unlike `rsplit_once`, this costs nothing for the many values that are shorter.
+        let may_have = options.contains('=') && options.contains(OPTION);
+        let (_, path) = may_have.then(|| options.rsplit_once(OPTION))??;
+        // A second `=` means that only this file counts.
+        let path = path.strip_prefix('=').unwrap_or(path);
+        path.split_whitespace().next().map(|path| path.trim_matches(['"', '\'']))
+    }
+
+    /// The section for a listener: `internal.KafkaServer`, or else `KafkaServer`.
+    #[must_use]
+    pub fn section(&self, listener: &str) -> Option<&Section> {
+        let own = format!("{}.KafkaServer", listener.to_lowercase());
+        let named = |name: &str| self.sections.iter().find(|s| s.name == name);
+        named(&own).or_else(|| named("KafkaServer"))
+    }
+}

@@ -1,0 +1,80 @@
+//! The NetworkPolicies of Kubernetes, as far as they are about connections to a pod.
+
+use std::ops::RangeInclusive;
+
+use crate::node::Node;
+use crate::tables::Model;
+use reading::source::path;
+use reading::text::Text;
+
+/// The labels of a pod, or those that a selector asks for.
+pub type Labels = [(String, String)];
+
+/// A policy with rules for connections to its pods. Whatever none of their policies allows is dropped.
+#[derive(Debug)]
+pub struct NetworkPolicy {
+    /// Its name.
+    pub name: Text,
+    /// Empty if it names none.
+    pub namespace: String,
+    /// The labels of its pods; `None` if they are unknown.
+    pub pods: Option<Vec<(String, String)>>,
+    /// What it allows.
+    pub rules: Vec<Rule>,
+}
+
+/// An entry of `ingress`.
+#[derive(Debug)]
+pub struct Rule {
+    /// `None` if it may allow any.
+    pub ports: Option<Vec<RangeInclusive<u16>>>,
+    /// Who may connect; `None` if anybody may.
+    pub from: Option<Vec<Peer>>,
+}
+
+/// An entry of `from`.
+#[derive(Debug)]
+pub struct Peer {
+    /// The labels of the pods.
+    pub labels: Vec<(String, String)>,
+    /// It has no `namespaceSelector`, so it means the namespace of the policy.
+    pub is_local: bool,
+}
+
+impl NetworkPolicy {
+    /// Is it for all pods of its namespace?
+    #[must_use]
+    pub fn is_for_all(&self) -> bool {
+        self.pods.as_ref().is_some_and(Vec::is_empty)
+    }
+
+    /// Is it for pods with these labels? `None` if that is unknown.
+    #[must_use]
+    pub fn selects(&self, labels: &Labels) -> Option<bool> {
+        self.pods.as_deref().map(|wanted| fits(wanted, labels))
+    }
+
+    /// May it allow a connection to `port` from a pod with these labels? If they are unknown, from any pod.
+    #[must_use]
+    pub fn allows(&self, from: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
+        let is_it = |peer: &Peer| {
+            from.is_none_or(|labels| fits(&peer.labels, labels)) && !(peer.is_local && is_in_other_namespace)
+        };
+        self.rules.iter().any(|rule| {
+            rule.ports.as_ref().is_none_or(|ports| ports.iter().any(|range| range.contains(&port)))
+                && rule.from.as_ref().is_none_or(|peers| peers.iter().any(is_it))
+        })
+    }
+}
+
+fn fits(wanted: &Labels, labels: &Labels) -> bool {
+    wanted.iter().all(|label| labels.contains(label))
+}
+
+impl Model {
+    /// The policies that may be applied together with a node.
+    pub fn network_policies<'m>(&'m self, node: &'m Node) -> impl Iterator<Item = &'m NetworkPolicy> {
+        let setups = path::upwards(&node.folder).filter(|folder| !folder.is_empty()).chain([""]);
+        setups.filter_map(|setup| self.network_policies.get(setup)).flatten()
+    }
+}

@@ -1,0 +1,33 @@
+//! What is mounted in the Kafka container of a pod.
+
+use reading::text::Text;
+
+/// A volume that is mounted in a pod's container.
+#[derive(Debug)]
+pub struct PodVolume {
+    /// Where it is mounted.
+    pub target: Text,
+    /// `subPath`: only a folder of the volume is mounted.
+    pub is_part: bool,
+    /// The claim for a disk behind it, which survives the pod.
+    pub claim: Option<Claim>,
+    /// The folder of the machine behind it, if Kubernetes creates that when it is missing.
+    pub new_folder: Option<Text>,
+    /// It is a ConfigMap or a Secret, which is always read-only.
+    pub is_config: bool,
+}
+
+impl PodVolume {
+    /// Its storage class, if the files name one.
+    #[must_use]
+    pub fn class(&self) -> Option<&str> {
+        Some(self.claim.as_ref()?.class.as_ref()?.as_str())
+    }
+}
+
+/// A `PersistentVolumeClaim`.
+#[derive(Debug, Default)]
+pub struct Claim {
+    /// `storageClassName`, if it is in the same file.
+    pub class: Option<Text>,
+}

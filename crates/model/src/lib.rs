@@ -1,0 +1,66 @@
+//! What the files define: deployments, nodes with their effective settings, clients, topics, and which of them belong together.
+//!
+//! This package has data and lookups. It opens no file and judges nothing.
+
+mod absent;
+mod application;
+mod built_from;
+mod client;
+pub mod connections;
+mod connector;
+pub mod copies;
+pub mod effective;
+mod entry;
+pub mod file_note;
+pub mod folders;
+mod jaas_file;
+mod kubernetes;
+mod login;
+mod naming;
+mod neighbour;
+mod node;
+mod place;
+mod probe;
+mod release;
+mod saved;
+mod stack;
+mod strimzi;
+mod table;
+mod tables;
+mod unread;
+mod unread_files;
+mod witness;
+mod workflow;
+
+pub use absent::Absent;
+pub use application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMaker, UsedLibrary};
+pub use client::{Client, ClientKind, Runner, Tool, Topic};
+pub use connector::{Connector, OldSetting};
+pub use copies::names_host;
+pub use entry::Entry;
+pub use jaas_file::JaasFile;
+pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
+pub use kubernetes::pod::{
+    EmptyService, Hiding, MissingKey, Pod, PodCommand, PodPort, PodService, StatefulSet,
+};
+pub use kubernetes::service::{ServiceLink, ServicePort};
+pub use kubernetes::volume::{Claim, PodVolume};
+pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
+pub use naming::Naming;
+pub use neighbour::{Link, Neighbour};
+pub use node::{AdvertisedListener, InterBroker, Known, Lookup, Meta, Node};
+pub use place::{Places, Resolved, Through, is_local};
+pub use probe::{Action, Probe};
+pub use saved::{Saved, Unseen};
+pub use stack::Stack;
+pub use strimzi::{
+    Managed, Operated, OperatedClient, OperatedConnector, OperatedListener, OperatedMirror, OperatedWorker,
+    Pool, Resource,
+};
+pub use table::{ClusterRef, NodeRef, ProjectRef, Ref, ServiceRef, Table};
+pub use tables::{
+    Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
+};
+pub use unread::{Form, Unread};
+pub use witness::{Evidence, Witness};
+pub use workflow::STEPS;

@@ -1,0 +1,514 @@
+//! A node: the settings that its Kafka reads, and where each of them came from.
+
+use std::sync::OnceLock;
+
+use crate::entry::Entry;
+use crate::jaas_file::JaasFile;
+use crate::stack::Stack;
+use crate::table::{NodeRef, ServiceRef};
+use crate::witness::Evidence;
+use knowledge::image::dockerfile::Built;
+use knowledge::image::{Image, MissingId};
+use knowledge::kafka::catalog::{self, Scope};
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use knowledge::kafka::listener::{
+    Listener, Listeners, PROTOCOLS, ProtocolMap, ReadListeners, ReadProtocolMap,
+};
+use knowledge::kafka::role::Roles;
+use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use knowledge::kafka::version::VersionSet;
+use knowledge::kafka::voter::{ReadVoters, Voters};
+use knowledge::kafka::{address, list};
+use knowledge::script::{Certificate, Doubt, Format, ServerStart};
+use reading::container::{Gap, Variable};
+use reading::source::{FileId, Span};
+use reading::text::{Extent, Slice, Slices, Text};
+
+/// What is known about a key of a node. This is the only way to look up a key.
+#[derive(Debug, Clone, Copy)]
+pub enum Lookup<'n> {
+    /// It is set.
+    Set(&'n Setting),
+    /// It is not set. This is Kafka's default, which is the same in every release that the node may run.
+    Default(&'static str),
+    /// It is not set, and has no default.
+    Unset,
+    /// It may be set somewhere that kraftlint cannot see, or the default depends on the release.
+    Unknown(Option<&'n Gap>),
+}
+
+impl<'n> Lookup<'n> {
+    /// What these releases make of a key that is not set.
+    pub fn default_of(scope: Scope, key: &str, versions: VersionSet) -> Lookup<'n> {
+        let mut found: Option<Option<&'static str>> = None;
+        for def in catalog::defs(scope, key) {
+            if def.releases & versions.bits() == 0 {
+                continue;
+            }
+            let value = def.default.value();
+            match found {
+                None => found = Some(value),
+                Some(before) if before == value => {}
+                Some(_) => return Lookup::Unknown(None),
+            }
+        }
+        match found.flatten() {
+            Some(value) => Lookup::Default(value),
+            None => Lookup::Unset,
+        }
+    }
+
+    /// The setting, if it is set.
+    #[must_use]
+    pub fn set(self) -> Option<&'n Setting> {
+        match self {
+            Lookup::Set(setting) => Some(setting),
+            _ => None,
+        }
+    }
+
+    /// The value, set or default, if it is known.
+    #[must_use]
+    pub fn known(self) -> Option<&'n str> {
+        match self {
+            Lookup::Set(setting) => setting.value.known().map(str::trim),
+            Lookup::Default(value) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// True if it is certainly not set.
+    #[must_use]
+    pub fn is_unset(self) -> bool {
+        matches!(self, Lookup::Default(_) | Lookup::Unset)
+    }
+}
+
+/// A formatted log directory.
+#[derive(Debug, Clone)]
+pub struct Meta {
+    /// The file.
+    pub file: FileId,
+    /// `cluster.id`.
+    pub cluster_id: Option<Text>,
+    /// `node.id`.
+    pub node_id: Option<Text>,
+    /// `broker.id` of a version 0 file.
+    pub broker_id: Option<Text>,
+    /// `version`.
+    pub version: Option<Text>,
+    /// `directory.id`.
+    pub directory_id: Option<Text>,
+    /// The directory, as far as the file's path shows.
+    pub folder: String,
+}
+
+/// A broker, a controller or both; or a ZooKeeper-mode broker.
+#[derive(Debug)]
+pub struct Node {
+    /// How others refer to it; set when it is added to the model.
+    pub at: NodeRef,
+    /// Unique in the run: `host1/kafka`.
+    pub name: String,
+    /// The place that defines the node; findings about missing settings point here.
+    pub anchor: Span,
+    /// The files that configure it.
+    pub files: Vec<FileId>,
+    /// The folder of the first of them.
+    pub folder: String,
+    /// Its image, if it runs in one.
+    pub image: Image,
+    /// The place of an unknown image, whose variables are interpreted by their style.
+    pub unknown_image: Option<Span>,
+    /// False for a container whose image is unknown: its files may have more settings.
+    pub image_known: bool,
+    /// The releases it may run.
+    pub versions: VersionSet,
+    /// The evidence for these releases, strongest first.
+    pub evidence: Vec<Evidence>,
+    /// Project and service, if it is a service.
+    pub service: Option<ServiceRef>,
+    /// Its settings.
+    pub settings: KafkaSettings,
+    /// Why there may be more settings.
+    pub incomplete: Option<Gap>,
+    /// The cluster ids for this node in particular.
+    pub cluster_ids: Vec<ClusterId>,
+    /// The settings that refer to a configuration provider, as they are written. In `settings`, the reference is a hole.
+    pub provided: Vec<Setting>,
+    /// The commands that format its directories.
+    pub formats: Vec<Format>,
+    /// The commands in scripts and systemd units that start it with its file.
+    pub starts: Vec<ServerStart>,
+    /// The place that stands for Kafka's sample file, if some settings come from there.
+    pub sample: Option<Span>,
+    /// `log.dirs` at the time of its only format command, if the same script starts it.
+    pub formatted_dirs: Option<Box<Text>>,
+    /// A script writes its file, so only that script could tell the unknown values.
+    pub is_written_by_script: bool,
+    /// What its image does if there is no cluster id.
+    pub missing_id: MissingId,
+    /// Its formatted directories.
+    pub metas: Vec<Meta>,
+    /// Log directories that are available next to formatted ones but have no `meta.properties`; written as in
+    /// `log.dirs`.
+    pub unformatted: Vec<String>,
+    /// What its image's entrypoint receives apart from settings; `None` if it does not run, or if something may
+    /// change that.
+    pub entry: Option<Box<Entry>>,
+    /// If a command starts it without an entrypoint: the variables of its container that Kafka's own scripts read, and that the command
+    /// leaves as they are.
+    pub for_scripts: Vec<Variable>,
+    /// The JAAS file of its JVM, if its options name one that is available.
+    pub jaas: Option<Box<JaasFile>>,
+    /// The certificate in its key store, if that is a PEM file here.
+    pub certificate: Option<Box<Certificate>>,
+    /// The contents of its Dockerfile, if Compose builds its image and the file is available.
+    pub built: Option<Box<Built>>,
+    /// Its network stack.
+    pub stack: Stack,
+    /// Answers that many rules need. Empty until the first rule asks, when the settings are complete.
+    pub known: Known,
+}
+
+/// Answers that are computed once.
+#[derive(Debug, Default)]
+pub struct Known {
+    id: OnceLock<Option<i32>>,
+    roles: OnceLock<Option<Roles>>,
+    voters: OnceLock<ReadVoters>,
+    listeners: OnceLock<ReadListeners>,
+    advertised: OnceLock<ReadListeners>,
+    controller_names: OnceLock<Vec<Extent>>,
+    protocols: OnceLock<ReadProtocolMap>,
+    /// For each listener, whether the quorum uses it.
+    of_quorum: OnceLock<Option<Box<[bool]>>>,
+    is_plaintext: OnceLock<bool>,
+    pub(crate) machine: OnceLock<Option<String>>,
+}
+
+/// How the inter-broker listener is chosen.
+#[derive(Debug)]
+pub enum InterBroker<'m> {
+    /// By its name (upper case).
+    Named(&'m Setting, String),
+    /// By the protocol between brokers: the listener with the same name.
+    ByProtocol(&'m Setting, String),
+    /// No setting chooses it.
+    Default,
+}
+
+impl InterBroker<'_> {
+    /// The listener's name, upper case.
+    #[must_use]
+    pub fn name(&self) -> &str {
+        match self {
+            InterBroker::Named(_, name) | InterBroker::ByProtocol(_, name) => name,
+            InterBroker::Default => "PLAINTEXT",
+        }
+    }
+}
+
+/// A listener of a broker, as it is advertised to others.
+#[derive(Debug)]
+pub struct AdvertisedListener<'m> {
+    /// The setting that advertises it.
+    pub setting: &'m Setting,
+    /// The advertised listener.
+    pub listener: Listener<'m>,
+    /// The listener with this name that the broker opens.
+    pub opened: Listener<'m>,
+}
+
+/// Two references are equal if they are to the same node of the model.
+impl PartialEq for Node {
+    fn eq(&self, other: &Node) -> bool {
+        self.at == other.at
+    }
+}
+
+impl Eq for Node {}
+
+impl Node {
+    /// Commands may have changed its file before the start: the settings that they concern are unknown, and there may be more.
+    pub fn blur(&mut self, doubt: &Doubt<'_>) {
+        let Some((span, why)) = doubt.reason() else { return };
+        let own = || self.settings.iter().filter(|s| matches!(s.origin, Origin::File | Origin::Image));
+        let concerned = doubt.concerns(&Vec::from_iter(own().map(|s| (s.key(), s.value.as_str()))));
+        let changed: Vec<Setting> =
+            own().zip(concerned).filter(|(_, is_it)| *is_it).map(|(s, _)| s.clone()).collect();
+        for setting in changed {
+            let value = Text::hole(setting.value.span());
+            self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
+        }
+        self.incomplete.get_or_insert(Gap { span, why });
+        self.known = Known::default();
+    }
+
+    /// Gives it other settings.
+    pub fn replace_settings(&mut self, settings: KafkaSettings) {
+        (self.settings, self.known) = (settings, Known::default());
+    }
+
+    /// What is known about a server key of the node.
+    #[must_use]
+    #[inline]
+    pub fn lookup(&self, key: &str) -> Lookup<'_> {
+        self.settings.get(key).map_or_else(|| self.not_set(key), Lookup::Set)
+    }
+
+    /// What is known about a key that its settings do not have.
+    fn not_set(&self, key: &str) -> Lookup<'_> {
+        if self.incomplete.is_some() {
+            return Lookup::Unknown(self.incomplete.as_ref());
+        }
+        Lookup::default_of(Scope::Server, key, self.versions)
+    }
+
+    /// True if there cannot be any unknown settings. Only then can kraftlint report a missing one.
+    #[must_use]
+    pub fn is_complete(&self) -> bool {
+        if self.incomplete.is_some() || !self.image_known {
+            return false;
+        }
+        match &self.entry {
+            // Bitnami's scripts run the command in `…_COMMAND` and use its output.
+            Some(entry) => {
+                entry.complete
+                    && entry.pristine
+                    && !entry.rest.iter().any(|v| v.name.as_str().ends_with("_COMMAND"))
+            }
+            // Without the image's entrypoint, a file has all settings.
+            None => self.service.is_none() || self.settings.iter().any(|s| s.origin == Origin::File),
+        }
+    }
+
+    /// The container's variable with this name, if it is set.
+    #[must_use]
+    pub fn variable(&self, name: &str) -> Option<(&Text, &Text)> {
+        if let Some(setting) = self.settings.of_variable(name) {
+            return Some((&setting.name, &setting.value));
+        }
+        let rest = self.entry.as_ref().map_or(&self.for_scripts, |entry| &entry.rest);
+        rest.iter().find(|v| v.name.as_str() == name).and_then(|v| Some((&v.name, v.value.as_ref()?)))
+    }
+
+    /// The setting with the node's id: `node.id`, or its synonym `broker.id`.
+    #[must_use]
+    pub fn id_setting(&self) -> Option<&Setting> {
+        self.settings.get("node.id").or_else(|| self.settings.get("broker.id"))
+    }
+
+    /// The node's id, if it is known.
+    #[must_use]
+    pub fn id(&self) -> Option<i32> {
+        *self.known.id.get_or_init(|| self.id_setting()?.value.known()?.trim().parse().ok())
+    }
+
+    /// The cluster id that the files give it, if that is known. An image's default says nothing about where a node belongs.
+    pub fn written_cluster_id(&self) -> Option<&str> {
+        self.cluster_ids.iter().find_map(|id| match &id.value {
+            IdValue::Known(text) if id.source != IdSource::Image => text.known().map(str::trim),
+            _ => None,
+        })
+    }
+
+    /// True if the node may run in KRaft mode: `process.roles` is set and not empty, or may be and nothing names ZooKeeper.
+    #[must_use]
+    pub fn is_kraft(&self) -> bool {
+        match self.lookup("process.roles") {
+            Lookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
+            Lookup::Unknown(gap) => gap.is_some() && self.settings.get("zookeeper.connect").is_none(),
+            _ => false,
+        }
+    }
+
+    /// The node's roles, if they are known. A ZooKeeper-mode broker has none.
+    #[must_use]
+    pub fn roles(&self) -> Option<Roles> {
+        *self.known.roles.get_or_init(|| match self.lookup("process.roles") {
+            Lookup::Set(setting) => Roles::parse(setting.value.slice()),
+            Lookup::Unknown(Some(_)) => None,
+            // It is not set, so the node has no role, although releases treat that differently.
+            _ => Some(Roles::default()),
+        })
+    }
+
+    /// True if it is certainly a controller.
+    #[must_use]
+    pub fn is_controller(&self) -> bool {
+        self.roles().is_some_and(|r| r.controller)
+    }
+
+    /// True if it is certainly a broker.
+    #[must_use]
+    pub fn is_broker(&self) -> bool {
+        self.roles().is_some_and(|r| r.broker)
+    }
+
+    /// True for a broker in either mode. In ZooKeeper mode it has to list its advertised listeners: without that list, old releases have
+    /// other settings for its address.
+    #[must_use]
+    pub fn serves_clients(&self) -> bool {
+        self.is_broker()
+            || !self.is_kraft()
+                && self.settings.get("zookeeper.connect").is_some()
+                && self.advertised().is_some()
+                && !self.versions.within(VersionSet::since((4, 0, 0)))
+    }
+
+    /// The setting and the entries of the static voter list, if it is set.
+    #[must_use]
+    pub fn voters(&self) -> Option<(&Setting, Voters<'_>)> {
+        let setting = self.settings.get("controller.quorum.voters")?;
+        let read = self.known.voters.get_or_init(|| ReadVoters::of(&setting.value));
+        Some((setting, read.over(&setting.value)))
+    }
+
+    /// The ids in the static voter list, sorted, if all of them are known.
+    pub fn voter_ids(&self) -> Option<Vec<i32>> {
+        let (_, voters) =
+            self.voters().filter(|(_, voters)| !voters.incomplete && voters.faults().next().is_none())?;
+        let mut ids: Vec<i32> = voters.iter().map(|voter| voter.id).collect::<Option<_>>()?;
+        ids.sort_unstable();
+        ids.dedup();
+        Some(ids).filter(|ids| !ids.is_empty())
+    }
+
+    /// `listeners`, if they are set.
+    #[must_use]
+    pub fn listeners(&self) -> Option<(&Setting, Listeners<'_>)> {
+        let setting = self.settings.get("listeners")?;
+        let read = self.known.listeners.get_or_init(|| ReadListeners::of(&setting.value));
+        Some((setting, read.over(&setting.value)))
+    }
+
+    /// `advertised.listeners`, if they are set.
+    #[must_use]
+    pub fn advertised(&self) -> Option<(&Setting, Listeners<'_>)> {
+        let setting = self.settings.get("advertised.listeners")?;
+        let read = self.known.advertised.get_or_init(|| ReadListeners::of(&setting.value));
+        Some((setting, read.over(&setting.value)))
+    }
+
+    /// `listener.security.protocol.map`, if it is set.
+    #[must_use]
+    pub fn protocols(&self) -> Option<(&Setting, ProtocolMap<'_>)> {
+        let setting = self.settings.get("listener.security.protocol.map")?;
+        let read = self.known.protocols.get_or_init(|| ReadProtocolMap::of(&setting.value));
+        Some((setting, read.over(&setting.value)))
+    }
+
+    /// The elements of `controller.listener.names`, if it is set.
+    #[must_use]
+    pub fn controller_names(&self) -> Option<(&Setting, Slices<'_>)> {
+        let setting = self.settings.get("controller.listener.names")?;
+        let read = || list::filled(setting.value.slice()).map(Slice::extent).collect();
+        Some((setting, Slices::new(&setting.value, self.known.controller_names.get_or_init(read))))
+    }
+
+    /// Is this one text for the machines of all voters, such as a template, in which only the id and some names differ?
+    #[must_use]
+    pub fn is_for_each_voter(&self) -> bool {
+        let mut hosts =
+            self.voters().into_iter().flat_map(|(_, voters)| voters.iter()).filter_map(|voter| voter.host());
+        self.service.is_none()
+            && self.is_controller()
+            && self.id_setting().is_some_and(|id| id.value.known().is_none())
+            && hosts
+                .next()
+                .is_some_and(|first| !address::stays_on_machine(first) && hosts.any(|other| other != first))
+    }
+
+    /// The listeners that the quorum uses. `None` if that is unknown.
+    #[must_use]
+    pub fn controller_listeners(&self) -> Option<Vec<Listener<'_>>> {
+        self.controller_names()?;
+        self.listeners_of_quorum(true)
+    }
+
+    /// The listeners that the quorum does not use. `None` if that is unknown.
+    #[must_use]
+    pub fn broker_listeners(&self) -> Option<Vec<Listener<'_>>> {
+        self.listeners_of_quorum(false)
+    }
+
+    /// The listeners that the quorum uses, or those that it does not.
+    fn listeners_of_quorum(&self, wanted: bool) -> Option<Vec<Listener<'_>>> {
+        let (_, listeners) = self.listeners()?;
+        let of_quorum = self.known.of_quorum.get_or_init(|| {
+            let names = self.controller_names().map(|(_, names)| names).unwrap_or_default();
+            let is_named = |name: &str| names.iter().any(|n| n.as_str().eq_ignore_ascii_case(name));
+            let is_known = !listeners.incomplete && !names.iter().any(Slice::has_hole);
+            is_known.then(|| listeners.names().map(is_named).collect())
+        });
+        let chosen = listeners.iter().zip(of_quorum.as_ref()?).filter(|(_, is)| **is == wanted);
+        Some(chosen.map(|(listener, _)| listener).collect())
+    }
+
+    /// True if no protocol in its map, and without a map no name of a listener, has TLS or a login.
+    #[must_use]
+    pub fn is_plaintext(&self) -> bool {
+        *self.known.is_plaintext.get_or_init(|| match self.protocols() {
+            Some((_, map)) => map.iter().all(|entry| entry.protocol.as_str() == "PLAINTEXT"),
+            None => {
+                let is_secure = |name: &str| PROTOCOLS.iter().skip(1).any(|p| p.eq_ignore_ascii_case(name));
+                let names = self.controller_names().map(|(_, names)| names).unwrap_or_default();
+                self.listeners().is_some_and(|(_, all)| !all.names().any(is_secure))
+                    && !names.iter().any(|name| is_secure(name.as_str()))
+            }
+        })
+    }
+
+    /// The listener for traffic between brokers. `None` if that is unknown.
+    #[must_use]
+    pub fn inter_broker(&self) -> Option<InterBroker<'_>> {
+        let name = |setting: &Setting| Some(setting.value.known()?.trim().to_uppercase());
+        if let Some(setting) = self.settings.get("inter.broker.listener.name") {
+            return Some(InterBroker::Named(setting, name(setting)?));
+        }
+        match self.settings.get("security.inter.broker.protocol") {
+            _ if self.incomplete.is_some() => None,
+            Some(setting) => Some(InterBroker::ByProtocol(setting, name(setting)?)),
+            None => Some(InterBroker::Default),
+        }
+    }
+
+    /// The configured broker listeners as others see them: the advertised ones, otherwise those that the broker
+    /// opens. Empty if that is unknown.
+    #[must_use]
+    pub fn advertised_listeners(&self) -> Vec<AdvertisedListener<'_>> {
+        let Some(opened) = self.broker_listeners() else { return Vec::new() };
+        let (setting, advertised) = match (self.advertised(), self.lookup("advertised.listeners")) {
+            (Some(advertised), _) => advertised,
+            (None, Lookup::Unknown(_)) => return Vec::new(),
+            (None, _) => match self.listeners() {
+                Some(listeners) => listeners,
+                None => return Vec::new(),
+            },
+        };
+        let pairs = advertised.iter().filter_map(|listener| {
+            let opened = *opened.iter().find(|o| o.name == listener.name)?;
+            Some(AdvertisedListener { setting, listener, opened })
+        });
+        pairs.collect()
+    }
+
+    /// Does it advertise a known address that leads to it from other places?
+    #[must_use]
+    pub fn says_where_it_is(&self) -> bool {
+        let leads_here = |host: &str| !address::is_loopback(host) && !address::is_wildcard(host);
+        self.advertised().is_some_and(|(setting, listeners)| {
+            !setting.value.slice().has_hole() && listeners.iter().any(|l| l.host().is_some_and(leads_here))
+        })
+    }
+
+    /// Its name, its id, or both, for display: `kafka-2 (id 2)`.
+    #[must_use]
+    pub fn title(&self) -> String {
+        match self.id() {
+            Some(id) => format!("{} (id {id})", self.name),
+            None => self.name.clone(),
+        }
+    }
+}

@@ -1,0 +1,191 @@
+//! Which nodes run on one host, or in one network stack.
+
+use crate::copies;
+use crate::node::Node;
+use crate::stack::Stack;
+use crate::table::ServiceRef;
+use crate::tables::Model;
+use knowledge::kafka::address;
+use reading::hash::HashSet;
+
+impl Model {
+    /// Is the node on a network that may have containers of other projects?
+    #[must_use]
+    pub fn on_shared_network(&self, node: &Node) -> bool {
+        node.service.is_some_and(|at| self.joins_other_projects(at))
+    }
+
+    /// Is the service on a network that may have containers of other projects?
+    #[must_use]
+    pub fn joins_other_projects(&self, at: ServiceRef) -> bool {
+        let (Some(project), Some(service)) = (self.projects.get(at.project), self.service(at)) else {
+            return false;
+        };
+        let shared = |name: &str| match project.networks.iter().find(|m| m.name.as_str() == name) {
+            Some(network) => network.shared,
+            // The file that includes this one declares it.
+            None => project.fragment && name != "default",
+        };
+        service.networks.iter().any(|n| shared(&n.name))
+    }
+
+    /// Does this container have its own network stack, without any other service in it?
+    #[must_use]
+    pub fn alone_in_stack(&self, node: &Node) -> bool {
+        node.service.is_some_and(|at| !self.is_joined(at))
+    }
+
+    /// How many containers or pods run the node; `None` if that is unknown.
+    #[must_use]
+    pub fn copies(&self, node: &Node) -> Option<u32> {
+        let replicas = node.service.and_then(|at| self.service(at)?.replicas.as_ref());
+        replicas.map_or(Some(1), |replicas| replicas.known()?.trim().parse().ok())
+    }
+
+    /// Does the service have a container with its own addresses?
+    #[must_use]
+    pub fn has_own_container(&self, at: ServiceRef) -> bool {
+        self.service(at).is_some_and(|s| s.network_mode.is_none())
+    }
+
+    /// May another container, such as a tunnel to a broker, be behind the service's `localhost`?
+    #[must_use]
+    pub fn is_joined(&self, at: ServiceRef) -> bool {
+        let Some((names, service)) = self.places.projects.get(at.project).zip(self.service(at)) else {
+            return true;
+        };
+        let container = service.container_name.as_ref().map_or("", |n| n.as_str());
+        names.joined_unknown
+            || names.joined.contains(service.name.as_str())
+            || names.joined.contains(container)
+    }
+
+    /// The service whose addresses this one has: itself, unless it has `network_mode: service:NAME`.
+    #[must_use]
+    pub fn stack_owner(&self, at: ServiceRef) -> ServiceRef {
+        let mode = self.service(at).and_then(|service| service.network_mode.as_ref()?.known());
+        let name = mode.and_then(|mode| mode.trim().strip_prefix("service:"));
+        name.and_then(|name| self.service_named(at.project, name)).unwrap_or(at)
+    }
+
+    /// Does the service use the network of its host?
+    #[must_use]
+    pub fn is_on_host(&self, at: ServiceRef) -> bool {
+        let mode = self.service(at).and_then(|s| s.network_mode.as_ref());
+        mode.is_some_and(|mode| mode.known().map(str::trim) == Some("host"))
+    }
+
+    /// Can two nodes run on one host and share its ports? Containers cannot; nodes that use the ports of some
+    /// host can, unless both open the same port.
+    #[must_use]
+    pub fn may_share_host(&self, a: &Node, b: &Node) -> bool {
+        if let Some(known) = self.same_stack(a, b) {
+            return known;
+        }
+        let on_host =
+            |n: &Node| matches!(n.stack, Stack::SomeHost | Stack::Host(_) | Stack::HostOfProject(_));
+        if !(on_host(a) && on_host(b)) {
+            return true;
+        }
+        if let (Some(x), Some(y)) = (a.machine(), b.machine())
+            && x == y
+        {
+            return true;
+        }
+        // Files next to each other are examples of which only one runs at a time, unless they are named after
+        // hosts and say where these are.
+        let copies = copies::for_two_hosts(&a.name, &b.name);
+        if a.folder == b.folder && (!copies || says_loopback_only(a) && says_loopback_only(b)) {
+            return true;
+        }
+        let ports = |n: &Node| -> Vec<u16> {
+            let listeners = n.listeners().map(|(_, l)| l).unwrap_or_default();
+            listeners.iter().filter_map(|l| l.port()).filter(|p| *p != 0).collect()
+        };
+        let (x, y) = (ports(a), ports(b));
+        !x.iter().any(|p| y.contains(p))
+    }
+
+    /// Do two nodes run at the same time? Services with different profiles are alternatives, and a service
+    /// without containers never runs.
+    #[must_use]
+    pub fn together(&self, a: &Node, b: &Node) -> bool {
+        let (Some(x), Some(y)) = (a.service, b.service) else { return true };
+        if x.project != y.project {
+            return true;
+        }
+        let (Some(x), Some(y)) = (self.service(x), self.service(y)) else { return true };
+        let (x, y) = (&x.profiles, &y.profiles);
+        x.is_empty() || y.is_empty() || x.iter().any(|p| y.iter().any(|q| p.as_str() == q.as_str()))
+    }
+
+    /// Do two nodes share a network stack? `Some` if that is known.
+    #[must_use]
+    pub fn same_stack(&self, a: &Node, b: &Node) -> Option<bool> {
+        if a == b {
+            return Some(true);
+        }
+        match (self.stack_of(a)?, self.stack_of(b)?) {
+            ((Stack::Unknown, _), _) | (_, (Stack::Unknown, _)) => None,
+            ((Stack::Container, x), (Stack::Container, y)) => Some(x == y),
+            ((Stack::Container, _), _) | (_, (Stack::Container, _)) => Some(false),
+            ((Stack::HostOfProject(p), _), (Stack::HostOfProject(q), _)) if p == q => Some(true),
+            ((Stack::Host(x), _), (Stack::Host(y), _)) => Some(x == y),
+            _ => None,
+        }
+    }
+
+    /// The network stack that a node uses, and the service that it belongs to.
+    fn stack_of<'m>(&'m self, node: &'m Node) -> Option<(&'m Stack, Option<ServiceRef>)> {
+        match &node.stack {
+            Stack::Of(at) => Some((&self.node_of(*at)?.stack, Some(*at))),
+            stack => Some((stack, node.service)),
+        }
+    }
+}
+
+impl Node {
+    /// The host of a node without a container, if its files show which one it is: because of a command that
+    /// starts it there, or because all voters are on loopback, with a different port each. With only one voter, a script must start it.
+    #[must_use]
+    pub fn machine(&self) -> Option<&str> {
+        self.known.machine.get_or_init(|| machine(self)).as_deref()
+    }
+}
+
+/// Does the node only say that it is on its own host, but not which one?
+fn says_loopback_only(node: &Node) -> bool {
+    let lists = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, l)| l.iter());
+    let voters = node.voters().map(|(_, v)| v.iter().map(|v| v.address.host)).into_iter().flatten();
+    let mut hosts = lists.map(|l| l.host).chain(voters);
+    hosts.all(|h| h.known().is_some_and(|h| address::is_loopback(h) || address::is_wildcard(h)))
+}
+
+/// [`Node::machine`], for which the whole voter list is read.
+fn machine(node: &Node) -> Option<String> {
+    match &node.stack {
+        Stack::Host(name) => return Some(name.clone()),
+        Stack::SomeHost => {}
+        _ => return None,
+    }
+    let (_, voters) = node.voters()?;
+    let mut ports = HashSet::default();
+    let mut all: Vec<&str> = Vec::new();
+    for voter in voters.iter() {
+        let host = voter.host().filter(|host| address::stays_on_machine(host))?;
+        // 127.0.0.2 and others have ports of their own.
+        if !ports.insert((Some(host).filter(|host| !address::is_loopback(host)), voter.port()?)) {
+            return None;
+        }
+        all.push(voter.entry.as_str());
+    }
+    all.sort();
+    // Files with one such voter are often alternatives, unless a script starts all of them.
+    let script = || node.starts.iter().find(|s| s.host.is_none() && !s.is_conditional).map(|s| s.span.file);
+    match all.as_slice() {
+        _ if voters.faults().len() > 0 => None,
+        [] => None,
+        [only] => script().map(|file| format!("{only} in script {}", file.0)),
+        _ => Some(all.join(",")),
+    }
+}

@@ -1,0 +1,199 @@
+//! Where nodes run, and how they are reached: names, addresses, ports and hosts.
+
+mod addresses;
+mod hosts;
+mod names;
+mod networks;
+mod ports;
+
+use crate::client::{Runner, Tool};
+use crate::neighbour::Neighbour;
+use crate::node::Node;
+use crate::table::{NodeRef, ProjectRef, ServiceRef, Table};
+use crate::tables::Model;
+use addresses::claims;
+use knowledge::kafka::address;
+use names::dns_names;
+use reading::compose::Service;
+use reading::hash::{HashMap, HashSet};
+
+pub use names::Resolved;
+pub use ports::{Through, is_local};
+
+/// Longer port ranges are not checked.
+const FEW: u16 = 64;
+
+/// A service with a certain name.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Called {
+    /// In lower case.
+    name: Box<str>,
+    service: usize,
+    /// The only network on which it has that name; `None` if it has the name on all of its networks.
+    on: Option<Box<str>>,
+}
+
+/// The names of a project's services.
+#[derive(Debug, Default)]
+struct Names {
+    /// For each service, its node, if it is one.
+    nodes: Vec<Option<NodeRef>>,
+    /// For each service, its place in [`Model::neighbours`], if it is one.
+    neighbours: Vec<Option<usize>>,
+    /// The names of the services, sorted.
+    services: Vec<Called>,
+    /// The networks that other projects use too: their keys here, sorted, and their indexes.
+    shared: Vec<(Box<str>, u32)>,
+    /// Services (or containers) whose network stack another service uses.
+    joined: HashSet<String>,
+    /// A service may use any other's.
+    joined_unknown: bool,
+    /// The ports of the host that its services publish, sorted.
+    published: Vec<u16>,
+    /// There may be more published ports.
+    published_incomplete: bool,
+    /// The names in the `extra_hosts` of all services.
+    hosts: HashSet<String>,
+}
+
+impl Names {
+    /// The services with this name (lower case), in their order.
+    fn called(&self, name: &str) -> &[Called] {
+        let rest =
+            self.services.get(self.services.partition_point(|c| *c.name < *name)..).unwrap_or_default();
+        rest.get(..rest.iter().take_while(|c| *c.name == *name).count()).unwrap_or_default()
+    }
+
+    /// The index of the network with this key, if other projects use it too.
+    fn shared(&self, key: &str) -> Option<u32> {
+        let at = self.shared.binary_search_by(|(known, _)| (**known).cmp(key)).ok()?;
+        self.shared.get(at).map(|(_, index)| *index)
+    }
+}
+
+/// Nodes and services, by their names. [`Model`] answers questions with it, in the files beside this one.
+#[derive(Debug, Default)]
+pub struct Places {
+    /// By project.
+    projects: Table<ProjectRef, Names>,
+    claims: HashMap<String, Vec<NodeRef>>,
+    /// For each network that several projects use, the services with each name, ordered by the folder of their project.
+    networks: HashMap<u32, HashMap<Box<str>, Vec<ServiceRef>>>,
+}
+
+impl Places {
+    /// Indexes the nodes by all of their names, which must not change afterwards.
+    pub fn new(model: &Model) -> Places {
+        let Model { projects, nodes, neighbours, .. } = model;
+        let mut places = Places::default();
+        places.claims.reserve(2 * nodes.len());
+        for project in projects {
+            let count = project.services.len();
+            let mut names =
+                Names { nodes: vec![None; count], neighbours: vec![None; count], ..Names::default() };
+            for (s, service) in project.services.iter().enumerate() {
+                let mode = service.network_mode.as_ref().map_or("", |m| m.as_str().trim());
+                let joined = mode.strip_prefix("service:").or_else(|| mode.strip_prefix("container:"));
+                names.joined.extend(joined.map(str::to_owned));
+                names.joined_unknown |= service.network_mode.as_ref().is_some_and(|m| m.known().is_none());
+                names.hosts.extend(service.extra_hosts.iter().map(|(host, _)| host.as_str().to_lowercase()));
+                names.published_incomplete |= service.ports_incomplete;
+                for port in &service.ports {
+                    match port.published {
+                        Some(range) if range.end - range.start <= FEW => {
+                            names.published.extend(range.start..=range.end)
+                        }
+                        Some(_) => names.published_incomplete = true,
+                        None => names.published_incomplete |= port.published_unknown,
+                    }
+                }
+                names.services.extend(dns_names(service).map(|(name, on)| Called {
+                    name: name.into(),
+                    service: s,
+                    on: on.map(Box::from),
+                }));
+            }
+            names.services.sort_unstable();
+            names.services.dedup();
+            names.published.sort_unstable();
+            places.projects.push(names);
+        }
+        places.meet(projects);
+        for (i, neighbour) in neighbours.iter().enumerate() {
+            if let Some(slot) = neighbour
+                .service
+                .and_then(|at| places.projects.get_mut(at.project)?.neighbours.get_mut(at.service))
+            {
+                *slot = Some(i);
+            }
+        }
+        for node in nodes {
+            let project = node.service.and_then(|at| Some((at, places.projects.get_mut(at.project)?)));
+            if let Some(slot) = project.and_then(|(at, names)| names.nodes.get_mut(at.service)) {
+                *slot = Some(node.at);
+            }
+            for host in claims(node) {
+                match places.claims.get_mut(&*host) {
+                    Some(nodes) if nodes.last() == Some(&node.at) => {}
+                    Some(nodes) => nodes.push(node.at),
+                    None => drop(places.claims.insert(host.into(), vec![node.at])),
+                }
+            }
+        }
+        places
+    }
+}
+
+impl Model {
+    /// The service that `at` refers to.
+    #[must_use]
+    pub fn service(&self, at: ServiceRef) -> Option<&Service> {
+        self.projects.get(at.project)?.services.get(at.service)
+    }
+
+    /// The service with this name in its project.
+    #[must_use]
+    pub fn service_named(&self, project: ProjectRef, name: &str) -> Option<ServiceRef> {
+        let named = self.places.projects.get(project)?.called(&address::lower(name));
+        let mut named = named.iter().map(|c| ServiceRef { project, service: c.service });
+        named.find(|at| self.service(*at).is_some_and(|s| s.name.as_str() == name))
+    }
+
+    /// The only service of a project that other containers know by this name.
+    #[must_use]
+    pub fn service_at(&self, project: ProjectRef, host: &str) -> Option<ServiceRef> {
+        let (first, others) =
+            self.places.projects.get(project)?.called(&address::lower(host)).split_first()?;
+        others
+            .iter()
+            .all(|other| other.service == first.service)
+            .then_some(ServiceRef { project, service: first.service })
+    }
+
+    /// The name of whoever runs a tool.
+    #[must_use]
+    pub fn runner<'m>(&'m self, tool: &'m Tool) -> &'m str {
+        match (&tool.name, &tool.runner) {
+            (Some(name), _) | (None, Runner::Script { name, .. }) => name,
+            (None, Runner::Container(at)) => self.service(*at).map_or("", |service| service.name.as_str()),
+        }
+    }
+
+    /// The nodes of a project.
+    pub fn nodes_of(&self, project: ProjectRef) -> impl Iterator<Item = &Node> {
+        let nodes = self.places.projects.get(project).map_or(&[][..], |names| &names.nodes);
+        nodes.iter().filter_map(|node| self.node((*node)?))
+    }
+
+    /// The program beside the brokers that runs as service `at`.
+    #[must_use]
+    pub fn neighbour_of(&self, at: ServiceRef) -> Option<&Neighbour> {
+        self.neighbours.get(self.places.projects.get(at.project)?.neighbours.get(at.service).copied()??)
+    }
+
+    /// The node that runs as service `at`.
+    #[must_use]
+    pub fn node_of(&self, at: ServiceRef) -> Option<&Node> {
+        self.node(self.places.projects.get(at.project)?.nodes.get(at.service).copied()??)
+    }
+}

@@ -1,0 +1,97 @@
+//! Where the ports lead that a container publishes on its host.
+
+use crate::node::Node;
+use crate::stack::Stack;
+use crate::table::{ProjectRef, ServiceRef};
+use crate::tables::Model;
+use knowledge::kafka::address;
+use reading::container::Port;
+
+/// Where a port of the host leads, for connections from outside.
+#[derive(Debug, Clone, Copy)]
+pub enum Through<'m> {
+    /// The node uses the host's own ports.
+    Direct,
+    /// To this port of its container, because of this entry.
+    To(&'m Port, u16),
+    /// The node's service does not publish it.
+    No,
+    /// Part of it is unknown.
+    Unknown,
+}
+
+impl Model {
+    /// Does `port` of the host of node `to` lead into the node, as far as the files show?
+    #[must_use]
+    pub fn is_machine_port(&self, to: &Node, port: u16) -> bool {
+        matches!(self.through(to, port), Through::Direct | Through::To(..))
+    }
+
+    /// Where `port` of the host of node `to` leads. If there are several entries, one that is open to other
+    /// hosts counts.
+    #[must_use]
+    pub fn through(&self, to: &Node, port: u16) -> Through<'_> {
+        match to.stack {
+            Stack::Container => {}
+            Stack::HostOfProject(_) | Stack::SomeHost | Stack::Host(_) => return Through::Direct,
+            Stack::Of(_) | Stack::Unknown => return Through::Unknown,
+        }
+        let Some((at, service)) = to.service.and_then(|at| Some((at, self.service(at)?))) else {
+            return Through::Unknown;
+        };
+        if self.maps_ports(at) == Some(false) {
+            return Through::Unknown;
+        }
+        let tcp = || service.ports.iter().filter(|p| p.protocol == "tcp");
+        let entry =
+            tcp().find(|p| p.publishes(port) && !is_local(p)).or_else(|| tcp().find(|p| p.publishes(port)));
+        match entry {
+            // A range for a single port means any one of its ports.
+            Some(p) if p.published.is_some_and(|r| r.start != r.end) && p.target.start == p.target.end => {
+                Through::Unknown
+            }
+            Some(p) => p.target_of(port).map_or(Through::Unknown, |target| Through::To(p, target)),
+            None if service.ports_incomplete || service.ports.iter().any(|p| p.published_unknown) => {
+                Through::Unknown
+            }
+            None => Through::No,
+        }
+    }
+
+    /// Can any service of the project publish `port` of the host?
+    #[must_use]
+    pub fn may_publish(&self, project: ProjectRef, port: u16) -> bool {
+        self.places
+            .projects
+            .get(project)
+            .is_none_or(|p| p.published_incomplete || p.published.binary_search(&port).is_ok())
+    }
+
+    /// Do the ports that a service publishes lead to its container? Not if its networks give it an address that
+    /// others reach directly (macvlan), or no address at all; `None` if that is unknown.
+    #[must_use]
+    pub fn maps_ports(&self, at: ServiceRef) -> Option<bool> {
+        let (project, service) = (self.projects.get(at.project)?, self.service(at)?);
+        if service.networks.is_empty() {
+            return Some(true);
+        }
+        let mut out = Some(false);
+        for attachment in &service.networks {
+            let network = project.networks.iter().find(|n| n.name.as_str() == attachment.name);
+            match network.map_or(Some(true), |n| n.maps_ports) {
+                Some(true) => return Some(true),
+                Some(false) => {}
+                // Its fixed address may be on the hosts' own network.
+                None if attachment.address.is_some() => {}
+                None => out = None,
+            }
+        }
+        out
+    }
+}
+
+/// Is the port only open to the host itself?
+#[must_use]
+pub fn is_local(port: &Port) -> bool {
+    port.host_ip.as_deref().is_some_and(address::stays_on_machine)
+}

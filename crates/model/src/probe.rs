@@ -1,0 +1,24 @@
+//! The probes of a container in Kubernetes.
+
+use reading::container::Words;
+use reading::text::Text;
+
+/// A startup, readiness or liveness probe.
+#[derive(Debug)]
+pub struct Probe {
+    /// What it does.
+    pub action: Action,
+    /// `timeoutSeconds`.
+    pub timeout: Option<Text>,
+}
+
+/// What a probe does.
+#[derive(Debug)]
+pub enum Action {
+    /// It runs this command.
+    Run(Words),
+    /// It only connects to this port.
+    Connect(Text),
+    /// It sends an HTTP request to this port.
+    Get(Text),
+}

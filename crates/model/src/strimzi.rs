@@ -1,0 +1,178 @@
+//! The resources of the operator Strimzi.
+
+use crate::node::Node;
+use crate::table::NodeRef;
+use crate::tables::Model;
+use reading::text::Text;
+
+/// A cluster that Strimzi makes of a resource `Kafka`.
+#[derive(Debug)]
+pub struct Operated {
+    /// Stands for all of its nodes.
+    pub node: NodeRef,
+    /// Its name, which its pools have as label.
+    pub name: Text,
+    /// The folder of its manifest.
+    pub folder: String,
+    /// Its namespace, if the manifest names one.
+    pub namespace: Option<String>,
+    /// `spec.kafka.config`.
+    pub config: Vec<(Text, Text)>,
+    /// Has it the annotations with which releases up to 0.45 use KRaft and node pools?
+    pub is_annotated: bool,
+    /// It still has a part for ZooKeeper.
+    pub has_zookeeper: bool,
+    /// `spec.kafka.listeners`, if all of them are known.
+    pub listeners: Option<Vec<OperatedListener>>,
+    /// The value of the annotation `strimzi.io/kraft`.
+    pub mode: Option<Text>,
+    /// `spec.kafka.authorization.type`.
+    pub authorization: Option<Text>,
+    /// `spec.kafka.authorization.superUsers`.
+    pub super_users: Vec<Text>,
+    /// No template or overlay adds to its `config`.
+    pub is_final: bool,
+}
+
+impl Model {
+    /// The cluster of Strimzi that this node stands for.
+    pub fn operated_of(&self, node: &Node) -> Option<&Operated> {
+        // They are in the order of their nodes.
+        self.operated.get(self.operated.binary_search_by_key(&node.at, |one| one.node).ok()?)
+    }
+}
+
+impl Operated {
+    /// Is this the address of its Service for clients? Without a namespace of its own, it may be in `kafka`, as in Strimzi's guides.
+    #[must_use]
+    pub fn is_at(&self, address: &str) -> bool {
+        let rest =
+            address.strip_prefix(self.name.as_str()).and_then(|rest| rest.strip_prefix("-kafka-bootstrap"));
+        let space = self.namespace.as_deref().unwrap_or("kafka");
+        rest.is_some_and(|rest| rest.starts_with(':') || rest.split(['.', ':']).nth(1) == Some(space))
+    }
+}
+
+/// A listener of such a cluster.
+#[derive(Debug)]
+pub struct OperatedListener {
+    /// Its port, as written.
+    pub port: Text,
+    /// Its port.
+    pub number: u16,
+    /// Its name.
+    pub name: Option<Text>,
+    /// Its type.
+    pub kind: Text,
+    /// The keys below `configuration`, and below `bootstrap` and `brokers` there.
+    pub options: Vec<Text>,
+    /// It encrypts.
+    pub has_tls: bool,
+    /// `authentication.type`.
+    pub authentication: Option<Text>,
+}
+
+impl OperatedListener {
+    /// Does it have the type `internal`?
+    #[must_use]
+    pub fn is_internal(&self) -> bool {
+        self.kind.as_str() == "internal"
+    }
+}
+
+/// Some of the nodes of such a cluster.
+#[derive(Debug)]
+pub struct Pool {
+    /// Its name.
+    pub name: Text,
+    /// The label with the name of its cluster.
+    pub cluster: Text,
+    /// The folder of its manifest.
+    pub folder: String,
+    /// `spec.replicas`.
+    pub replicas: Option<Text>,
+    /// `spec.roles`.
+    pub roles: Vec<Text>,
+    /// `ephemeral`, if its data is lost with its pods.
+    pub ephemeral: Option<Text>,
+    /// The id of its second volume, if it has several.
+    pub second_disk: Option<Text>,
+}
+
+/// A resource `KafkaTopic` or `KafkaUser`.
+#[derive(Debug)]
+pub struct Managed {
+    /// Its name in Kafka.
+    pub name: Text,
+    /// The label with the name of its cluster.
+    pub cluster: Text,
+    /// The folder of its manifest.
+    pub folder: String,
+    /// Its namespace, if the manifest names one.
+    pub namespace: Option<String>,
+    /// `spec.replicas` of a topic.
+    pub replicas: Option<Text>,
+    /// `spec.authorization.type` of a user who has ACLs.
+    pub acls: Option<Text>,
+}
+
+/// An address of a cluster that Strimzi runs, in the settings of a program.
+#[derive(Debug)]
+pub struct OperatedClient {
+    /// The address.
+    pub address: Text,
+    /// The name of the cluster in it.
+    pub cluster: String,
+    /// The port in it.
+    pub port: u16,
+    /// Its key says that it is for a Kafka client, and not for a check of the port or for metrics.
+    pub is_bootstrap: bool,
+    /// How the program connects; `None` unless Strimzi runs it, too.
+    pub resource: Option<Resource>,
+}
+
+/// A resource `KafkaConnect` or `KafkaBridge`.
+#[derive(Debug)]
+pub struct Resource {
+    /// Its name.
+    pub name: String,
+    /// It has `spec.tls`.
+    pub has_tls: bool,
+    /// `spec.authentication.type`.
+    pub authentication: Option<Text>,
+}
+
+/// A resource `KafkaConnect`.
+#[derive(Debug)]
+pub struct OperatedWorker {
+    /// Its name.
+    pub name: Text,
+    /// Its namespace, if the manifest names one.
+    pub namespace: Option<String>,
+    /// `spec.bootstrapServers`.
+    pub servers: Option<Text>,
+    /// It has the annotation with which Strimzi gives it the resources `KafkaConnector`.
+    pub takes_resources: bool,
+    /// The keys for the replicas of its three topics, each with its value, if it is set.
+    pub factors: Vec<(String, Option<Text>)>,
+    /// Its `group.id`, if it sets one.
+    pub group: Option<Text>,
+}
+
+/// A resource `KafkaConnector`.
+#[derive(Debug)]
+pub struct OperatedConnector {
+    /// Its name.
+    pub name: Text,
+    /// The label with the name of its `KafkaConnect`.
+    pub worker: Text,
+}
+
+/// A resource `KafkaMirrorMaker2`.
+#[derive(Debug)]
+pub struct OperatedMirror {
+    /// The aliases in `spec.clusters`.
+    pub aliases: Vec<Text>,
+    /// `connectCluster`, and the sources and targets of its mirrors.
+    pub used: Vec<Text>,
+}

@@ -1,0 +1,176 @@
+//! The tables of the model, and references to their rows: a [`NodeRef`] only fits the nodes.
+
+use std::fmt;
+use std::marker::PhantomData;
+use std::ops::{Deref, DerefMut, Index};
+
+/// A reference to a row of a [`Table`].
+pub trait Ref: Copy {
+    /// The reference to the row at this position.
+    fn of(position: usize) -> Self;
+    /// The position of its row.
+    fn position(self) -> usize;
+}
+
+macro_rules! references {
+    ($($(#[$doc:meta])* $name:ident)*) => {$(
+        $(#[$doc])*
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
+        pub struct $name(usize);
+
+        impl Ref for $name {
+            fn of(position: usize) -> $name {
+                $name(position)
+            }
+
+            fn position(self) -> usize {
+                self.0
+            }
+        }
+
+        impl fmt::Display for $name {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                self.0.fmt(f)
+            }
+        }
+    )*};
+}
+
+references! {
+    /// A node of the model. Its `node.id` is something else.
+    NodeRef
+    /// A cluster. Its `cluster.id` is something else.
+    ClusterRef
+    /// A Compose project of the model.
+    ProjectRef
+}
+
+/// A service of a project.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub struct ServiceRef {
+    /// The project.
+    pub project: ProjectRef,
+    /// Index of the service in it.
+    pub service: usize,
+}
+
+/// A list in which only references of type `R` find a row. Everything else works as with a slice.
+#[derive(Debug, Clone)]
+pub struct Table<R, T> {
+    rows: Vec<T>,
+    refs: PhantomData<R>,
+}
+
+impl<R: Ref, T> Table<R, T> {
+    /// The row of `at`.
+    #[must_use]
+    pub fn get(&self, at: R) -> Option<&T> {
+        self.rows.get(at.position())
+    }
+
+    /// The same, to change it.
+    pub fn get_mut(&mut self, at: R) -> Option<&mut T> {
+        self.rows.get_mut(at.position())
+    }
+
+    /// Adds a row.
+    pub fn push(&mut self, row: T) -> R {
+        self.rows.push(row);
+        R::of(self.rows.len() - 1)
+    }
+
+    /// Reserves room for `more` rows.
+    pub fn reserve(&mut self, more: usize) {
+        self.rows.reserve(more);
+    }
+
+    /// The reference that the next new row will have.
+    #[must_use]
+    pub fn next(&self) -> R {
+        R::of(self.rows.len())
+    }
+
+    /// The rows from `first` on.
+    #[must_use]
+    pub fn since(&self, first: R) -> &[T] {
+        self.rows.get(first.position()..).unwrap_or_default()
+    }
+
+    /// The references to all rows.
+    pub fn refs(&self) -> impl Iterator<Item = R> + use<R, T> {
+        (0..self.rows.len()).map(R::of)
+    }
+
+    /// Each row with its reference.
+    pub fn entries(&self) -> impl Iterator<Item = (R, &T)> {
+        self.rows.iter().enumerate().map(|(position, row)| (R::of(position), row))
+    }
+}
+
+impl<R, T> Default for Table<R, T> {
+    fn default() -> Table<R, T> {
+        Vec::new().into()
+    }
+}
+
+impl<R, T> From<Vec<T>> for Table<R, T> {
+    fn from(rows: Vec<T>) -> Table<R, T> {
+        Table { rows, refs: PhantomData }
+    }
+}
+
+impl<R, T> FromIterator<T> for Table<R, T> {
+    fn from_iter<I: IntoIterator<Item = T>>(rows: I) -> Table<R, T> {
+        Vec::from_iter(rows).into()
+    }
+}
+
+impl<R, T> Deref for Table<R, T> {
+    type Target = [T];
+
+    fn deref(&self) -> &[T] {
+        &self.rows
+    }
+}
+
+impl<R, T> DerefMut for Table<R, T> {
+    fn deref_mut(&mut self) -> &mut [T] {
+        &mut self.rows
+    }
+}
+
+/// `report.clusters[at]`
+impl<T> Index<ClusterRef> for [T] {
+    type Output = T;
+
+    fn index(&self, at: ClusterRef) -> &T {
+        self.index(at.0)
+    }
+}
+
+impl<R, T> IntoIterator for Table<R, T> {
+    type Item = T;
+    type IntoIter = std::vec::IntoIter<T>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.rows.into_iter()
+    }
+}
+
+impl<'t, R, T> IntoIterator for &'t Table<R, T> {
+    type Item = &'t T;
+    type IntoIter = std::slice::Iter<'t, T>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.rows.iter()
+    }
+}
+
+impl<'t, R, T> IntoIterator for &'t mut Table<R, T> {
+    type Item = &'t mut T;
+    type IntoIter = std::slice::IterMut<'t, T>;
+
+    fn into_iter(self) -> Self::IntoIter {
+        self.rows.iter_mut()
+    }
+}

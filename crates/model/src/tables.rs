@@ -1,0 +1,277 @@
+//! The model as a whole, and the clusters beside it.
+
+use std::sync::OnceLock;
+
+use crate::absent::Absent;
+use crate::application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMaker, UsedLibrary};
+use crate::built_from::BuiltFrom;
+use crate::client::{Client, ClientKind, Tool, Topic};
+use crate::connector::{Connector, OldSetting};
+use crate::file_note::FileNote;
+use crate::kubernetes::network_policy::NetworkPolicy;
+use crate::kubernetes::pod::Pod;
+use crate::kubernetes::service::{ServiceLink, ServicePort};
+use crate::neighbour::Neighbour;
+use crate::node::Node;
+use crate::place::Places;
+use crate::saved::{Saved, Unseen};
+use crate::strimzi::{
+    Managed, Operated, OperatedClient, OperatedConnector, OperatedMirror, OperatedWorker, Pool,
+};
+use crate::table::{ClusterRef, NodeRef, ProjectRef, ServiceRef, Table};
+use crate::unread::Unread;
+use knowledge::image::dockerfile::Built;
+use knowledge::kafka::cluster_id::ClusterId;
+use knowledge::script::{Certificate, Format, Request, ScramUser};
+use reading::compose::{Problem, Project};
+use reading::container::Gap;
+use reading::hash::{HashMap, HashSet};
+use reading::properties::Properties;
+use reading::source::{FileId, Sources, Span};
+use reading::text::Text;
+
+/// What loading finds below the roots.
+#[derive(Debug)]
+pub struct Loaded {
+    /// Every file that was read.
+    pub sources: Sources,
+    /// How each file was used.
+    pub notes: Vec<FileNote>,
+    /// What they define.
+    pub model: Model,
+    /// Which nodes, clients and topics belong together.
+    pub clusters: Clusters,
+}
+
+/// What the files below the roots define. The clusters are apart from it, so that not everything that sees the model can compare them.
+#[derive(Debug, Default)]
+pub struct Model {
+    /// The Compose projects.
+    pub projects: Table<ProjectRef, Project>,
+    /// Property files with Kafka configuration, for rules that check their text.
+    pub documents: Vec<Document>,
+    /// Every node.
+    pub nodes: Table<NodeRef, Node>,
+    /// The pods of Kubernetes manifests with a node.
+    pub pods: Vec<Pod>,
+    /// The clusters that Strimzi runs.
+    pub operated: Vec<Operated>,
+    /// The programs that connect to them.
+    pub operated_clients: Vec<OperatedClient>,
+    /// The Connect workers that Strimzi runs.
+    pub operated_workers: Vec<OperatedWorker>,
+    /// Their connectors.
+    pub operated_connectors: Vec<OperatedConnector>,
+    /// The MirrorMakers that Strimzi runs.
+    pub operated_mirrors: Vec<OperatedMirror>,
+    /// The node pools of its clusters.
+    pub pools: Vec<Pool>,
+    /// The topics and users that Strimzi creates.
+    pub managed: Vec<Managed>,
+    /// Containers in Kubernetes that do not start because of the name of a Service.
+    pub service_links: Vec<ServiceLink>,
+    /// The ports of Kubernetes' Services that lead to nodes.
+    pub service_ports: Vec<ServicePort>,
+    /// The names of all Services in manifests.
+    pub service_names: HashSet<String>,
+    /// The labels that pods have in any manifest.
+    pub pod_labels: HashSet<(String, String)>,
+    /// The pods that have no node.
+    pub program_pods: HashMap<ServiceRef, Pod>,
+    /// A broker among the pods in each folder or below it. Empty until someone asks.
+    pub(crate) broker_pods: OnceLock<HashMap<String, NodeRef>>,
+    /// The NetworkPolicies of each setup.
+    pub network_policies: HashMap<String, Vec<NetworkPolicy>>,
+    /// Services that only hold what several nodes have in common.
+    pub stray_templates: Vec<ServiceRef>,
+    /// Every client.
+    pub clients: Vec<Client>,
+    /// Every known program beside the brokers.
+    pub neighbours: Vec<Neighbour>,
+    /// The addresses from which programs collect metrics.
+    pub scrapes: Vec<Scrape>,
+    /// The connectors that Connect workers run.
+    pub connectors: Vec<Connector>,
+    /// The requests that create them, each with the container that sends it, if one does.
+    pub requests: Vec<(Option<ServiceRef>, Request)>,
+    /// The JSON files with these connectors.
+    pub connector_files: Vec<FileId>,
+    /// Settings of these connectors with old names.
+    pub old_settings: Vec<OldSetting>,
+    /// Variables that programs read under another name.
+    pub misnamed: Vec<Misnamed>,
+    /// Listeners in the code of Spring applications that may lack a setting.
+    pub spring_listeners: Vec<SpringListener>,
+    /// The classes of serializers in Spring applications that need a schema registry and are given none.
+    pub without_registry: Vec<Text>,
+    /// Settings in code that belong to another client.
+    pub foreign_settings: Vec<ForeignSetting>,
+    /// Spring applications whose code defines topics.
+    pub topic_makers: Vec<TopicMaker>,
+    /// The addresses of Schema Registry in the images of applications, each with its key.
+    pub built_in_urls: Vec<(ServiceRef, Text, Text)>,
+    /// Libraries of applications that Compose builds.
+    pub libraries: Vec<UsedLibrary>,
+    /// Every topic that a command creates.
+    pub topics: Vec<Topic>,
+    /// The Dockerfiles of tools and known programs. A node has its own.
+    pub builds: Vec<(ServiceRef, Built)>,
+    /// The containers that create topics and then end.
+    pub jobs: Vec<ServiceRef>,
+    /// The tools that containers run against a broker.
+    pub tools: Vec<Tool>,
+    /// The users for SCRAM that commands create.
+    pub scram_users: Vec<ScramUser>,
+    /// The names of nodes and services.
+    pub places: Places,
+    /// The nodes in each folder or below it. Empty until someone asks, when all nodes are there.
+    pub(crate) setups: OnceLock<HashMap<String, Vec<NodeRef>>>,
+    /// Where the images of applications come from. Empty until someone asks.
+    pub(crate) built_from: OnceLock<BuiltFrom>,
+    /// Problems in files that do not belong to any project.
+    pub problems: Vec<Problem>,
+    /// What looks like a deployment, but was not read.
+    pub unread: Vec<Unread>,
+    /// Files that are referred to but missing, by path.
+    pub absent: HashMap<String, Absent>,
+    /// Host folders that nodes mount and that Docker has to create.
+    pub absent_folders: HashSet<String>,
+    /// The files in the host folders that nodes mount, if a node names files there, and in those of Connect workers.
+    pub mounted_files: Vec<String>,
+    /// Invisible characters that were removed from the variables of nodes, by node.
+    pub unseen: Vec<Unseen>,
+    /// The `--volume` options of the `docker run` in whose container a node with a property file runs.
+    pub run_volumes: HashMap<NodeRef, Vec<Text>>,
+    /// The certificates that scripts make.
+    pub certificates: Vec<Certificate>,
+    /// Scripts and systemd units with commands for Kafka.
+    pub scripts: Vec<FileId>,
+    /// All scripts, also those without such commands.
+    pub all_scripts: Vec<FileId>,
+    /// The files that are read as parts of systemd units.
+    pub drop_ins: knowledge::script::DropIns,
+    /// Those of them that nobody may execute.
+    pub not_executable: HashSet<FileId>,
+    /// A script deploys to Docker Swarm.
+    pub deploys_stack: bool,
+    /// Shell scripts saved with Windows line ends or encodings.
+    pub windows_scripts: Vec<(FileId, Saved)>,
+    /// Comments that may be for kraftlint, from all kinds of files.
+    pub comments: Vec<Span>,
+}
+
+impl Model {
+    /// Adds a node.
+    pub fn add(&mut self, node: Node) -> NodeRef {
+        let at = self.nodes.next();
+        self.nodes.push(Node { at, ..node })
+    }
+
+    /// The files of all Compose projects.
+    #[must_use]
+    pub fn files_of_projects(&self) -> HashSet<FileId> {
+        self.projects
+            .iter()
+            .filter(|project| !project.is_manifest)
+            .flat_map(|project| project.files.iter().copied())
+            .collect()
+    }
+
+    /// The node that `at` refers to.
+    #[must_use]
+    pub fn node(&self, at: NodeRef) -> Option<&Node> {
+        self.nodes.get(at)
+    }
+}
+
+/// The clusters of a run.
+pub type Clusters = Table<ClusterRef, Cluster>;
+
+/// The cluster of each node.
+pub fn cluster_of(clusters: &Clusters, model: &Model) -> Table<NodeRef, Option<ClusterRef>> {
+    let mut of: Table<_, _> = vec![None; model.nodes.len()].into();
+    for (at, cluster) in clusters.entries() {
+        for node in &cluster.nodes {
+            if let Some(slot) = of.get_mut(*node) {
+                *slot = Some(at);
+            }
+        }
+    }
+    of
+}
+
+/// One `[[cluster]]`: the nodes of these files or folders are one complete cluster.
+#[derive(Debug, Clone, Default)]
+pub struct ClusterGroup {
+    /// `name`.
+    pub name: Option<String>,
+    /// `paths`: files or folders, relative to the working directory.
+    pub paths: Vec<String>,
+}
+
+/// A parsed property file.
+#[derive(Debug)]
+pub struct Document {
+    /// The file.
+    pub file: FileId,
+    /// Its properties.
+    pub properties: std::sync::Arc<Properties>,
+    /// What it configures.
+    pub kind: DocumentKind,
+    /// The node that it configures, if any.
+    pub node: Option<NodeRef>,
+    /// The client that it configures, if any.
+    pub client: Option<usize>,
+}
+
+/// What a property file configures.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DocumentKind {
+    /// A broker or controller.
+    Server,
+    /// A client.
+    Client(ClientKind),
+    /// A formatted log directory.
+    Meta,
+}
+
+/// Nodes that belong together, and what belongs to them. Clients and topics are indexes into the [`Model`].
+#[derive(Debug, Default, Clone)]
+pub struct Cluster {
+    /// Unique in the run.
+    pub name: String,
+    /// Does every voter have a node here?
+    pub complete: bool,
+    /// True if the user says that these are all of its nodes.
+    pub declared: bool,
+    /// Why these nodes are one cluster, for display.
+    pub evidence: Vec<String>,
+    /// Its nodes.
+    pub nodes: Vec<NodeRef>,
+    /// Its clients.
+    pub clients: Vec<usize>,
+    /// Clients of other clusters that have a setting for this one, too: the client, and the place in its `bootstrap`.
+    pub guests: Vec<(usize, usize)>,
+    /// The settings of its own clients that are for another cluster, in the same form.
+    pub elsewhere: Vec<((usize, usize), ClusterRef)>,
+    /// The programs beside its brokers.
+    pub neighbours: Vec<usize>,
+    /// Its topics.
+    pub topics: Vec<usize>,
+    /// The tools that containers run against it.
+    pub tools: Vec<usize>,
+    /// Cluster ids in commands and files for this cluster that do not name a node.
+    pub ids: Vec<ClusterId>,
+    /// Format commands for this cluster that do not name a node.
+    pub formats: Vec<Format>,
+}
+
+/// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.
+pub fn given(value: &str, anchor: Span) -> Text {
+    Text::decoded(value, anchor)
+}
+
+/// Why more settings may exist.
+pub fn gap(span: Span, why: impl Into<String>) -> Gap {
+    Gap { span, why: why.into() }
+}

@@ -1,0 +1,43 @@
+//! What looks like a Kafka deployment, but was not read.
+
+use reading::source::Span;
+
+/// Something that was not read.
+#[derive(Debug, Clone)]
+pub struct Unread {
+    /// The sign by which it was recognised.
+    pub span: Span,
+    /// What it is.
+    pub form: Form,
+}
+
+/// What it is.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Form {
+    /// A Helm chart, with the names of its values files.
+    Chart(Vec<String>),
+    /// A command or a resource that installs a chart.
+    Release,
+    /// Values for a chart that is not here.
+    Values,
+    /// A kustomization that changes Kafka's manifests, or fetches them.
+    Overlay,
+    /// A resource of this kind for an operator.
+    Resource(String),
+    /// A pod that runs Kafka in an unknown image or with unknown settings.
+    Pod,
+    /// A manifest that is not valid YAML, with the reason and the construct around the fault.
+    BrokenManifest(String, Option<Span>),
+    /// The hosts of Ansible.
+    Inventory,
+    /// The variables of one host or stage.
+    EnvFile,
+    /// A template of a server's settings.
+    Template,
+    /// Any other file with the settings of a server.
+    Settings,
+    /// The first source file beyond the limit on their number.
+    ManySources(usize),
+    /// A source file beyond the limit on its bytes.
+    LargeSource(usize),
+}

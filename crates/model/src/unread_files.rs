@@ -1,0 +1,54 @@
+//! A `server.properties` in a container whose image writes a file of its own, from variables. Nothing reads it, so it is no node.
+
+use crate::node::Node;
+use crate::tables::Model;
+use knowledge::image::Family;
+use reading::compose::Service;
+use reading::container::{Mount, MountSource};
+use reading::source::path;
+use reading::text::Text;
+
+impl Model {
+    /// The mount with such a file, or the copy in the node's Dockerfile.
+    #[must_use]
+    pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
+        node.entry.as_ref().filter(|entry| entry.pristine && entry.file.is_none())?;
+        let writes_own = matches!(
+            node.image.family,
+            Family::Apache
+                | Family::ApacheNative
+                | Family::Confluent
+                | Family::ConfluentServer
+                | Family::ConfluentLocal
+        );
+        let is_plain = |s: &&Service| {
+            s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings())
+        };
+        let service = self.service(node.service.filter(|_| writes_own)?).filter(is_plain)?;
+        let copied = node.built.iter().flat_map(|built| &built.files);
+        service.mounts.iter().chain(copied).find(|mount| is_config(mount) && !is_named(service, mount))
+    }
+}
+
+/// A single file with a name that only the configuration of a server has.
+fn is_config(mount: &Mount) -> bool {
+    const VARIANTS: [&str; 6] = ["", "custom", "kafka", "kraft", "sasl", "ssl"];
+    const FOLDERS: [&str; 4] = ["/etc/kafka", "/opt/kafka", "/etc/confluent", "/mnt/shared"];
+    let target = mount.target.as_str();
+    let name = path::file_name(target);
+    FOLDERS.iter().any(|folder| path::is_below(target, folder))
+        && matches!(mount.source, MountSource::Bind(..) | MountSource::Content(_))
+        && (name
+            .strip_suffix("server.properties")
+            .is_some_and(|start| VARIANTS.contains(&start.trim_end_matches(['-', '_', '.'])))
+            || matches!(name, "kafka.properties" | "broker.properties" | "controller.properties"))
+}
+
+/// Does a command or variable of the service name the file?
+fn is_named(service: &Service, mount: &Mount) -> bool {
+    let target = mount.target.as_str();
+    let words = [&service.command, &service.entrypoint, &service.health_test];
+    let words = words.into_iter().flatten().flat_map(|w| &w.words);
+    let values = service.environment.iter().filter_map(|v| v.value.as_ref());
+    words.chain(values).map(Text::as_str).any(|text| text.contains(target))
+}

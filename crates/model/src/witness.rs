@@ -1,0 +1,52 @@
+//! A piece of evidence for the Kafka release of a node, and its kinds. `evidence` finds and weighs them.
+
+use knowledge::kafka::version::Named;
+use reading::source::Span;
+
+/// The kind of evidence, in order of its strength.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Witness {
+    /// `--kafka-version`, or the setting with the same name.
+    Option,
+    /// The tag of the image.
+    Tag,
+    /// The Dockerfile that the image is built from.
+    Dockerfile,
+    /// A path, a download or a variable in a script.
+    Path,
+    /// The image, if its tag does not name a release.
+    Image,
+    /// A key, or its value.
+    Setting,
+    /// Another node of the cluster.
+    Cluster,
+}
+
+impl Witness {
+    /// The name used in JSON.
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Witness::Option => "option",
+            Witness::Tag => "tag",
+            Witness::Dockerfile => "dockerfile",
+            Witness::Path => "path",
+            Witness::Image => "image",
+            Witness::Setting => "setting",
+            Witness::Cluster => "cluster",
+        }
+    }
+}
+
+/// A piece of evidence for the release.
+#[derive(Debug, Clone)]
+pub struct Evidence {
+    /// Its kind.
+    pub witness: Witness,
+    /// Its text: a tag, a path or a key.
+    pub words: String,
+    /// Its place; `None` for the command line and for the name of a jar.
+    pub span: Option<Span>,
+    /// The releases that are consistent with it.
+    pub named: Named,
+}

@@ -1,0 +1,369 @@
+//! A container's environment: `env_file`, then `environment`.
+//!
+//! Order and precedence follow compose-go (`types/project.go`, `WithServicesEnvironmentResolved`;
+//! `types/mapping.go`): a later env file overrides an earlier one, `environment` overrides all files, and a
+//! null entry that no `.env` fills removes the variable.
+
+use std::rc::Rc;
+
+use super::field::Field;
+use super::layers::{has_own, refuse_null};
+use super::model::RawService;
+use super::problem::{Problem, Problems};
+use super::run::{Run, Stage, TOO_LARGE};
+use super::scalar;
+use super::service_env_files::{files, one_file};
+use super::values::Values;
+use super::variable_table::Table;
+use super::variables::Variables;
+use crate::container::{Gap, Variable};
+use crate::hash::HashSet;
+use crate::interpolate::Value;
+use crate::source::Span;
+use crate::text::{Slice, Text, Use};
+use crate::yaml::{NodeId, Plain, Style};
+
+/// The merged result of a service's `environment` and `env_file`.
+pub(super) fn read(
+    run: &mut Run<'_, '_>,
+    name: &str,
+    service: &RawService,
+    is_on: bool,
+) -> (Vec<Variable>, Option<Gap>) {
+    let mut incomplete = None;
+    let inline = inline(run, name, service, &mut incomplete);
+    let mut files = files(run, name, service);
+    if !is_on {
+        files.clear();
+    }
+    if files.is_empty() {
+        return (inline.into_list(), incomplete);
+    }
+    let mut all = Table::default();
+    for file in files {
+        one_file(run, file, &inline, &mut all, &mut incomplete);
+    }
+    for variable in inline.into_list() {
+        all.set(variable);
+    }
+    (all.into_list(), incomplete)
+}
+
+fn inline(
+    run: &mut Run<'_, '_>,
+    service_name: &str,
+    service: &RawService,
+    incomplete: &mut Option<Gap>,
+) -> Table {
+    let mut table = Table::default();
+    // A tag removes an entry of a mapping. Merged environments are lists, in which Compose no longer finds the
+    // entry.
+    let (mut layers, mut is_mapping) = (0, false);
+    let merged = service.of(Field::Environment).filter(|l| l.drops.is_none()).nth(1).is_some();
+    for (i, layer) in service.of(Field::Environment).enumerate() {
+        let values = run.values(layer.at.file, layer.at.scope);
+        table.place += 1;
+        if let Some(earlier) = layer.drops {
+            if earlier == 1
+                && is_mapping
+                && !merged
+                && let Some(name) = values.tree().str(layer.key)
+            {
+                table.remove(name);
+            }
+            continue;
+        }
+        let node = layer.at.node;
+        if !run.spend(&values, node) {
+            *incomplete = Some(Gap { span: values.span(node), why: TOO_LARGE.to_owned() });
+            continue;
+        }
+        is_mapping = values.tree().is_mapping(node);
+        if is_mapping {
+            if values.is_template(node) {
+                *incomplete =
+                    Some(Gap { span: values.span(node), why: "the environment is a template".to_owned() });
+                continue;
+            }
+            let root = run.scope(0);
+            if merged {
+                let place = MergedAt::new(run, service, i);
+                if place.was_alone && !layer.is_base && run.stage != Stage::Included {
+                    // Compose checked it on its own before merging it.
+                    let mut alone = Table::default();
+                    mapping(&values, node, &root.variables, service_name, &mut run.problems, &mut alone);
+                }
+                // Keys that a tag removed while this was still a mapping.
+                let mut gone = HashSet::default();
+                let behind = service.of(Field::Environment).skip(i + 1).take_while(|l| l.drops.is_some());
+                for drop in behind.filter(|l| l.drops == Some(1)) {
+                    let values = run.values(drop.at.file, drop.at.scope);
+                    gone.extend(values.tree().str(drop.key).map(str::to_owned));
+                }
+                let problems = (!run.is_draft()).then_some(&mut run.problems);
+                merged_mapping(&values, node, &gone, &place.variables, service_name, problems, &mut table);
+            } else {
+                mapping(&values, node, &root.variables, service_name, &mut run.problems, &mut table);
+            }
+        } else if values.tree().is_sequence(node) {
+            let is_draft = run.is_draft();
+            list(&values, node, service_name, &mut run.problems, is_draft, &mut table, incomplete);
+        } else if values.is_null(node) {
+            if layers == 0 {
+                refuse_null(&values, service, layer, service_name, &mut run.problems);
+            }
+            continue;
+        } else if let Some(text) = values.string(node).filter(|_| layers > 0 || has_own(service, layer)) {
+            if let Some(variable) = entry(&values, text.slice(), incomplete) {
+                table.set(variable);
+            }
+        } else if layers == 0
+            && !has_own(service, layer)
+            && values.string(node).is_none_or(|t| !t.slice().has_hole())
+        {
+            let message = "`environment` is neither a mapping nor a list";
+            run.problems.refuse(values.span(node), Some(service_name), message);
+        }
+        layers += 1;
+    }
+    table
+}
+
+fn mapping(
+    values: &Values,
+    node: NodeId,
+    root: &Variables,
+    service: &str,
+    problems: &mut Problems,
+    table: &mut Table,
+) {
+    let tree = values.tree();
+    let entries = tree.entries(node);
+    let mut extensions: Vec<(Text, String)> = Vec::new();
+    table.reserve(entries.len());
+    for entry in entries {
+        let Some(name) = tree.text(entry.key) else { continue };
+        if name.as_str().starts_with("x-") && tree.plain(entry.value).is_some() {
+            let value = values.text(entry.value).map_or_else(String::new, |t| t.as_str().to_owned());
+            extensions.push((name, value));
+            continue;
+        }
+        if tree.plain(entry.key) != Some(Plain::String) || name.as_str().is_empty() {
+            problems.refuse(
+                name.place(),
+                Some(service),
+                format!("the key `{}` is not a string", name.as_str()),
+            );
+        }
+        let value = match tree.plain(entry.value) {
+            Some(Plain::Null) => filled(root, name.as_str(), name.span()),
+            Some(plain) => {
+                let unbounded =
+                    plain == Plain::Float && tree.str(entry.value).is_some_and(scalar::is_unbounded);
+                if unbounded {
+                    let message = format!("Compose cannot convert the number in `{}`", name.as_str());
+                    problems.refuse(values.span(entry.value), Some(service), message);
+                }
+                values.text(entry.value)
+            }
+            None if values.is_template(entry.value) => Some(Text::hole(values.span(entry.value))),
+            None => {
+                let message =
+                    format!("the value of `{}` must be a string, a number or a boolean", name.as_str());
+                problems.refuse(values.span(entry.value), Some(service), message);
+                Some(Text::hole(values.span(entry.value)))
+            }
+        };
+        table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+    }
+    // compose-go treats extensions as variables (`loader/loader.go`, `processExtensions`).
+    extensions.sort_by(|a, b| a.0.as_str().cmp(b.0.as_str()));
+    if let Some((first, _)) = extensions.first() {
+        let pairs: Vec<String> =
+            extensions.iter().map(|(name, value)| format!("{}:{value}", name.as_str())).collect();
+        let name = Text::decoded("#extensions", first.place());
+        let value = Some(Text::decoded(format!("map[{}]", pairs.join(" ")), first.place()));
+        table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+    }
+}
+
+/// Where one of several environment layers is merged with the others.
+struct MergedAt {
+    /// The variables that fill names without a value. In a list, they are filled at the end of each include
+    /// (`loader/environment.go`); a mapping has become a list by then if it was merged.
+    variables: Rc<Variables>,
+    /// It was already checked on its own, at the end of its include.
+    was_alone: bool,
+}
+
+impl MergedAt {
+    /// For the layer at `own` among those of `environment`.
+    fn new(run: &Run<'_, '_>, service: &RawService, own: usize) -> MergedAt {
+        let places = service.of(Field::Environment).enumerate().filter(|(_, l)| l.drops.is_none());
+        let all: Vec<(usize, Rc<Variables>)> =
+            places.map(|(i, l)| (i, Rc::clone(&run.scope(l.at.scope).variables))).collect();
+        let at = all.iter().position(|(i, _)| *i == own).unwrap_or(0);
+        let mine = all.get(at).map_or_else(Rc::default, |(_, v)| Rc::clone(v));
+        let was_alone = !all.iter().take(at).any(|(_, v)| Variables::is_inside(v, &mine));
+        // It is merged with the nearest layer first: in its own include, otherwise in the one around it.
+        let others = all.iter().filter(|(i, _)| *i != own).map(|(_, v)| Variables::common(&mine, v));
+        let nearest = others.reduce(|a, b| if Variables::is_inside(&a, &b) { a } else { b });
+        MergedAt { variables: nearest.unwrap_or(mine), was_alone }
+    }
+}
+
+/// When a mapping is merged with another environment, it becomes a list of strings with any content
+/// (`override/merge.go`, `convertIntoSequence`). `gone`: keys that are removed first.
+fn merged_mapping(
+    values: &Values,
+    node: NodeId,
+    gone: &HashSet<String>,
+    variables: &Variables,
+    service: &str,
+    mut problems: Option<&mut Problems>,
+    table: &mut Table,
+) {
+    let tree = values.tree();
+    let entries = tree.entries(node);
+    table.reserve(entries.len());
+    let mut all: Vec<(Text, Option<Text>)> = Vec::with_capacity(entries.len());
+    let mut in_order = true;
+    for entry in entries {
+        let Some(key) = tree.text(entry.key).filter(|key| !gone.contains(key.as_str())) else { continue };
+        in_order &= !key.as_str().contains('=') && !tree.is_sequence(entry.value);
+        let complete = |node| {
+            let span = values.span(node);
+            if values.is_template(node) {
+                Text::hole(span)
+            } else {
+                Text::decoded(values.printed(node), span)
+            }
+        };
+        match tree.plain(entry.value) {
+            Some(Plain::Null) => all.push((key, None)),
+            Some(_) => all.push((key, values.text(entry.value))),
+            // One string for each item.
+            None if tree.is_sequence(entry.value) => {
+                let items = tree.items(entry.value).iter();
+                all.extend(items.map(|item| (key.clone(), Some(complete(*item)))));
+            }
+            None => all.push((key, Some(complete(entry.value)))),
+        }
+    }
+    // The strings are sorted, which decides which one wins if several have the same name.
+    if !in_order {
+        all.sort_by_cached_key(|(key, value)| match value {
+            Some(value) => format!("{}={}", key.as_str(), value.as_str()),
+            None => key.as_str().to_owned(),
+        });
+    }
+    for (key, value) in all {
+        let (name, value) = match (key.slice().split_once(b'='), value) {
+            (None, None) => {
+                let value = filled(variables, key.as_str(), key.span());
+                (key, value)
+            }
+            (None, value) => (key, value),
+            (Some((name, rest)), value) => {
+                let mut complete = rest.to_text();
+                if let Some(value) = value {
+                    complete.push_decoded("=", value.place());
+                    complete.push_slice(value.slice(), |e| e);
+                }
+                (name.to_text(), Some(complete))
+            }
+        };
+        if ends_blank(name.as_str())
+            && let Some(problems) = problems.as_mut()
+        {
+            problems.refuse(
+                name.span(),
+                Some(service),
+                format!("there is a space after the name `{}`", name.as_str()),
+            );
+        }
+        table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+    }
+}
+
+/// Go checks the last byte (`types/mapping.go`), which may be part of a multi-byte character.
+fn ends_blank(name: &str) -> bool {
+    matches!(name.as_bytes().last(), Some(9..=13 | b' ' | 0x85 | 0xa0))
+}
+
+fn list(
+    values: &Values,
+    node: NodeId,
+    service: &str,
+    problems: &mut Problems,
+    is_draft: bool,
+    table: &mut Table,
+    incomplete: &mut Option<Gap>,
+) {
+    table.reserve(values.tree().items(node).len());
+    for item in values.tree().items(node) {
+        let Some(text) = values.string(*item) else {
+            let span = values.span(*item);
+            if values.file.has_template {
+                *incomplete = Some(Gap { span, why: "an entry is a template".to_owned() });
+            } else {
+                problems.refuse(span, Some(service), "an entry of `environment` is not a string");
+            }
+            continue;
+        };
+        let Some(variable) = entry(values, text.slice(), incomplete) else { continue };
+        let (name, span) = (variable.name.as_str(), text.span());
+        if ends_blank(name) && !is_draft {
+            problems.refuse(
+                variable.name.span(),
+                Some(service),
+                format!("there is a space after the name `{name}`"),
+            );
+        }
+        if let Some(value) = &variable.value
+            && values.tree().style(*item) == Some(Style::Plain)
+            && is_quoted(value.as_str())
+        {
+            let (name, service) = (name.to_owned(), service.to_owned());
+            problems.add(value.span(), Problem::QuotedValue { value: value.clone(), name, service });
+        }
+        if let Some(first) = table.set(variable) {
+            let (name, service) =
+                (text.slice().split_once(b'=').map_or(text.slice(), |p| p.0), service.to_owned());
+            let name = name.as_str().to_owned();
+            problems.add(span, Problem::DuplicateVariable { first, second: span, name, service });
+        }
+    }
+}
+
+fn is_quoted(s: &str) -> bool {
+    let inner = |q: char| s.strip_prefix(q).is_some_and(|rest| rest.ends_with(q));
+    inner('"') || inner('\'')
+}
+
+/// `NAME=value` or `NAME`. `None` if the name is unknown.
+fn entry(values: &Values, text: Slice<'_>, incomplete: &mut Option<Gap>) -> Option<Variable> {
+    let (name, value) = text.split_once(b'=').map_or((text, None), |(name, value)| (name, Some(value)));
+    if name.has_hole() {
+        *incomplete = Some(Gap { span: name.span(), why: "the name of a variable is unknown".to_owned() });
+        return None;
+    }
+    let value = match value {
+        Some(value) => Some(value.to_text()),
+        None => filled(&values.scope.variables, name.as_str(), name.span()),
+    };
+    Some(Variable { name: name.to_text(), value, from_file: false, listed: true, overrides: Vec::new() })
+}
+
+/// The value that a name without one, at `span`, takes from the project's variables.
+fn filled(variables: &Variables, name: &str, span: Span) -> Option<Text> {
+    match variables.lookup(name) {
+        Value::Unset => None,
+        Value::Unknown => Some(Text::hole(span)),
+        Value::Set(value) => {
+            let mut text = Text::at(span);
+            text.push_use(value.slice(), Use { span, name: name.into() });
+            Some(text)
+        }
+    }
+}

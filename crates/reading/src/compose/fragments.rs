@@ -1,0 +1,425 @@
+//! Files that Compose rejects on their own but that work together with others: an override without images, or a
+//! service on the network of a base file. They are read together with the files that complete them: those of
+//! their folder, those that a command in the repository names with them, or those of a folder above or below.
+//!
+//! Projects whose files the user named are left as they are.
+
+use std::collections::BTreeMap;
+use std::ops::Bound;
+
+use super::commands::{self, Command, Habits};
+use super::consistency::{Lack, Need};
+use super::finder::Finder;
+use super::load::Loaded;
+use super::options::Spec;
+use super::problem::Problem;
+use super::recognise::{MAIN, OVERRIDE};
+use crate::container::MountSource;
+use crate::hash::{HashMap, HashSet};
+use crate::source::{FileId, Sources, path};
+
+impl Finder<'_> {
+    /// Reads fragments together with files of their folder that complete them.
+    pub(super) fn join(&mut self, loaded: Vec<Loaded>) -> Vec<Loaded> {
+        if !may_join(&loaded) {
+            return loaded;
+        }
+        let given = Given::new(&loaded);
+        let mut joined = Joined::new(&loaded);
+        for (i, one) in loaded.iter().enumerate() {
+            // If the first file has a service that it changes, but seems not to fit, a command may know better than another guess.
+            let changes_first = |lack: &Lack| {
+                matches!(lack.need, Need::Image(_)) && given.givers(&lack.need).any(|giver| giver == 0)
+            };
+            // It changes a service that no file here has, so its base may be in another folder.
+            let changes_other = |lack: &Lack| {
+                matches!(lack.need, Need::Image(_)) && given.givers(&lack.need).next().is_none()
+            };
+            let is_in_doubt = one.lacks.iter().any(changes_other)
+                || i > 0 && one.lacks.iter().any(changes_first) && !joined.add(i, 0, false);
+            joined.complete(i, one, &given, |_| !is_in_doubt);
+        }
+        let groups = joined.groups();
+        self.load_groups(loaded, groups)
+    }
+
+    /// Handles the fragments that are left after each folder was considered on its own: reads them with files
+    /// elsewhere that complete them, and keeps as missing what no file in the repository provides. The user
+    /// named the projects before `first`.
+    pub(super) fn complete(&mut self, loaded: Vec<Loaded>, first: usize) -> Vec<Loaded> {
+        let is_unset = |l: &Loaded| l.project.problems.iter().any(|p| matches!(p, Problem::Unset { .. }));
+        if !loaded.iter().skip(first).any(|l| !l.lacks.is_empty() || is_unset(l) || repeats_folder(l)) {
+            return loaded;
+        }
+        let unset = loaded.iter().flat_map(|l| &l.project.problems).filter_map(|p| match p {
+            Problem::Unset { name, .. } => Some(name.clone()),
+            _ => None,
+        });
+        let Habits { commands, given: set } = {
+            let used = self.store.used.iter().filter(|(_, what)| *what == "env file");
+            let inside = used.map(|(file, _)| *file).collect();
+            commands::find(self.files, self.store.sources, &unset.collect(), &inside)
+        };
+        let given = Given::new(&loaded);
+        let mut joined = Joined::new(&loaded);
+        // By group: the command that names its files together.
+        let mut by_command: HashMap<usize, usize> = HashMap::default();
+        let each = loaded.iter().enumerate().flat_map(|(i, l)| l.project.files.iter().map(move |f| (*f, i)));
+        let of_file: HashMap<FileId, usize> = each.collect();
+        for (i, one) in loaded.iter().enumerate().skip(first).filter(|(_, l)| !l.lacks.is_empty()) {
+            let own = &one.project.files;
+            let is_ours = |c: &Command| own.iter().all(|f| c.files.contains(f)) && c.files.len() > own.len();
+            if let Some((number, command)) = commands.iter().enumerate().find(|(_, c)| is_ours(c)) {
+                let others = command.files.iter().filter_map(|f| of_file.get(f).copied());
+                for other in others.filter(|other| *other >= first) {
+                    // Files that other commands combine with the same base are alternatives.
+                    let is_sure = [i, other]
+                        .iter()
+                        .all(|at| by_command.get(&joined.groups.find(*at)).is_none_or(|by| *by == number));
+                    if joined.add(i, other, is_sure) && is_sure {
+                        by_command.insert(joined.groups.find(i), number);
+                    }
+                }
+                joined.order(&command.files);
+                continue;
+            }
+            // Many projects have volumes and networks of the same name, whereas a service or an image must come
+            // from a particular project.
+            let is_certain = |l: &Lack| matches!(l.need, Need::Image(_) | Need::Service(_));
+            if !one.lacks.iter().any(is_certain) {
+                continue;
+            }
+            let is_near = |other: usize| {
+                let folder = loaded.get(other).map_or("", |l| &l.project.folder);
+                other >= first && are_in_line(folder, &one.project.folder)
+            };
+            joined.complete(i, one, &given, is_near);
+        }
+        let groups = joined.groups();
+        let is_joined = groups.iter().any(|g| g.len() > 1);
+        let mut loaded = if is_joined { self.load_groups(loaded, groups) } else { loaded };
+        for one in loaded.iter_mut().skip(first).filter(|l| repeats_folder(l)) {
+            let own = &one.project.files;
+            let command = commands.iter().find(|c| own.iter().all(|f| c.files.contains(f)));
+            // All paths are relative to the first file of a command.
+            let folder = command
+                .and_then(|c| c.files.first())
+                .map(|f| path::parent(self.store.sources.name(*f)).to_owned());
+            if let Some(folder) = folder.filter(|folder| *folder != one.project.folder) {
+                *one = self.load(&Spec { folder, files: own.clone(), ..Spec::default() });
+            }
+        }
+        for one in loaded.iter_mut().skip(first).filter(|l| is_unset(l)) {
+            if let Some(env_files) = env_files(&commands, &one.project.files) {
+                let (folder, files) = (one.project.folder.clone(), one.project.files.clone());
+                *one = self.load(&Spec { folder, files, env_files, ..Spec::default() });
+            }
+        }
+        // Whoever starts the project sets these variables.
+        for one in &mut loaded {
+            one.project.problems.retain(|p| !matches!(p, Problem::Unset { name, .. } if set.contains(name)));
+        }
+        self.leave_out(&mut loaded, first);
+        let givers = Givers::new(&loaded);
+        let sources = &*self.store.sources;
+        let lost: Vec<Vec<bool>> = loaded
+            .iter()
+            .enumerate()
+            .map(|(i, one)| {
+                let is_lost = |lack: &Lack| i < first || is_lost(sources, one, &givers, lack);
+                one.lacks.iter().map(is_lost).collect()
+            })
+            .collect();
+        for (one, lost) in loaded.iter_mut().zip(lost) {
+            one.project.fragment = lost.contains(&false);
+            let mut lost = lost.into_iter();
+            one.lacks.retain(|_| lost.next().unwrap_or(true));
+        }
+        loaded
+    }
+
+    /// Removes files that only change services of projects whose files the user named, because Compose does not
+    /// read them together.
+    fn leave_out(&mut self, loaded: &mut Vec<Loaded>, first: usize) {
+        let named: HashSet<String> =
+            loaded.iter().take(first).flat_map(|l| l.complete.iter().cloned()).collect();
+        let is_over = |one: &Loaded| {
+            let mut names = one.project.services.iter().map(|s| s.name.as_str());
+            one.complete.is_empty()
+                && !one.project.services.is_empty()
+                && names.all(|name| named.contains(name))
+        };
+        let mut i = 0;
+        loaded.retain(|one| {
+            i += 1;
+            let stays = i <= first || !is_over(one);
+            if !stays {
+                let why = "an override file that Compose does not read here";
+                self.skipped.extend(one.project.files.iter().map(|f| (*f, why.to_owned())));
+            }
+            stays
+        });
+    }
+
+    /// Reads each group of `loaded` as one project.
+    fn load_groups(&mut self, loaded: Vec<Loaded>, groups: Vec<Vec<usize>>) -> Vec<Loaded> {
+        let mut slots: Vec<Option<Loaded>> = loaded.into_iter().map(Some).collect();
+        let mut out = Vec::new();
+        for group in groups {
+            if let [only] = group.as_slice() {
+                out.extend(slots.get_mut(*only).and_then(Option::take));
+                continue;
+            }
+            let members = group.iter().filter_map(|i| slots.get(*i)?.as_ref());
+            let files: Vec<FileId> = members.flat_map(|one| one.project.files.iter().copied()).collect();
+            let folder = files.first().map_or("", |f| path::parent(self.store.sources.name(*f))).to_owned();
+            out.push(self.load(&Spec { folder, files, ..Spec::default() }));
+        }
+        out
+    }
+}
+
+/// Does `kafka/compose.yaml` mount `./kafka/…`? Then it may be written for a command in the folder above.
+fn repeats_folder(one: &Loaded) -> bool {
+    let own = path::file_name(&one.project.folder);
+    let mut mounts = one.project.services.iter().flat_map(|service| &service.mounts);
+    mounts.any(|mount| {
+        let MountSource::Bind(written, _) = &mount.source else { return false };
+        written
+            .as_str()
+            .strip_prefix("./")
+            .and_then(|rest| rest.strip_prefix(own))
+            .is_some_and(|rest| rest.starts_with('/'))
+    })
+}
+
+/// The env files that commands use with these compose files, if the commands agree.
+fn env_files(commands: &[Command], files: &[FileId]) -> Option<Vec<String>> {
+    let mut given =
+        commands.iter().filter(|c| c.files.iter().all(|f| files.contains(f))).map(|c| &c.env_files);
+    let first = given.next().filter(|first| !first.is_empty())?;
+    given.all(|other| other == first).then(|| first.clone())
+}
+
+/// True if no file in the repository could provide `lack`, so Compose rejects the project however it is
+/// started.
+fn is_lost(sources: &Sources, one: &Loaded, givers: &Givers<'_>, lack: &Lack) -> bool {
+    let named =
+        |names: &[&str]| one.project.files.iter().any(|f| names.contains(&path::file_name(sources.name(*f))));
+    // A file that changes a service defined elsewhere belongs on top of another file, and Compose only reads a
+    // file with an unusual name together with others. These other files may be outside the repository.
+    let is_found = named(&MAIN);
+    let is_over = named(&OVERRIDE) || one.lacks.iter().any(|l| matches!(l.need, Need::Image(_)));
+    if is_over || !is_found && lack.need.is_strong() {
+        return false;
+    }
+    let is_own = |need: &Need| matches!(need, Need::Service(name) if one.complete.contains(name));
+    !givers.complete(&lack.need, &one.project.folder, is_own(&lack.need), !is_found)
+}
+
+/// Where each need is met: the folders, with the number of projects there that meet it, and whether one of
+/// those has no services and so exists for others.
+struct Givers<'l>(HashMap<Need, (BTreeMap<&'l str, usize>, bool)>);
+
+impl<'l> Givers<'l> {
+    fn new(loaded: &'l [Loaded]) -> Givers<'l> {
+        let mut all: HashMap<Need, (BTreeMap<&str, usize>, bool)> = HashMap::default();
+        let wanted: HashSet<&Need> = loaded.iter().flat_map(|l| &l.lacks).map(|l| &l.need).collect();
+        for one in loaded {
+            for need in given(one).filter(|need| wanted.contains(need)) {
+                let (folders, is_base) = all.entry(need).or_default();
+                *folders.entry(&one.project.folder).or_default() += 1;
+                *is_base |= one.project.services.is_empty();
+            }
+        }
+        Givers(all)
+    }
+
+    /// True if a project other than the one in `folder` meets a need: one in a folder above or below, one
+    /// without services or, with `anywhere`, any project.
+    fn complete(&self, need: &Need, folder: &str, is_own: bool, anywhere: bool) -> bool {
+        let Some((folders, is_base)) = self.0.get(need) else { return false };
+        let here = folders.get(folder).copied().unwrap_or(0) > usize::from(is_own);
+        let mut above = path::upwards(folder);
+        let below = path::child(folder, "");
+        let mut after = folders.range::<str, _>((Bound::Excluded(folder), Bound::Unbounded));
+        *is_base
+            || here
+            || anywhere && folders.len() > usize::from(is_own)
+            || above.any(|f| f != folder && folders.contains_key(f))
+            || after.any(|(f, _)| f.starts_with(&below))
+    }
+}
+
+/// True if one folder is the other one or is inside it.
+fn are_in_line(a: &str, b: &str) -> bool {
+    path::is_below(a, b) || path::is_below(b, a)
+}
+
+/// True if some projects of a folder could be one.
+pub(super) fn may_join(loaded: &[Loaded]) -> bool {
+    loaded.len() > 1 && loaded.iter().any(|l| !l.lacks.is_empty())
+}
+
+/// True for files that cannot be meant to be used alone.
+pub(super) fn is_fragment(loaded: &Loaded) -> bool {
+    loaded.lacks.iter().any(|l| l.need.is_strong())
+}
+
+/// What a project could provide to others.
+fn given(one: &Loaded) -> impl Iterator<Item = Need> {
+    let needs = one.complete.iter().cloned().flat_map(|s| [Need::Image(s.clone()), Need::Service(s)]);
+    needs.chain(one.declared.iter().cloned())
+}
+
+/// Which projects of a folder can meet which need.
+struct Given(HashMap<Need, Vec<usize>>);
+
+impl Given {
+    fn new(loaded: &[Loaded]) -> Given {
+        let mut all: HashMap<Need, Vec<usize>> = HashMap::default();
+        for (i, one) in loaded.iter().enumerate() {
+            for need in given(one) {
+                all.entry(need).or_default().push(i);
+            }
+        }
+        Given(all)
+    }
+
+    /// The projects that meet `need`.
+    fn givers(&self, need: &Need) -> impl Iterator<Item = usize> {
+        self.0.get(need).into_iter().flatten().copied()
+    }
+}
+
+/// Which projects are read together, and in which order.
+struct Joined<'l> {
+    loaded: &'l [Loaded],
+    groups: Groups,
+    /// By index: whether it completes another project, and so comes before it.
+    closers: Vec<bool>,
+    /// The position of files in a command.
+    order: HashMap<FileId, usize>,
+}
+
+impl<'l> Joined<'l> {
+    fn new(loaded: &'l [Loaded]) -> Joined<'l> {
+        let (groups, closers) = (Groups::new(loaded), vec![false; loaded.len()]);
+        Joined { loaded, groups, closers, order: HashMap::default() }
+    }
+
+    /// Joins the project at `own` with those that together meet all of its `wanted` needs: the first project is
+    /// preferred, then the one that meets most needs, then the order.
+    fn complete(&mut self, own: usize, one: &Loaded, given: &Given, wanted: impl Fn(usize) -> bool) {
+        let mut closed: BTreeMap<usize, HashSet<&Need>> = BTreeMap::new();
+        for lack in &one.lacks {
+            for i in given.givers(&lack.need).filter(|i| *i != own && wanted(*i)) {
+                closed.entry(i).or_default().insert(&lack.need);
+            }
+        }
+        let mut list: Vec<(usize, HashSet<&Need>)> = closed.into_iter().collect();
+        list.sort_by_key(|(i, needs)| (*i != 0, std::cmp::Reverse(needs.len()), *i));
+        let mut done: HashSet<&Need> = HashSet::default();
+        for (closer, needs) in list {
+            if !needs.is_subset(&done) && self.add(own, closer, false) {
+                done.extend(needs);
+            }
+        }
+    }
+
+    /// Records that `closer` completes the project at `own`. Returns false if they are alternatives, unless
+    /// they are `sure` to belong together.
+    fn add(&mut self, own: usize, closer: usize, sure: bool) -> bool {
+        let is_joined = self.groups.union(own, closer, sure);
+        if let Some(closer) = self.closers.get_mut(closer).filter(|_| is_joined) {
+            *closer = true;
+        }
+        is_joined
+    }
+
+    /// Records the order in which a command names these files.
+    fn order(&mut self, files: &[FileId]) {
+        for (i, file) in files.iter().enumerate() {
+            self.order.entry(*file).or_insert(i);
+        }
+    }
+
+    /// The projects of each group, starting with the base.
+    fn groups(self) -> Vec<Vec<usize>> {
+        let mut members: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        for i in 0..self.loaded.len() {
+            members.entry(self.groups.find(i)).or_default().push(i);
+        }
+        let place = |i: &usize| {
+            let first = self.loaded.get(*i).and_then(|l| l.project.files.first());
+            let is_closer = self.closers.get(*i).copied().unwrap_or(false);
+            first.and_then(|f| self.order.get(f)).copied().unwrap_or(if is_closer { 0 } else { usize::MAX })
+        };
+        members
+            .into_values()
+            .map(|mut group| {
+                group.sort_by_key(place);
+                group
+            })
+            .collect()
+    }
+}
+
+/// Files that are read together, joined pair by pair.
+struct Groups {
+    /// By index: another member of the group, or itself for the first one.
+    up: Vec<usize>,
+    /// By the first member of a group: what only one of its files can have.
+    claims: Vec<HashSet<String>>,
+}
+
+/// What can only be in one file of a project: complete services, and the names and host ports of their
+/// containers.
+fn claims(one: &Loaded) -> HashSet<String> {
+    let mut all: HashSet<String> = one.complete.iter().cloned().collect();
+    for service in one.project.services.iter().filter(|s| one.complete.iter().any(|w| w == s.name.as_str())) {
+        all.extend(service.container_name.iter().filter_map(|n| Some(format!("container {}", n.known()?))));
+        let ports = service.ports.iter().filter(|p| p.published.is_some_and(|p| p.start > 0));
+        all.extend(ports.filter_map(|p| Some(format!("port {}/{}", p.published?.start, p.protocol))));
+    }
+    all
+}
+
+impl Groups {
+    /// Starts with each project in its own group.
+    fn new(loaded: &[Loaded]) -> Groups {
+        Groups { up: (0..loaded.len()).collect(), claims: loaded.iter().map(claims).collect() }
+    }
+
+    fn find(&self, mut i: usize) -> usize {
+        while let Some(up) = self.up.get(i).copied().filter(|up| *up != i) {
+            i = up;
+        }
+        i
+    }
+
+    /// Joins two groups if they may be one or are `sure` to be. Files with the same claims are alternatives;
+    /// only the first one counts.
+    fn union(&mut self, a: usize, b: usize, sure: bool) -> bool {
+        let (a, b) = (self.find(a), self.find(b));
+        if a == b {
+            return true;
+        }
+        let (first, second) = (a.min(b), a.max(b));
+        let mut moved = self.claims.get_mut(second).map(std::mem::take).unwrap_or_default();
+        let Some(all) = self.claims.get_mut(first).filter(|all| sure || all.is_disjoint(&moved)) else {
+            if let Some(slot) = self.claims.get_mut(second) {
+                *slot = moved;
+            }
+            return false;
+        };
+        if all.len() < moved.len() {
+            std::mem::swap(all, &mut moved);
+        }
+        all.extend(moved);
+        if let Some(slot) = self.up.get_mut(second) {
+            *slot = first;
+        }
+        true
+    }
+}

@@ -1,0 +1,74 @@
+//! Compose projects: which files one `docker compose` call reads, and the resulting services.
+//!
+//! The reference is compose-go v2.16.2. What an image makes of a service's environment is up to `image`, and
+//! what to report is up to `rules`. A [`Project`] is what could be read, together with its [`Problem`]s.
+
+// What others see, and the user's options.
+mod options;
+mod problem;
+mod project;
+
+// Which files make a project.
+mod commands;
+mod finder;
+mod fragments;
+mod projects;
+mod recognise;
+
+// One project: its variables, files and services.
+mod consistency;
+mod load;
+mod parsed;
+mod project_env_files;
+mod run;
+mod store;
+mod variables;
+
+// From files to layers: which places speak about which field of which service.
+mod documents;
+mod extends;
+mod field;
+mod file_checks;
+mod include;
+mod model;
+mod named;
+mod tags;
+
+// From layers to services: each field by its own rules.
+mod build;
+mod environment;
+mod mount_syntax;
+mod mounts;
+mod network;
+mod port_syntax;
+mod ports;
+mod references;
+mod resources;
+mod service;
+mod service_env_files;
+mod variable_table;
+mod volumes;
+mod words;
+
+// What holds for all fields: their form, and how layers are merged.
+mod canonical;
+mod clashes;
+mod forms;
+mod layers;
+mod lists;
+mod scalar;
+mod schema;
+mod values;
+
+#[cfg(test)]
+mod tests;
+
+pub use mount_syntax::mount;
+pub use options::{Options, ProjectFiles};
+pub use port_syntax::ports;
+pub use problem::Problem;
+pub use project::{Attachment, Build, Dependency, HealthLimits, Network, Project, Service, Volume};
+pub use projects::{Projects, Resolved, projects, resolve};
+
+// The paths under which these were released.
+pub use crate::container::{Gap, LongPort, Mount, MountKind, MountSource, Port, PortRange, Variable, Words};

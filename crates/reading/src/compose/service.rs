@@ -1,0 +1,404 @@
+//! Turns layers into a [`Service`]: each field has its own rules for merging (compose-go `override/merge.go`,
+//! `override/uncity.go`) and form (`transform/`, `types/`).
+
+use super::field::Field;
+use super::layers::{self, refuse_null};
+use super::lists::{is_skipped, is_unknown, refuse_non_string, unique_key};
+use super::model::{Model, RawService};
+use super::mount_syntax::Found;
+use super::project::{Attachment, HealthLimits, Service};
+use super::references::{contexts, depends_on, models, needs, secrets};
+use super::run::{Run, Stage};
+use super::values::Values;
+use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};
+use crate::container::Words;
+use crate::hash::{HashMap, HashSet};
+use crate::source::Span;
+use crate::text::Text;
+use crate::yaml::{NodeId, Plain};
+
+/// A service, and what it needs from the project.
+pub(super) struct Read {
+    pub(super) service: Service,
+    /// Services whose images are used in its build.
+    pub(super) contexts: Vec<Text>,
+    /// Named volumes.
+    pub(super) volumes: Vec<Text>,
+    /// Configs.
+    pub(super) configs: Vec<Text>,
+    /// Secrets.
+    pub(super) secrets: Vec<Text>,
+    /// The networks that it names.
+    pub(super) networks: Vec<Text>,
+    /// Models.
+    pub(super) models: Vec<Text>,
+    /// It has a `provider`, and so needs no image.
+    pub(super) provider: bool,
+    /// Its base is not available, so it is unclear what the service lacks.
+    pub(super) is_cut: bool,
+    /// Its profiles do not disable it.
+    pub(super) is_on: bool,
+    /// Settings that cannot be used together in an enabled service.
+    pub(super) clashes: Vec<(Span, String)>,
+}
+
+/// Checks a service for problems only, without its env files.
+pub(super) fn look(run: &mut Run<'_, '_>, model: &Model, name: &str, raw: &RawService, stage: Stage) {
+    run.stage = stage;
+    drop(read(run, model, name, raw));
+    run.stage = Stage::Complete;
+}
+
+/// Reads a service of `model`.
+pub(super) fn read(run: &mut Run<'_, '_>, model: &Model, name: &str, raw: &RawService) -> Option<Read> {
+    let key = run.values(raw.key.file, raw.key.scope);
+    let name_text = key.tree().text(raw.key.node)?;
+    if raw.is_null && !key.file.has_template {
+        run.problems.refuse(name_text.span(), Some(name), format!("the service `{name}` is not a mapping"));
+    }
+    let before = run.problems.list.len();
+    let profiles = strings(run, name, raw, Field::Profiles);
+    // A disabled service does not need its env files (`types/project.go`, `WithServicesEnvironmentResolved`).
+    let is_on = run.is_on(&profiles);
+    let (environment, environment_incomplete) = environment::read(run, name, raw, is_on && !run.is_draft());
+    if is_on && !run.is_draft() {
+        service_env_files::look_at_labels(run, raw);
+        service_env_files::look_at_hooks(run, raw);
+    }
+    let (ports, ports_incomplete, ports_key) = ports::read(run, name, raw);
+    let (mut mounts, mut volumes, mut configs) = (Vec::new(), Vec::new(), Vec::new());
+    for Found { mount, volume, config, .. } in mounts::read(run, model, name, raw) {
+        mounts.push(mount);
+        volumes.extend(volume);
+        configs.extend(config);
+    }
+    let network_mode = string(run, name, raw, Field::NetworkMode);
+    let (mut networks, named) = network::networks(run, name, raw);
+    let provider = raw.has(Field::Provider);
+    if networks.is_empty() && network_mode.is_none() && !provider {
+        networks = vec![Attachment { name: "default".to_owned(), aliases: Vec::new(), address: None }];
+    }
+    let pair = |text: Text| match text.slice().split_once(b':') {
+        Some((service, alias)) => (service.to_text(), Some(alias.to_text())),
+        None => (text, None),
+    };
+    // Most services have one of each, and projects are kept for the whole run.
+    let mut ports = ports;
+    ports.shrink_to_fit();
+    mounts.shrink_to_fit();
+    networks.shrink_to_fit();
+    let service = Service {
+        file: raw.key.file,
+        image: string(run, name, raw, Field::Image),
+        build: build::read(run, raw).map(Box::new),
+        environment,
+        environment_incomplete,
+        ports,
+        ports_incomplete,
+        ports_key,
+        network_mode,
+        networks,
+        hostname: string(run, name, raw, Field::Hostname),
+        container_name: string(run, name, raw, Field::ContainerName),
+        extra_hosts: network::extra_hosts(run, name, raw),
+        links: strings(run, name, raw, Field::Links).into_iter().map(pair).collect(),
+        mounts,
+        command: words(run, name, raw, Field::Command),
+        entrypoint: words(run, name, raw, Field::Entrypoint),
+        profiles,
+        replicas: replicas(run, raw),
+        depends_on: depends_on(run, name, raw),
+        health_test: health_test(run, raw),
+        health_limits: health_limits(run, raw),
+        health_is_off: health_is_off(run, raw),
+        restart: plain(run, raw, "restart").or_else(|| deployed(run, raw, &["restart_policy", "condition"])),
+        user: plain(run, raw, "user"),
+        read_only: plain(run, raw, "read_only"),
+        memory: deployed(run, raw, &["resources", "limits", "memory"])
+            .or_else(|| plain(run, raw, "mem_limit")),
+        is_prepared: raw.named("pre_start").next().is_some(),
+        swarm: swarm(run, raw),
+        needs: needs(run, raw),
+        template: false,
+        name: name_text,
+    };
+    // The schema would report the same place again in other words.
+    let told = |p: &super::problem::Problem| p.refusal(run.store.sources)?.1;
+    let told: Vec<Span> = run.problems.list.iter().skip(before).filter_map(told).collect();
+    forms::check(run, name, raw, &told);
+    for layer in
+        raw.of(Field::ContainerName).filter(|l| !l.is_base || raw.of(Field::ContainerName).count() == 1)
+    {
+        let values = run.values(layer.at.file, layer.at.scope);
+        if let Some(text) = values.string(layer.at.node)
+            && let Some(known) = text.known()
+            && !is_container_name(known)
+        {
+            run.problems.refuse(text.span(), Some(name), format!("`{known}` is not a valid container name"));
+        }
+    }
+    let secrets = secrets(run, raw);
+    let (models, mut clashes) = (models(run, raw), clashes::find(run, raw));
+    clashes.extend(mounts::mounted_twice(&service.mounts));
+    if run.jobs.contains(name) {
+        clashes.push((service.name.span(), format!("`{name}` is also the name of a job")));
+    }
+    let contexts = contexts(run, raw);
+    Some(Read {
+        service,
+        contexts,
+        volumes,
+        configs,
+        secrets,
+        networks: named,
+        models,
+        provider,
+        is_cut: raw.is_cut,
+        is_on,
+        clashes,
+    })
+}
+
+/// The schema's pattern `[a-zA-Z0-9][a-zA-Z0-9_.-]+`, which may match anywhere in the name.
+fn is_container_name(name: &str) -> bool {
+    let rest = |b: &u8| b.is_ascii_alphanumeric() || matches!(b, b'_' | b'.' | b'-');
+    name.as_bytes().windows(2).any(|w| matches!(w, [a, b] if a.is_ascii_alphanumeric() && rest(b)))
+}
+
+/// The last string among the layers of a field; null keeps the earlier value.
+fn string(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
+    let mut found = None;
+    for layer in raw.of(field).filter(|l| l.drops.is_none()) {
+        let values = run.values(layer.at.file, layer.at.scope);
+        // Anything except a list or a mapping is overridden by the value of the extending service.
+        if layers::has_own(raw, layer) && values.text(layer.at.node).is_some() {
+            continue;
+        }
+        match values.string(layer.at.node) {
+            Some(text) => found = Some(text),
+            None if values.is_null(layer.at.node) => {
+                if found.is_none() {
+                    refuse_null(&values, raw, layer, name, &mut run.problems);
+                }
+            }
+            None if is_unknown(&values, layer.at.node) => {
+                found = Some(Text::hole(values.span(layer.at.node)))
+            }
+            // The schema accepts a date as a string, but the decoder does not; a later value can still override
+            // it.
+            None if values.plain(layer.at.node) == Some(Plain::Timestamp)
+                && raw.of(field).last().is_some_and(|l| !std::ptr::eq(l, layer) && !l.is_null) => {}
+            None => {
+                if !values.file.has_template {
+                    let message = format!("`{}` is not a string", field.name());
+                    run.problems.refuse(values.span(layer.at.node), Some(name), message);
+                }
+                found = Some(Text::hole(values.span(layer.at.node)));
+            }
+        }
+    }
+    found
+}
+
+/// The items of a list of strings, merged from all layers without duplicates.
+fn strings(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
+    let (mut found, mut index): (Vec<Text>, HashMap<String, usize>) = (Vec::new(), HashMap::default());
+    let mut layers = 0;
+    for layer in raw.of(field).filter(|l| l.drops.is_none()) {
+        let values = run.values(layer.at.file, layer.at.scope);
+        if is_skipped(run, &values, raw, layer, name, layers) {
+            continue;
+        }
+        layers += 1;
+        // Identical strings that are already there are skipped (`override/merge.go`,
+        // `appendWithoutDuplicates`).
+        let known: HashSet<String> = found.iter().map(|t| t.as_str().to_owned()).collect();
+        for item in values.tree().items(layer.at.node) {
+            match values.string(*item) {
+                Some(text) if known.contains(text.as_str()) => {}
+                Some(text) => {
+                    let at = *index.entry(unique_key(text.as_str()).to_owned()).or_insert(found.len());
+                    match found.get_mut(at) {
+                        Some(known) => *known = text,
+                        None => found.push(text),
+                    }
+                }
+                None => refuse_non_string(run, &values, *item, name, field),
+            }
+        }
+    }
+    found
+}
+
+/// `command` or `entrypoint`: the last layer counts, and null removes it. Every layer must be valid.
+fn words(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Words> {
+    let mut found = None;
+    let mut layers = raw.of(field).filter(|l| l.drops.is_none()).peekable();
+    while let Some(layer) = layers.next() {
+        let values = run.values(layer.at.file, layer.at.scope);
+        // The value of a base is ignored if the service sets its own.
+        if layers::has_next(raw, layer) {
+            continue;
+        }
+        let is_last = layers.peek().is_none() && !run.is_draft();
+        found = words_at(run, &values, layer.at.node, name, field, is_last);
+    }
+    found
+}
+
+fn words_at(
+    run: &mut Run<'_, '_>,
+    values: &Values,
+    node: NodeId,
+    name: &str,
+    field: Field,
+    is_last: bool,
+) -> Option<Words> {
+    let span = values.span(node);
+    if values.is_null(node) {
+        return None;
+    }
+    if !run.spend(values, node) {
+        return Some(Words { words: vec![Text::hole(span)], span });
+    }
+    if values.tree().is_sequence(node) {
+        let mut words = Vec::new();
+        for item in values.tree().items(node) {
+            match values.string(*item) {
+                Some(text) => words.push(text),
+                None => {
+                    refuse_non_string(run, values, *item, name, field);
+                    words.push(values.text(*item).unwrap_or_else(|| Text::hole(values.span(*item))));
+                }
+            }
+        }
+        return Some(Words { words, span });
+    }
+    // A date is not split into words, and the value is lost (`types/command.go`).
+    if values.plain(node) == Some(Plain::Timestamp) {
+        return None;
+    }
+    let unknown = || Some(Words { words: vec![Text::hole(span)], span });
+    let Some(text) = values.string(node) else {
+        if !values.file.has_template {
+            let message = format!("`{}` is neither a string nor a list", field.name());
+            run.problems.refuse(span, Some(name), message);
+        }
+        return unknown();
+    };
+    match words::split(text.slice()) {
+        Ok(words) => Some(Words { words, span }),
+        Err(problem) => {
+            // A command that is overridden is never split.
+            if !values.file.has_template && is_last {
+                let (span, message) = match problem {
+                    words::Problem::Open(span) => (span, "a quote, bracket or backslash is left open"),
+                    words::Problem::Parenthesis(span) => (span, "a bracket is outside quotes"),
+                };
+                run.problems.refuse(span, Some(name), message.to_owned());
+            }
+            unknown()
+        }
+    }
+}
+
+/// `scale`, otherwise `deploy.replicas`.
+fn replicas(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Text> {
+    for field in [Field::Scale, Field::Deploy] {
+        let mut found = None;
+        for layer in raw.of(field).filter(|l| l.drops.is_none()) {
+            let values = run.values(layer.at.file, layer.at.scope);
+            let node = match field {
+                Field::Deploy => values.tree().get(layer.at.node, "replicas").map(|e| e.value),
+                _ => Some(layer.at.node),
+            };
+            let Some(node) = node else { continue };
+            if values.plain(node) != Some(Plain::Null) {
+                found = values.text(node).or(found);
+            }
+        }
+        if found.is_some() {
+            return found;
+        }
+    }
+    None
+}
+
+fn health_limits(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
+    let mut get = |key| within(run, raw, Field::Healthcheck, &[key]);
+    raw.has(Field::Healthcheck).then(|| {
+        Box::new(HealthLimits {
+            timeout: get("timeout"),
+            interval: get("interval"),
+            retries: get("retries"),
+            start_period: get("start_period"),
+        })
+    })
+}
+
+/// `disable: true` or `test: NONE`
+fn health_is_off(run: &mut Run<'_, '_>, raw: &RawService) -> bool {
+    raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()).any(|layer| {
+        let values = run.values(layer.at.file, layer.at.scope);
+        let tree = values.tree();
+        let text = |key: &str| tree.get(layer.at.node, key).and_then(|e| values.text(e.value));
+        let test = tree.get(layer.at.node, "test").and_then(|e| values.text(*tree.listed(&e.value).first()?));
+        text("disable").is_some_and(|d| scalar::boolean(d.as_str()) != Some(false))
+            || test.is_some_and(|t| t.as_str() == "NONE")
+    })
+}
+
+/// The last value of a field that is one of [`Field::Other`].
+fn plain(run: &mut Run<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
+    let layer = raw.named(field).rfind(|l| !l.is_null)?;
+    run.values(layer.at.file, layer.at.scope).text(layer.at.node)
+}
+
+/// The last value in `deploy` at the path `keys`.
+fn deployed(run: &mut Run<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
+    within(run, raw, Field::Deploy, keys)
+}
+
+/// The last value in `field` at the path `keys`.
+fn within(run: &mut Run<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
+    let mut found = None;
+    for layer in raw.of(field).filter(|l| l.drops.is_none()) {
+        let values = run.values(layer.at.file, layer.at.scope);
+        let step = |at: NodeId, key: &&str| values.tree().get(at, key).map(|e| e.value);
+        let node = keys.iter().try_fold(layer.at.node, step);
+        found = node.and_then(|node| values.text(node)).or(found);
+    }
+    found
+}
+
+/// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses.
+fn swarm(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Span> {
+    const KEYS: [&str; 4] = ["placement", "endpoint_mode", "update_config", "rollback_config"];
+    raw.of(Field::Deploy).filter(|l| l.drops.is_none()).find_map(|layer| {
+        let values = run.values(layer.at.file, layer.at.scope);
+        let entry = KEYS.iter().find_map(|key| values.tree().get(layer.at.node, key))?;
+        Some(values.span(entry.key))
+    })
+}
+
+/// The last `healthcheck.test`.
+fn health_test(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Words> {
+    let mut found = None;
+    for layer in raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()) {
+        let values = run.values(layer.at.file, layer.at.scope);
+        let tree = values.tree();
+        let text = |key: &str| tree.get(layer.at.node, key).and_then(|e| values.text(e.value));
+        if text("disable").is_some_and(|d| scalar::boolean(d.as_str()) != Some(false)) {
+            return None;
+        }
+        let Some(test) = tree.get(layer.at.node, "test") else { continue };
+        if !run.spend(&values, test.value) {
+            return None;
+        }
+        let items = tree.listed(&test.value);
+        let mut words = Vec::with_capacity(items.len());
+        words.extend(items.iter().filter_map(|item| values.text(*item)));
+        found = Some(Words { words, span: values.span(test.value) });
+    }
+    found.filter(|test: &Words| test.words.first().is_none_or(|w| w.as_str() != "NONE"))
+}

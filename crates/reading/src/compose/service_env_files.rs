@@ -1,0 +1,267 @@
+//! The files that a service names in `env_file` and `label_file`.
+
+use super::field::Field;
+use super::layers::{has_own, refuse_null, stays_short};
+use super::model::RawService;
+use super::options::View;
+use super::problem::Problem;
+use super::run::Run;
+use super::values::Values;
+use super::variable_table::Table;
+use super::variables::Variables;
+use super::{canonical, scalar};
+use crate::container::{Gap, Variable};
+use crate::dotenv;
+use crate::hash::HashMap;
+use crate::interpolate::Value;
+use crate::source::{FileId, ReadError, Span, path};
+use crate::text::Text;
+use crate::yaml::{NodeId, Plain};
+
+/// Checks the files of `label_file`: they must exist and be valid (`types/project.go`, `resolveLabels`). Their
+/// contents are not used.
+pub(super) fn look_at_labels(run: &mut Run<'_, '_>, service: &RawService) {
+    let mut known = Variables::default();
+    for layer in service.named("label_file") {
+        let values = run.values(layer.at.file, layer.at.scope);
+        label_files(run, &values, layer.at.node, &mut known);
+    }
+}
+
+/// Checks the env and label files of containers that run before the service's own: like those of the service,
+/// they must exist and be valid (`types/project.go`). Their contents are not used.
+pub(super) fn look_at_hooks(run: &mut Run<'_, '_>, service: &RawService) {
+    for layer in service.named("pre_start") {
+        let values = run.values(layer.at.file, layer.at.scope);
+        for hook in values.tree().items(layer.at.node) {
+            let get = |key: &str| values.tree().get(*hook, key).map(|e| e.value);
+            let mut all = Table::default();
+            for item in get("env_file").iter().flat_map(|node| values.tree().listed(node)) {
+                if let Some(file) = env_file(&values, *item) {
+                    one_file(run, file, &Table::default(), &mut all, &mut None);
+                }
+            }
+            if let Some(node) = get("label_file") {
+                label_files(run, &values, node, &mut Variables::default());
+            }
+        }
+    }
+}
+
+/// Checks the label files at `node`; `known` has the labels of earlier files.
+fn label_files(run: &mut Run<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
+    for item in values.tree().listed(&node) {
+        let Some(text) = values.string(*item) else { continue };
+        let Some(path) = text.known() else { continue };
+        let (path, found) = open(run, &values.scope.folder, path);
+        let id = match found {
+            Ok(id) => id,
+            Err(reason) => {
+                not_read(run, text.span(), path, "label_file", &reason);
+                continue;
+            }
+        };
+        run.store.note(id, "label file");
+        let dotenv = run.store.dotenv(id, false);
+        run.problems.add_dotenv(&dotenv);
+        let resolved =
+            dotenv::resolve(&dotenv, &|name| known.lookup(name), &|_| Value::Unset, run.view.unset());
+        let has_env = run.scope(0).variables.has_file;
+        run.problems.add_interpolation(&resolved.problems, &path, None, has_env);
+        for (name, value) in resolved.variables {
+            if let Some(value) = value {
+                known.set(name.as_str(), value);
+            }
+        }
+    }
+}
+
+/// The path that `written` means in `folder`, and its file.
+fn open(run: &mut Run<'_, '_>, folder: &str, written: &str) -> (String, Result<FileId, ReadError>) {
+    // Compose puts the user's home in the place of `~` (`paths/home.go`).
+    if written.starts_with('~') {
+        return (written.to_owned(), Err(ReadError::Outside));
+    }
+    let path = path::join(folder, written);
+    // An empty path stays empty and matches no file.
+    let found = if written.is_empty() { Err(ReadError::Missing) } else { run.store.open(&path) };
+    (path, found)
+}
+
+/// Reports why a file that `what` names could not be read, and returns the reason.
+fn not_read(
+    run: &mut Run<'_, '_>,
+    span: Span,
+    path: String,
+    what: &'static str,
+    reason: &ReadError,
+) -> String {
+    let name = what.replace('_', " ");
+    let why = format!("{name} {path} could not be read: {reason}");
+    let problem = match reason {
+        ReadError::Missing => Problem::MissingReference { span, path, what },
+        ReadError::Directory => {
+            Problem::Invalid { span, message: format!("the {name} {path} is a directory"), service: None }
+        }
+        _ => Problem::NotSeen(Gap { span, why: why.clone() }),
+    };
+    run.problems.add(span, problem);
+    why
+}
+
+/// An entry of `env_file`.
+pub(super) struct EnvFile {
+    path: Text,
+    folder: String,
+    required: bool,
+    /// Its format, if it is given.
+    format: Option<Text>,
+}
+
+/// An entry of `env_file`; `None` if it has no path.
+fn env_file(values: &Values, item: NodeId) -> Option<EnvFile> {
+    let folder = values.scope.folder.clone();
+    if !values.tree().is_mapping(item) {
+        return Some(EnvFile { path: values.string(item)?, folder, required: true, format: None });
+    }
+    let get = |key: &str| values.tree().get(item, key).map(|e| e.value);
+    let text = |key: &str| get(key).and_then(|n| values.text(n));
+    let required = text("required").is_none_or(|t| scalar::boolean(t.as_str()) != Some(false));
+    let format = text("format").filter(|f| !f.as_str().is_empty());
+    Some(EnvFile { path: values.string(get("path")?)?, folder, required, format })
+}
+
+pub(super) fn files(run: &mut Run<'_, '_>, name: &str, service: &RawService) -> Vec<EnvFile> {
+    let mut found: Vec<EnvFile> = Vec::new();
+    let mut index: HashMap<String, usize> = HashMap::default();
+    let mut layers = 0;
+    for layer in service.of(Field::EnvFile).filter(|l| l.drops.is_none()) {
+        let values = run.values(layer.at.file, layer.at.scope);
+        let node = layer.at.node;
+        if values.is_null(node) {
+            if layers == 0 {
+                refuse_null(&values, service, layer, name, &mut run.problems);
+            }
+            continue;
+        }
+        layers += 1;
+        // A mapping merged with another layer becomes a list of strings (`override/merge.go`,
+        // `convertIntoSequence`).
+        if (layers > 1 || has_own(service, layer)) && values.tree().is_mapping(node) {
+            for entry in values.tree().entries(node) {
+                let pair =
+                    format!("{}={}", values.tree().str(entry.key).unwrap_or(""), values.deep(entry.value));
+                let path = Text::decoded(pair, values.span(entry.value));
+                let folder = values.scope.folder.clone();
+                found.push(EnvFile { path, folder, required: true, format: None });
+            }
+            continue;
+        }
+        // Any other value has no effect then.
+        let is_alone = layers == 1 && !has_own(service, layer);
+        if !is_alone && !values.tree().is_sequence(node) && values.string(node).is_none() {
+            continue;
+        }
+        // Its paths have already been joined to its folder (`paths/resolve.go`).
+        let is_joined = layer.at.scope != 0 || layer.is_base && !stays_short(service, layer);
+        for item in values.tree().listed(&node) {
+            // The decoder ignores dates.
+            if values.plain(*item) == Some(Plain::Timestamp) {
+                continue;
+            }
+            let Some(mut new) = env_file(&values, *item) else {
+                run.problems.refuse(values.span(*item), Some(name), "an entry of `env_file` has no `path`");
+                continue;
+            };
+            let here = values.below_working_directory(&new.path).filter(|path| run.store.is_there(path));
+            if let Some(path) = here {
+                (new.path, new.folder) = (Text::decoded(path, new.path.span()), String::new());
+            }
+            let key = match is_joined {
+                true => path::join(&new.folder, new.path.as_str()),
+                false => canonical::env_file_key(new.path.as_str(), &new.folder),
+            };
+            match index.get(&key).and_then(|i| found.get_mut(*i)) {
+                Some(old) => *old = new,
+                None => {
+                    index.insert(key, found.len());
+                    found.push(new);
+                }
+            }
+        }
+    }
+    found
+}
+
+/// Reads one env file and applies it on top of the earlier ones.
+pub(super) fn one_file(
+    run: &mut Run<'_, '_>,
+    file: EnvFile,
+    inline: &Table,
+    all: &mut Table,
+    incomplete: &mut Option<Gap>,
+) {
+    let span = file.path.span();
+    let Some(known) = file.path.known() else {
+        let why = "the name of an env file is unknown".to_owned();
+        run.problems.add(span, Problem::NotSeen(Gap { span, why: why.clone() }));
+        *incomplete = Some(Gap { span, why });
+        return;
+    };
+    if known == "/dev/null" {
+        return;
+    }
+    let (path, found) = open(run, &file.folder, known);
+    let id = match found {
+        Ok(id) => id,
+        Err(ReadError::Missing) if !file.required => return,
+        Err(reason) => {
+            let why = not_read(run, span, path, "env_file", &reason);
+            *incomplete = Some(Gap { span, why });
+            return;
+        }
+    };
+    run.store.note(id, "env file");
+    let is_raw = match file.format.as_ref().map(|f| (f, f.known())) {
+        None => false,
+        Some((_, Some("raw"))) => true,
+        Some((format, Some(other))) => {
+            run.problems.refuse(
+                format.span(),
+                None,
+                format!("`{other}` is not a valid format for an env file"),
+            );
+            return;
+        }
+        Some((format, None)) => {
+            *incomplete =
+                Some(Gap { span: format.span(), why: "the format of an env file is unknown".to_owned() });
+            return;
+        }
+    };
+    let dotenv = run.store.dotenv(id, is_raw);
+    run.problems.add_dotenv(&dotenv);
+    if dotenv.is_refused() && run.view == View::Rules {
+        let why = format!("env file {path} could only be read in part");
+        *incomplete = Some(Gap { span, why });
+    }
+    let scope = run.scope(0);
+    let before = |name: &str| match scope.variables.lookup(name) {
+        Value::Unset => inline.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set),
+        known => known,
+    };
+    let after = |name: &str| all.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set);
+    let resolved = dotenv::resolve(&dotenv, &before, &after, run.view.unset());
+    run.problems.add_interpolation(&resolved.problems, &path, None, scope.variables.has_file);
+    for (name, value) in resolved.variables {
+        if let Some(value) = value {
+            all.set(Variable {
+                name,
+                value: Some(value),
+                from_file: true,
+                listed: false,
+                overrides: Vec::new(),
+            });
+        }
+    }
+}

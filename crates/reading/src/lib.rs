@@ -1,0 +1,28 @@
+//! The first part of kraftlint: from bytes to documents to compose projects.
+//!
+//! ```text
+//! bytes ──► documents ──► projects
+//! source    yaml           compose
+//!           properties
+//!           dotenv
+//! ```
+//!
+//! This package knows what files contain and where, but nothing about Kafka, and it does not judge. Other programs
+//! start with the package `kraftlint`.
+
+pub mod compose;
+pub mod container;
+pub mod dotenv;
+pub mod fluent_bit;
+pub mod hash;
+pub mod interpolate;
+pub mod invisible;
+pub mod jinja;
+pub mod json_object;
+pub mod logstash;
+pub mod parallel;
+pub mod properties;
+pub mod source;
+pub mod text;
+pub mod toml;
+pub mod yaml;
