@@ -155,14 +155,14 @@ fn nodes(
 fn stored_ids(before: &Model, after: &Model, settings: &Settings) -> Vec<Diagnostic> {
     let old = cluster_id::checking_releases();
     let keeps_data = |node: &cluster::Node| {
-        node.service.and_then(|at| before.service(at)).is_none_or(|s| !s.mounts.is_empty())
+        node.process.and_then(|at| before.process(at)).is_none_or(|s| !s.mounts.is_empty())
     };
     let formatted =
         before.nodes.iter().filter(|node| node.is_kraft() && node.versions.within(old) && keeps_data(node));
     let formatted: HashSet<&str> = formatted.map(|node| node.name.as_str()).collect();
     let refusal = |node: &cluster::Node| {
         // A container formats at each start. Elsewhere, the server runs on with the id on its disk.
-        let id = node.cluster_ids.iter().find(|id| id.source != IdSource::Meta && node.service.is_some())?;
+        let id = node.cluster_ids.iter().find(|id| id.source != IdSource::Meta && node.process.is_some())?;
         let IdValue::Known(text) = &id.value else { return None };
         let written = text.known()?.trim();
         let stored = cluster_id::canonical(written).ok().filter(|stored| stored != written)?;

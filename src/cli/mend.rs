@@ -69,9 +69,7 @@ pub(super) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
     }
     let Mender { mut mended, refused, .. } = mender;
     // A check without findings does not mark them, but the changed values are printed.
-    for project in &mended.model.projects {
-        engine::rules::hide_secrets_of(project, &mut mended.report.sources);
-    }
+    engine::rules::hide_secret_variables(&mended.model, &mut mended.report.sources);
     for d in &mut mended.report.diagnostics {
         let Some(harm) = refused.get(&d.fingerprint) else { continue };
         d.fixes.clear();

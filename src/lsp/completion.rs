@@ -104,7 +104,7 @@ fn place<'m>(context: &Context, name: &str, sources: &Sources, model: &'m Model)
         return Some(Place { scope: kind.scope()?, ..Place::default() });
     }
     let is_it = |node: &&Node| {
-        let service = node.service.and_then(|at| model.service(at));
+        let service = node.process.and_then(|at| model.process(at));
         let is_named = context.service.as_ref().is_none_or(|name| {
             service.is_some_and(|service| service.name.as_str() == name && service.file == file)
         });

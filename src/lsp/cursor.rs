@@ -2,8 +2,8 @@
 
 use super::editor::Editor;
 use super::folder::Folder;
+use engine::cluster::Deployment;
 use engine::cluster::{Node, Setting};
-use reading::compose::Project;
 use reading::dotenv;
 use reading::source::{File, FileId, Sources, Span};
 use reading::text::{Slice, Text};
@@ -79,16 +79,17 @@ impl<'s> Cursor<'s> {
         Some((Span::new(self.file, before.len() - 1..end), text.get(..length)?.to_owned()))
     }
 
-    /// The Compose projects that read this file.
-    fn projects(&self) -> impl Iterator<Item = &'s Project> {
+    /// The Compose deployments that read this file.
+    fn deployments(&self) -> impl Iterator<Item = &'s Deployment> {
         let file = self.file;
-        let reads = move |p: &&Project| p.files.contains(&file) || p.services.iter().any(|s| s.file == file);
-        self.folder.model.projects.iter().filter(reads)
+        let reads =
+            move |p: &&Deployment| p.files.contains(&file) || p.processes.iter().any(|s| s.file == file);
+        self.folder.model.deployments.iter().filter(reads)
     }
 
     /// Every variable that the `.env` files for this file set, with its value as written. The last one of a name counts.
     pub(super) fn variables(&self) -> Vec<(Text, Text)> {
-        let files = self.projects().flat_map(|project| &project.env_files);
+        let files = self.deployments().flat_map(|one| &one.env_files);
         let entries = files.flat_map(|id| dotenv::parse(*id, self.sources().file(*id).content()).entries);
         entries.filter_map(|entry| Some((entry.key, entry.value?.text))).collect()
     }

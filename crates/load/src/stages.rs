@@ -18,15 +18,18 @@ use crate::options::Options;
 use crate::platform::kubernetes::{
     manifests, network_policies, pods, service_links, strimzi, strimzi_clients,
 };
-use crate::platform::{ansible, docker_run, lone_dockerfiles, workflows};
+use crate::platform::{ansible, docker, docker_run, lone_dockerfiles, workflows};
 use crate::shared::reader::{Names, Notes, Reader, unreadable};
 use crate::shared::{dockerfiles, leftovers};
 use crate::unread;
 use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::kafka::provider;
 use knowledge::kafka::setting::Setting;
-use model::{Client, Document, DocumentKind, Form, Loaded, Model, Node, NodeRef, Places, ServiceRef, Unread};
-use reading::compose::{self, Problem, Project, Service};
+use model::{
+    Client, Deployment, Document, DocumentKind, Form, Loaded, Model, Node, NodeRef, Places, Platform,
+    Process, ProcessRef, Unread,
+};
+use reading::compose::{self, Problem};
 use reading::container::Variable;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::Properties;
@@ -94,21 +97,25 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     for (file, what) in found.used {
         notes.add(reader.sources.name(file), true, what);
     }
-    (model.projects, model.comments) = (found.projects.into(), found.comments);
+    model.deployments =
+        found.projects.into_iter().map(|project| docker::deployment(Platform::Compose, project)).collect();
+    model.comments = found.comments;
 
-    let of_compose = model.files_of_projects();
+    let of_compose = model.files_of_deployments();
     let rest: Vec<_> = candidates.iter().filter(|(_, file)| !of_compose.contains(file)).cloned().collect();
     open_drop_ins(&mut reader, &rest, &mut notes);
-    let of_workflows = workflows::projects(&mut reader, &candidates, &mut notes);
-    let of_ansible = ansible::projects(&mut reader, &rest, &mut notes);
-    for project in
-        docker_run::projects(&mut reader, &rest, &mut notes).into_iter().chain(of_workflows).chain(of_ansible)
+    let of_workflows = workflows::deployments(&mut reader, &candidates, &mut notes);
+    let of_ansible = ansible::deployments(&mut reader, &rest, &mut notes);
+    for deployment in docker_run::deployments(&mut reader, &rest, &mut notes)
+        .into_iter()
+        .chain(of_workflows)
+        .chain(of_ansible)
     {
-        model.projects.push(project);
+        model.deployments.push(deployment);
     }
     let pods = manifests::find(&mut reader, &mut model, &rest, &mut notes);
 
-    let others = services(&mut reader, &mut model, &names, 0);
+    let others = processes(&mut reader, &mut model, &names, 0);
     pods::place(&mut reader, &mut model, pods, &mut notes);
     property_files(&mut reader, &mut model, &candidates, &names, &mut notes);
     lookalikes::look(&mut reader, &candidates, &mut notes);
@@ -118,11 +125,11 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     other_commands::find(&mut reader, &mut model, &candidates);
     embedded::find(&mut reader, &mut model, &candidates, &names, &mut notes);
     strimzi::find(&mut reader, &mut model, &rest, &names, &mut notes);
-    let known = model.projects.len();
-    for project in lone_dockerfiles::projects(&mut reader, &model, &dockerfiles, &mut notes) {
-        model.projects.push(project);
+    let known = model.deployments.len();
+    for deployment in lone_dockerfiles::deployments(&mut reader, &model, &dockerfiles, &mut notes) {
+        model.deployments.push(deployment);
     }
-    services(&mut reader, &mut model, &names, known);
+    processes(&mut reader, &mut model, &names, known);
     strimzi_clients::find(&reader, &mut model, &rest);
     service_links::find(&reader, &mut model, &candidates);
     prove_hosts(&mut model, &scripts);
@@ -179,58 +186,58 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
 }
 
 /// Reads the services of the projects from number `first` on. Returns those that are neither a node nor a known client, with their names.
-fn services(
+fn processes(
     reader: &mut Reader<'_>,
     model: &mut Model,
     names: &Names,
     first: usize,
-) -> Vec<(ServiceRef, String)> {
+) -> Vec<(ProcessRef, String)> {
     let mut others = Vec::new();
-    let mut projects = std::mem::take(&mut model.projects);
-    let mut of_images: Vec<(ServiceRef, Vec<Variable>)> = Vec::new();
+    let mut deployments = std::mem::take(&mut model.deployments);
+    let mut of_images: Vec<(ProcessRef, Vec<Variable>)> = Vec::new();
     let mut inlined: HashSet<Span> = HashSet::default();
     let mut taken: HashMap<String, usize> = HashMap::default();
     // Most projects have one of each, or more.
-    model.nodes.reserve(projects.len() - first);
-    model.clients.reserve(projects.len() - first);
-    taken.reserve(projects.iter().skip(first).map(|project| project.services.len()).sum());
-    for (p, project) in projects.entries().skip(first) {
+    model.nodes.reserve(deployments.len() - first);
+    model.clients.reserve(deployments.len() - first);
+    taken.reserve(deployments.iter().skip(first).map(|deployment| deployment.processes.len()).sum());
+    for (p, deployment) in deployments.entries().skip(first) {
         let (first_node, first_client) = (model.nodes.next(), model.clients.len());
         // Clients by position, with the env file that is their only sign.
         let mut doubtful: Vec<(usize, FileId)> = Vec::new();
         // If part of a file could not be parsed, a service may lack something.
-        let complete = !project.problems.iter().any(hides_something);
-        let file = project.files.first().map(|f| reader.sources.name(*f).to_owned()).unwrap_or_default();
+        let complete = !deployment.problems.iter().any(hides_something);
+        let file = deployment.files.first().map(|f| reader.sources.name(*f).to_owned()).unwrap_or_default();
         // Several hosts may start the same files.
         let file =
-            project.home.as_ref().map_or(file.clone(), |home| path::child(home, path::file_name(&file)));
+            deployment.home.as_ref().map_or(file.clone(), |home| path::child(home, path::file_name(&file)));
         let place = names.below_root(&file);
         let folder = path::parent(place);
-        for (s, service) in project.services.iter().enumerate() {
-            let at = ServiceRef { project: p, service: s };
-            if project.is_manifest && service.template {
+        for (s, process) in deployment.processes.iter().enumerate() {
+            let at = ProcessRef { deployment: p, process: s };
+            if deployment.is_kubernetes() && process.template {
                 continue;
             }
-            let plain = path::join(folder, service.name.as_str());
+            let plain = path::join(folder, process.name.as_str());
             let count = taken.entry(plain.clone()).or_insert(0);
             *count += 1;
             // A second service with this name in the folder comes from another file, so the name must say which
             // one.
-            let name = if *count == 1 { plain } else { format!("{place}:{}", service.name.as_str()) };
-            let (environment, unseen) = invisible::take_out(&service.environment, model.nodes.next());
-            let mut read = container::read(reader, project, at, &name, &environment);
+            let name = if *count == 1 { plain } else { format!("{place}:{}", process.name.as_str()) };
+            let (environment, unseen) = invisible::take_out(&process.environment, model.nodes.next());
+            let mut read = container::read(reader, deployment, at, &name, &environment);
             let inline = reader.inline.take();
             // A pod whose settings come from elsewhere shows nothing of a node, nor does one with an unknown start script.
             let is_blank = |n: &Node| {
                 let is_known =
-                    n.image_known || service.words().any(|word| mentions_entrypoint(word.as_str()));
+                    n.image_known || process.words().any(|word| mentions_entrypoint(word.as_str()));
                 !is_known || n.incomplete.is_some() && n.settings.get("process.roles").is_none()
             };
-            if project.is_manifest && read.node.as_ref().is_some_and(is_blank) {
-                reader.unread.push(Unread { span: service.name.span(), form: Form::Pod });
+            if deployment.is_kubernetes() && read.node.as_ref().is_some_and(is_blank) {
+                reader.unread.push(Unread { span: process.name.span(), form: Form::Pod });
                 continue;
             }
-            if read.node.as_ref().is_some_and(|node| is_template(reader, service, node)) {
+            if read.node.as_ref().is_some_and(|node| is_template(reader, process, node)) {
                 model.stray_templates.push(at);
                 continue;
             }
@@ -243,7 +250,7 @@ fn services(
                 neighbour.has_other_files |= !complete;
             }
             model.unseen.extend(unseen.into_iter().filter(|_| read.node.is_some()));
-            if read.node.is_none() && read.client.is_none() && !service.template {
+            if read.node.is_none() && read.client.is_none() && !process.template {
                 others.push((at, name));
             }
             let node = read.node.map(|node| model.add(node));
@@ -264,22 +271,24 @@ fn services(
         if !doubtful.is_empty() {
             let nodes = model.nodes.since(first_node);
             let env_files: Vec<HashSet<FileId>> =
-                project.services.iter().map(|s| env_files(&s.environment)).collect();
+                deployment.processes.iter().map(|s| env_files(&s.environment)).collect();
             doubtful.retain(|(client, file)| {
                 // Compose itself reads `.env`, for all services.
-                let shares = project.env_files.contains(file)
+                let shares = deployment.env_files.contains(file)
                     || env_files.iter().filter(|files| files.contains(file)).count() > 1;
-                shares && !model.clients.get(*client).is_some_and(|c| waits_for(project, c, nodes))
+                shares && !model.clients.get(*client).is_some_and(|c| waits_for(deployment, c, nodes))
             });
-            leave_out(project, &mut model.clients, first_client, &doubtful);
+            leave_out(deployment, &mut model.clients, first_client, &doubtful);
         }
     }
     for (at, variables) in of_images {
-        if let Some(service) = projects.get_mut(at.project).and_then(|p| p.services.get_mut(at.service)) {
-            service.environment.splice(0..0, variables);
+        if let Some(process) =
+            deployments.get_mut(at.deployment).and_then(|p| p.processes.get_mut(at.process))
+        {
+            process.environment.splice(0..0, variables);
         }
     }
-    model.projects = projects;
+    model.deployments = deployments;
     others
 }
 
@@ -297,8 +306,8 @@ fn document(properties: Properties, node: NodeRef, known: &mut HashSet<Span>) ->
 }
 
 /// A service with an anchor and without a node id, whose name says that it is there for others: `x-kafka: &kafka`.
-fn is_template(reader: &Reader<'_>, service: &Service, node: &Node) -> bool {
-    let name = &service.name;
+fn is_template(reader: &Reader<'_>, process: &Process, node: &Node) -> bool {
+    let name = &process.name;
     let has_anchor = || {
         let rest =
             reader.sources.file(name.file()).bytes().get(name.span().end as usize..).unwrap_or_default();
@@ -318,26 +327,26 @@ fn env_files(environment: &[Variable]) -> HashSet<FileId> {
 }
 
 /// Does the client depend on a Kafka node of its project?
-fn waits_for(project: &Project, client: &Client, nodes: &[Node]) -> bool {
-    let service = |at: ServiceRef| project.services.get(at.service);
+fn waits_for(deployment: &Deployment, client: &Client, nodes: &[Node]) -> bool {
+    let process = |at: ProcessRef| deployment.processes.get(at.process);
     let nodes: Vec<&str> =
-        nodes.iter().filter_map(|n| service(n.service?)).map(|s| s.name.as_str()).collect();
-    let Some(own) = client.service.and_then(service) else { return false };
+        nodes.iter().filter_map(|n| process(n.process?)).map(|s| s.name.as_str()).collect();
+    let Some(own) = client.process.and_then(process) else { return false };
     own.depends_on.iter().any(|d| nodes.contains(&d.service.as_str()))
         || own.links.iter().any(|(name, _)| nodes.contains(&name.as_str()))
 }
 
 /// Removes clients whose only sign is an address in an env file that they share. An image of the user's own may still need it, unless
 /// another service certainly does.
-fn leave_out(project: &Project, clients: &mut Vec<Client>, first: usize, doubtful: &[(usize, FileId)]) {
+fn leave_out(deployment: &Deployment, clients: &mut Vec<Client>, first: usize, doubtful: &[(usize, FileId)]) {
     let is_doubtful = |i: usize| doubtful.iter().any(|(client, _)| *client == i);
     let has_certain = (first..clients.len()).any(|i| !is_doubtful(i));
     let mut at = 0..;
     clients.retain(|client| {
         let Some(i) = at.next().filter(|i| is_doubtful(*i)) else { return true };
         debug_assert!(i >= first, "only clients of this project are doubtful");
-        let service = client.service.and_then(|at| project.services.get(at.service));
-        !has_certain && service.is_some_and(|s| s.build.is_some())
+        let process = client.process.and_then(|at| deployment.processes.get(at.process));
+        !has_certain && process.is_some_and(|s| s.build.is_some())
     });
 }
 

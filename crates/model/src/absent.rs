@@ -1,9 +1,9 @@
 //! Files that are referred to but missing.
 
-use crate::table::ServiceRef;
+use crate::deployment::Process;
+use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::image;
-use reading::compose::Service;
 use reading::hash::HashSet;
 
 /// What is known about a missing file.
@@ -27,15 +27,15 @@ pub struct Absent {
 
 impl Model {
     /// The containers with mounts that have to do with Kafka, but are no nodes: clients, known programs, and those with Kafka's tools.
-    pub fn programs(&self) -> impl Iterator<Item = (ServiceRef, &Service)> {
-        let clients: HashSet<ServiceRef> = self.clients.iter().filter_map(|client| client.service).collect();
-        let all = self.projects.entries().flat_map(|(project, p)| {
-            p.services.iter().enumerate().map(move |(service, s)| (ServiceRef { project, service }, s))
+    pub fn programs(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
+        let clients: HashSet<ProcessRef> = self.clients.iter().filter_map(|client| client.process).collect();
+        let all = self.deployments.entries().flat_map(|(deployment, p)| {
+            p.processes.iter().enumerate().map(move |(process, s)| (ProcessRef { deployment, process }, s))
         });
-        all.filter(|(at, service)| !service.mounts.is_empty() && self.node_of(*at).is_none()).filter(
-            move |(at, service)| {
+        all.filter(|(at, process)| !process.mounts.is_empty() && self.node_of(*at).is_none()).filter(
+            move |(at, process)| {
                 let has_tools = || {
-                    service.image.as_ref().is_some_and(|name| image::recognise(name, &[]).family.is_kafka())
+                    process.image.as_ref().is_some_and(|name| image::recognise(name, &[]).family.is_kafka())
                 };
                 clients.contains(at) || self.neighbour_of(*at).is_some() || has_tools()
             },

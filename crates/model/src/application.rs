@@ -1,6 +1,6 @@
 //! What the code and the build files of applications say.
 
-use crate::table::ServiceRef;
+use crate::table::ProcessRef;
 use knowledge::neighbour::library::{Library, Misplaced};
 use reading::source::FileId;
 use reading::text::Text;
@@ -9,7 +9,7 @@ use reading::text::Text;
 #[derive(Debug)]
 pub struct UsedLibrary {
     /// The service; `None` for Spring Boot in an application that none builds.
-    pub service: Option<ServiceRef>,
+    pub process: Option<ProcessRef>,
     /// The facts about the library.
     pub facts: &'static Library,
     /// Its release, or its name if the release is open.
@@ -24,7 +24,7 @@ pub struct UsedLibrary {
 #[derive(Debug)]
 pub struct Misnamed {
     /// The service.
-    pub service: ServiceRef,
+    pub process: ProcessRef,
     /// The name in the code.
     pub read: Text,
     /// The name in the service.
@@ -44,7 +44,7 @@ pub struct ForeignSetting {
 #[derive(Debug)]
 pub struct Scrape {
     /// The program.
-    pub service: ServiceRef,
+    pub process: ProcessRef,
     /// Host and port.
     pub address: Text,
     /// It asks over HTTP, not over JMX.

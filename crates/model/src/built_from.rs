@@ -1,7 +1,7 @@
 //! The folders from which the images of applications are built.
 
 use crate::client::Client;
-use crate::table::ServiceRef;
+use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::bare;
@@ -20,9 +20,9 @@ pub(crate) struct BuiltFrom {
 impl BuiltFrom {
     fn new(model: &Model) -> BuiltFrom {
         let mut found = BuiltFrom::default();
-        for (project, p) in model.projects.entries() {
-            for (service, s) in p.services.iter().enumerate() {
-                let at = ServiceRef { project, service };
+        for (deployment, p) in model.deployments.entries() {
+            for (process, s) in p.processes.iter().enumerate() {
+                let at = ProcessRef { deployment, process };
                 if model.node_of(at).is_some() {
                     continue;
                 }
@@ -41,7 +41,7 @@ impl BuiltFrom {
 impl Model {
     /// Is this client a tool or an application that a script runs? Such a script is only a client if it runs on the host.
     pub fn is_script(&self, client: &Client) -> bool {
-        client.service.is_none() && self.all_scripts.contains(&client.anchor.file)
+        client.process.is_none() && self.all_scripts.contains(&client.anchor.file)
     }
 
     /// Does Compose build an image from this folder, or run one with its name? Jib and Spring Boot build `shop/auth-service:1` from

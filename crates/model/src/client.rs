@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use crate::table::ServiceRef;
+use crate::deployment::{Deployment, Process};
+use crate::table::ProcessRef;
 use knowledge::kafka::catalog::Scope;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::{Call, CreateTopic};
-use reading::compose::{Project, Service};
 use reading::container::Gap;
 use reading::source::{FileId, Span};
 use reading::text::Text;
@@ -78,7 +78,7 @@ pub struct Client {
     /// Why it may have more settings than those that are known.
     pub incomplete: Option<Gap>,
     /// Project and service, if it is a service.
-    pub service: Option<ServiceRef>,
+    pub process: Option<ProcessRef>,
     /// The releases that its client library may have; none if it is a service, which does not say.
     pub versions: VersionSet,
     /// The profile that somebody has to choose for these settings to count.
@@ -87,18 +87,18 @@ pub struct Client {
 
 impl Client {
     /// The client in a service that is not one of Kafka's own programs.
-    pub fn of_service(
+    pub fn of_process(
         name: String,
-        at: ServiceRef,
-        (project, service): (&Project, &Service),
+        at: ProcessRef,
+        (deployment, process): (&Deployment, &Process),
         bootstrap: Vec<(Text, Text)>,
     ) -> Self {
         Self {
             name,
             kind: ClientKind::Service,
-            files: vec![service.file],
-            folder: project.folder.clone(),
-            anchor: service.name.span(),
+            files: vec![process.file],
+            folder: deployment.folder.clone(),
+            anchor: process.name.span(),
             bootstrap,
             asks_default: false,
             settings: KafkaSettings::default(),
@@ -106,7 +106,7 @@ impl Client {
             login: KafkaSettings::default(),
             is_whole: false,
             incomplete: None,
-            service: Some(at),
+            process: Some(at),
             versions: VersionSet::NONE,
             profile: None,
         }
@@ -164,7 +164,7 @@ pub struct Tool {
 #[derive(Debug)]
 pub enum Runner {
     /// The container of this service.
-    Container(ServiceRef),
+    Container(ProcessRef),
     /// A script that no container has.
     Script {
         /// Its name, for display.
@@ -179,7 +179,7 @@ pub enum Runner {
 impl Tool {
     /// Its container, if it runs in one.
     #[must_use]
-    pub fn service(&self) -> Option<ServiceRef> {
+    pub fn process(&self) -> Option<ProcessRef> {
         if let Runner::Container(at) = self.runner { Some(at) } else { None }
     }
 
@@ -208,14 +208,14 @@ pub struct Topic {
     /// The folder of the file with the command.
     pub folder: String,
     /// The project and service that run the command.
-    pub service: Option<ServiceRef>,
+    pub process: Option<ProcessRef>,
     /// The whole command.
     pub span: Span,
 }
 
 impl Topic {
     /// The topic of a command in `folder`, if it names one.
-    pub fn of(command: &CreateTopic, folder: &str, service: Option<ServiceRef>) -> Option<Topic> {
+    pub fn of(command: &CreateTopic, folder: &str, process: Option<ProcessRef>) -> Option<Topic> {
         let CreateTopic {
             name,
             partitions,
@@ -234,7 +234,7 @@ impl Topic {
             bootstrap,
             is_remote,
             folder: folder.to_owned(),
-            service,
+            process,
             span,
         })
     }

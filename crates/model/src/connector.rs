@@ -1,6 +1,6 @@
 //! The connectors that Connect workers run.
 
-use crate::table::ServiceRef;
+use crate::table::ProcessRef;
 use knowledge::kafka::class;
 use knowledge::neighbour::connect::has_own_clients;
 use reading::json_object::Object;
@@ -15,7 +15,7 @@ pub struct Connector {
     /// All of them.
     pub settings: Object,
     /// The container of the worker that runs it, if that is known.
-    pub worker: Option<ServiceRef>,
+    pub worker: Option<ProcessRef>,
 }
 
 impl Connector {
@@ -61,5 +61,5 @@ pub struct OldSetting {
     /// Its name from release 2 on.
     pub now: &'static str,
     /// The worker that runs the connector.
-    pub worker: ServiceRef,
+    pub worker: ProcessRef,
 }

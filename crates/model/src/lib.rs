@@ -9,6 +9,7 @@ mod client;
 pub mod connections;
 mod connector;
 pub mod copies;
+mod deployment;
 pub mod effective;
 mod entry;
 pub mod file_note;
@@ -37,6 +38,7 @@ pub use application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMak
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
 pub use connector::{Connector, OldSetting};
 pub use copies::names_host;
+pub use deployment::{Deployment, Platform, Process};
 pub use entry::Entry;
 pub use jaas_file::JaasFile;
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
@@ -57,7 +59,7 @@ pub use strimzi::{
     Managed, Operated, OperatedClient, OperatedConnector, OperatedListener, OperatedMirror, OperatedWorker,
     Pool, Resource,
 };
-pub use table::{ClusterRef, NodeRef, ProjectRef, Ref, ServiceRef, Table};
+pub use table::{ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
 pub use tables::{
     Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
 };

@@ -1,10 +1,10 @@
 //! The programs beside the brokers, each with all settings that reach it, whether they are variables, options or files.
 
-use crate::table::ServiceRef;
+use crate::deployment::Process;
+use crate::table::ProcessRef;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::login::{Credentials, Login, Used};
 use knowledge::neighbour::{self, Connection, Parser, Program};
-use reading::compose::Service;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -16,7 +16,7 @@ pub struct Neighbour {
     /// Its service or file, for display.
     pub name: String,
     /// Project and service, if it is a service.
-    pub service: Option<ServiceRef>,
+    pub process: Option<ProcessRef>,
     /// The folder of the file that configures it.
     pub folder: String,
     /// The place that represents all of it, for findings about missing settings.
@@ -89,11 +89,11 @@ impl Neighbour {
 
     /// Is `address` in a setting that it does not use: of a part that is turned off, or one that an argument overrides (`-E key=value`)?
     #[must_use]
-    pub fn ignores(&self, address: &Text, service: &Service) -> bool {
+    pub fn ignores(&self, address: &Text, process: &Process) -> bool {
         self.links().filter(|link| link.servers.value.span().contains(address.span())).any(|link| {
             let key = link.servers.key();
             let switch = key.rsplit_once('.').and_then(|(part, _)| self.get(&format!("{part}.enabled")));
-            let is_overridden = || service.words().any(|word| word.as_str().contains(&format!("{key}=")));
+            let is_overridden = || process.words().any(|word| word.as_str().contains(&format!("{key}=")));
             link.servers.origin == Origin::File
                 && (switch.is_some_and(|s| s.value.as_str() == "false") || is_overridden())
         })

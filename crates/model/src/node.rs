@@ -5,7 +5,7 @@ use std::sync::OnceLock;
 use crate::entry::Entry;
 use crate::jaas_file::JaasFile;
 use crate::stack::Stack;
-use crate::table::{NodeRef, ServiceRef};
+use crate::table::{NodeRef, ProcessRef};
 use crate::witness::Evidence;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::{Image, MissingId};
@@ -127,7 +127,7 @@ pub struct Node {
     /// The evidence for these releases, strongest first.
     pub evidence: Vec<Evidence>,
     /// Project and service, if it is a service.
-    pub service: Option<ServiceRef>,
+    pub process: Option<ProcessRef>,
     /// Its settings.
     pub settings: KafkaSettings,
     /// Why there may be more settings.
@@ -279,7 +279,7 @@ impl Node {
                     && !entry.rest.iter().any(|v| v.name.as_str().ends_with("_COMMAND"))
             }
             // Without the image's entrypoint, a file has all settings.
-            None => self.service.is_none() || self.settings.iter().any(|s| s.origin == Origin::File),
+            None => self.process.is_none() || self.settings.iter().any(|s| s.origin == Origin::File),
         }
     }
 
@@ -412,7 +412,7 @@ impl Node {
     pub fn is_for_each_voter(&self) -> bool {
         let mut hosts =
             self.voters().into_iter().flat_map(|(_, voters)| voters.iter()).filter_map(|voter| voter.host());
-        self.service.is_none()
+        self.process.is_none()
             && self.is_controller()
             && self.id_setting().is_some_and(|id| id.value.known().is_none())
             && hosts

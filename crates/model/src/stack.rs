@@ -1,6 +1,6 @@
 //! The kinds of network stack that a node can run in.
 
-use crate::table::{ProjectRef, ServiceRef};
+use crate::table::{DeploymentRef, ProcessRef};
 
 /// The network stack of a node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -8,13 +8,13 @@ pub enum Stack {
     /// A container with its own addresses and ports.
     Container,
     /// The host's, shared by all services of the project that use it.
-    HostOfProject(ProjectRef),
+    HostOfProject(DeploymentRef),
     /// The host's, but it is unknown which host that is.
     SomeHost,
     /// The host with this name, as proved by a command in a script.
     Host(String),
     /// Another service's.
-    Of(ServiceRef),
+    Of(ProcessRef),
     /// Unknown.
     Unknown,
 }

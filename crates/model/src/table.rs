@@ -42,16 +42,16 @@ references! {
     /// A cluster. Its `cluster.id` is something else.
     ClusterRef
     /// A Compose project of the model.
-    ProjectRef
+    DeploymentRef
 }
 
 /// A service of a project.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct ServiceRef {
+pub struct ProcessRef {
     /// The project.
-    pub project: ProjectRef,
+    pub deployment: DeploymentRef,
     /// Index of the service in it.
-    pub service: usize,
+    pub process: usize,
 }
 
 /// A list in which only references of type `R` find a row. Everything else works as with a slice.

@@ -7,6 +7,7 @@ use crate::application::{ForeignSetting, Misnamed, Scrape, SpringListener, Topic
 use crate::built_from::BuiltFrom;
 use crate::client::{Client, ClientKind, Tool, Topic};
 use crate::connector::{Connector, OldSetting};
+use crate::deployment::Deployment;
 use crate::file_note::FileNote;
 use crate::kubernetes::network_policy::NetworkPolicy;
 use crate::kubernetes::pod::Pod;
@@ -18,12 +19,12 @@ use crate::saved::{Saved, Unseen};
 use crate::strimzi::{
     Managed, Operated, OperatedClient, OperatedConnector, OperatedMirror, OperatedWorker, Pool,
 };
-use crate::table::{ClusterRef, NodeRef, ProjectRef, ServiceRef, Table};
+use crate::table::{ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::Unread;
 use knowledge::image::dockerfile::Built;
 use knowledge::kafka::cluster_id::ClusterId;
 use knowledge::script::{Certificate, Format, Request, ScramUser};
-use reading::compose::{Problem, Project};
+use reading::compose::Problem;
 use reading::container::Gap;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::Properties;
@@ -47,7 +48,7 @@ pub struct Loaded {
 #[derive(Debug, Default)]
 pub struct Model {
     /// The Compose projects.
-    pub projects: Table<ProjectRef, Project>,
+    pub deployments: Table<DeploymentRef, Deployment>,
     /// Property files with Kafka configuration, for rules that check their text.
     pub documents: Vec<Document>,
     /// Every node.
@@ -77,13 +78,13 @@ pub struct Model {
     /// The labels that pods have in any manifest.
     pub pod_labels: HashSet<(String, String)>,
     /// The pods that have no node.
-    pub program_pods: HashMap<ServiceRef, Pod>,
+    pub program_pods: HashMap<ProcessRef, Pod>,
     /// A broker among the pods in each folder or below it. Empty until someone asks.
     pub(crate) broker_pods: OnceLock<HashMap<String, NodeRef>>,
     /// The NetworkPolicies of each setup.
     pub network_policies: HashMap<String, Vec<NetworkPolicy>>,
     /// Services that only hold what several nodes have in common.
-    pub stray_templates: Vec<ServiceRef>,
+    pub stray_templates: Vec<ProcessRef>,
     /// Every client.
     pub clients: Vec<Client>,
     /// Every known program beside the brokers.
@@ -93,7 +94,7 @@ pub struct Model {
     /// The connectors that Connect workers run.
     pub connectors: Vec<Connector>,
     /// The requests that create them, each with the container that sends it, if one does.
-    pub requests: Vec<(Option<ServiceRef>, Request)>,
+    pub requests: Vec<(Option<ProcessRef>, Request)>,
     /// The JSON files with these connectors.
     pub connector_files: Vec<FileId>,
     /// Settings of these connectors with old names.
@@ -109,15 +110,15 @@ pub struct Model {
     /// Spring applications whose code defines topics.
     pub topic_makers: Vec<TopicMaker>,
     /// The addresses of Schema Registry in the images of applications, each with its key.
-    pub built_in_urls: Vec<(ServiceRef, Text, Text)>,
+    pub built_in_urls: Vec<(ProcessRef, Text, Text)>,
     /// Libraries of applications that Compose builds.
     pub libraries: Vec<UsedLibrary>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
     /// The Dockerfiles of tools and known programs. A node has its own.
-    pub builds: Vec<(ServiceRef, Built)>,
+    pub builds: Vec<(ProcessRef, Built)>,
     /// The containers that create topics and then end.
-    pub jobs: Vec<ServiceRef>,
+    pub jobs: Vec<ProcessRef>,
     /// The tools that containers run against a broker.
     pub tools: Vec<Tool>,
     /// The users for SCRAM that commands create.
@@ -169,11 +170,11 @@ impl Model {
 
     /// The files of all Compose projects.
     #[must_use]
-    pub fn files_of_projects(&self) -> HashSet<FileId> {
-        self.projects
+    pub fn files_of_deployments(&self) -> HashSet<FileId> {
+        self.deployments
             .iter()
-            .filter(|project| !project.is_manifest)
-            .flat_map(|project| project.files.iter().copied())
+            .filter(|deployment| !deployment.is_kubernetes())
+            .flat_map(|deployment| deployment.files.iter().copied())
             .collect()
     }
 

@@ -1,9 +1,9 @@
 //! A `server.properties` in a container whose image writes a file of its own, from variables. Nothing reads it, so it is no node.
 
+use crate::deployment::Process;
 use crate::node::Node;
 use crate::tables::Model;
 use knowledge::image::Family;
-use reading::compose::Service;
 use reading::container::{Mount, MountSource};
 use reading::source::path;
 use reading::text::Text;
@@ -21,12 +21,12 @@ impl Model {
                 | Family::ConfluentServer
                 | Family::ConfluentLocal
         );
-        let is_plain = |s: &&Service| {
+        let is_plain = |s: &&Process| {
             s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings())
         };
-        let service = self.service(node.service.filter(|_| writes_own)?).filter(is_plain)?;
+        let process = self.process(node.process.filter(|_| writes_own)?).filter(is_plain)?;
         let copied = node.built.iter().flat_map(|built| &built.files);
-        service.mounts.iter().chain(copied).find(|mount| is_config(mount) && !is_named(service, mount))
+        process.mounts.iter().chain(copied).find(|mount| is_config(mount) && !is_named(process, mount))
     }
 }
 
@@ -45,10 +45,10 @@ fn is_config(mount: &Mount) -> bool {
 }
 
 /// Does a command or variable of the service name the file?
-fn is_named(service: &Service, mount: &Mount) -> bool {
+fn is_named(process: &Process, mount: &Mount) -> bool {
     let target = mount.target.as_str();
-    let words = [&service.command, &service.entrypoint, &service.health_test];
+    let words = [&process.command, &process.entrypoint, &process.health_test];
     let words = words.into_iter().flatten().flat_map(|w| &w.words);
-    let values = service.environment.iter().filter_map(|v| v.value.as_ref());
+    let values = process.environment.iter().filter_map(|v| v.value.as_ref());
     words.chain(values).map(Text::as_str).any(|text| text.contains(target))
 }

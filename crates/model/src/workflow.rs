@@ -6,14 +6,15 @@ use crate::tables::Model;
 impl Model {
     /// Does a CI workflow start this node for its tests?
     pub fn is_in_workflow(&self, node: &Node) -> bool {
-        node.service.and_then(|at| self.projects.get(at.project)).is_some_and(|p| p.is_workflow)
+        node.process.and_then(|at| self.deployments.get(at.deployment)).is_some_and(|p| p.is_workflow())
     }
 
     /// Is it a service of a job whose steps run in a container too? Then no program is outside.
     pub fn is_beside_job(&self, node: &Node) -> bool {
-        let project = node.service.and_then(|at| self.projects.get(at.project)).filter(|p| p.is_workflow);
-        project
-            .is_some_and(|p| p.services.iter().any(|s| s.name.as_str() == STEPS && s.network_mode.is_none()))
+        let deployment =
+            node.process.and_then(|at| self.deployments.get(at.deployment)).filter(|p| p.is_workflow());
+        deployment
+            .is_some_and(|p| p.processes.iter().any(|s| s.name.as_str() == STEPS && s.network_mode.is_none()))
     }
 }
 

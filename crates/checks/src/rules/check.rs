@@ -3,13 +3,12 @@
 //! The type of a check's function says what it sees, and [`search`] calls it accordingly.
 
 use super::Sink;
-use super::context::{Context, OneCluster, OneFile, OneNode, OneProject, WholeRun};
+use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::code::Code;
 pub(super) use crate::diagnostic::code::Code::*;
 use crate::settings::Settings;
-use model::{Cluster, ClusterRef, Loaded, ProjectRef};
-use reading::compose::Project;
+use model::{Cluster, ClusterRef, Deployment, DeploymentRef, Loaded};
 use reading::parallel;
 
 /// A check, and the rules that it reports. Several rules share a check if they need the same parsed values.
@@ -23,7 +22,7 @@ pub(super) struct Check {
 enum Sees {
     Run(fn(&WholeRun<'_>, &mut Sink)),
     File(fn(&OneFile<'_>, &mut Sink)),
-    Project(fn(&OneProject<'_>, &mut Sink)),
+    Deployment(fn(&OneDeployment<'_>, &mut Sink)),
     Cluster(fn(&OneCluster<'_>, &mut Sink)),
     Clients(fn(&OneCluster<'_>, &mut Sink)),
     Node(fn(&OneNode<'_>, &mut Sink)),
@@ -40,8 +39,8 @@ pub(super) const fn file(check: fn(&OneFile<'_>, &mut Sink), rules: &'static [Co
 }
 
 /// Sees one project at a time.
-pub(super) const fn project(check: fn(&OneProject<'_>, &mut Sink), rules: &'static [Code]) -> Check {
-    Check { sees: Sees::Project(check), rules }
+pub(super) const fn deployment(check: fn(&OneDeployment<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Deployment(check), rules }
 }
 
 /// Sees one cluster at a time.
@@ -74,12 +73,12 @@ pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
                     check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
                 }
             }
-            Sees::Project(_) | Sees::Cluster(_) | Sees::Clients(_) | Sees::Node(_) => {}
+            Sees::Deployment(_) | Sees::Cluster(_) | Sees::Clients(_) | Sees::Node(_) => {}
         }
     }
-    let projects: Vec<_> = loaded.model.projects.entries().collect();
-    found.extend(parallel::in_parts(&projects, |part| {
-        part.chunks(BATCH).flat_map(|batch| in_projects(checks, &cx, batch)).collect()
+    let deployments: Vec<_> = loaded.model.deployments.entries().collect();
+    found.extend(parallel::in_parts(&deployments, |part| {
+        part.chunks(BATCH).flat_map(|batch| in_deployments(checks, &cx, batch)).collect()
     }));
     let clusters: Vec<_> = loaded.clusters.entries().collect();
     found.extend(parallel::in_parts(&clusters, |part| {
@@ -91,12 +90,16 @@ pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
 /// How many projects or clusters a check sees before the next one runs. Both their data and its code then stay in the processor's cache.
 const BATCH: usize = 8;
 
-fn in_projects(checks: &[&[Check]], cx: &Context<'_>, projects: &[(ProjectRef, &Project)]) -> Sink {
+fn in_deployments(
+    checks: &[&[Check]],
+    cx: &Context<'_>,
+    deployments: &[(DeploymentRef, &Deployment)],
+) -> Sink {
     let mut found = Sink::new();
     for check in checks.iter().copied().flatten() {
-        let Sees::Project(look) = check.sees else { continue };
-        for (at, project) in projects {
-            check.run(&mut found, |out| look(&OneProject::new(cx, *at, project), out), |_| {});
+        let Sees::Deployment(look) = check.sees else { continue };
+        for (at, deployment) in deployments {
+            check.run(&mut found, |out| look(&OneDeployment::new(cx, *at, deployment), out), |_| {});
         }
     }
     found
@@ -117,7 +120,7 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
                         check.run(found, |out| look(&node, out), |finding| cx.about(node.node, finding));
                     }
                 }
-                Sees::Run(_) | Sees::File(_) | Sees::Project(_) => {}
+                Sees::Run(_) | Sees::File(_) | Sees::Deployment(_) => {}
             }
         }
     }

@@ -7,9 +7,9 @@ use std::collections::BTreeSet;
 use std::ops::Deref;
 use std::sync::{Mutex, PoisonError};
 
-use super::calls::{Call, Side};
-use super::voter_lists::Listed;
-use super::{calls, links, voter_lists};
+use super::calls::{self, Call, Side};
+use super::links;
+use super::voter_lists::{self, Listed};
 use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
 use knowledge::script::{self, Script};
@@ -17,10 +17,9 @@ use memchr::memmem;
 use model::connections::{self, Connection};
 use model::file_note::FileNote;
 use model::{
-    Cluster, ClusterRef, Clusters, Document, Loaded, Model, Neighbour, Node, NodeRef, ProjectRef, ServiceRef,
-    Table, cluster_of,
+    Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model, Neighbour, Node,
+    NodeRef, Process, ProcessRef, Table, cluster_of,
 };
-use reading::compose::{Project, Service};
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources, path};
 use reading::text::Text;
@@ -61,14 +60,14 @@ impl<'m> Context<'m> {
     }
 
     /// The service of a node.
-    pub(super) fn service_of(&self, node: &Node) -> Option<&'m Service> {
-        let at = node.service?;
-        self.model.projects.get(at.project)?.services.get(at.service)
+    pub(super) fn process_of(&self, node: &Node) -> Option<&'m Process> {
+        let at = node.process?;
+        self.model.deployments.get(at.deployment)?.processes.get(at.process)
     }
 
     /// The image that a node names.
     pub(super) fn image_of(&self, node: &Node) -> Option<&'m Text> {
-        self.service_of(node)?.image.as_ref()
+        self.process_of(node)?.image.as_ref()
     }
 
     /// The commands of a script, systemd unit or makefile.
@@ -117,8 +116,8 @@ impl<'m> Context<'m> {
     /// May the container of a program get a key that contains `part` in another way: as an option for Java, or in a variable whose value
     /// comes from the shell?
     pub(super) fn may_get(&self, program: &Neighbour, part: &str) -> bool {
-        let Some(service) = program.service.and_then(|at| self.model.service(at)) else { return false };
-        service.environment.iter().any(|variable| match &variable.value {
+        let Some(process) = program.process.and_then(|at| self.model.process(at)) else { return false };
+        process.environment.iter().any(|variable| match &variable.value {
             Some(value) => {
                 variable.name.as_str() == program.program.java_options && value.as_str().contains(part)
             }
@@ -229,7 +228,7 @@ impl<'m> OneCluster<'m> {
         const FEW: usize = 32;
         let programs = self.connections.iter().take(FEW).filter(|c| c.call().is_none());
         programs
-            .filter_map(|c| c.client?.service)
+            .filter_map(|c| c.client?.process)
             .any(|at| self.model.neighbour_of(at).is_none_or(|known| !known.is_complete))
     }
 
@@ -259,21 +258,29 @@ pub(crate) struct OneNode<'m> {
 }
 
 /// One Compose project, or the containers of a script, a workflow or some manifests.
-pub(crate) struct OneProject<'m> {
+pub(crate) struct OneDeployment<'m> {
     context: &'m Context<'m>,
-    pub(crate) at: ProjectRef,
-    pub(crate) project: &'m Project,
+    pub(crate) at: DeploymentRef,
+    pub(crate) deployment: &'m Deployment,
 }
 
-impl<'m> OneProject<'m> {
-    pub(super) fn new(context: &'m Context<'m>, at: ProjectRef, project: &'m Project) -> OneProject<'m> {
-        OneProject { context, at, project }
+impl<'m> OneDeployment<'m> {
+    pub(super) fn new(
+        context: &'m Context<'m>,
+        at: DeploymentRef,
+        deployment: &'m Deployment,
+    ) -> OneDeployment<'m> {
+        OneDeployment { context, at, deployment }
     }
 
     /// Each of its services.
-    pub(crate) fn services(&self) -> impl Iterator<Item = (ServiceRef, &'m Service)> + use<'m> {
-        let project = self.at;
-        self.project.services.iter().enumerate().map(move |(service, s)| (ServiceRef { project, service }, s))
+    pub(crate) fn processes(&self) -> impl Iterator<Item = (ProcessRef, &'m Process)> + use<'m> {
+        let deployment = self.at;
+        self.deployment
+            .processes
+            .iter()
+            .enumerate()
+            .map(move |(process, s)| (ProcessRef { deployment, process }, s))
     }
 }
 
@@ -309,4 +316,4 @@ macro_rules! leads_to_context {
     )*};
 }
 
-leads_to_context!(WholeRun OneCluster OneNode OneProject OneFile);
+leads_to_context!(WholeRun OneCluster OneNode OneDeployment OneFile);

@@ -22,14 +22,14 @@ pub(super) fn clusters_at(
     // Many clusters have a node called `kafka`. Without containers, folders side by side are often machines.
     let are_machines = |node: &Node| {
         let is_beside = path::parent(&node.folder) == path::parent(&neighbour.folder);
-        node.service.is_none() && neighbour.service.is_none() && is_beside
+        node.process.is_none() && neighbour.process.is_none() && is_beside
     };
     let is_near = |node: &Node| {
         path::is_below(&node.folder, &neighbour.folder)
             || path::is_below(&neighbour.folder, &node.folder)
             || are_machines(node)
     };
-    let nodes = |host: String| match model.resolve_from(neighbour.service, &host) {
+    let nodes = |host: String| match model.resolve_from(neighbour.process, &host) {
         Resolved::Node(node) => vec![node],
         Resolved::Outside(host) => {
             let claimed = model.claimed(&host).iter().filter_map(|n| model.node(*n));

@@ -43,19 +43,18 @@ mod suppression;
 mod tolerance;
 mod voter_lists;
 
-pub(crate) use context::{Context, OneCluster, OneFile, OneNode, OneProject, WholeRun};
+pub(crate) use context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub use health::Health;
-pub use passed_secrets::hide_secrets_of;
+pub use passed_secrets::{hide_secret_variables, hide_secrets_of};
 pub use refusal::refusal;
 pub(crate) use refusal::refusal_of_client;
-
-use check::Check;
 
 use crate::diagnostic::code::{self, Code};
 use crate::diagnostic::{self, Diagnostic, Severity, Suppressions};
 use crate::report::{Report, Suppressed};
 use crate::settings::{Detail, Settings};
 use ::reading::source::Sources;
+use check::Check;
 use model::{Loaded, Model};
 
 /// Where rules put their findings.

@@ -1,11 +1,11 @@
 //! Which mount of a service covers a path.
 
-use reading::compose::Service;
+use model::Process;
 use reading::container::{Mount, MountKind, MountSource};
 
 /// The mount over `path` that counts: the longest target.
-pub(super) fn mount<'m>(service: &'m Service, path: &str) -> Option<&'m Mount> {
-    let over = service.mounts.iter().filter(|m| is_at_or_below(path, m.target.as_str()));
+pub(super) fn mount<'m>(process: &'m Process, path: &str) -> Option<&'m Mount> {
+    let over = process.mounts.iter().filter(|m| is_at_or_below(path, m.target.as_str()));
     over.max_by_key(|m| m.target.as_str().trim_end_matches('/').len())
 }
 
@@ -15,8 +15,8 @@ pub(super) fn is_at_or_below(path: &str, folder: &str) -> bool {
 }
 
 /// True when a mount's target or source is not known.
-pub(super) fn has_unknown_mount(service: &Service) -> bool {
-    service.mounts.iter().any(|m| {
+pub(super) fn has_unknown_mount(process: &Process) -> bool {
+    process.mounts.iter().any(|m| {
         m.target.slice().has_hole()
             || matches!((&m.source, m.kind), (MountSource::Other, MountKind::Volume(None)))
     })

@@ -4,8 +4,7 @@ use crate::diagnostic::Edit;
 use crate::rules::Context;
 use knowledge::image::{Family, variable};
 use knowledge::kafka::setting::Origin;
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 use reading::source::{File, Span};
 
 const QUOTES: [char; 2] = ['"', '\''];
@@ -27,17 +26,17 @@ pub(super) fn setting(cx: &Context<'_>, node: &Node, key: &str, value: &str) -> 
 
 /// Gives the container of `node` a variable that it does not have. Services may share the lines, so several nodes may need the same edit.
 pub(super) fn variable(cx: &Context<'_>, node: &Node, name: &str, value: &str) -> Option<Edit> {
-    let service = cx.model.service(node.service?)?;
-    let first = service.environment.iter().min_by_key(|v| (v.from_file, v.name.file() != service.file))?;
+    let process = cx.model.process(node.process?)?;
+    let first = process.environment.iter().min_by_key(|v| (v.from_file, v.name.file() != process.file))?;
     let is_assignment = first.listed || first.from_file;
     let text = if is_assignment { format!("{name}={value}") } else { format!("{name}: {value}") };
     before(cx.sources.file(first.name.file()), first.name.place(), &text, is_assignment)
 }
 
 /// Publishes `target` of the container as `published`.
-pub(super) fn port(cx: &Context<'_>, service: &Service, published: u16, target: u16) -> Option<Edit> {
+pub(super) fn port(cx: &Context<'_>, process: &Process, published: u16, target: u16) -> Option<Edit> {
     let text = format!("{published}:{target}");
-    let Some(last) = service.ports.last() else { return first_port(cx, service, &text) };
+    let Some(last) = process.ports.last() else { return first_port(cx, process, &text) };
     let place = last.text.place();
     let file = cx.sources.file(place.file);
     if last.long.is_some() {
@@ -58,15 +57,15 @@ pub(super) fn port(cx: &Context<'_>, service: &Service, published: u16, target: 
 }
 
 /// A `ports` list above the image of a service that publishes nothing.
-fn first_port(cx: &Context<'_>, service: &Service, text: &str) -> Option<Edit> {
-    let image = service.image.as_ref()?.place();
+fn first_port(cx: &Context<'_>, process: &Process, text: &str) -> Option<Edit> {
+    let image = process.image.as_ref()?.place();
     let file = cx.sources.file(image.file);
     let line = Line::of(file, image);
     let indent = line.before.strip_suffix("image: ").filter(|indent| indent.trim().is_empty())?;
     // Otherwise the image is in a block that other services share, too.
-    let own = file.text(service.name.place().range().end..line.start);
+    let own = file.text(process.name.place().range().end..line.start);
     let is_inner = |l: &str| l.trim().is_empty() || l.starts_with(indent);
-    let is_own = service.file == image.file && own.lines().skip(1).all(is_inner) && !own.is_empty();
+    let is_own = process.file == image.file && own.lines().skip(1).all(is_inner) && !own.is_empty();
     is_own.then(|| insert(image.file, line.start, format!("{indent}ports:\n{indent}  - \"{text}\"\n")))
 }
 

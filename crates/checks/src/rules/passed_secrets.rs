@@ -3,6 +3,7 @@
 use crate::diagnostic::mask;
 use model::Model;
 use reading::compose::Project;
+use reading::container::Variable;
 use reading::source::Sources;
 use reading::text::Text;
 
@@ -13,12 +14,21 @@ pub(super) fn hide(model: &Model, sources: &mut Sources) {
     let settings = model.nodes.iter().map(|node| &node.settings).chain(of_clients);
     let settings = settings.chain(model.neighbours.iter().map(|neighbour| &neighbour.settings));
     hide_values(settings.flat_map(|all| all.iter()).map(|setting| (setting.key(), &setting.value)), sources);
-    model.projects.iter().for_each(|project| hide_secrets_of(project, sources));
+    hide_secret_variables(model, sources);
 }
 
-/// Marks the places from which the secret variables of `project` get their values.
+/// Marks the places from which the secret variables of all processes get their values.
+pub fn hide_secret_variables(model: &Model, sources: &mut Sources) {
+    let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
+    hide_variables(processes.flat_map(|process| &process.environment), sources);
+}
+
+/// The same for a project that is not in a model.
 pub fn hide_secrets_of(project: &Project, sources: &mut Sources) {
-    let variables = project.services.iter().flat_map(|service| &service.environment);
+    hide_variables(project.services.iter().flat_map(|service| &service.environment), sources);
+}
+
+fn hide_variables<'m>(variables: impl Iterator<Item = &'m Variable>, sources: &mut Sources) {
     hide_values(variables.filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?))), sources);
 }
 

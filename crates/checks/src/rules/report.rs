@@ -218,7 +218,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
 fn host(node: &Node) -> Option<String> {
     match &node.stack {
         Stack::Host(name) => Some(name.clone()),
-        _ if node.service.is_none() && node.machine().is_none() => None,
+        _ if node.process.is_none() && node.machine().is_none() => None,
         _ => Some(path::parent(&node.name))
             .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
     }

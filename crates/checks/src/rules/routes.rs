@@ -1,5 +1,7 @@
 //! The connections of clients, tools and nodes, as plain data for `show`.
 
+use std::collections::BTreeMap;
+
 use super::calls::{Call, Side};
 use super::containers::broken_healthcheck::address as health;
 use super::voter_lists::leads_to;
@@ -11,7 +13,6 @@ use model::connections::{self, Connection};
 use model::{Cluster, ClusterRef, Clusters, Model, Node, NodeRef, Resolved, Table, Through, cluster_of};
 use reading::hash::{HashMap, HashSet};
 use reading::text::{HOLE, Slice};
-use std::collections::BTreeMap;
 
 /// To how many others the connections of a node are shown.
 const FEW: usize = 16;
@@ -127,7 +128,7 @@ impl<'m> Routes<'m> {
     }
 
     fn health_check(&self, cluster: &'m Cluster, node: &'m Node) -> Vec<report::Connection> {
-        let test = node.service.and_then(|at| self.model.service(at)?.health_test.as_ref());
+        let test = node.process.and_then(|at| self.model.process(at)?.health_test.as_ref());
         let script = test.map(|test| script::parse_health_test(&test.words)).unwrap_or_default();
         let asked = script.commands.iter().filter_map(health::asked).flatten();
         let connection = |asked: health::Asked<'_>| report::Connection {

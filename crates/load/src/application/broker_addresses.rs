@@ -2,14 +2,14 @@
 
 use crate::shared::addresses::host_and_port;
 use knowledge::kafka::address;
-use model::{Model, Node, Resolved, ServiceRef, Through};
+use model::{Model, Node, ProcessRef, Resolved, Through};
 use reading::text::Text;
 
 /// How many nodes of a project are asked for a port.
 const MOST_NODES: usize = 16;
 
 /// Does a broker's listener answer there, as seen from the service?
-pub(crate) fn leads_to_broker(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     match model.resolve_from(Some(at), host) {
         Resolved::Node(node) => opens(node, port),
@@ -22,7 +22,7 @@ pub(crate) fn leads_to_broker(model: &Model, at: ServiceRef, address: &Text) -> 
             })
         }
         Resolved::Unknown if address::is_docker_host(host) => model
-            .nodes_of(at.project)
+            .nodes_of(at.deployment)
             .take(MOST_NODES)
             .any(|node| matches!(model.through(node, port), Through::To(_, target) if opens(node, target))),
         Resolved::Own | Resolved::OtherService | Resolved::Unknown => false,
@@ -30,16 +30,16 @@ pub(crate) fn leads_to_broker(model: &Model, at: ServiceRef, address: &Text) -> 
 }
 
 /// Is this the name and a port of a broker with which the service shares no network?
-pub(crate) fn is_on_other_network(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn is_on_other_network(model: &Model, at: ProcessRef, address: &Text) -> bool {
     // Another file may put both on one network.
-    let is_beside = |node: &Node| model.service(at).is_some_and(|service| service.file == node.anchor.file);
+    let is_beside = |node: &Node| model.process(at).is_some_and(|process| process.file == node.anchor.file);
     host_and_port(address.as_str()).is_some_and(|(host, port)| {
         model.out_of_reach(at, host).is_some_and(|node| opens(node, port) && is_beside(node))
     })
 }
 
 /// Is this `localhost` in a container of its own, with the port at which the host reaches a broker?
-pub(crate) fn looks_at_itself(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn looks_at_itself(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let reaches = |node: &Node| match model.through(node, port) {
         Through::To(_, target) => opens(node, target),
@@ -55,20 +55,20 @@ pub(crate) fn looks_at_itself(model: &Model, at: ServiceRef, address: &Text) -> 
 }
 
 /// Is this the name of a broker's container with the port that is published on the host?
-pub(crate) fn asks_host_port(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn asks_host_port(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let Resolved::Node(node) = model.resolve_from(Some(at), host) else { return false };
     matches!(model.through(node, port), Through::To(_, target) if opens(node, target)) && !opens(node, port)
 }
 
 /// Is one half of the address that of a broker in the project, and the other half wrong?
-pub(crate) fn just_misses(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
-    let has_port = || model.nodes_of(at.project).take(MOST_NODES).any(|node| opens(node, port));
+    let has_port = || model.nodes_of(at.deployment).take(MOST_NODES).any(|node| opens(node, port));
     let is_like_service = |host: &str| {
         host.contains("kafka")
             && !host.contains('.')
-            && model.projects.get(at.project).is_some_and(|p| p.is_manifest)
+            && model.deployments.get(at.deployment).is_some_and(|p| p.is_kubernetes())
     };
     match model.resolve_from(Some(at), host) {
         Resolved::Node(node) => {
@@ -87,7 +87,7 @@ pub(crate) fn just_misses(model: &Model, at: ServiceRef, address: &Text) -> bool
             let is_next_door = || {
                 let mut nodes =
                     model.claimed(host).iter().take(MOST_NODES).filter_map(|node| model.node(*node));
-                model.projects.get(at.project).is_some_and(|p| p.is_script)
+                model.deployments.get(at.deployment).is_some_and(|p| p.is_docker_run())
                     && nodes.any(|node| opens(node, port))
             };
             model.out_of_reach(at, host).is_some()
@@ -99,14 +99,14 @@ pub(crate) fn just_misses(model: &Model, at: ServiceRef, address: &Text) -> bool
 }
 
 /// Is this a node's container with the port of its controller listener?
-pub(crate) fn asks_controller(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn asks_controller(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let Resolved::Node(node) = model.resolve_from(Some(at), host) else { return false };
     node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
 }
 
 /// Is this a node's container with ZooKeeper's port?
-pub(crate) fn asks_zookeeper(model: &Model, at: ServiceRef, address: &Text) -> bool {
+pub(crate) fn asks_zookeeper(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, 2181)) = host_and_port(address.as_str()) else { return false };
     matches!(model.resolve_from(Some(at), host), Resolved::Node(node) if !opens(node, 2181))
 }

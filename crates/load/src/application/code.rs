@@ -13,13 +13,12 @@ use crate::shared::addresses::addresses;
 use crate::shared::program::Inside;
 use crate::shared::reader::{Names, Reader};
 use crate::shared::{dockerfiles, standalone};
-use knowledge::image::dockerfile::start_words;
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::SPRING;
-use model::{Client, Form, Model, Node, ServiceRef, Unread};
-use reading::compose::{Build, Project, Service};
+use model::{Client, Deployment, Form, Model, Node, Process, ProcessRef, Unread};
+use reading::compose::Build;
 use reading::container::{Mount, MountSource, Words};
 use reading::hash::HashSet;
 use reading::source::{Content, Kind, Span, path};
@@ -53,34 +52,36 @@ const MOST_SEARCHED: usize = 20_000;
 pub(crate) const LARGEST: usize = 128 * 1024;
 
 /// Adds a client for each of `others` whose code has the address of a broker.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ServiceRef, String)]) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ProcessRef, String)]) {
     let mut found = Vec::new();
     let mut listed: Option<Vec<String>> = None;
-    let known: HashSet<ServiceRef> = model.clients.iter().filter_map(|client| client.service).collect();
+    let known: HashSet<ProcessRef> = model.clients.iter().filter_map(|client| client.process).collect();
     for (at, name) in others {
-        let (Some(service), Some(project)) = (model.service(*at), model.projects.get(at.project)) else {
+        let (Some(process), Some(deployment)) = (model.process(*at), model.deployments.get(at.deployment))
+        else {
             continue;
         };
-        if known.contains(at) || service.environment_incomplete.is_some() || !model.has_own_container(*at) {
+        if known.contains(at) || process.environment_incomplete.is_some() || !model.has_own_container(*at) {
             continue;
         }
         // An unknown argument may be the address.
-        if service.words().any(|word| word.slice().has_hole()) {
+        if process.words().any(|word| word.slice().has_hole()) {
             continue;
         }
-        if is_chosen_by_argument(project, service) && !service.words().any(|word| is_code(word.as_str())) {
+        if is_chosen_by_argument(deployment, process) && !process.words().any(|word| is_code(word.as_str())) {
             continue;
         }
-        let built = service.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
+        let built = process.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
         let built = built.map(|(built, _)| built);
         let copied = built.iter().flat_map(|built| &built.files);
-        let mut folders: Vec<&str> = service.mounts.iter().chain(copied).filter_map(source).collect();
+        let mut folders: Vec<&str> = process.mounts.iter().chain(copied).filter_map(source).collect();
         // An image with several stages copies the finished program only.
-        let context = service.build.as_ref().and_then(|build| build.folder.as_deref());
+        let context = process.build.as_ref().and_then(|build| build.folder.as_deref());
         // The project's own folder often has several programs.
-        let is_alone = || project.services.iter().filter(|s| s.build.is_some()).count() == 1;
-        folders
-            .extend(context.filter(|folder| folders.is_empty() && (*folder != project.folder || is_alone())));
+        let is_alone = || deployment.processes.iter().filter(|s| s.build.is_some()).count() == 1;
+        folders.extend(
+            context.filter(|folder| folders.is_empty() && (*folder != deployment.folder || is_alone())),
+        );
         if folders.is_empty() {
             continue;
         }
@@ -91,18 +92,18 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(Servic
             .collect();
         inside.sort();
         inside.dedup();
-        let commands = start_words(service, built.as_ref());
-        let bootstrap = in_code(reader, &inside, commands, shares_code(project, service), |file, text| {
+        let commands = process.start_words(built.as_ref());
+        let bootstrap = in_code(reader, &inside, commands, shares_code(deployment, process), |file, text| {
             let all = || addresses_in(file, text).filter(|a| !is_set_by_spring(model, file, text, a));
             // Beside the right address, `localhost` is for a run on the host.
             let right = all().find(|a| leads_to_broker(model, *at, a));
             right
                 .or_else(|| all().find(|a| looks_at_itself(model, *at, a)))
-                .filter(|a| !is_replaced(text, a, service))
+                .filter(|a| !is_replaced(text, a, process))
         });
-        let bootstrap = bootstrap.or_else(|| by_default(reader, &inside, service));
+        let bootstrap = bootstrap.or_else(|| by_default(reader, &inside, process));
         if let Some(bootstrap) = bootstrap {
-            found.push(Client::of_service(name.clone(), *at, (project, service), vec![bootstrap]));
+            found.push(Client::of_process(name.clone(), *at, (deployment, process), vec![bootstrap]));
         }
     }
     model.clients.extend(found);
@@ -122,12 +123,12 @@ fn addresses_in<'t>(name: &'t str, code: &'t Text) -> impl Iterator<Item = Text>
 }
 
 /// Does one Dockerfile build several programs, with another argument for each? It is unknown which code belongs to which.
-fn is_chosen_by_argument(project: &Project, service: &Service) -> bool {
-    let Some(own) = service.build.as_ref().filter(|build| !build.args.is_empty()) else { return false };
+fn is_chosen_by_argument(deployment: &Deployment, process: &Process) -> bool {
+    let Some(own) = process.build.as_ref().filter(|build| !build.args.is_empty()) else { return false };
     let values = |build: &Build| -> Vec<String> {
         build.args.iter().filter_map(|(_, value)| Some(value.as_ref()?.as_str().to_owned())).collect()
     };
-    let mut others = project.services.iter().filter_map(|other| other.build.as_ref());
+    let mut others = deployment.processes.iter().filter_map(|other| other.build.as_ref());
     others
         .any(|other| other.folder == own.folder && other.file() == own.file() && values(other) != values(own))
 }
@@ -142,16 +143,16 @@ fn source(mount: &Mount) -> Option<&str> {
 
 /// Adds a client for each file with code that runs on the host and asks for a broker on `localhost`.
 pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
-    let is_broker = |node: &&Node| node.is_broker() && node.service.is_some();
+    let is_broker = |node: &&Node| node.is_broker() && node.process.is_some();
     if !model.nodes.iter().any(|node| is_broker(&node)) {
         return;
     }
-    let services = || model.projects.iter().flat_map(|project| &project.services);
-    let contexts = services()
+    let processes = || model.deployments.iter().flat_map(|deployment| &deployment.processes);
+    let contexts = processes()
         .filter(|s| s.build.is_some() && !passes_on(reader, s))
         .filter_map(|s| s.build.as_ref()?.folder.as_deref());
     let inside: HashSet<&str> =
-        contexts.chain(services().flat_map(|s| &s.mounts).filter_map(source)).collect();
+        contexts.chain(processes().flat_map(|s| &s.mounts).filter_map(source)).collect();
     let mut files = reader.files.listed(&is_code);
     files.retain(|file| {
         !path::upwards(file).any(|folder| inside.contains(folder)) && is_own(file, names.top(model, file))
@@ -256,13 +257,13 @@ pub(crate) fn is_code(name: &str) -> bool {
 }
 
 /// Is another service built from the same folder, or does it mount one that this service mounts?
-fn shares_code(project: &Project, service: &Service) -> bool {
-    fn folders(service: &Service) -> impl Iterator<Item = &str> {
-        let built = service.build.iter().filter_map(|build| build.folder.as_deref());
-        built.chain(service.mounts.iter().filter_map(source))
+fn shares_code(deployment: &Deployment, process: &Process) -> bool {
+    fn folders(process: &Process) -> impl Iterator<Item = &str> {
+        let built = process.build.iter().filter_map(|build| build.folder.as_deref());
+        built.chain(process.mounts.iter().filter_map(source))
     }
-    let others = project.services.iter().filter(|other| !std::ptr::eq(*other, service));
-    others.take(MANY).flat_map(folders).any(|other| folders(service).any(|own| own == other))
+    let others = deployment.processes.iter().filter(|other| !std::ptr::eq(*other, process));
+    others.take(MANY).flat_map(folders).any(|other| folders(process).any(|own| own == other))
 }
 
 /// The address in the code that the container starts, with the name of the file.
@@ -327,9 +328,9 @@ pub(crate) fn speaks_of_kafka(text: &str) -> bool {
 }
 
 /// NestJS asks `localhost:9092` if nothing names the brokers (`ClientKafka`, `ServerKafka`).
-fn by_default(reader: &mut Reader<'_>, files: &[&String], service: &Service) -> Option<(Text, Text)> {
+fn by_default(reader: &mut Reader<'_>, files: &[&String], process: &Process) -> Option<(Text, Text)> {
     const TRANSPORT: &str = "Transport.KAFKA";
-    if files.len() > MANY || service.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
+    if files.len() > MANY || process.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
         return None;
     }
     let texts: Vec<(&str, Text)> =
@@ -373,12 +374,12 @@ fn is_set_by_spring(model: &Model, file: &str, text: &Text, address: &Text) -> b
 }
 
 /// Is the address only the default of a variable that the service sets?
-fn is_replaced(text: &Text, address: &Text, service: &Service) -> bool {
+fn is_replaced(text: &Text, address: &Text, process: &Process) -> bool {
     let start = address.span().start as usize;
     let before = text.as_str().get(..start).unwrap_or_default();
     let after = text.as_str().get(start..).unwrap_or_default();
     let first = before.rmatch_indices('\n').nth(2).map_or(0, |(i, _)| i);
     let end = after.match_indices('\n').nth(1).map_or(after.len(), |(i, _)| i);
     let around = [before.get(first..).unwrap_or_default(), after.get(..end).unwrap_or_default()];
-    service.environment.iter().any(|v| around.iter().any(|text| has_word(text, v.name.as_str())))
+    process.environment.iter().any(|v| around.iter().any(|text| has_word(text, v.name.as_str())))
 }

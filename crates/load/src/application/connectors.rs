@@ -7,7 +7,7 @@ use crate::shared::{framework, leftovers, standalone};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::connect;
 use model::folders::home;
-use model::{Client, Connector, Model, OldSetting, ServiceRef};
+use model::{Client, Connector, Model, OldSetting, ProcessRef};
 use reading::hash::{HashMap, HashSet};
 use reading::json_object::Object;
 use reading::source::{Content, FileId, Span, path};
@@ -24,9 +24,9 @@ const MOST: usize = 500;
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
     let workers = model.neighbours.iter().filter(|n| connect::is_worker(n.program));
     // With several workers, it is unknown which of them runs a connector.
-    let mut homes: HashMap<&str, Option<ServiceRef>> = HashMap::default();
-    for worker in workers.clone().filter(|worker| worker.service.is_some()) {
-        homes.entry(home(&worker.folder)).and_modify(|only| *only = None).or_insert(worker.service);
+    let mut homes: HashMap<&str, Option<ProcessRef>> = HashMap::default();
+    for worker in workers.clone().filter(|worker| worker.process.is_some()) {
+        homes.entry(home(&worker.folder)).and_modify(|only| *only = None).or_insert(worker.process);
     }
     for worker in workers {
         homes.entry(home(&worker.folder)).or_insert(None);
@@ -63,13 +63,13 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
             continue;
         };
         // In another folder, it may be for a worker elsewhere, and only the usual names count.
-        let Some(project) = model.projects.get(worker.project) else { continue };
+        let Some(deployment) = model.deployments.get(worker.deployment) else { continue };
         let is_linked = || {
             path::upwards(name)
                 .take(3)
                 .any(|f| ["connect", "debezium"].iter().any(|word| path::file_name(f).contains(word)))
         };
-        if !path::is_below(name, &project.folder) && !is_linked() {
+        if !path::is_below(name, &deployment.folder) && !is_linked() {
             continue;
         }
         let is_read = |key: &Text| !key.as_str().contains(".history.") || has_history(text);
@@ -93,7 +93,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
         }
         let inside = Inside { bootstrap, parts: Vec::new() };
         let client = standalone::program(file, names.below_root(name), path::parent(name), inside);
-        model.clients.push(Client { service: Some(worker), versions: VersionSet::NONE, ..client });
+        model.clients.push(Client { process: Some(worker), versions: VersionSet::NONE, ..client });
     }
 }
 
@@ -123,7 +123,7 @@ fn old_settings(file: FileId, text: &str) -> impl Iterator<Item = (Text, &'stati
     })
 }
 
-fn connectors(file: FileId, text: &str, worker: Option<ServiceRef>) -> impl Iterator<Item = Connector> {
+fn connectors(file: FileId, text: &str, worker: Option<ProcessRef>) -> impl Iterator<Item = Connector> {
     values(file, text, "connector.class").take(MOST).filter_map(move |(key, class)| {
         let settings = Object::around(file, text, key.span().range().start)?;
         // Otherwise, the braces belong to something else, such as a function.

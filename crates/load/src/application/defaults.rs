@@ -12,7 +12,7 @@ pub(crate) fn apply(reader: &Reader<'_>, model: &mut Model) {
     let sources = &reader.sources;
     let is_own = |file: FileId| path::file_name(sources.name(file)).starts_with("application");
     let mut is_set: HashMap<String, bool> = HashMap::default();
-    let applications = model.clients.iter_mut().filter(|client| client.service.is_none());
+    let applications = model.clients.iter_mut().filter(|client| client.process.is_none());
     for (_, servers) in applications.flat_map(|client| &mut client.bootstrap) {
         let Some((name, default)) = parts(servers).filter(|_| is_own(servers.file())) else { continue };
         let is_set = is_set.entry(name.to_owned()).or_insert_with(|| {

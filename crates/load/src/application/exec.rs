@@ -5,7 +5,7 @@ use crate::shared::addresses::is_local;
 use crate::shared::reader::Reader;
 use knowledge::script;
 use memchr::memmem;
-use model::{Model, Runner, ServiceRef, Tool};
+use model::{Model, ProcessRef, Runner, Tool};
 use reading::hash::HashMap;
 use reading::source::path;
 
@@ -29,25 +29,25 @@ pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
     let tools = calls.into_iter().filter_map(|(folder, (name, mut call))| {
         // The compose file is beside the script, or in the folder above.
         let near = path::upwards(folder).take(2).find_map(|folder| containers.get(&(folder, name.as_str())));
-        let service = (*near?)?;
-        let is_in_node = model.node_of(service).is_some();
+        let process = (*near?)?;
+        let is_in_node = model.node_of(process).is_some();
         let (name, asks_own_node) = (
             is_in_node.then(|| format!("a tool in {}", name.as_str())),
             is_in_node && is_local(&call.servers),
         );
         call.goes_on &= !asks_own_node;
-        Some(Tool { runner: Runner::Container(service), name, call, settings: None, asks_own_node })
+        Some(Tool { runner: Runner::Container(process), name, call, settings: None, asks_own_node })
     });
     let tools: Vec<Tool> = tools.collect();
     model.tools.extend(tools);
 }
 
 /// The services of Compose by folder and name; `None` if several have it.
-fn containers(model: &Model) -> HashMap<(&str, &str), Option<ServiceRef>> {
+fn containers(model: &Model) -> HashMap<(&str, &str), Option<ProcessRef>> {
     let mut found = HashMap::default();
-    for (project, p) in model.projects.entries().filter(|(_, p)| !p.fragment) {
-        for (service, s) in p.services.iter().enumerate() {
-            let at = ServiceRef { project, service };
+    for (deployment, p) in model.deployments.entries().filter(|(_, p)| !p.fragment) {
+        for (process, s) in p.processes.iter().enumerate() {
+            let at = ProcessRef { deployment, process };
             for name in std::iter::once(&s.name).chain(&s.container_name) {
                 let known = found.entry((p.folder.as_str(), name.as_str())).or_insert(Some(at));
                 known.take_if(|known| *known != at);

@@ -2,21 +2,20 @@
 
 use crate::shared::program;
 use knowledge::neighbour::{Parser, of_keys};
-use model::{Model, Neighbour, ServiceRef};
-use reading::compose::Service;
+use model::{Model, Neighbour, Process, ProcessRef};
 use reading::container::{Mount, MountSource};
 use reading::hash::HashSet;
 use reading::properties;
 
 /// Adds those that the command of a container starts with that file.
-pub(crate) fn find(model: &mut Model, others: &[(ServiceRef, String)]) {
+pub(crate) fn find(model: &mut Model, others: &[(ProcessRef, String)]) {
     let has_file =
-        |at: &ServiceRef| model.service(*at).is_some_and(|s| s.mounts.iter().any(|mount| is_named(s, mount)));
+        |at: &ProcessRef| model.process(*at).is_some_and(|s| s.mounts.iter().any(|mount| is_named(s, mount)));
     let mut candidates = others.iter().filter(|(at, _)| has_file(at)).peekable();
     if candidates.peek().is_none() {
         return;
     }
-    let known: HashSet<ServiceRef> = model.neighbours.iter().filter_map(|n| n.service).collect();
+    let known: HashSet<ProcessRef> = model.neighbours.iter().filter_map(|n| n.process).collect();
     let found: Vec<Neighbour> = candidates
         .filter(|(at, _)| !known.contains(at))
         .filter_map(|(at, name)| read(model, *at, name))
@@ -25,18 +24,18 @@ pub(crate) fn find(model: &mut Model, others: &[(ServiceRef, String)]) {
 }
 
 /// Does the command give this file to one of Kafka's programs as it is?
-fn is_named(service: &Service, mount: &Mount) -> bool {
+fn is_named(process: &Process, mount: &Mount) -> bool {
     let target = mount.target.as_str();
     let is_program = |word: &str| word.contains("connect-") && !word.contains(' ');
     matches!(mount.source, MountSource::Content(_))
         && target.ends_with(".properties")
-        && service.words().next().is_some_and(|word| is_program(word.as_str()))
-        && service.words().nth(1).is_some_and(|word| word.as_str() == target)
+        && process.words().next().is_some_and(|word| is_program(word.as_str()))
+        && process.words().nth(1).is_some_and(|word| word.as_str() == target)
 }
 
-fn read(model: &Model, at: ServiceRef, name: &str) -> Option<Neighbour> {
-    let (project, service) = model.projects.get(at.project).zip(model.service(at))?;
-    let MountSource::Content(text) = &service.mounts.iter().find(|mount| is_named(service, mount))?.source
+fn read(model: &Model, at: ProcessRef, name: &str) -> Option<Neighbour> {
+    let (deployment, process) = model.deployments.get(at.deployment).zip(model.process(at))?;
+    let MountSource::Content(text) = &process.mounts.iter().find(|mount| is_named(process, mount))?.source
     else {
         return None;
     };
@@ -45,7 +44,7 @@ fn read(model: &Model, at: ServiceRef, name: &str) -> Option<Neighbour> {
     let program =
         of_keys(&keys).filter(|program| program.parser == Parser::Java && !program.connections.is_empty())?;
     Some(Neighbour {
-        service: Some(at),
-        ..program::of_file(program, text.file(), name, &project.folder, entries)
+        process: Some(at),
+        ..program::of_file(program, text.file(), name, &deployment.folder, entries)
     })
 }

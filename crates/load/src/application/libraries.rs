@@ -3,8 +3,7 @@
 use crate::shared::reader::Reader;
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::library;
-use model::{Client, ClientKind, Model, ServiceRef, UsedLibrary};
-use reading::compose::Service;
+use model::{Client, ClientKind, Model, Process, ProcessRef, UsedLibrary};
 use reading::source::{Content, Kind, Span, path};
 use reading::text::{Encoding, Text};
 
@@ -42,7 +41,7 @@ const MANY: usize = 64;
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut found = Vec::new();
     for client in &model.clients {
-        let at = client.service.or_else(|| builder(model, client));
+        let at = client.process.or_else(|| builder(model, client));
         let folders = folders(model, client, at);
         let has_any = |folder: &&String| {
             FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
@@ -62,7 +61,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
             for (facts, text, is_exact) in known {
                 let asks = !facts.gives_up.is_empty();
                 let is_patient = asks && *is_patient.get_or_insert_with(|| tries_again(reader, &folder));
-                found.push(UsedLibrary { service: at, facts, text, is_exact, is_patient });
+                found.push(UsedLibrary { process: at, facts, text, is_exact, is_patient });
             }
         }
     }
@@ -91,14 +90,14 @@ pub(crate) fn of_spring_boot(reader: &mut Reader<'_>, folder: &str) -> Option<Ve
 }
 
 /// Where the files of an application may be that `at` builds.
-fn folders(model: &Model, client: &Client, at: Option<ServiceRef>) -> Vec<String> {
+fn folders(model: &Model, client: &Client, at: Option<ProcessRef>) -> Vec<String> {
     let Some(at) = at else {
         let is_in_doubt =
             client.bootstrap.iter().any(|(key, _)| key.as_str().starts_with("spring.kafka.properties."));
         let top = client.folder.strip_suffix("src/main/resources").filter(|_| is_in_doubt);
         return Vec::from_iter(top.map(|top| top.trim_end_matches('/').to_owned()));
     };
-    let Some(build) = model.service(at).and_then(|s| s.build.as_ref()) else { return Vec::new() };
+    let Some(build) = model.process(at).and_then(|s| s.build.as_ref()) else { return Vec::new() };
     // With one context for several programs, the Dockerfile is in the folder of each.
     let beside = build.file().map(|file| path::parent(&file).to_owned());
     let mut folders: Vec<String> = beside.into_iter().chain(build.folder.clone()).collect();
@@ -107,14 +106,16 @@ fn folders(model: &Model, client: &Client, at: Option<ServiceRef>) -> Vec<String
 }
 
 /// The only service that is built from a folder with the settings of this application.
-fn builder(model: &Model, client: &Client) -> Option<ServiceRef> {
-    let mut found = model.projects.entries().flat_map(|(at, project)| {
-        let services = project.services.iter().enumerate();
-        let is_its = |service: &Service| {
-            let folder = service.build.as_ref().and_then(|build| build.folder.as_deref());
+fn builder(model: &Model, client: &Client) -> Option<ProcessRef> {
+    let mut found = model.deployments.entries().flat_map(|(at, deployment)| {
+        let processes = deployment.processes.iter().enumerate();
+        let is_its = |process: &Process| {
+            let folder = process.build.as_ref().and_then(|build| build.folder.as_deref());
             folder.is_some_and(|folder| path::is_below(&client.folder, folder))
         };
-        services.filter(move |(_, s)| is_its(s)).map(move |(service, _)| ServiceRef { project: at, service })
+        processes
+            .filter(move |(_, s)| is_its(s))
+            .map(move |(process, _)| ProcessRef { deployment: at, process })
     });
     found.next().filter(|_| client.kind == ClientKind::Service && found.next().is_none())
 }

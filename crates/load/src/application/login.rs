@@ -114,7 +114,7 @@ fn parts(client: &Client, code: &CodeSettings) -> Vec<(ClientKind, KafkaSettings
 
 /// The files that speak of the brokers' own logins.
 fn not_theirs(model: &Model) -> HashSet<FileId> {
-    let mut files: HashSet<FileId> = model.files_of_projects();
+    let mut files: HashSet<FileId> = model.files_of_deployments();
     files.extend(model.nodes.iter().flat_map(|node| node.files.iter().copied()));
     files
 }
@@ -122,9 +122,9 @@ fn not_theirs(model: &Model) -> HashSet<FileId> {
 /// The settings for the login that variables with common names contain.
 fn login(model: &Model, client: &Client) -> KafkaSettings {
     let mut login = KafkaSettings::default();
-    let Some(service) = client.service.and_then(|at| model.service(at)) else { return login };
+    let Some(process) = client.process.and_then(|at| model.process(at)) else { return login };
     for (end, key) in VARIABLES.into_iter().chain([PASSWORD]) {
-        let mut named = service.environment.iter().filter(|v| v.name.as_str().ends_with(end));
+        let mut named = process.environment.iter().filter(|v| v.name.as_str().ends_with(end));
         // With several clusters, it is unclear which of them it is for.
         let (Some(variable), None) = (named.next(), named.next()) else { continue };
         let Some(value) = variable.value.clone() else { continue };
@@ -162,7 +162,7 @@ struct Look<'l, 'r> {
 impl Look<'_, '_> {
     /// The producer of an unknown program, as far as the file with its address shows it.
     fn in_mounted_file(&self, model: &Model, client: &Client) -> Option<(ClientKind, KafkaSettings)> {
-        client.service.filter(|at| model.neighbour_of(*at).is_none())?;
+        client.process.filter(|at| model.neighbour_of(*at).is_none())?;
         let file = client
             .bootstrap
             .first()
@@ -178,12 +178,12 @@ impl Look<'_, '_> {
 
     /// The settings in the client's code, if only one of its files has any.
     fn in_code(&mut self, model: &Model, client: &Client) -> Option<(FileId, CodeSettings)> {
-        let files = match client.service {
+        let files = match client.process {
             None => client.files.iter().map(|file| self.reader.sources.name(*file).to_owned()).collect(),
             Some(at) => {
-                let service = model.service(at)?;
-                let context = service.build.as_ref().and_then(|build| build.folder.clone());
-                let mounted = service.mounts.iter().filter_map(|mount| match &mount.source {
+                let process = model.process(at)?;
+                let context = process.build.as_ref().and_then(|build| build.folder.clone());
+                let mounted = process.mounts.iter().filter_map(|mount| match &mount.source {
                     MountSource::Bind(_, Some(source)) => Some(source.clone()),
                     _ => None,
                 });
@@ -225,13 +225,13 @@ impl Look<'_, '_> {
         client: &Client,
         own: &[FileId],
     ) -> bool {
-        let Some(at) = client.service else {
+        let Some(at) = client.process else {
             // Only of some programs, all settings in their own file are known.
             let is_read = |file: &FileId| {
                 model
                     .neighbours
                     .iter()
-                    .any(|n| n.service.is_none() && n.anchor.file == *file && !n.has_other_login)
+                    .any(|n| n.process.is_none() && n.anchor.file == *file && !n.has_other_login)
             };
             let own: Vec<FileId> =
                 client.files.iter().copied().filter(is_read).chain(own.iter().copied()).collect();
@@ -240,14 +240,14 @@ impl Look<'_, '_> {
                 client.files.iter().all(|file| !code::is_code(self.reader.sources.name(*file)));
             return is_application && in_containers.cover(&client.folder) || self.speaks_below(&top, &own);
         };
-        let Some(service) = model.service(at) else { return true };
-        if service.environment_incomplete.is_some()
-            || service.environment.iter().any(variable_speaks)
-            || service.words().any(|word| speaks_anywhere(word.as_str()))
+        let Some(process) = model.process(at) else { return true };
+        if process.environment_incomplete.is_some()
+            || process.environment.iter().any(variable_speaks)
+            || process.words().any(|word| speaks_anywhere(word.as_str()))
         {
             return true;
         }
-        match &service.build {
+        match &process.build {
             Some(build) => match build.folder.clone() {
                 // A module of Maven or Gradle may get its login from another one.
                 Some(folder) => self.speaks_below(self.whole_build(&folder), own),
@@ -256,7 +256,7 @@ impl Look<'_, '_> {
             // The login is usually in the image, unless its code is mounted.
             None => {
                 own.is_empty()
-                    || service.mounts.iter().any(|mount| match &mount.source {
+                    || process.mounts.iter().any(|mount| match &mount.source {
                         MountSource::Bind(_, Some(source)) => self.speaks_at(source),
                         MountSource::Content(text) => speaks(text.as_str()),
                         MountSource::Bind(_, None) => true,

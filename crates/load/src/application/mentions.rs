@@ -18,8 +18,7 @@ use knowledge::kafka::hosted;
 use knowledge::neighbour::Without;
 use knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
 use knowledge::script;
-use model::{Client, Model, Node, Resolved, ServiceRef};
-use reading::compose::{Project, Service};
+use model::{Client, Deployment, Model, Node, Process, ProcessRef, Resolved};
 use reading::container::Variable;
 use reading::hash::HashSet;
 use reading::source::path;
@@ -77,7 +76,7 @@ const FOR_OTHERS: [&str; 5] = ["ADVERTISE", "EXTERNAL", "PUBLIC", "OUTSIDE", "OR
 
 /// Adds a client for each of the services that names a broker. `others` are those that are neither a node nor a known client, with the
 /// names that they have in the model.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(ServiceRef, String)>) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(ProcessRef, String)>) {
     if !model.nodes.iter().any(Node::is_broker) {
         let clients: Vec<Client> =
             others.into_iter().filter_map(|(at, name)| known(model, at, name)).collect();
@@ -87,40 +86,40 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Serv
     let mut clients = Vec::new();
     let listed = OnceCell::new();
     // A service that creates topics is not an application.
-    let tools: HashSet<ServiceRef> = model.topics.iter().filter_map(|t| t.service).collect();
+    let tools: HashSet<ProcessRef> = model.topics.iter().filter_map(|t| t.process).collect();
     for (at, name) in others.iter().filter(|(at, _)| !tools.contains(at)) {
         let at = *at;
-        let Some(service) = model.service(at).filter(|s| !passes_on(reader, s) && !only_prepares(s)) else {
+        let Some(process) = model.process(at).filter(|s| !passes_on(reader, s) && !only_prepares(s)) else {
             continue;
         };
-        let Some(project) = model.projects.get(at.project) else { continue };
+        let Some(deployment) = model.deployments.get(at.deployment) else { continue };
         // Such a program reads no other setting, whatever a variable is called.
         let is_deaf = model.neighbour_of(at).is_some_and(|n| n.is_complete && n.program.takes_options);
-        if let Some(default) = by_default(model, at, service).filter(|_| is_deaf) {
-            clients.push(Client::of_service(name.clone(), at, (project, service), vec![default]));
+        if let Some(default) = by_default(model, at, process).filter(|_| is_deaf) {
+            clients.push(Client::of_process(name.clone(), at, (deployment, process), vec![default]));
             continue;
         }
-        let mut named = in_environment(project, service);
-        named.extend(in_pairs(service));
-        named.extend(in_command(&service.words().cloned().collect::<Vec<_>>()));
+        let mut named = in_environment(deployment, process);
+        named.extend(in_pairs(process));
+        named.extend(in_command(&process.words().cloned().collect::<Vec<_>>()));
         let mut bootstrap = among(&named, |address| {
             leads_to_broker(model, at, address) || is_on_other_network(model, at, address)
         });
         // Monitors, proxies and tools for operators ask that port on purpose.
-        if bootstrap.is_empty() && !service.words().any(|word| speaks_of_controllers(word.as_str())) {
+        if bootstrap.is_empty() && !process.words().any(|word| speaks_of_controllers(word.as_str())) {
             bootstrap = among(&named, |address| asks_controller(model, at, address));
             bootstrap
                 .retain(|(key, _)| is_for_messages(key.as_str()) && !speaks_of_controllers(key.as_str()));
         }
         let mut certain = Vec::new();
         if bootstrap.is_empty() {
-            let in_files = in_files(reader, service, &listed);
+            let in_files = in_files(reader, process, &listed);
             certain = behind_bootstrap_key(reader, model, at, &named, &in_files);
             bootstrap = among(&in_files, |address| leads_to_broker(model, at, address));
             named.retain(|(key, address)| {
                 speaks_of_kafka(key.as_str()) || is_for_dependency(model, at, key, address)
             });
-            if !may_override_files(service) {
+            if !may_override_files(process) {
                 named.extend(in_files);
             }
         }
@@ -148,15 +147,15 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Serv
         if bootstrap.is_empty() {
             bootstrap = among(&certain, |address| just_misses(model, at, address));
         }
-        if bootstrap.is_empty() && !service.environment.iter().any(|v| speaks_of_kafka(v.name.as_str())) {
-            let mut of_image = in_build(reader, service);
-            of_image.extend(in_command(&command_of_image(reader, service)));
+        if bootstrap.is_empty() && !process.environment.iter().any(|v| speaks_of_kafka(v.name.as_str())) {
+            let mut of_image = in_build(reader, process);
+            of_image.extend(in_command(&command_of_image(reader, process)));
             bootstrap = among(&of_image, |address| is_name_of_broker(model, at, address));
         }
         if bootstrap.is_empty() {
-            bootstrap.extend(by_default(model, at, service));
+            bootstrap.extend(by_default(model, at, process));
         }
-        bootstrap.retain(|(_, address)| !model.neighbour_of(at).is_some_and(|n| n.ignores(address, service)));
+        bootstrap.retain(|(_, address)| !model.neighbour_of(at).is_some_and(|n| n.ignores(address, process)));
         if bootstrap.is_empty() {
             let is_hosted = |client: &Client| {
                 client.bootstrap.iter().all(|(_, servers)| hosted::is_only_hosted(servers.as_str()))
@@ -164,7 +163,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Serv
             clients.extend(known(model, at, name.clone()).filter(is_hosted));
             continue;
         }
-        clients.push(Client::of_service(name.clone(), at, (project, service), bootstrap));
+        clients.push(Client::of_process(name.clone(), at, (deployment, process), bootstrap));
     }
     model.clients.extend(clients);
     scrapes::find(reader, model, &others);
@@ -173,8 +172,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Serv
 }
 
 /// Does its command only prepare files for another container?
-fn only_prepares(service: &Service) -> bool {
-    let script = script::parse_argv(&service.words().cloned().collect::<Vec<_>>());
+fn only_prepares(process: &Process) -> bool {
+    let script = script::parse_argv(&process.words().cloned().collect::<Vec<_>>());
     let mut programs =
         script.commands.iter().filter(|c| !c.delegates).filter_map(|c| c.words.first()).peekable();
     programs.peek().is_some()
@@ -183,7 +182,7 @@ fn only_prepares(service: &Service) -> bool {
 }
 
 /// Without a broker to recognise an address by, only the settings of known programs count.
-fn known(model: &Model, at: ServiceRef, name: String) -> Option<Client> {
+fn known(model: &Model, at: ProcessRef, name: String) -> Option<Client> {
     let links = model
         .neighbour_of(at)
         .filter(|n| n.is_complete)?
@@ -191,29 +190,30 @@ fn known(model: &Model, at: ServiceRef, name: String) -> Option<Client> {
         .filter(|link| link.connection.who.is_none());
     let bootstrap: Vec<_> =
         links.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect();
-    let place = model.projects.get(at.project).zip(model.service(at)).filter(|_| !bootstrap.is_empty())?;
-    Some(Client::of_service(name, at, place, bootstrap))
+    let place =
+        model.deployments.get(at.deployment).zip(model.process(at)).filter(|_| !bootstrap.is_empty())?;
+    Some(Client::of_process(name, at, place, bootstrap))
 }
 
 /// The address that a known program asks if it has none, if a broker answers there.
-fn by_default(model: &Model, at: ServiceRef, service: &Service) -> Option<(Text, Text)> {
+fn by_default(model: &Model, at: ProcessRef, process: &Process) -> Option<(Text, Text)> {
     let neighbour = model.neighbour_of(at).filter(|n| n.is_started_by_image)?;
     let demands = neighbour.program.demands.iter().filter(|_| neighbour.links().next().is_none());
     let mut asked =
         demands.filter(|d| d.releases.has(&neighbour.release) == Some(true)).filter_map(|demand| {
             let Without::Asks(address) = demand.without else { return None };
-            let place = service.name.span();
+            let place = process.name.span();
             Some((Text::decoded(*demand.variables.first()?, place), Text::decoded(address, place)))
         });
     asked.find(|(_, address)| leads_to_broker(model, at, address))
 }
 
 /// `localhost` in the file of an image may be replaced in some way, but nobody writes the name of a service there for any other use.
-fn is_name_of_broker(model: &Model, at: ServiceRef, address: &Text) -> bool {
+fn is_name_of_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
     is_of_node(model, at, address) && leads_to_broker(model, at, address)
 }
 
-fn is_of_node(model: &Model, at: ServiceRef, address: &Text) -> bool {
+fn is_of_node(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let host = host_and_port(address.as_str()).map_or("", |(host, _)| host);
     matches!(model.resolve_from(Some(at), host), Resolved::Node(_))
 }
@@ -244,34 +244,34 @@ fn is_for_messages(name: &str) -> bool {
 
 /// Does a variable for a queue or similar have nothing but an address, in a service that depends on a broker and does not publish this
 /// port itself?
-fn is_for_dependency(model: &Model, at: ServiceRef, key: &Text, address: &Text) -> bool {
+fn is_for_dependency(model: &Model, at: ProcessRef, key: &Text, address: &Text) -> bool {
     const OF_ITS_OWN: [&str; 4] = ["LISTEN", "BIND", "HTTP", "GRPC"];
     let name = key.as_str().to_ascii_uppercase();
     let has = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-    let service =
-        model.service(at).filter(|_| is_for_messages(&name) && !has(&OF_ITS_OWN) && !has(&FOR_OTHERS));
-    let Some((service, (_, port))) = service.zip(host_and_port(address.as_str())) else { return false };
+    let process =
+        model.process(at).filter(|_| is_for_messages(&name) && !has(&OF_ITS_OWN) && !has(&FOR_OTHERS));
+    let Some((process, (_, port))) = process.zip(host_and_port(address.as_str())) else { return false };
     let is_it = |v: &Variable| {
         !v.from_file
             && v.name.span() == key.span()
             && v.value.as_ref().is_some_and(|value| value.as_str() == address.as_str())
     };
     let is_broker = |name: &str| {
-        model.service_named(at.project, name).and_then(|at| model.node_of(at)).is_some_and(Node::is_broker)
+        model.process_named(at.deployment, name).and_then(|at| model.node_of(at)).is_some_and(Node::is_broker)
     };
     looks_at_itself(model, at, address)
-        && service.ports.iter().all(|p| !p.target.covers(port))
-        && service.depends_on.iter().any(|on| is_broker(on.service.as_str()))
-        && service.environment.iter().any(is_it)
+        && process.ports.iter().all(|p| !p.target.covers(port))
+        && process.depends_on.iter().any(|on| is_broker(on.service.as_str()))
+        && process.environment.iter().any(is_it)
 }
 
 /// The addresses in the values of its variables, each with the variable.
-fn in_environment(project: &Project, service: &Service) -> Vec<(Text, Text)> {
+fn in_environment(deployment: &Deployment, process: &Process) -> Vec<(Text, Text)> {
     // Waiting for a port is not asking Kafka; the rest is about something else than a client's connection.
     const OTHER: [&str; 8] =
         ["WAIT", "PRECONDITION", "HEALTH", "PROBE", "PROXY", "JMX", "METRICS", "LISTENERS"];
     let mut out = Vec::new();
-    for variable in &service.environment {
+    for variable in &process.environment {
         let Some(value) = variable.value.as_ref().filter(|v| v.as_str().contains(':')) else { continue };
         let name = variable.name.as_str().to_ascii_uppercase();
         if OTHER.iter().any(|other| name.contains(other)) {
@@ -281,8 +281,8 @@ fn in_environment(project: &Project, service: &Service) -> Vec<(Text, Text)> {
         let file = variable.name.span().file;
         // Compose's own `.env` has everything, also for programs on the host.
         let is_shared = || {
-            project.env_files.contains(&file) && service.build.is_none() && service.depends_on.is_empty()
-                || project.shares(variable)
+            deployment.env_files.contains(&file) && process.build.is_none() && process.depends_on.is_empty()
+                || deployment.shares(variable)
         };
         if found.peek().is_some() && variable.from_file && is_shared() {
             continue;
@@ -293,10 +293,10 @@ fn in_environment(project: &Project, service: &Service) -> Vec<(Text, Text)> {
 }
 
 /// The addresses that two variables have together: `KAFKA_HOST` and `KAFKA_PORT`.
-fn in_pairs(service: &Service) -> Vec<(Text, Text)> {
+fn in_pairs(process: &Process) -> Vec<(Text, Text)> {
     let port_of = |name: &str| {
         let start = ["HOST", "HOSTNAME", "HOST_NAME"].into_iter().find_map(|end| name.strip_suffix(end))?;
-        let port = service.environment.iter().find(|v| v.name.as_str() == format!("{start}PORT"))?;
+        let port = process.environment.iter().find(|v| v.name.as_str() == format!("{start}PORT"))?;
         port.value.as_ref().filter(|port| port.as_str().trim().parse::<u16>().is_ok())
     };
     let pair = |variable: &Variable| {
@@ -308,7 +308,7 @@ fn in_pairs(service: &Service) -> Vec<(Text, Text)> {
         address.push_slice(port.slice().trim(), |encoding| encoding);
         Some((variable.name.clone(), address))
     };
-    service.environment.iter().filter_map(pair).collect()
+    process.environment.iter().filter_map(pair).collect()
 }
 
 /// The addresses in the words of its command, each with the option or program before it.
@@ -339,11 +339,11 @@ fn in_command(words: &[Text]) -> Vec<(Text, Text)> {
 }
 
 /// The words of `ENTRYPOINT` and `CMD` in its Dockerfile, unless the service has its own.
-fn command_of_image(reader: &mut Reader<'_>, service: &Service) -> Vec<Text> {
-    let built = service
+fn command_of_image(reader: &mut Reader<'_>, process: &Process) -> Vec<Text> {
+    let built = process
         .build
         .as_ref()
-        .filter(|_| !service.has_command())
+        .filter(|_| !process.has_command())
         .and_then(|build| dockerfiles::read(reader, build));
     built
         .into_iter()
@@ -357,7 +357,7 @@ fn command_of_image(reader: &mut Reader<'_>, service: &Service) -> Vec<Text> {
 fn behind_bootstrap_key(
     reader: &Reader<'_>,
     model: &Model,
-    at: ServiceRef,
+    at: ProcessRef,
     in_values: &[(Text, Text)],
     in_files: &[(Text, Text)],
 ) -> Vec<(Text, Text)> {
@@ -365,7 +365,7 @@ fn behind_bootstrap_key(
     // A variable with such a name would have made it a client already, if it ran one.
     found.retain(|(key, _)| !names_servers(key.as_str()));
     // A variable may override a file, which then keeps the address for the host.
-    let is_final = model.service(at).is_some_and(|service| !may_override_files(service));
+    let is_final = model.process(at).is_some_and(|process| !may_override_files(process));
     found.extend(among(in_files, |address| {
         is_behind_bootstrap_key(reader, address)
             && (is_of_node(model, at, address) || is_final && is_local(address))
@@ -384,9 +384,9 @@ fn is_behind_bootstrap_key(reader: &Reader<'_>, address: &Text) -> bool {
 }
 
 /// A variable for the brokers overrides the address in a file.
-fn may_override_files(service: &Service) -> bool {
-    service.environment_incomplete.is_some()
-        || service.environment.iter().any(|v| is_for_brokers(v.name.as_str()))
+fn may_override_files(process: &Process) -> bool {
+    process.environment_incomplete.is_some()
+        || process.environment.iter().any(|v| is_for_brokers(v.name.as_str()))
 }
 
 /// Does the name of a variable suggest that it has the brokers' address?

@@ -8,8 +8,7 @@ use crate::shared::reader::{Names, Reader};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
 use knowledge::script::{self, Command};
-use model::{Client, ForeignSetting, Misnamed, Model, Node, ServiceRef};
-use reading::compose::Service;
+use model::{Client, ForeignSetting, Misnamed, Model, Node, Process, ProcessRef};
 use reading::hash::HashSet;
 use reading::properties::Property;
 use reading::source::{FileId, path};
@@ -78,14 +77,14 @@ fn is_converted(property: &Property) -> bool {
     property.key.as_str() == "sasl.jaas.config" && (is_plain || !value.contains("LoginModule"))
 }
 
-fn of_kcat_in_container(reader: &mut Reader<'_>, service: &Service) -> Vec<ForeignSetting> {
-    if !service.image.as_ref().is_some_and(|image| is_kcat(Reference::parse(image.as_str()).name)) {
+fn of_kcat_in_container(reader: &mut Reader<'_>, process: &Process) -> Vec<ForeignSetting> {
+    if !process.image.as_ref().is_some_and(|image| is_kcat(Reference::parse(image.as_str()).name)) {
         return Vec::new();
     }
     let words: Vec<Slice<'_>> =
-        service.words().flat_map(|word| word.slice().split(b' ')).map(Slice::trim).collect();
+        process.words().flat_map(|word| word.slice().split(b' ')).map(Slice::trim).collect();
     of_kcat(reader, &words, |file| {
-        service.mounts.iter().find(|mount| mount.target.as_str() == file)?.beside().map(str::to_owned)
+        process.mounts.iter().find(|mount| mount.target.as_str() == file)?.beside().map(str::to_owned)
     })
 }
 
@@ -116,8 +115,9 @@ fn of_kcat_in_script(reader: &mut Reader<'_>, file: FileId) -> Vec<ForeignSettin
 }
 
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
-    let services = model.projects.iter().flat_map(|project| &project.services).filter(|s| s.has_command());
-    model.foreign_settings = services.flat_map(|service| of_kcat_in_container(reader, service)).collect();
+    let processes =
+        model.deployments.iter().flat_map(|deployment| &deployment.processes).filter(|s| s.has_command());
+    model.foreign_settings = processes.flat_map(|process| of_kcat_in_container(reader, process)).collect();
     for file in &model.all_scripts {
         if reader.mentions(*file, &["kcat ", "kafkacat "]) {
             model.foreign_settings.extend(of_kcat_in_script(reader, *file));
@@ -141,27 +141,27 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
     let found: Vec<Misnamed> = model
         .clients
         .iter()
-        .filter_map(|c| c.service)
+        .filter_map(|c| c.process)
         .filter_map(|at| misnamed(reader, model, at, &files))
         .collect();
     model.misnamed = found;
 }
 
-fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ServiceRef, files: &[String]) -> Option<Misnamed> {
-    let (service, project) = (model.service(at)?, model.projects.get(at.project)?);
-    if service.environment_incomplete.is_some() || model.neighbour_of(at).is_some() {
+fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ProcessRef, files: &[String]) -> Option<Misnamed> {
+    let (process, deployment) = (model.process(at)?, model.deployments.get(at.deployment)?);
+    if process.environment_incomplete.is_some() || model.neighbour_of(at).is_some() {
         return None;
     }
-    let build = service.build.as_ref()?;
+    let build = process.build.as_ref()?;
     let folder = build.folder.clone()?;
-    let client = model.clients.iter().find(|c| c.service == Some(at))?;
-    let is_shared = || project.services.iter().filter(|s| s.build.is_some()).count() > 1;
-    if folder == project.folder && is_shared() {
+    let client = model.clients.iter().find(|c| c.process == Some(at))?;
+    let is_shared = || deployment.processes.iter().filter(|s| s.build.is_some()).count() > 1;
+    if folder == deployment.folder && is_shared() {
         return None;
     }
     // The only variable with the address.
     let [(set, _)] = client.bootstrap.as_slice() else { return None };
-    service.environment.iter().find(|v| v.name.as_str() == set.as_str())?;
+    process.environment.iter().find(|v| v.name.as_str() == set.as_str())?;
     let (built, _) = dockerfiles::read(reader, build)?;
     let mut read_instead = None;
     if path::all_below(files, &folder).nth(MANY).is_some() {
@@ -183,7 +183,7 @@ fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ServiceRef, files: &[Str
             let range = variables(text).find(|range| {
                 let name = text.get(range.clone()).unwrap_or_default();
                 has_servers(name)
-                    && !is_set(service, name)
+                    && !is_set(process, name)
                     && !built.variables.iter().any(|(n, _)| n.as_str() == name)
             })?;
             Some(whole.slice().range(range).to_text())
@@ -191,20 +191,20 @@ fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ServiceRef, files: &[Str
     }
     let read = read_instead?;
     // Settings in the image may set the one variable, or refer to the other.
-    let projects = model.files_of_projects();
+    let deployments = model.files_of_deployments();
     let settings = reader.files.listed(&|name| name.starts_with(".env") || is_settings(name));
     let mut in_image = settings.iter().filter(|file| path::is_below(file, &folder));
     let names_one = |name: &String| {
         code::read(reader, name).is_some_and(|text| {
             let has = |variable: &Text| text.as_str().contains(variable.as_str());
-            !projects.contains(&text.file()) && (has(&read) || has(set))
+            !deployments.contains(&text.file()) && (has(&read) || has(set))
         })
     };
-    (!in_image.any(names_one)).then(|| Misnamed { service: at, read: read.clone(), set: set.clone() })
+    (!in_image.any(names_one)).then(|| Misnamed { process: at, read: read.clone(), set: set.clone() })
 }
 
-fn is_set(service: &Service, name: &str) -> bool {
-    service.environment.iter().any(|v| v.name.as_str() == name)
+fn is_set(process: &Process, name: &str) -> bool {
+    process.environment.iter().any(|v| v.name.as_str() == name)
 }
 
 /// Is this the name of a variable with the brokers' address?

@@ -9,7 +9,7 @@ use crate::shared::reader::Reader;
 use knowledge::kafka::address;
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::library::is_line;
-use reading::compose::Service;
+use model::Process;
 use reading::container::MountSource;
 use reading::source::{Content, FileId, Kind, Span, path};
 use reading::text::{Encoding, Slice, Text};
@@ -42,14 +42,14 @@ const SETTINGS: [&str; 14] = [
 /// The addresses in the configuration files that it mounts, each with its line up to there. `listed`: all files with settings, in order.
 pub(crate) fn in_files(
     reader: &mut Reader<'_>,
-    service: &Service,
+    process: &Process,
     listed: &OnceCell<Vec<String>>,
 ) -> Vec<(Text, Text)> {
     let mut out = Vec::new();
     // Spring Cloud Config Server hands its files to other programs.
     let is_for_others =
-        service.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_"));
-    for mount in service.mounts.iter().filter(|_| !is_for_others) {
+        process.environment.iter().any(|v| v.name.as_str().starts_with("SPRING_CLOUD_CONFIG_SERVER_"));
+    for mount in process.mounts.iter().filter(|_| !is_for_others) {
         let text = match &mount.source {
             MountSource::Content(text) if !is_of_server(text.as_str()) => {
                 out.extend(addresses(text.slice(), true).map(|a| (mount.target.clone(), a.to_text())));
@@ -73,7 +73,7 @@ pub(crate) fn in_files(
                     path::parent(file) == text
                         && (has_settings(target)
                             || file.ends_with(".sql")
-                            || is_named(service, &path::child(target, path::file_name(file))))
+                            || is_named(process, &path::child(target, path::file_name(file))))
                 };
                 for file in below.filter(counts).take(MOST) {
                     out.extend(in_file(reader, file, &mount.target));
@@ -86,7 +86,7 @@ pub(crate) fn in_files(
 }
 
 /// The addresses in the `config.yaml` or similar file that its image gets, if nothing may replace that file.
-pub(crate) fn in_build(reader: &mut Reader<'_>, service: &Service) -> Vec<(Text, Text)> {
+pub(crate) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text, Text)> {
     const NAMES: [&str; 8] = [
         "config.yaml",
         "config.yml",
@@ -99,11 +99,11 @@ pub(crate) fn in_build(reader: &mut Reader<'_>, service: &Service) -> Vec<(Text,
     ];
     let names_other = |text: &Text| text.as_str().to_ascii_lowercase().contains("conf");
     let chooses = |variable: &str| ["ENV", "PROFILE", "STAGE"].iter().any(|word| variable.contains(word));
-    let Some(build) = service.build.as_ref().filter(|_| {
-        service.environment_incomplete.is_none()
-            && !service.has_command()
-            && !service.environment.iter().any(|v| names_other(&v.name) || chooses(v.name.as_str()))
-            && !service.mounts.iter().any(|mount| names_other(&mount.target))
+    let Some(build) = process.build.as_ref().filter(|_| {
+        process.environment_incomplete.is_none()
+            && !process.has_command()
+            && !process.environment.iter().any(|v| names_other(&v.name) || chooses(v.name.as_str()))
+            && !process.mounts.iter().any(|mount| names_other(&mount.target))
     }) else {
         return Vec::new();
     };
@@ -159,8 +159,8 @@ pub(crate) fn is_settings(name: &str) -> bool {
 }
 
 /// Does the service's command name this file?
-fn is_named(service: &Service, file: &str) -> bool {
-    let words = service.words();
+fn is_named(process: &Process, file: &str) -> bool {
+    let words = process.words();
     words.map(Text::as_str).any(|word| word.contains(file))
 }
 

@@ -10,8 +10,7 @@ use crate::shared::reader::{Names, Reader};
 use crate::shared::{framework, standalone};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::variables::names_servers;
-use model::{Client, Model};
-use reading::compose::Project;
+use model::{Client, Deployment, Model};
 use reading::source::{Content, FileId, path};
 use reading::text::Text;
 use reading::{dotenv, yaml};
@@ -43,7 +42,7 @@ const LARGEST: usize = 64 * 1024;
 
 /// Adds a client for each of these files that names a broker.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
-    if !model.nodes.iter().any(|node| node.is_broker() && node.service.is_some()) {
+    if !model.nodes.iter().any(|node| node.is_broker() && node.process.is_some()) {
         return;
     }
     for name in reader.files.listed(&|name| FILES.contains(&name)) {
@@ -64,8 +63,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
                 && is_local(&entry.value)
         });
         // Compose may put the value into a container.
-        bootstrap
-            .retain(|entry| !model.projects.iter().any(|project| uses(reader, project, file, &entry.key)));
+        bootstrap.retain(|entry| {
+            !model.deployments.iter().any(|deployment| uses(reader, deployment, file, &entry.key))
+        });
         bootstrap.retain(|entry| !is_overridden(reader, &name, entry.key.as_str()));
         if bootstrap.is_empty() {
             continue;
@@ -93,13 +93,14 @@ fn in_dotenv(file: FileId, content: &Content) -> Vec<Entry> {
 }
 
 /// Does the project read the file for a container, or mention the variable?
-fn uses(reader: &Reader<'_>, project: &Project, file: FileId, key: &Text) -> bool {
-    let is_read = project.services.iter().flat_map(|s| &s.environment).any(|v| v.name.span().file == file);
+fn uses(reader: &Reader<'_>, deployment: &Deployment, file: FileId, key: &Text) -> bool {
+    let is_read =
+        deployment.processes.iter().flat_map(|s| &s.environment).any(|v| v.name.span().file == file);
     let mentions = |file: &FileId| match reader.sources.file(*file).content() {
         Content::Text(text) => {
             text.contains(&format!("${{{}", key.as_str())) || text.contains(&format!("${}", key.as_str()))
         }
         _ => false,
     };
-    is_read || project.env_files.contains(&file) && project.files.iter().any(mentions)
+    is_read || deployment.env_files.contains(&file) && deployment.files.iter().any(mentions)
 }

@@ -4,8 +4,7 @@
 use crate::shared::addresses::is_local;
 use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
-use model::{Client, Model, Neighbour, ServiceRef};
-use reading::compose::Service;
+use model::{Client, Model, Neighbour, Process, ProcessRef};
 use reading::container::Mount;
 use reading::source::path;
 use reading::text::Text;
@@ -14,12 +13,12 @@ use reading::text::Text;
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut found = Vec::new();
     for neighbour in model.neighbours.iter().filter(|n| n.links().any(|link| is_local(&link.servers.value))) {
-        let Some(at) = neighbour.service.or_else(|| started_with(reader, model, neighbour)) else { continue };
+        let Some(at) = neighbour.process.or_else(|| started_with(reader, model, neighbour)) else { continue };
         let is_alone = model.has_own_container(at) && model.node_of(at).is_none() && !model.is_joined(at);
-        let Some(service) = model.service(at).filter(|service| is_alone && !service.template) else {
+        let Some(process) = model.process(at).filter(|process| is_alone && !process.template) else {
             continue;
         };
-        let counts = |value: &Text| is_local(value) && !neighbour.ignores(value, service);
+        let counts = |value: &Text| is_local(value) && !neighbour.ignores(value, process);
         let links = neighbour.links().filter(|link| counts(&link.servers.value));
         found.extend(links.map(|link| (at, link.servers.name.clone(), link.servers.value.clone())));
     }
@@ -29,16 +28,17 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
             let other = other.span();
             other.file == place.file && other.start < place.end && place.start < other.end
         };
-        match model.clients.iter_mut().find(|client| client.service == Some(at)) {
+        match model.clients.iter_mut().find(|client| client.process == Some(at)) {
             Some(client) if client.bootstrap.iter().any(|(_, other)| is_known(other)) => {}
             Some(client) => client.bootstrap.push((name, value)),
             None => {
-                let (Some(project), Some(service)) = (model.projects.get(at.project), model.service(at))
+                let (Some(deployment), Some(process)) =
+                    (model.deployments.get(at.deployment), model.process(at))
                 else {
                     continue;
                 };
-                let title = service.name.as_str().to_owned();
-                let client = Client::of_service(title, at, (project, service), vec![(name, value)]);
+                let title = process.name.as_str().to_owned();
+                let client = Client::of_process(title, at, (deployment, process), vec![(name, value)]);
                 model.clients.push(client);
             }
         }
@@ -46,18 +46,18 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
 }
 
 /// The service whose command names this property file, as with MirrorMaker. It is mounted, or the Dockerfile copies it.
-fn started_with(reader: &mut Reader<'_>, model: &Model, neighbour: &Neighbour) -> Option<ServiceRef> {
+fn started_with(reader: &mut Reader<'_>, model: &Model, neighbour: &Neighbour) -> Option<ProcessRef> {
     let name = reader.sources.name(neighbour.anchor.file).to_owned();
     let has_it = |mount: &Mount| mount.beside().is_some_and(|source| path::is_below(&name, source));
     let names_it = |word: &Text| word.as_str().contains(path::file_name(&name));
-    let mut is_it = |service: &Service| {
-        if service.has_command() {
-            return service.mounts.iter().any(has_it) && service.words().any(names_it);
+    let mut is_it = |process: &Process| {
+        if process.has_command() {
+            return process.mounts.iter().any(has_it) && process.words().any(names_it);
         }
         let build =
-            service.build.as_ref().filter(|b| b.folder.as_ref().is_some_and(|f| path::is_below(&name, f)));
+            process.build.as_ref().filter(|b| b.folder.as_ref().is_some_and(|f| path::is_below(&name, f)));
         let built =
-            build.filter(|_| service.mounts.is_empty()).and_then(|build| dockerfiles::read(reader, build));
+            build.filter(|_| process.mounts.is_empty()).and_then(|build| dockerfiles::read(reader, build));
         built.is_some_and(|(built, _)| {
             let words = || built.entrypoint.iter().chain(&built.command).flat_map(|w| &w.words);
             // A script of its own may change the file first.
@@ -70,8 +70,8 @@ fn started_with(reader: &mut Reader<'_>, model: &Model, neighbour: &Neighbour) -
                 && !built.runs.iter().any(|run| names_it(&run.text))
         })
     };
-    model.projects.entries().find_map(|(project, p)| {
-        let service = p.services.iter().position(&mut is_it)?;
-        Some(ServiceRef { project, service })
+    model.deployments.entries().find_map(|(deployment, p)| {
+        let process = p.processes.iter().position(&mut is_it)?;
+        Some(ProcessRef { deployment, process })
     })
 }

@@ -85,7 +85,7 @@ pub(crate) fn open_for_checks(reader: &mut Reader<'_>) {
 /// Adds the programs whose files no container mounts, if they lead to a broker that is here, or if no broker is.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names, notes: &mut Notes) {
     let has_brokers = model.nodes.iter().any(|node| node.is_broker());
-    let mut known: HashSet<FileId> = model.files_of_projects();
+    let mut known: HashSet<FileId> = model.files_of_deployments();
     known.extend(model.clients.iter().flat_map(|client| client.files.iter().copied()));
     known.extend(model.clients.iter().flat_map(|client| &client.bootstrap).map(|(_, value)| value.file()));
     known.extend(model.neighbours.iter().flat_map(|n| n.settings.iter()).map(|s| s.value.file()));

@@ -5,8 +5,7 @@ use super::code;
 use crate::shared::reader::Reader;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
-use model::{Model, Neighbour, ServiceRef};
-use reading::compose::Service;
+use model::{Model, Neighbour, Process, ProcessRef};
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 use reading::text::Text;
@@ -16,7 +15,7 @@ const MOST: usize = 200;
 
 /// Fills in [`Neighbour::has_other_login`] for the files of applications.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let is_file = |n: &&Neighbour| n.service.is_none() && n.program.parser == Parser::Framework;
+    let is_file = |n: &&Neighbour| n.process.is_none() && n.program.parser == Parser::Framework;
     let mut by_folder: HashMap<&str, Vec<&Neighbour>> = HashMap::default();
     for file in model.neighbours.iter().filter(is_file) {
         by_folder.entry(&file.folder).or_default().push(file);
@@ -75,9 +74,9 @@ pub(crate) struct ContainerLogins<'m>(HashSet<&'m str>);
 impl<'m> ContainerLogins<'m> {
     pub(crate) fn of(model: &'m Model) -> Self {
         let mut folders = HashSet::default();
-        for (project, p) in model.projects.entries() {
-            for (service, s) in p.services.iter().enumerate() {
-                let at = ServiceRef { project, service };
+        for (deployment, p) in model.deployments.entries() {
+            for (process, s) in p.processes.iter().enumerate() {
+                let at = ProcessRef { deployment, process };
                 let is_application = model.node_of(at).is_none()
                     && model.neighbour_of(at).is_none_or(|n| n.program.parser == Parser::Framework);
                 if is_application && gives_login(s) {
@@ -94,21 +93,21 @@ impl<'m> ContainerLogins<'m> {
 }
 
 /// The part of `top` whose code the service may run. An image that is not built here may have been built from any folder.
-fn built_from<'m>(service: &'m Service, top: &'m str) -> Option<&'m str> {
-    match service.build.as_ref().and_then(|build| build.folder.as_deref()) {
+fn built_from<'m>(process: &'m Process, top: &'m str) -> Option<&'m str> {
+    match process.build.as_ref().and_then(|build| build.folder.as_deref()) {
         Some(context) if path::is_below(context, top) => Some(context),
         Some(context) if !path::is_below(top, context) => None,
         _ => Some(top),
     }
 }
 
-fn gives_login(service: &Service) -> bool {
-    let options = service
+fn gives_login(process: &Process) -> bool {
+    let options = process
         .environment
         .iter()
         .filter(|v| ["OPT", "JSON"].iter().any(|part| v.name.as_str().contains(part)));
-    let mut texts = options.filter_map(|v| v.value.as_ref()).chain(service.words()).map(Text::as_str);
-    service.environment.iter().any(|v| is_for_login(v.name.as_str()))
+    let mut texts = options.filter_map(|v| v.value.as_ref()).chain(process.words()).map(Text::as_str);
+    process.environment.iter().any(|v| is_for_login(v.name.as_str()))
         || texts.any(|text| (text.contains("-D") || text.contains("spring")) && is_for_login(text))
 }
 

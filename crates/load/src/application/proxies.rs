@@ -4,7 +4,7 @@ use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::proxy::PROXIES;
-use reading::compose::Service;
+use model::Process;
 use reading::source::path;
 
 /// Images that only look whether a port is open, or that Kafka connects to.
@@ -20,13 +20,13 @@ const WATCHERS: [&str; 8] = [
 ];
 
 /// Is it a web server, a proxy or similar, and no application?
-pub(crate) fn passes_on(reader: &mut Reader<'_>, service: &Service) -> bool {
-    let base = service
+pub(crate) fn passes_on(reader: &mut Reader<'_>, process: &Process) -> bool {
+    let base = process
         .build
         .as_ref()
         .and_then(|build| dockerfiles::read(reader, build))
         .map(|(built, _)| built.base);
-    base.iter().chain(&service.image).any(|image| {
+    base.iter().chain(&process.image).any(|image| {
         let name = Reference::parse(image.as_str()).name;
         let name = path::file_name(name);
         PROXIES.iter().chain(&WATCHERS).any(|p| {

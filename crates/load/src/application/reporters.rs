@@ -42,7 +42,7 @@ fn clients(node: &Node) -> Vec<Client> {
         Some(Client {
             kind: ClientKind::Service,
             files: node.files.clone(),
-            service: node.service,
+            process: node.process,
             is_whole: node.is_complete(),
             login,
             versions: VersionSet::NONE,

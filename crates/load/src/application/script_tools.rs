@@ -204,10 +204,10 @@ fn is_copied(reader: &mut Reader<'_>, script: &str) -> bool {
 
 /// The files and folders that containers may have, from a mount or from a build.
 pub(crate) fn in_containers(model: &Model) -> HashSet<&str> {
-    let services = model.projects.iter().flat_map(|project| &project.services);
-    let paths = services.flat_map(|service| {
-        let built = service.build.iter().filter_map(|build| build.folder.as_deref());
-        service.mounts.iter().filter_map(Mount::beside).chain(built)
+    let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
+    let paths = processes.flat_map(|process| {
+        let built = process.build.iter().filter_map(|build| build.folder.as_deref());
+        process.mounts.iter().filter_map(Mount::beside).chain(built)
     });
     paths.collect()
 }

@@ -80,7 +80,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
         let own = Sets::in_settings(spring);
         // Modules may share the file with the registry through a profile.
         for_all.registry |= own.registry;
-        if spring.service.is_some() {
+        if spring.process.is_some() {
             for_all = for_all.or(own);
         } else if let Some((top, _)) = spring.folder.split_once("src/main/resources") {
             let (_, sets) = applications.entry(top).or_insert((spring, Sets::default()));
@@ -168,9 +168,9 @@ fn listeners(text: &Text, settings: FileId, sets: Sets) -> Vec<SpringListener> {
 
 /// Does a container give its program such a setting in the command, or in an option for Java? `part` is a [`bare`] part of its key.
 fn is_an_argument(model: &Model, part: &str) -> bool {
-    let services = model.projects.iter().flat_map(|project| &project.services);
+    let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let mut texts =
-        services.flat_map(|s| s.words().chain(s.environment.iter().filter_map(|v| v.value.as_ref())));
+        processes.flat_map(|s| s.words().chain(s.environment.iter().filter_map(|v| v.value.as_ref())));
     texts.any(|text| text.as_str().contains("spring") && bare(text.as_str()).contains(part))
 }
 

@@ -8,7 +8,7 @@ use reading::source::{FileId, path};
 use reading::text::Text;
 
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let springs = model.neighbours.iter().filter(|n| n.program.name == SPRING && n.service.is_none());
+    let springs = model.neighbours.iter().filter(|n| n.program.name == SPRING && n.process.is_none());
     let mut springs: Vec<FileId> = springs.map(|n| n.anchor.file).collect();
     springs.dedup();
     if springs.is_empty() {

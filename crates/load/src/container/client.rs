@@ -8,17 +8,16 @@ use knowledge::image::{self, Environment, Family};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{Program, clients};
-use model::{Client, ClientKind, Neighbour, ServiceRef};
-use reading::compose::{Project, Service};
+use model::{Client, ClientKind, Deployment, Neighbour, Process, ProcessRef};
 use reading::container::Variable;
 use reading::source::FileId;
 use reading::text::Text;
 
 /// A service that is configured with the brokers' addresses.
 pub(super) fn client(
-    project: &Project,
-    at: ServiceRef,
-    service: &Service,
+    deployment: &Deployment,
+    at: ProcessRef,
+    process: &Process,
     environment: &Environment<'_>,
     name: &str,
     neighbour: Option<&Neighbour>,
@@ -31,7 +30,7 @@ pub(super) fn client(
     };
     let all = || environment.iter().filter(|v| names_servers(v.name.as_str()));
     // If it has an address of its own, those in a shared env file are probably for other services.
-    let is_for_others = |v: &Variable| v.from_file && all().any(|own| !own.from_file) && project.shares(v);
+    let is_for_others = |v: &Variable| v.from_file && all().any(|own| !own.from_file) && deployment.shares(v);
     let named = all()
         .filter(|v| !is_for_others(v) && !is_replaced(v))
         .filter_map(|v| Some((v.name.clone(), v.value.clone()?)))
@@ -42,7 +41,7 @@ pub(super) fn client(
         return None;
     }
     bootstrap.shrink_to_fit();
-    let client = Client::of_service(name.to_owned(), at, (project, service), bootstrap);
+    let client = Client::of_process(name.to_owned(), at, (deployment, process), bootstrap);
     Some(Client { parts: parts(environment, program), ..client })
 }
 

@@ -12,7 +12,7 @@ use knowledge::image::{self, Environment, Family, Image};
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::Origin;
 use knowledge::secret::is_secret_key;
-use reading::compose::Service;
+use model::Process;
 use reading::container::{Mount, Variable, Words};
 use reading::source::FileId;
 use reading::text::Text;
@@ -20,7 +20,7 @@ use reading::text::Text;
 /// A container before it is known what its image does.
 #[derive(Debug)]
 pub(super) struct Container<'s> {
-    pub(super) service: &'s Service,
+    pub(super) process: &'s Process,
     /// The image's Dockerfile, if Compose builds the image and the file is available.
     pub(super) built: Option<Built>,
     /// The file with the Dockerfile.
@@ -30,27 +30,27 @@ pub(super) struct Container<'s> {
 }
 
 impl<'s> Container<'s> {
-    pub(super) fn new(reader: &mut Reader<'_>, service: &'s Service) -> Container<'s> {
-        let read = service.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
+    pub(super) fn new(reader: &mut Reader<'_>, process: &'s Process) -> Container<'s> {
+        let read = process.build.as_ref().and_then(|build| dockerfiles::read(reader, build));
         let (built, dockerfile) = read.map_or((None, None), |(built, file)| (Some(built), file));
         let of = |words: &Option<Words>| words.as_ref().map(|w| w.words.clone());
-        let entrypoint = of(&service.entrypoint);
-        let mut command = of(&service.command);
+        let entrypoint = of(&process.entrypoint);
+        let mut command = of(&process.command);
         let mut words = match (entrypoint, &built) {
             (Some(words), _) => words,
             (None, Some(built)) => {
                 command = command.or_else(|| of(&built.command));
                 of(&built.entrypoint).unwrap_or_default()
             }
-            (None, None) => own_program(service).into_iter().collect(),
+            (None, None) => own_program(process).into_iter().collect(),
         };
         words.extend(command.unwrap_or_default());
-        Container { service, built, dockerfile, words }
+        Container { process, built, dockerfile, words }
     }
 
     /// Files in it that come from elsewhere: a mount hides files that the Dockerfile copied.
     pub(super) fn mounts(&self) -> impl Iterator<Item = &Mount> {
-        self.service.mounts.iter().chain(self.built.iter().flat_map(|b| &b.files))
+        self.process.mounts.iter().chain(self.built.iter().flat_map(|b| &b.files))
     }
 
     /// The mount that provides `path`: at exactly this path, or at a folder above it.
@@ -68,12 +68,12 @@ impl<'s> Container<'s> {
 
     /// The image that it runs, or that its own image is based on.
     pub(super) fn reference(&self) -> Option<&Text> {
-        self.built.as_ref().map(|b| &b.base).or(self.service.image.as_ref())
+        self.built.as_ref().map(|b| &b.base).or(self.process.image.as_ref())
     }
 
     /// What is known about that image. If the user described an image, its own name counts.
     pub(super) fn image(&self, told: &[(String, Family)]) -> Image {
-        let named = self.service.image.as_ref();
+        let named = self.process.image.as_ref();
         let of = |reference: Option<&Text>| {
             reference.map_or_else(Image::unknown, |reference| image::recognise(reference, told))
         };
@@ -90,7 +90,7 @@ impl<'s> Container<'s> {
 
     /// True if the image's own entrypoint runs, and nothing before it.
     pub(super) fn is_undisturbed(&self) -> bool {
-        let parts = [&self.service.entrypoint, &self.service.command];
+        let parts = [&self.process.entrypoint, &self.process.command];
         if parts.into_iter().flatten().any(|w| w.words.is_empty()) {
             return false;
         }
@@ -107,11 +107,11 @@ impl<'s> Container<'s> {
         let official = self.reference().is_some_and(|image| Reference::parse(image.as_str()).is_official());
         let plain = match &self.built {
             Some(built) => !built.is_changed,
-            None => self.service.build.is_none(),
+            None => self.process.build.is_none(),
         };
         // Bash reads this file before each script.
         let is_it = |variable: &Variable| variable.name.as_str() == "BASH_ENV";
-        let is_prepared = self.service.environment.iter().any(is_it) || self.of_image(&[]).any(|v| is_it(&v));
+        let is_prepared = self.process.environment.iter().any(is_it) || self.of_image(&[]).any(|v| is_it(&v));
         official && plain && !is_prepared && !self.mounts().any(|m| replaces_scripts(m.target.as_str()))
     }
 
@@ -127,7 +127,7 @@ impl<'s> Container<'s> {
 
     /// The variables of its shell. A finding shows where a value comes from, so those that may be secrets are unknown.
     pub(super) fn variables(&self) -> Vec<(Text, Text)> {
-        let own = &self.service.environment;
+        let own = &self.process.environment;
         let all = self.of_image(own).chain(own.iter().cloned()).map(|Variable { name, value, .. }| {
             let value = value.filter(|_| !is_secret_key(name.as_str()));
             let value = value.as_ref().map_or_else(|| Text::hole(name.span()), placeholder::unknown);
@@ -153,7 +153,7 @@ impl<'s> Container<'s> {
                 .chain(&run.touched)
                 .any(changes_scripts)
             || self.mounts().any(|mount| mount.target.as_str().contains("/bin/kafka-"))
-            || self.service.environment.iter().any(has_heap)
+            || self.process.environment.iter().any(has_heap)
             || self.of_image(&[]).any(|v| has_heap(&v));
         let counts = |v: &Variable| {
             let name = v.name.as_str();
@@ -161,7 +161,7 @@ impl<'s> Container<'s> {
                 && !is_unclear
                 && !run.touched.iter().any(|word| word.as_str().starts_with(name))
         };
-        let own = &self.service.environment;
+        let own = &self.process.environment;
         self.of_image(own).filter(counts).chain(own.iter().filter(|v| counts(v)).cloned()).collect()
     }
 
@@ -173,8 +173,8 @@ impl<'s> Container<'s> {
             image.is_official()
                 || image.is_of_docker_hub() && matches!(image.space, "" | "library" | "azul" | "bellsoft")
         });
-        self.service.environment_incomplete.is_none()
-            && self.service.build.is_some() == self.built.is_some()
+        self.process.environment_incomplete.is_none()
+            && self.process.build.is_some() == self.built.is_some()
             && (is_public || self.built.is_none())
     }
 
@@ -201,9 +201,9 @@ impl<'s> Container<'s> {
 }
 
 /// The program that an image runs with the options in `command`, if it is one of the tools that we know.
-fn own_program(service: &Service) -> Option<Text> {
-    let first = service.command.as_ref()?.words.first().filter(|word| word.as_str().starts_with('-'))?;
-    let image = Reference::parse(service.image.as_ref()?.as_str());
+fn own_program(process: &Process) -> Option<Text> {
+    let first = process.command.as_ref()?.words.first().filter(|word| word.as_str().starts_with('-'))?;
+    let image = Reference::parse(process.image.as_ref()?.as_str());
     let program = match (image.space, image.name) {
         ("edenhill", "kcat" | "kafkacat") => "kcat",
         ("curlimages", "curl") => "curl",

@@ -43,7 +43,7 @@ pub(super) fn follow(
     let mut disk = Disk::new(&container.variables());
     if let Some(built) = &container.built {
         build(&mut disk, built, &mut original);
-        disk.forget(|path| container.service.mounts.iter().any(|mount| provides(mount, path)));
+        disk.forget(|path| container.process.mounts.iter().any(|mount| provides(mount, path)));
     }
     let formats = script.formats();
     for (end, command) in (1..).zip(before) {
@@ -188,7 +188,7 @@ fn mounted(reader: &mut Reader<'_>, mount: &Mount, path: &str, read: &mut Vec<St
 /// The releases of Kafka in the image, if it has the sample files as they are in Kafka's archive.
 fn with_sample(reader: &Reader<'_>, node: &Node, container: &Container<'_>) -> Option<VersionSet> {
     let name = Reference::parse(container.reference()?.as_str());
-    let is_known = container.built.is_some() || container.service.build.is_none();
+    let is_known = container.built.is_some() || container.process.build.is_none();
     if is_known && matches!((name.space, name.name), ("apache" | "strimzi", "kafka")) {
         return Some(node.versions);
     }

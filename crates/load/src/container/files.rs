@@ -10,8 +10,8 @@ use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
-use model::{JaasFile, Node, gap};
-use reading::compose::{Problem, Project};
+use model::{Deployment, JaasFile, Node, gap};
+use reading::compose::Problem;
 use reading::container::{Mount, MountSource, Variable};
 use reading::jinja::{self, Syntax};
 use reading::properties;
@@ -100,18 +100,21 @@ pub(super) fn config_mount<'s>(
 
 /// Is it a new volume that nothing fills: neither another container, nor this one's own image or command? Without roles in the
 /// variables, somebody is meant to fill it by hand.
-pub(super) fn stays_empty(project: &Project, container: &Container<'_>, mount: &Mount) -> bool {
+pub(super) fn stays_empty(deployment: &Deployment, container: &Container<'_>, mount: &Mount) -> bool {
     let MountSource::Volume(name) = &mount.source else { return false };
     let is_it = |other: &&Mount| matches!(&other.source, MountSource::Volume(other) if other.as_str() == name.as_str());
-    let service = container.service;
-    let is_plain = service.build.is_none() && !service.is_prepared && container.words.is_empty();
+    let process = container.process;
+    let is_plain = process.build.is_none() && !process.is_prepared && container.words.is_empty();
     is_plain
-        && service.environment.iter().any(|variable| variable.name.as_str() == "KAFKA_PROCESS_ROLES")
+        && process.environment.iter().any(|variable| variable.name.as_str() == "KAFKA_PROCESS_ROLES")
         && mount.target.as_str().starts_with("/mnt/")
-        && !project.is_script
-        && !project.is_manifest
-        && project.volumes.iter().any(|volume| volume.starts_empty && volume.name.as_str() == name.as_str())
-        && project.services.iter().flat_map(|s| &s.mounts).filter(is_it).count() == 1
+        && !deployment.is_docker_run()
+        && !deployment.is_kubernetes()
+        && deployment
+            .volumes
+            .iter()
+            .any(|volume| volume.starts_empty && volume.name.as_str() == name.as_str())
+        && deployment.processes.iter().flat_map(|s| &s.mounts).filter(is_it).count() == 1
 }
 
 /// For an unknown image: a mounted property file with the settings of a server.

@@ -24,9 +24,11 @@ use knowledge::image::{self, Environment, Family, Image, MissingId, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::script::{Doubt, Request, ScramUser};
-use model::{Client, Entry, Known, Neighbour, Node, ServiceRef, Stack, Tool, Topic, gap};
+use model::{
+    Client, Deployment, Entry, Known, Neighbour, Node, Process, ProcessRef, Stack, Tool, Topic, gap,
+};
 pub(crate) use neighbour::options;
-use reading::compose::{Problem, Project, Service};
+use reading::compose::Problem;
 use reading::container::Variable;
 use reading::source::FileId;
 use reading::text::Text;
@@ -55,17 +57,17 @@ pub(crate) struct Read {
 /// Reads service `at`. Its `environment` has no invisible characters.
 pub(crate) fn read(
     reader: &mut Reader<'_>,
-    project: &Project,
-    at: ServiceRef,
+    deployment: &Deployment,
+    at: ProcessRef,
     name: &str,
     environment: &[Variable],
 ) -> Read {
-    let Some(service) = project.services.get(at.service).filter(|s| !s.template) else {
+    let Some(process) = deployment.processes.get(at.process).filter(|s| !s.template) else {
         return Read::default();
     };
-    let container = Container::new(reader, service);
+    let container = Container::new(reader, process);
     let run = program::run(reader, &container);
-    let mut out = Read { topics: topics(&run.script, project, at), ..Read::default() };
+    let mut out = Read { topics: topics(&run.script, deployment, at), ..Read::default() };
     out.is_job = run.ends_with_tool && !out.topics.is_empty();
     let mut image = container.image(reader.images);
     let (known, is_kafka) = (image.family != Family::Unknown, image.family.is_kafka());
@@ -75,13 +77,13 @@ pub(crate) fn read(
     let environment = container.environment(environment, &run);
     if !known {
         let mounts = container.mounts().map(|m| m.target.as_str());
-        let names = environment.iter().filter(|_| service.build.is_none()).map(|v| v.name.as_str());
+        let names = environment.iter().filter(|_| process.build.is_none()).map(|v| v.name.as_str());
         image.family = image::guess(mounts, names).unwrap_or(Family::Unknown);
     }
     let could_be_node =
         !matches!(image.family, Family::NotKafka | Family::Tool) && run.program >= Program::Unknown;
     if could_be_node {
-        out.node = node(reader, project, at, &container, &environment, image, &run, name);
+        out.node = node(reader, deployment, at, &container, &environment, image, &run, name);
         if let (Some(node), false) = (&mut out.node, known) {
             node.unknown_image = container
                 .reference()
@@ -100,15 +102,15 @@ pub(crate) fn read(
     (out.requests, out.scram_users) = (run.script.requests, run.script.scram_users);
     if out.node.is_none() && !run.script.formats.is_empty() {
         let script = Commands { formats: run.script.formats, ..Commands::default() };
-        reader.formats.push(ScriptFile { folder: project.folder.clone(), script });
+        reader.formats.push(ScriptFile { folder: deployment.folder.clone(), script });
     }
     if out.node.is_none() {
-        out.of_image = container.of_image(&service.environment).collect();
+        out.of_image = container.of_image(&process.environment).collect();
         out.neighbour =
-            neighbour::neighbour(reader, &container, run.program, &environment, at, name, &project.folder);
+            neighbour::neighbour(reader, &container, run.program, &environment, at, name, &deployment.folder);
     }
     if out.node.is_none() && run.program != Program::Idle {
-        out.client = client::client(project, at, service, &environment, name, out.neighbour.as_ref());
+        out.client = client::client(deployment, at, process, &environment, name, out.neighbour.as_ref());
         if out.client.is_some() && run.program != Program::Client {
             out.only_env_file = client::only_env_file(&container, &environment);
         }
@@ -120,18 +122,18 @@ pub(crate) fn read(
     out
 }
 
-fn topics(script: &Commands, project: &Project, at: ServiceRef) -> Vec<Topic> {
-    script.topics.iter().filter_map(|topic| Topic::of(topic, &project.folder, Some(at))).collect()
+fn topics(script: &Commands, deployment: &Deployment, at: ProcessRef) -> Vec<Topic> {
+    script.topics.iter().filter_map(|topic| Topic::of(topic, &deployment.folder, Some(at))).collect()
 }
 
-fn stack(service: &Service, at: ServiceRef, project: &Project) -> Stack {
-    let Some(mode) = &service.network_mode else { return Stack::Container };
+fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
+    let Some(mode) = &process.network_mode else { return Stack::Container };
     match mode.known().map(str::trim) {
-        Some("host") => Stack::HostOfProject(at.project),
+        Some("host") => Stack::HostOfProject(at.deployment),
         Some("none" | "bridge") => Stack::Container,
         Some(other) => match other.strip_prefix("service:") {
-            Some(name) => match project.services.iter().position(|s| s.name.as_str() == name) {
-                Some(service) => Stack::Of(ServiceRef { project: at.project, service }),
+            Some(name) => match deployment.processes.iter().position(|s| s.name.as_str() == name) {
+                Some(process) => Stack::Of(ProcessRef { deployment: at.deployment, process }),
                 None => Stack::Unknown,
             },
             None => Stack::Unknown,
@@ -143,27 +145,27 @@ fn stack(service: &Service, at: ServiceRef, project: &Project) -> Stack {
 #[expect(clippy::too_many_arguments, reason = "one call, each part of the service read once")]
 fn node(
     reader: &mut Reader<'_>,
-    project: &Project,
-    at: ServiceRef,
+    deployment: &Deployment,
+    at: ProcessRef,
     container: &Container<'_>,
     environment: &Environment<'_>,
     image: Image,
     run: &Run,
     name: &str,
 ) -> Option<Node> {
-    let service = container.service;
+    let process = container.process;
     let mut node = Node {
         at: Default::default(),
         name: name.to_owned(),
-        anchor: service.name.span(),
-        files: files_of(project, container),
-        folder: project.folder.clone(),
+        anchor: process.name.span(),
+        files: files_of(deployment, container),
+        folder: deployment.folder.clone(),
         image,
         unknown_image: None,
         image_known: true,
         versions: image.versions,
         evidence: Vec::new(),
-        service: Some(at),
+        process: Some(at),
         settings: KafkaSettings::default(),
         incomplete: None,
         // Few nodes have more.
@@ -182,7 +184,7 @@ fn node(
         jaas: None,
         certificate: None,
         built: None,
-        stack: stack(service, at, project),
+        stack: stack(process, at, deployment),
         known: Known::default(),
     };
     let found = if run.program == Program::Server {
@@ -190,19 +192,19 @@ fn node(
     } else if container.is_foreign(run) {
         foreign(reader, &mut node, container, environment)
     } else {
-        by_entrypoint(reader, project, &mut node, container, environment, run)
+        by_entrypoint(reader, deployment, &mut node, container, environment, run)
     };
     if !found {
         return None;
     }
-    if service.image.is_none() && service.build.is_none() {
+    if process.image.is_none() && process.build.is_none() {
         node.incomplete.get_or_insert_with(|| {
-            gap(service.name.span(), "it has no image, so it only adds to a service in another file")
+            gap(process.name.span(), "it has no image, so it only adds to a service in another file")
         });
     }
     // Pods are meant to differ, and their ids are worked out for each of them.
     node.is_written_by_script =
-        run.program == Program::Server && !run.script.edits.is_empty() && !project.is_manifest;
+        run.program == Program::Server && !run.script.edits.is_empty() && !deployment.is_kubernetes();
     node.settings.shrink();
     for format in &run.script.formats {
         node.cluster_ids.extend(commands::cluster_id(format));
@@ -252,15 +254,15 @@ fn foreign(
 /// The image's entrypoint creates the settings.
 fn by_entrypoint(
     reader: &mut Reader<'_>,
-    project: &Project,
+    deployment: &Deployment,
     node: &mut Node,
     container: &Container<'_>,
     environment: &Environment<'_>,
     run: &Run,
 ) -> bool {
-    let service = container.service;
+    let process = container.process;
     let family = node.image.family;
-    let first = service.command.as_ref().and_then(|c| c.words.first());
+    let first = process.command.as_ref().and_then(|c| c.words.first());
     let serves = first.and_then(|word| family.serves(word.as_str()));
     if serves == Some(false) {
         return false;
@@ -272,7 +274,7 @@ fn by_entrypoint(
         return false;
     }
     let mut mount = config_mount(container, family, environment)
-        .filter(|(mount, _)| !stays_empty(project, container, mount));
+        .filter(|(mount, _)| !stays_empty(deployment, container, mount));
     let place = mount.as_ref().map(|(mount, _)| mount.target.span());
     let names = environment.iter().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
     if mount.is_none() && variable::style(family, names).is_none() {
@@ -288,7 +290,7 @@ fn by_entrypoint(
         versions: node.versions,
         anchor: node.anchor,
         environment,
-        more_variables: service.environment_incomplete.as_ref().or(run.more_variables.as_ref()),
+        more_variables: process.environment_incomplete.as_ref().or(run.more_variables.as_ref()),
         file,
         overrides: &run.overrides,
     });
@@ -304,25 +306,27 @@ fn by_entrypoint(
     }));
     node.missing_id = started.missing_id;
     if !is_standard {
-        let span = service.command.as_ref().or(service.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
+        let span = process.command.as_ref().or(process.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
         node.incomplete.get_or_insert_with(|| gap(span, "its command may override the environment"));
     }
     if container.is_undisturbed() || run.is_harmless {
         node.entry = Some(Box::new(Entry {
             rest: started.unused,
             file: place,
-            complete: run.assigned.is_empty() && service.environment_incomplete.is_none(),
+            complete: run.assigned.is_empty() && process.environment_incomplete.is_none(),
             pristine: container.is_pristine(),
         }));
     }
     true
 }
 
-fn files_of(project: &Project, container: &Container<'_>) -> Vec<FileId> {
-    let service = container.service;
-    let mut files = vec![service.file];
+fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
+    let process = container.process;
+    let mut files = vec![process.file];
     files.extend(container.dockerfile);
-    files.extend(project.files.iter().copied().filter(|f| *f != service.file && !project.is_manifest));
+    files.extend(
+        deployment.files.iter().copied().filter(|f| *f != process.file && !deployment.is_kubernetes()),
+    );
     files.truncate(4);
     files
 }

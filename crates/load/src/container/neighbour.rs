@@ -12,7 +12,7 @@ use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::login::is_on;
 use knowledge::neighbour::{self, Change, Parser, Program, burrow};
-use model::{JaasFile, Neighbour, ServiceRef};
+use model::{JaasFile, Neighbour, ProcessRef};
 use reading::container::{MountSource, Variable};
 use reading::source::{Span, path};
 use reading::text::Text;
@@ -24,14 +24,14 @@ pub(super) fn neighbour(
     container: &Container<'_>,
     purpose: Purpose,
     environment: &Environment<'_>,
-    at: ServiceRef,
+    at: ProcessRef,
     name: &str,
     folder: &str,
 ) -> Option<Neighbour> {
     if matches!(purpose, Purpose::Idle | Purpose::Client | Purpose::Server) {
         return None;
     }
-    let service = container.service;
+    let process = container.process;
     let image = container.reference().map_or("", Text::as_str);
     let of_image = neighbour::of_image(image);
     let names = environment.iter().map(|v| v.name.as_str());
@@ -86,9 +86,9 @@ pub(super) fn neighbour(
     let login_file = login_file(program, environment, &settings).map(str::to_owned);
     let login_file = login_file.and_then(|path| text_at(reader, container, &path));
     // A Dockerfile that is here shows whether it has its own entrypoint.
-    let is_vendors = of_image.is_some() && (service.build.is_none() || container.built.is_some());
+    let is_vendors = of_image.is_some() && (process.build.is_none() || container.built.is_some());
     let is_pristine = !container.mounts().any(|m| replaces_scripts(m.target.as_str()));
-    let has_all_variables = of_image.is_some() && service.environment_incomplete.is_none();
+    let has_all_variables = of_image.is_some() && process.environment_incomplete.is_none();
     // A program without configuration files gets its options after the image's own entrypoint.
     let has_only_options = program.takes_options
         && program.formats.is_empty()
@@ -96,9 +96,9 @@ pub(super) fn neighbour(
     Some(Neighbour {
         program,
         name: name.to_owned(),
-        service: Some(at),
+        process: Some(at),
         folder: folder.to_owned(),
-        anchor: service.name.span(),
+        anchor: process.name.span(),
         release: release(image),
         settings,
         is_complete: has_all_variables && !has_other_files,

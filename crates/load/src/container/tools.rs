@@ -10,23 +10,23 @@ use crate::shared::reader::Reader;
 use crate::shared::tool_settings;
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::script::{self, Call};
-use model::{Runner, ServiceRef, Tool};
+use model::{ProcessRef, Runner, Tool};
 use reading::hash::HashMap;
 
 /// `calls`: those in the command of the container. `read`: what else it is.
 pub(super) fn of(
     reader: &mut Reader<'_>,
     container: &Container<'_>,
-    at: ServiceRef,
+    at: ProcessRef,
     read: &Read,
     mut calls: Vec<Call>,
 ) -> Vec<Tool> {
-    let service = container.service;
+    let process = container.process;
     let mut checks = Vec::new();
     if let Some(node) = &read.node {
         // A node that runs other tools mostly looks whether it has started, or what the other nodes do.
         calls.retain(|call| read.topics.iter().any(|topic| topic.span == call.span));
-        let test = service.health_test.as_ref().filter(|test| {
+        let test = process.health_test.as_ref().filter(|test| {
             node.entry.is_some() && test.words.iter().any(|word| word.as_str().contains("config"))
         });
         checks.extend(
@@ -34,7 +34,7 @@ pub(super) fn of(
                 .flat_map(|test| script::parse_health_test(&test.words).calls())
                 .filter(|call| call.file.is_some()),
         );
-    } else if let Some(test) = service
+    } else if let Some(test) = process
         .health_test
         .as_ref()
         .filter(|test| test.words.iter().any(|word| word.as_str().contains("kafka")))
@@ -48,7 +48,7 @@ pub(super) fn of(
     let tools = all.map(|(mut call, is_check)| {
         call.goes_on &= !is_check;
         // kcat also finds a file with settings by itself.
-        call.is_plain &= call.file_option != "-F" || service.mounts.is_empty() && service.build.is_none();
+        call.is_plain &= call.file_option != "-F" || process.mounts.is_empty() && process.build.is_none();
         let settings = call.file.as_ref().and_then(|file| {
             let read = |path: &String| {
                 let text = match call.is_written {

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::{address, voter};
-use model::{Model, Node, NodeRef, ProjectRef, Resolved, Stack, Table, copies};
+use model::{DeploymentRef, Model, Node, NodeRef, Resolved, Stack, Table, copies};
 use reading::hash::HashMap;
 
 /// Something by which an entry finds a node.
@@ -102,13 +102,13 @@ enum Common<'m> {
     /// `zookeeper.connect`, with the place in which its names count.
     ZooKeeper(String),
     /// A voter list, sorted, with the project in which its names count.
-    List(Option<ProjectRef>, Vec<Cow<'m, str>>),
+    List(Option<DeploymentRef>, Vec<Cow<'m, str>>),
     /// The same with unknown parts.
-    OpenList(ProjectRef, Vec<Cow<'m, str>>),
+    OpenList(DeploymentRef, Vec<Cow<'m, str>>),
     /// The ids of the voters, sorted.
     Ids(Vec<i32>),
     /// These ids, by their number, in one project.
-    IdsIn(u32, ProjectRef),
+    IdsIn(u32, DeploymentRef),
     /// These ids in folders that only differ in one name.
     IdsNear(u32, String),
     /// The host whose ports they use.
@@ -160,9 +160,9 @@ impl<'m> Reader<'m> {
             && (!in_quorum || migrates(node))
         {
             // A name without dots is only valid in its project or on its host; elsewhere it is a different one.
-            let scope = match node.service {
+            let scope = match node.process {
                 _ if text.contains('.') => String::new(),
-                Some(at) => format!("in {} ", at.project),
+                Some(at) => format!("in {} ", at.deployment),
                 None => format!("below {} ", node.folder),
             };
             claim.keys.push(self.numbers.of(Common::ZooKeeper(scope + &text.to_lowercase())));
@@ -194,16 +194,16 @@ impl<'m> Reader<'m> {
             // another.
             if !setting.value.slice().has_hole() {
                 if outside || spelled.len() > 1 {
-                    let project = node.service.filter(|_| !outside).map(|at| at.project);
-                    claim.keys.push(self.numbers.of(Common::List(project, spelled)));
+                    let deployment = node.process.filter(|_| !outside).map(|at| at.deployment);
+                    claim.keys.push(self.numbers.of(Common::List(deployment, spelled)));
                 }
-            } else if let Some(at) = node.service {
-                claim.keys.push(self.numbers.of(Common::OpenList(at.project, spelled)));
+            } else if let Some(at) = node.process {
+                claim.keys.push(self.numbers.of(Common::OpenList(at.deployment, spelled)));
             }
             // Every example has the voters 1, 2 and 3, so this only counts for neighbours.
             if ids.len() > 1 {
                 let ids = self.numbers.of(Common::Ids(ids));
-                let unit = node.service.map(|at| Common::IdsIn(ids, at.project));
+                let unit = node.process.map(|at| Common::IdsIn(ids, at.deployment));
                 let near = copies::patterns(&node.name).map(|p| Common::IdsNear(ids, p));
                 claim.weak.extend(unit.into_iter().chain(near).map(|key| self.numbers.of(key)));
             }
@@ -248,7 +248,7 @@ impl<'m> Reader<'m> {
             Resolved::Outside(host) if self.model.is_of_other_setup(node, &host) => {}
             Resolved::Outside(host) => {
                 let is_claimed = !self.model.claimed(&host).is_empty();
-                let apart = node.service.filter(|_| !is_claimed);
+                let apart = node.process.filter(|_| !is_claimed);
                 let apart = apart.and_then(|at| self.model.out_of_reach(at, &host));
                 entry.accepts.extend(apart.map(|node| Token::Node(node.at)));
                 let ports = self.asked.entry(host.clone()).or_default();
@@ -283,8 +283,8 @@ impl<'m> Reader<'m> {
                     add(port);
                 }
             }
-            let service = node.service.and_then(|at| self.model.service(at));
-            for range in service.into_iter().flat_map(|s| &s.ports).filter_map(|p| p.published) {
+            let process = node.process.and_then(|at| self.model.process(at));
+            for range in process.into_iter().flat_map(|s| &s.ports).filter_map(|p| p.published) {
                 if range.count() <= asked.len() {
                     (range.start..=range.end).for_each(&mut add);
                 } else {

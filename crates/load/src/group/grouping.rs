@@ -77,7 +77,7 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
 /// one of the copies has the same id, the sample does not count as a node.
 fn samples(nodes: &Table<NodeRef, Node>, free: &[NodeRef]) -> HashSet<NodeRef> {
     const STOCK: [&str; 4] = ["server", "broker", "controller", "reconfig-server"];
-    let files = || free.iter().filter_map(|n| nodes.get(*n).filter(|n| n.service.is_none()));
+    let files = || free.iter().filter_map(|n| nodes.get(*n).filter(|n| n.process.is_none()));
     let mut made: HashMap<&str, Vec<Option<i32>>> = HashMap::default();
     for node in files().filter(|n| names_host(path::file_name(&n.name))) {
         made.entry(&node.folder).or_default().push(node.id());

@@ -28,7 +28,7 @@ pub(crate) fn left_out(model: &Model) -> Vec<(NodeRef, NodeRef)> {
 
 /// The folder above that of the node, and its ZooKeeper.
 fn place(node: &Node) -> Option<(&str, &str)> {
-    let servers = node.lookup("zookeeper.connect").known().filter(|_| node.service.is_none())?;
+    let servers = node.lookup("zookeeper.connect").known().filter(|_| node.process.is_none())?;
     let host = servers.split([':', ',', '/']).next()?;
     (!address::is_loopback(host)).then(|| (path::parent(&node.folder), servers))
 }

@@ -8,7 +8,7 @@ use std::ops::Range;
 use super::claim::Token;
 use super::members::Nodes;
 use model::folders::by_folder;
-use model::{NodeRef, ProjectRef};
+use model::{DeploymentRef, NodeRef};
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 
@@ -45,11 +45,11 @@ pub(crate) struct Scopes<'m> {
 impl<'m> Scopes<'m> {
     pub(crate) fn of(all: Nodes<'m>, free: &[NodeRef]) -> Scopes<'m> {
         let folder = |n: NodeRef| all.nodes.get(n).map_or("", |n| n.folder.as_str());
-        let mut units: BTreeMap<(Option<ProjectRef>, &str), Vec<NodeRef>> = BTreeMap::new();
+        let mut units: BTreeMap<(Option<DeploymentRef>, &str), Vec<NodeRef>> = BTreeMap::new();
         for n in free {
             let Some(node) = all.nodes.get(*n) else { continue };
-            let unit = match node.service {
-                Some(at) => (Some(at.project), ""),
+            let unit = match node.process {
+                Some(at) => (Some(at.deployment), ""),
                 None => (None, node.name.as_str()),
             };
             units.entry(unit).or_default().push(*n);

@@ -20,7 +20,7 @@ pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &S
         return;
     }
     let by_name = |node: &Node| Some(Naming::of_file(node, sources).stem);
-    let by_folder = |node: &Node| node.service.is_none().then(|| node.folder.clone());
+    let by_folder = |node: &Node| node.process.is_none().then(|| node.folder.clone());
     for place in [&by_name as &dyn Fn(&Node) -> Option<String>, &by_folder] {
         // For each place, the clusters there, each with its first node there.
         let mut places: BTreeMap<String, BTreeMap<usize, &Node>> = BTreeMap::new();
@@ -72,7 +72,7 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
         let has_other_id =
             node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(a, b)| a != b);
         let is_copy = || {
-            let is_beside = node.service.is_none() && node.folder == peer.folder;
+            let is_beside = node.process.is_none() && node.folder == peer.folder;
             likeness == Likeness::Same
                 && cluster.nodes.len() > 1
                 && (stray.nodes.len() == 1 || is_beside)
@@ -103,7 +103,7 @@ fn are_two(a: &Node, b: &Node) -> bool {
     let has_own_ports =
         ports(a).zip(ports(b)).is_some_and(|(a, b)| !a.iter().take(FEW).any(|port| b.contains(port)));
     let has_own_data = a.lookup("log.dirs").known() != b.lookup("log.dirs").known();
-    let is_one_project = a.service.zip(b.service).is_some_and(|(a, b)| a.project == b.project);
+    let is_one_project = a.process.zip(b.process).is_some_and(|(a, b)| a.deployment == b.deployment);
     are_siblings(a, b) || has_own_ports && a.roles() == b.roles() && (has_own_data || is_one_project)
 }
 

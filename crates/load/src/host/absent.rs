@@ -6,8 +6,8 @@ use knowledge::image::Family;
 use knowledge::image::scripts::start_scripts;
 use knowledge::neighbour::connect;
 use knowledge::script::Created;
-use model::{Absent, Model, Neighbour, Node};
-use reading::compose::{Problem, Service};
+use model::{Absent, Model, Neighbour, Node, Process};
+use reading::compose::Problem;
 use reading::container::{Mount, MountKind, MountSource};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Files, Glob, Kind, path};
@@ -16,16 +16,17 @@ use reading::source::{Files, Glob, Kind, path};
 pub(crate) fn find(files: &dyn Files, model: &Model, created: &Created) -> HashMap<String, Absent> {
     let mut looker = Looker { files, created, folders: HashMap::default() };
     let mut absent = HashMap::default();
-    for project in &model.projects {
-        for problem in &project.problems {
+    for deployment in &model.deployments {
+        for problem in &deployment.problems {
             let Problem::MissingReference { path, .. } = problem else { continue };
-            let look = || Absent { seen_from: seen_from(files, &project.folder, path), ..looker.look(path) };
+            let look =
+                || Absent { seen_from: seen_from(files, &deployment.folder, path), ..looker.look(path) };
             absent.entry(path.clone()).or_insert_with(look);
         }
     }
     for node in &model.nodes {
-        let service = node.service.and_then(|at| model.service(at));
-        for mount in service.into_iter().flat_map(|s| &s.mounts) {
+        let process = node.process.and_then(|at| model.process(at));
+        for mount in process.into_iter().flat_map(|s| &s.mounts) {
             let Some(source) = mount.beside() else { continue };
             let is_written = mount.kind == MountKind::Config || is_configuration(mount.target.as_str());
             if is_written && files.kind(source) == Kind::Missing {
@@ -44,11 +45,11 @@ pub(crate) fn find(files: &dyn Files, model: &Model, created: &Created) -> HashM
 }
 
 /// People write paths for the folder in which they start Compose, but it counts them from the compose file.
-fn seen_from(files: &dyn Files, project: &str, missing: &str) -> Option<(String, String)> {
-    let written = missing.strip_prefix(project)?.strip_prefix('/')?;
-    let mut above = path::upwards(project).enumerate().skip(1).take(2);
+fn seen_from(files: &dyn Files, deployment: &str, missing: &str) -> Option<(String, String)> {
+    let written = missing.strip_prefix(deployment)?.strip_prefix('/')?;
+    let mut above = path::upwards(deployment).enumerate().skip(1).take(2);
     let (steps, folder) = above.find(|(_, folder)| files.kind(&path::join(folder, written)) == Kind::File)?;
-    let right = match path::join(folder, written).strip_prefix(&format!("{project}/")) {
+    let right = match path::join(folder, written).strip_prefix(&format!("{deployment}/")) {
         Some(below) => below.to_owned(),
         None => format!("{}{written}", "../".repeat(steps)),
     };
@@ -63,8 +64,8 @@ pub(crate) fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
     for folder in folders {
         _ = reader.open(&path::child(folder, "README.md"));
     }
-    let lacks_folder = |service: &Service| {
-        service
+    let lacks_folder = |process: &Process| {
+        process
             .mounts
             .iter()
             .filter_map(|mount| mount.beside())
@@ -73,7 +74,7 @@ pub(crate) fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
     for node in model
         .nodes
         .iter()
-        .filter(|node| node.service.and_then(|at| model.service(at)).is_some_and(lacks_folder))
+        .filter(|node| node.process.and_then(|at| model.process(at)).is_some_and(lacks_folder))
     {
         _ = reader.open(&path::child(&node.folder, "README.md"));
     }
@@ -82,12 +83,12 @@ pub(crate) fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
 /// Missing files with the configuration of programs beside the brokers, or with their scripts.
 fn of_programs<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'m str> {
     let mut found = Vec::new();
-    for (at, service) in model.programs() {
+    for (at, process) in model.programs() {
         let known = model.neighbour_of(at).map(|n| n.program);
-        for mount in &service.mounts {
+        for mount in &process.mounts {
             let (Some(source), target) = (mount.beside(), mount.target.as_str()) else { continue };
             let is_run =
-                target.ends_with(".sh") && service.words().any(|word| word.as_str().contains(target));
+                target.ends_with(".sh") && process.words().any(|word| word.as_str().contains(target));
             let is_its_own = is_run || known.is_some_and(|program| program.files.contains(&target));
             if is_its_own && files.kind(source) == Kind::Missing {
                 found.push(source);
@@ -100,9 +101,9 @@ fn of_programs<'m>(files: &dyn Files, model: &'m Model) -> Vec<&'m str> {
 /// Missing files that nodes and their programs mount, and the only other file with the same name. Docker creates folders, too, but those have
 /// no name like `mysql-connector.jar`.
 fn moved<'m>(files: &dyn Files, model: &'m Model) -> Vec<(&'m str, String)> {
-    let services =
-        model.nodes.iter().filter_map(|n| n.service).chain(model.clients.iter().filter_map(|c| c.service));
-    let mounts = services.filter_map(|at| model.service(at)).flat_map(|service| &service.mounts);
+    let processes =
+        model.nodes.iter().filter_map(|n| n.process).chain(model.clients.iter().filter_map(|c| c.process));
+    let mounts = processes.filter_map(|at| model.process(at)).flat_map(|process| &process.mounts);
     let missing: HashSet<&str> = mounts
         .filter_map(Mount::beside)
         .filter(|source| path::file_name(source).trim_start_matches('.').contains('.'))
@@ -120,8 +121,8 @@ fn moved<'m>(files: &dyn Files, model: &'m Model) -> Vec<(&'m str, String)> {
 
 /// The host folders that the nodes mount and that are not among the files. Docker creates them.
 pub(crate) fn folders(files: &dyn Files, model: &Model) -> HashSet<String> {
-    let services = model.nodes.iter().filter_map(|n| model.service(n.service?));
-    let sources = services.flat_map(|s| &s.mounts).filter_map(|mount| Some((mount, mount.beside()?)));
+    let processes = model.nodes.iter().filter_map(|n| model.process(n.process?));
+    let sources = processes.flat_map(|s| &s.mounts).filter_map(|mount| Some((mount, mount.beside()?)));
     let sources =
         sources.flat_map(|(mount, source)| [Some(source.to_owned()), start_scripts(mount, source)]).flatten();
     sources.filter(|source| files.kind(source) == Kind::Missing).collect()
@@ -143,9 +144,9 @@ pub(crate) fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
         .neighbours
         .iter()
         .filter(|n| has_store(n) || connect::is_worker(n.program))
-        .filter_map(|n| n.service);
-    let services = naming.filter_map(|n| n.service).chain(others).filter_map(|at| model.service(at));
-    let folders: Vec<&String> = services
+        .filter_map(|n| n.process);
+    let processes = naming.filter_map(|n| n.process).chain(others).filter_map(|at| model.process(at));
+    let folders: Vec<&String> = processes
         .flat_map(|s| &s.mounts)
         .filter_map(|mount| match &mount.source {
             MountSource::Bind(_, Some(source)) if files.kind(source) == Kind::Directory => Some(source),

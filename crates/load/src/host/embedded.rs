@@ -29,7 +29,7 @@ pub(crate) fn find(
     names: &Names,
     notes: &mut Notes,
 ) {
-    let used = model.files_of_projects();
+    let used = model.files_of_deployments();
     let mut read = None;
     for (candidate, file) in candidates.iter().filter(|(_, file)| !used.contains(file)) {
         let source = reader.sources.file(*file);
@@ -76,7 +76,7 @@ pub(crate) fn find(
                 .range(Span { end: place.start, ..place }..);
             if let Some((_, node)) = after.next().filter(|(setting, _)| place.contains(**setting)) {
                 // Its lines are checked, although commands have made more of it.
-                if model.node(*node).is_some_and(|node| node.service.is_none()) {
+                if model.node(*node).is_some_and(|node| node.process.is_none()) {
                     let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
                     model.documents.push(Document {
                         file: *file,

@@ -12,13 +12,13 @@ impl HostMounts {
     pub(crate) fn of_nodes(model: &Model) -> HostMounts {
         // Longer paths are only compared by their end.
         const DEPTH: usize = 8;
-        let services = model
+        let processes = model
             .nodes
             .iter()
             .filter(|node| !node.is_complete())
-            .filter_map(|node| model.service(node.service?))
-            .filter(|service| !service.has_command());
-        let written = services.flat_map(|service| &service.mounts).filter_map(|mount| match &mount.source {
+            .filter_map(|node| model.process(node.process?))
+            .filter(|process| !process.has_command());
+        let written = processes.flat_map(|process| &process.mounts).filter_map(|mount| match &mount.source {
             MountSource::Bind(written, _)
                 if mount.beside().is_none() && mount.target.as_str().contains("conf") =>
             {

@@ -124,7 +124,7 @@ fn node_of(model: &Model, file: FileId) -> Option<NodeRef> {
     model
         .nodes
         .iter()
-        .find(|node| node.service.is_none() && node.anchor.file == file && node.files == [file])
+        .find(|node| node.process.is_none() && node.anchor.file == file && node.files == [file])
         .map(|node| node.at)
 }
 

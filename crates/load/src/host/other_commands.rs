@@ -18,10 +18,14 @@ const TOOL: &str = "kafka-topics";
 
 /// Adds these topics to the model.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    let projects = model.files_of_projects();
+    let deployments = model.files_of_deployments();
     // The containers of pods are services.
-    let manifests: HashSet<FileId> =
-        model.projects.iter().filter(|p| p.is_manifest).flat_map(|p| p.files.iter().copied()).collect();
+    let manifests: HashSet<FileId> = model
+        .deployments
+        .iter()
+        .filter(|p| p.is_kubernetes())
+        .flat_map(|p| p.files.iter().copied())
+        .collect();
     let mut found: Vec<(String, Script)> = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, f)| c.role == Role::Yaml && !manifests.contains(f))
     {
@@ -32,7 +36,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         let tree = reader.yaml(*file);
         let mut scripts = Vec::new();
         // The commands of services are known already, but not their hooks.
-        let is_compose = projects.contains(file) && !candidate.path.contains("/workflows/");
+        let is_compose = deployments.contains(file) && !candidate.path.contains("/workflows/");
         tree.documents().iter().for_each(|root| in_yaml(&tree, *root, !is_compose, &mut scripts));
         let folder = path::parent(&candidate.path).to_owned();
         found.extend(scripts.into_iter().map(|script| (folder.clone(), script)));

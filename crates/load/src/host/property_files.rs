@@ -309,12 +309,12 @@ impl<'n> Owners<'n> {
 
 /// A container only gets to a directory outside of its own folder through a mount.
 fn may_see(model: &Model, node: NodeRef, meta: &Meta) -> bool {
-    let Some((node, service)) = model.node(node).and_then(|node| Some((node, model.service(node.service?)?)))
+    let Some((node, process)) = model.node(node).and_then(|node| Some((node, model.process(node.process?)?)))
     else {
         return true;
     };
     let leads_there = |mount: &Mount| matches!(&mount.source, MountSource::Bind(_, folder) if folder.as_ref().is_none_or(|folder| path::is_below(&meta.folder, folder)));
-    path::is_below(&meta.folder, &node.folder) || service.mounts.iter().any(leads_there)
+    path::is_below(&meta.folder, &node.folder) || process.mounts.iter().any(leads_there)
 }
 
 /// Records the owner of a key: `None` if there are several.

@@ -188,7 +188,7 @@ struct Files(BTreeMap<String, NodeRef>);
 
 impl Files {
     fn new(nodes: &Table<NodeRef, Node>, sources: &Sources) -> Files {
-        let alone = nodes.iter().filter(|n| n.service.is_none());
+        let alone = nodes.iter().filter(|n| n.process.is_none());
         Files(alone.filter_map(|n| Some((sources.name(*n.files.first()?).to_owned(), n.at))).collect())
     }
 

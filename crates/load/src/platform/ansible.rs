@@ -1,10 +1,11 @@
 //! Containers that Ansible starts with `docker_container` or `podman_container`. A task is read like the `docker run` that does the same.
 //! Tasks that change a property file are read like `sed`.
 
-use super::docker_run;
+use super::{docker, docker_run};
 use crate::shared::reader::{Notes, Reader};
 use crate::shared::yaml_fields::at;
 use knowledge::script::{DockerRun, Edit};
+use model::{Deployment, Platform};
 use reading::compose::Project;
 use reading::jinja;
 use reading::source::{Candidate, Content, FileId, Role, path};
@@ -15,11 +16,11 @@ const STARTING: [&str; 2] = ["docker_container", "podman_container"];
 const EDITING: [&str; 4] = ["lineinfile", "blockinfile", "replace", "ini_file"];
 
 /// A project for each task, because the inventory decides which containers share a host.
-pub(crate) fn projects(
+pub(crate) fn deployments(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     notes: &mut Notes,
-) -> Vec<Project> {
+) -> Vec<Deployment> {
     let mut out = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let source = reader.sources.file(*file);
@@ -37,7 +38,7 @@ pub(crate) fn projects(
         if !found.is_empty() {
             notes.add(&candidate.path, true, "containers of Ansible");
             reader.comments.extend(tree.comments());
-            out.extend(found);
+            out.extend(found.into_iter().map(|project| docker::deployment(Platform::Ansible, project)));
         }
     }
     out

@@ -1,14 +1,14 @@
 //! Containers that scripts start with `docker run`. Each script with one for Kafka, or for a program beside it, is read like a Compose
 //! project, whose services are the containers.
 
-use super::workflows;
+use super::{docker, workflows};
 use crate::shared::cloud_init;
 use crate::shared::reader::{Notes, Reader};
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
 use knowledge::script::{self, Command, DockerRun, Script, Shell};
 use knowledge::{image, neighbour};
 use memchr::memmem;
-use model::gap;
+use model::{Deployment, Platform, gap};
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
 use reading::container::{MountSource, Variable, Words};
 use reading::hash::{HashMap, HashSet};
@@ -20,12 +20,12 @@ const DEFAULT: &str = "bridge";
 
 const WORKFLOWS: &str = ".github/workflows/";
 
-pub(crate) fn projects(
+pub(crate) fn deployments(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     notes: &mut Notes,
-) -> Vec<Project> {
-    let mut projects = Vec::new();
+) -> Vec<Deployment> {
+    let mut deployments = Vec::new();
     for (candidate, file) in candidates {
         for script in scripts(reader, candidate, *file) {
             let mut runs = script.docker_runs();
@@ -60,10 +60,10 @@ pub(crate) fn projects(
                 notes.add(&candidate.path, true, "commands for Kafka");
                 reader.comments.extend(reader.yaml(*file).comments());
             }
-            projects.push(project);
+            deployments.push(docker::deployment(Platform::DockerRun, project));
         }
     }
-    projects
+    deployments
 }
 
 /// The scripts in a file that may start containers: the file itself, the jobs of a workflow, or cloud-init's `runcmd`.
@@ -224,13 +224,8 @@ pub(crate) fn project(
     };
     let services: Vec<Service> =
         runs.iter().filter(|r| is_single(r)).filter_map(|r| service(reader, file, folder, r)).collect();
-    let mut project = Project {
-        folder: folder.to_owned(),
-        files: vec![file],
-        fragment: true,
-        is_script: true,
-        ..Project::default()
-    };
+    let mut project =
+        Project { folder: folder.to_owned(), files: vec![file], fragment: true, ..Project::default() };
     for service in &services {
         for attachment in &service.networks {
             if !project.networks.iter().any(|n| n.name.as_str() == attachment.name) {

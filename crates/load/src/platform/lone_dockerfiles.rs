@@ -1,11 +1,12 @@
 //! Dockerfiles that configure and start Kafka, if no other file near them has a node. Each is read like a project with one service, of which
 //! only the image is known.
 
+use super::docker;
 use crate::shared::dockerfiles;
 use crate::shared::reader::{Notes, Reader};
 use knowledge::image::dockerfile;
 use knowledge::script;
-use model::{Model, gap};
+use model::{Deployment, Model, Platform, gap};
 use reading::compose::{Build, Project, Service};
 use reading::container::Variable;
 use reading::hash::HashSet;
@@ -21,12 +22,12 @@ pub(crate) fn is_dockerfile(name: &str) -> bool {
 }
 
 /// `named`: those that the user has named.
-pub(crate) fn projects(
+pub(crate) fn deployments(
     reader: &mut Reader<'_>,
     model: &Model,
     named: &[String],
     notes: &mut Notes,
-) -> Vec<Project> {
+) -> Vec<Deployment> {
     let mut files = reader.files.listed(&is_dockerfile);
     files.extend(named.iter().cloned());
     files.sort();
@@ -34,7 +35,7 @@ pub(crate) fn projects(
     if files.is_empty() {
         return Vec::new();
     }
-    let builds = model.projects.iter().flat_map(|project| &project.services).filter_map(|s| s.build.as_ref());
+    let builds = model.deployments.iter().flat_map(|one| &one.processes).filter_map(|s| s.build.as_ref());
     let built: HashSet<String> =
         builds.filter_map(|build| Some(path::parent(&build.file()?).to_owned())).collect();
     let with_nodes: HashSet<&str> = model.nodes.iter().map(|node| node.folder.as_str()).collect();
@@ -56,7 +57,7 @@ pub(crate) fn projects(
         (named.contains(name) || !reader.files.is_ignored(name)).then_some(())?;
         let project = project(reader, name, &text)?;
         notes.add(name, true, "an image for Kafka");
-        Some(project)
+        Some(docker::deployment(Platform::Dockerfile, project))
     };
     files.iter().filter_map(project).collect()
 }
@@ -85,5 +86,5 @@ fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> 
         ..Service::named(own, file)
     };
     let (folder, files, services) = (folder.to_owned(), vec![file], vec![service]);
-    Some(Project { folder, files, services, fragment: true, is_script: true, ..Project::default() })
+    Some(Project { folder, files, services, fragment: true, ..Project::default() })
 }

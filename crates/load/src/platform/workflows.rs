@@ -1,13 +1,13 @@
 //! Service containers in the workflows of GitHub and GitLab. Each job with one for Kafka is read like a Compose project.
 
 use super::docker_run::add_options;
-use super::gitlab;
+use super::{docker, gitlab};
 use crate::shared::reader::{Notes, Reader};
 use crate::shared::references::without_references;
 use crate::shared::yaml_fields::{at, items};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::{image, script};
-use model::STEPS;
+use model::{Deployment, Platform, STEPS};
 use reading::compose::{self, Attachment, Network, Project, Service};
 use reading::container::Variable;
 use reading::source::{Candidate, Content, FileId, Role, path};
@@ -17,11 +17,11 @@ use reading::yaml::{NodeId, Tree};
 /// The network of the services of a job.
 const NETWORK: &str = "job";
 
-pub(crate) fn projects(
+pub(crate) fn deployments(
     reader: &mut Reader<'_>,
     candidates: &[(Candidate, FileId)],
     notes: &mut Notes,
-) -> Vec<Project> {
+) -> Vec<Deployment> {
     let mut out = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let is_gitlab = candidate.path.ends_with(".gitlab-ci.yml");
@@ -39,7 +39,7 @@ pub(crate) fn projects(
         if !found.is_empty() {
             notes.add(&candidate.path, true, "services of a workflow");
             reader.comments.extend(tree.comments());
-            out.extend(found);
+            out.extend(found.into_iter().map(|project| docker::deployment(Platform::Workflow, project)));
         }
     }
     out
@@ -170,7 +170,6 @@ impl Workflow<'_, '_> {
             files: vec![self.file],
             services,
             networks: vec![network],
-            is_workflow: true,
             ..Project::default()
         })
     }

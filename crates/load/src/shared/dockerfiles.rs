@@ -34,7 +34,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Opt
 
 /// Finds property files that a Dockerfile near them copies: its base image then determines their Kafka release.
 pub(crate) fn find_copied(reader: &mut Reader<'_>, nodes: &mut [Node]) {
-    for node in nodes.iter_mut().filter(|n| n.service.is_none()) {
+    for node in nodes.iter_mut().filter(|n| n.process.is_none()) {
         let Some(name) = node.files.first().map(|f| reader.sources.name(*f).to_owned()) else { continue };
         let folder = node.folder.clone();
         let near = [folder.as_str(), path::parent(&folder)];

@@ -109,7 +109,7 @@ pub(crate) fn read_yaml(
     candidates: &[(Candidate, FileId)],
     applications: &mut Vec<Application>,
 ) {
-    let used = model.files_of_projects();
+    let used = model.files_of_deployments();
     for (_, file) in candidates.iter().filter(|(c, file)| c.role == Role::Yaml && !used.contains(file)) {
         let source = reader.sources.file(*file);
         // Most YAML files are for something else.

@@ -125,7 +125,7 @@ pub(crate) fn of_file(
     Neighbour {
         program,
         name: name.to_owned(),
-        service: None,
+        process: None,
         folder: folder.to_owned(),
         anchor: first.unwrap_or(Span { file, start: 0, end: 0 }),
         release: Vec::new(),

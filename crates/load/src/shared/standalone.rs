@@ -90,7 +90,7 @@ pub(crate) fn node(
         image_known: true,
         versions,
         evidence: Vec::new(),
-        service: None,
+        process: None,
         settings: settings(properties, if to_fill.is_some() { placeholder::unknown } else { Text::clone }),
         incomplete: incomplete(properties, to_fill),
         cluster_ids: Vec::new(),
@@ -149,7 +149,7 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: Inside) ->
         login: KafkaSettings::default(),
         is_whole: false,
         incomplete: None,
-        service: None,
+        process: None,
         versions: VersionSet::all(),
         profile: None,
     }

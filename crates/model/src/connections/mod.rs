@@ -7,7 +7,7 @@
 mod onward;
 mod route;
 
-use crate::{Client, Cluster, Link, Model, Neighbour, Node, Runner, ServiceRef, Tool};
+use crate::{Client, Cluster, Link, Model, Neighbour, Node, ProcessRef, Runner, Tool};
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
 use knowledge::neighbour::Scheme;
@@ -24,7 +24,7 @@ pub use route::{Answer, Route};
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Place {
     /// In the container of this service.
-    Container(ServiceRef),
+    Container(ProcessRef),
     /// On the host whose ports the containers publish.
     Host,
     /// On another machine.
@@ -73,7 +73,7 @@ impl<'m> Connection<'m> {
             return Login::Kafka(&[""]).credentials("", &client.settings, client.incomplete.is_none());
         }
         let is_it = |n: &&Neighbour| {
-            if client.service.is_some() { n.service == client.service } else { n.name == client.name }
+            if client.process.is_some() { n.process == client.process } else { n.name == client.name }
         };
         let program = programs(model, cluster).find(is_it);
         let known = match program {
@@ -103,7 +103,7 @@ impl<'m> Connection<'m> {
 
     /// The known program in the container, and its clients that use this address.
     pub fn links(&self, model: &'m Model) -> impl Iterator<Item = (&'m Neighbour, Link<'m>)> + use<'m> {
-        let (neighbour, key) = (self.client.and_then(|client| model.neighbour_of(client.service?)), self.key);
+        let (neighbour, key) = (self.client.and_then(|client| model.neighbour_of(client.process?)), self.key);
         neighbour.into_iter().flat_map(move |n| {
             n.links().filter(move |link| link.servers.name.as_str() == key).map(move |link| (n, link))
         })
@@ -138,11 +138,11 @@ impl<'m> Connection<'m> {
     #[must_use]
     pub fn onward(&self, model: &Model, broker: &Node, advertised: &Listener<'_>) -> Onward {
         // A container on the network of the host has its own names.
-        let service = self
+        let process = self
             .client
-            .and_then(|client| model.service(client.service?))
+            .and_then(|client| model.process(client.process?))
             .filter(|_| self.place == Place::Host);
-        if service
+        if process
             .is_some_and(|s| s.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host()))
         {
             return Onward::There;
@@ -167,9 +167,9 @@ pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<Connection<'m>> {
     add_tools(model, cluster, &mut out);
     let topics = cluster.topics.iter().filter_map(|i| model.topics.get(*i));
     let of_tools: HashSet<Span> = out.iter().filter_map(|c| Some(c.call()?.span)).collect();
-    let others = topics.filter(|topic| topic.service.is_none() && !of_tools.contains(&topic.span));
+    let others = topics.filter(|topic| topic.process.is_none() && !of_tools.contains(&topic.span));
     for value in others.filter_map(|topic| topic.bootstrap.as_ref()) {
-        let from = From { name: "the command", client: None, service: None, key: "--bootstrap-server" };
+        let from = From { name: "the command", client: None, process: None, key: "--bootstrap-server" };
         // Where somebody runs a script is unknown, but a controller is wrong from anywhere.
         out.extend(from.ask(model, cluster, value).filter(|c| matches!(c.route, Route::Controller(_))));
     }
@@ -185,7 +185,7 @@ pub fn of_setting<'m>(
     let found = model.clients.get(client).and_then(|client| Some((client, client.bootstrap.get(setting)?)));
     found.into_iter().flat_map(move |(client, (key, value))| {
         let from =
-            From { name: &client.name, client: Some(client), service: client.service, key: key.as_str() };
+            From { name: &client.name, client: Some(client), process: client.process, key: key.as_str() };
         from.ask(model, cluster, value)
     })
 }
@@ -202,11 +202,11 @@ fn add_tools<'m>(model: &'m Model, cluster: &'m Cluster, out: &mut Vec<Connectio
         return;
     }
     let of_clients =
-        out.iter().enumerate().filter_map(|(i, c)| Some(((c.client?.service, c.asked.span()), i)));
-    let mut known: HashMap<(Option<ServiceRef>, Span), usize> = of_clients.collect();
+        out.iter().enumerate().filter_map(|(i, c)| Some(((c.client?.process, c.asked.span()), i)));
+    let mut known: HashMap<(Option<ProcessRef>, Span), usize> = of_clients.collect();
     for tool in cluster.tools.iter().filter_map(|i| model.tools.get(*i)) {
         for connection in of_tool(model, cluster, tool) {
-            let i = *known.entry((tool.service(), connection.asked.span())).or_insert(out.len());
+            let i = *known.entry((tool.process(), connection.asked.span())).or_insert(out.len());
             match out.get_mut(i) {
                 Some(first) => first.tool = first.tool.or(Some(tool)),
                 None => out.push(Connection { tool: Some(tool), ..connection }),
@@ -221,7 +221,7 @@ fn of_tool<'m>(
     tool: &'m Tool,
 ) -> impl Iterator<Item = Connection<'m>> {
     let from =
-        From { name: model.runner(tool), client: None, service: tool.service(), key: tool.call.option };
+        From { name: model.runner(tool), client: None, process: tool.process(), key: tool.call.option };
     from.ask(model, cluster, &tool.call.servers).filter_map(move |connection| match tool.runner {
         Runner::Container(_) => (!tool.asks_own_node || connection.answer().is_some()).then_some(connection),
         Runner::Script { is_on_host, .. } => {
@@ -235,7 +235,7 @@ fn of_tool<'m>(
 struct From<'m> {
     name: &'m str,
     client: Option<&'m Client>,
-    service: Option<ServiceRef>,
+    process: Option<ProcessRef>,
     key: &'m str,
 }
 
@@ -248,7 +248,7 @@ impl<'m> From<'m> {
         value: &'m Text,
     ) -> impl Iterator<Item = Connection<'m>> {
         voter::bootstrap_servers(value.slice()).into_iter().map(move |server| {
-            let (route, place) = route::find(model, cluster, self.client, self.service, &server);
+            let (route, place) = route::find(model, cluster, self.client, self.process, &server);
             Connection {
                 caller: self.name,
                 client: self.client,

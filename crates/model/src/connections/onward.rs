@@ -1,7 +1,7 @@
 //! Where a program ends up that goes on to an advertised address.
 
 use super::Place;
-use crate::{Model, Node, Resolved, ServiceRef, Stack, Through};
+use crate::{Model, Node, ProcessRef, Resolved, Stack, Through};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 
@@ -39,9 +39,9 @@ pub(super) fn follow(model: &Model, from: Place, node: &Node, advertised: &Liste
     }
 }
 
-fn from_container(model: &Model, at: ServiceRef, node: &Node, host: &str, port: u16) -> Onward {
+fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: u16) -> Onward {
     match model.resolve_from(Some(at), host) {
-        Resolved::Own if node.service == Some(at) => on_port(node, port),
+        Resolved::Own if node.process == Some(at) => on_port(node, port),
         Resolved::Own => Onward::Itself,
         Resolved::Node(other) if model.missing_namespace(at, other, host).is_some() => Onward::UnknownName,
         Resolved::Node(other) if other == node => on_port(node, port),
@@ -50,7 +50,7 @@ fn from_container(model: &Model, at: ServiceRef, node: &Node, host: &str, port: 
         Resolved::Outside(name) => {
             let is_plain = !name.contains(['.', ':']);
             let is_nobodys =
-                is_plain && model.is_nobodys(at.project, &name) && !model.joins_other_projects(at);
+                is_plain && model.is_nobodys(at.deployment, &name) && !model.joins_other_deployments(at);
             if is_nobodys && !is_one_of_several_machines(model, at, node, &name) {
                 Onward::UnknownName
             } else {
@@ -62,21 +62,21 @@ fn from_container(model: &Model, at: ServiceRef, node: &Node, host: &str, port: 
 }
 
 /// A name with a dot may also be that of the machine, and another file may put both on one network.
-fn is_out_of_reach(model: &Model, at: ServiceRef, node: &Node, host: &str) -> bool {
+fn is_out_of_reach(model: &Model, at: ProcessRef, node: &Node, host: &str) -> bool {
     !host.contains('.')
         && model.out_of_reach(at, host) == Some(node)
         && model
-            .service(at)
-            .is_some_and(|service| service.file == node.anchor.file && service.extra_hosts.is_empty())
+            .process(at)
+            .is_some_and(|process| process.file == node.anchor.file && process.extra_hosts.is_empty())
 }
 
 /// Is it the host of a voter, in a list with others that are not in the project either? Then these are the names of machines.
-fn is_one_of_several_machines(model: &Model, at: ServiceRef, node: &Node, name: &str) -> bool {
+fn is_one_of_several_machines(model: &Model, at: ProcessRef, node: &Node, name: &str) -> bool {
     let Some((_, voters)) = node.voters() else { return false };
     let hosts = || voters.iter().filter_map(|voter| voter.host());
     hosts().any(|host| host.eq_ignore_ascii_case(name))
         && hosts().any(|host| !host.eq_ignore_ascii_case(name))
-        && hosts().all(|host| model.service_at(at.project, host).is_none())
+        && hosts().all(|host| model.process_at(at.deployment, host).is_none())
 }
 
 /// Does the node open this port?
@@ -88,7 +88,7 @@ fn on_port(node: &Node, port: u16) -> Onward {
 
 /// Is this a name that only the networks of containers know? A machine may have it too, if the user enters it there.
 pub(super) fn is_name_of_container(model: &Model, node: &Node, host: &str) -> bool {
-    let Some(service) = node.service.and_then(|at| model.service(at)) else { return false };
+    let Some(process) = node.process.and_then(|at| model.process(at)) else { return false };
 
-    node.stack == Stack::Container && !host.contains(['.', ':']) && service.is_called(host)
+    node.stack == Stack::Container && !host.contains(['.', ':']) && process.is_called(host)
 }

@@ -2,11 +2,10 @@
 
 use super::Place;
 use super::onward::is_name_of_container;
-use crate::{Client, Cluster, Model, Node, Resolved, ServiceRef, Stack, Through};
+use crate::{Client, Cluster, Model, Node, ProcessRef, Resolved, Stack, Through};
 use knowledge::kafka::listener::Listener;
-use knowledge::kafka::placeholder;
 use knowledge::kafka::voter::Server;
-use knowledge::kafka::{address, hosted};
+use knowledge::kafka::{address, hosted, placeholder};
 use reading::source::path;
 use reading::text::Slice;
 
@@ -41,7 +40,7 @@ pub(super) fn find<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
     client: Option<&Client>,
-    from: Option<ServiceRef>,
+    from: Option<ProcessRef>,
     server: &Server<'_>,
 ) -> (Route<'m>, Place) {
     let from = from.map(|at| model.stack_owner(at));
@@ -49,7 +48,7 @@ pub(super) fn find<'m>(
     let place = own.unwrap_or(if from.is_some() { Place::Host } else { Place::Unknown });
     let address = server.address.and_then(|a| Some((a.host.known()?, a.port()?)));
     // Some libraries add the port themselves.
-    let is_alone = |at: ServiceRef| model.node_of(at).is_none() && !model.is_joined(at);
+    let is_alone = |at: ProcessRef| model.node_of(at).is_none() && !model.is_joined(at);
     if server.entry.as_str() == "localhost" && own.is_some() && from.is_some_and(is_alone) {
         return (Route::Nobody, place);
     }
@@ -121,20 +120,20 @@ impl<'m> Search<'m> {
     fn outside(
         &self,
         client: Option<&Client>,
-        from: Option<ServiceRef>,
+        from: Option<ProcessRef>,
         host: &str,
         place: Place,
     ) -> (Route<'m>, Place) {
         let model = self.model;
         if from
-            .and_then(|at| model.service(at)?.network_mode.as_ref())
+            .and_then(|at| model.process(at)?.network_mode.as_ref())
             .is_some_and(|mode| mode.known().is_none())
         {
             return (Route::Unknown, place);
         }
         // Another file may put both on one network.
         let in_one_file =
-            |node: &&Node| from.and_then(|at| model.service(at)).is_some_and(|s| s.file == node.anchor.file);
+            |node: &&Node| from.and_then(|at| model.process(at)).is_some_and(|s| s.file == node.anchor.file);
         if let Some(node) = from.and_then(|at| model.out_of_reach(at, host)).filter(in_one_file) {
             return (Route::OutOfReach(node), place);
         }
@@ -172,10 +171,10 @@ impl<'m> Search<'m> {
             place
         };
         let mut found: Vec<Route<'m>> = claimed.iter().map(|node| self.published(node)).collect();
-        if from.is_none_or(|at| model.joins_other_projects(at)) {
+        if from.is_none_or(|at| model.joins_other_deployments(at)) {
             // The client may also be inside the network, where the container's own ports apply.
             found.extend(claimed.iter().map(|node| on_port(node, self.port)));
-            if claimed.iter().any(|node| node.service.is_some()) {
+            if claimed.iter().any(|node| node.process.is_some()) {
                 return (certain(best(found)), place);
             }
         }
@@ -183,37 +182,37 @@ impl<'m> Search<'m> {
     }
 
     /// The broker in a container of another project that has this name and opens this port, if the two share no network.
-    fn next_door(&self, from: ServiceRef, host: &str) -> Option<&'m Node> {
+    fn next_door(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
         let model = self.model;
         // A name with dots may also be that of a machine, which then has to publish the port.
-        let is_inner = |node: &Node, at: ServiceRef| {
+        let is_inner = |node: &Node, at: ProcessRef| {
             !host.contains('.') && !model.on_shared_network(node)
-                || model.service_at(at.project, host) == Some(at)
+                || model.process_at(at.deployment, host) == Some(at)
                     && matches!(model.through(node, self.port), Through::No)
         };
         let is_it = |node: &&Node| {
-            node.service.is_some_and(|at| {
-                at.project != from.project && model.has_own_container(at) && is_inner(node, at)
+            node.process.is_some_and(|at| {
+                at.deployment != from.deployment && model.has_own_container(at) && is_inner(node, at)
             }) && matches!(on_port(node, self.port), Route::Broker(_))
         };
         let is_cut_off =
-            !host.contains(':') && model.has_own_container(from) && !model.joins_other_projects(from);
+            !host.contains(':') && model.has_own_container(from) && !model.joins_other_deployments(from);
         is_cut_off.then(|| model.claimed_by(self.cluster, host))?.into_iter().find(is_it)
     }
 
     /// The broker that a container on the host's network calls by the name of its service. The host may know that name, too, but only a
     /// published port is of any use then.
-    fn off_host(&self, from: ServiceRef, host: &str) -> Option<&'m Node> {
+    fn off_host(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
         let model = self.model;
         let node = model.node_of(
-            (model.is_on_host(from) && model.service(from)?.extra_hosts.is_empty())
-                .then(|| model.service_at(from.project, host))??,
+            (model.is_on_host(from) && model.process(from)?.extra_hosts.is_empty())
+                .then(|| model.process_at(from.deployment, host))??,
         )?;
         matches!(model.through(node, self.port), Through::No).then_some(node)
     }
 
     /// An IP address in a file of its own that no node names: probably the host of the only broker that publishes the port.
-    fn machine(&self, from: Option<ServiceRef>, host: &str) -> Option<Route<'m>> {
+    fn machine(&self, from: Option<ProcessRef>, host: &str) -> Option<Route<'m>> {
         let mut brokers = self.nodes().filter(|n| n.is_broker());
         let (only, None) = (brokers.next()?, brokers.next()) else { return None };
         let is_apart = matches!(only.stack, Stack::Container | Stack::SomeHost);
@@ -222,9 +221,9 @@ impl<'m> Search<'m> {
     }
 
     /// `localhost` for a program on the network of the host: the ports that its project publishes there.
-    fn machine_of(&self, from: Option<ServiceRef>) -> Route<'m> {
+    fn machine_of(&self, from: Option<ProcessRef>) -> Route<'m> {
         let is_beside = |node: &&Node| {
-            node.service.zip(from).is_some_and(|(node, program)| node.project == program.project)
+            node.process.zip(from).is_some_and(|(node, program)| node.deployment == program.deployment)
         };
         certain(best(self.nodes().filter(is_beside).map(|n| self.published(n)).collect()))
     }
@@ -252,17 +251,17 @@ impl<'m> Search<'m> {
             client.settings.iter().filter_map(|s| s.value.as_str().trim().strip_prefix("http://localhost:"));
         let is_of_another = |port: u16| {
             let others =
-                broker.service.and_then(|at| Some((self.model.projects.get(at.project)?, at.service)));
-            others.is_some_and(|(project, own)| {
-                project
-                    .services
+                broker.process.and_then(|at| Some((self.model.deployments.get(at.deployment)?, at.process)));
+            others.is_some_and(|(deployment, own)| {
+                deployment
+                    .processes
                     .iter()
                     .enumerate()
                     .any(|(i, s)| i != own && s.ports.iter().any(|p| p.publishes(port)))
             })
         };
         let mut mounts =
-            broker.service.and_then(|at| self.model.service(at)).into_iter().flat_map(|s| &s.mounts);
+            broker.process.and_then(|at| self.model.process(at)).into_iter().flat_map(|s| &s.mounts);
         let is_mounted = mounts.any(|mount| mount.beside().is_some_and(|file| is_file_of(client, file)));
         is_mounted
             || client.kind.scope().is_some()
@@ -272,8 +271,8 @@ impl<'m> Search<'m> {
     /// May an unclaimed address be reported? Not for a client's file next to containers, which may be meant for any cluster, nor for a
     /// program with several bootstrap settings, which may use clusters outside these files.
     fn may_judge(&self, client: &Client) -> bool {
-        let containers = self.nodes().any(|n| n.service.is_some());
-        self.all_known() && client.bootstrap.len() == 1 && !(client.service.is_none() && containers)
+        let containers = self.nodes().any(|n| n.process.is_some());
+        self.all_known() && client.bootstrap.len() == 1 && !(client.process.is_none() && containers)
     }
 
     /// Are the addresses of all brokers known, so that an unclaimed address certainly leads to none of them?
@@ -304,7 +303,7 @@ fn is_on_another_machine(client: Option<&Client>, nodes: &[&Node], host: &str) -
     let is_far = |client: &Client| {
         address::is_ip(host)
             && !address::stays_on_machine(host)
-            && nodes.iter().all(|n| n.service.is_none() && n.folder != client.folder)
+            && nodes.iter().all(|n| n.process.is_none() && n.folder != client.folder)
     };
     host.contains('.') && client.is_some_and(is_beside) && nodes.iter().all(|node| is_there(&node.name))
         || client.is_some_and(is_far)

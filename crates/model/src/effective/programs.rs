@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 
 use super::{Entry, Program, Read};
-use crate::{Document, DocumentKind, Model, Node, ServiceRef};
+use crate::deployment::{Deployment, Process};
+use crate::{Document, DocumentKind, Model, Node, ProcessRef};
 use knowledge::kafka::catalog::Scope;
 use knowledge::kafka::cluster_id::{IdSource, IdValue};
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
-use reading::compose::{Project, Service};
 use reading::container::Port;
 use reading::hash::{HashMap, HashSet};
 use reading::invisible;
@@ -46,7 +46,7 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         is_complete: false,
     };
     let mut all = Vec::new();
-    let mut containers: HashMap<ServiceRef, usize> = HashMap::default();
+    let mut containers: HashMap<ProcessRef, usize> = HashMap::default();
     for node in &model.nodes {
         let read =
             |s: &'m Setting| setting(s, in_variables.get(&(node.at, s.name.as_str())).or(in_file(&s.name)));
@@ -61,7 +61,7 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         }
         program.files.extend(&node.files);
         program.files.extend(node.evidence.iter().filter_map(|evidence| Some(evidence.span?.file)));
-        containers.extend(node.service.map(|at| (at, all.len())));
+        containers.extend(node.process.map(|at| (at, all.len())));
         let is_complete = node.incomplete.is_none() && node.image_known;
         all.push(Program { scope: Some(Scope::Server), versions: node.versions, is_complete, ..program });
     }
@@ -77,7 +77,7 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         }
     }
     for neighbour in &model.neighbours {
-        containers.extend(neighbour.service.map(|at| (at, all.len())));
+        containers.extend(neighbour.process.map(|at| (at, all.len())));
         all.push(new(
             neighbour.name.as_str().into(),
             neighbour.anchor.file,
@@ -93,13 +93,13 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         let entries = document.properties.properties.iter().map(|p| entry(&p.key, &p.value, in_file(&p.key)));
         all.push(new(sources.name(document.file).into(), document.file, entries.collect()));
     }
-    for (at, project) in model.projects.entries() {
-        for (index, service) in project.services.iter().enumerate() {
-            let known = containers.get(&ServiceRef { project: at, service: index }).copied();
+    for (at, deployment) in model.deployments.entries() {
+        for (index, process) in deployment.processes.iter().enumerate() {
+            let known = containers.get(&ProcessRef { deployment: at, process: index }).copied();
             let place = known.unwrap_or(all.len());
-            all.extend(known.is_none().then(|| new(service.name.as_str().into(), service.file, Vec::new())));
+            all.extend(known.is_none().then(|| new(process.name.as_str().into(), process.file, Vec::new())));
             if let Some(program) = all.get_mut(place) {
-                add_container(program, project, service);
+                add_container(program, deployment, process);
             }
         }
     }
@@ -143,11 +143,11 @@ fn cluster_id(node: &Node) -> Option<Entry<'_>> {
 }
 
 /// Adds the published ports, and the variables that the program does not have as a setting or as its id.
-fn add_container<'m>(program: &mut Program<'m>, project: &Project, service: &'m Service) {
-    program.files.extend(&project.files);
+fn add_container<'m>(program: &mut Program<'m>, deployment: &Deployment, process: &'m Process) {
+    program.files.extend(&deployment.files);
     let names: HashSet<&str> = program.entries.iter().map(|entry| entry.name.0).collect();
     let id = program.entries.iter().rfind(|entry| entry.key == "cluster.id").map(|entry| entry.span);
-    for variable in &service.environment {
+    for variable in &process.environment {
         let (name, Some(value)) = (variable.name.as_str(), &variable.value) else { continue };
         let meant = invisible::meant(name).map(|(meant, _)| meant);
         let span = value.span();
@@ -159,9 +159,9 @@ fn add_container<'m>(program: &mut Program<'m>, project: &Project, service: &'m 
             program.entries.push(entry(&variable.name, value, None));
         }
     }
-    let ports: Vec<String> = service.ports.iter().filter_map(published).collect();
+    let ports: Vec<String> = process.ports.iter().filter_map(published).collect();
     if !ports.is_empty() {
-        program.entries.push(fact("ports", service.name.span(), Read::As(ports.join(",").into())));
+        program.entries.push(fact("ports", process.name.span(), Read::As(ports.join(",").into())));
     }
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::volume::PodVolume;
 use crate::node::Node;
 use crate::probe::{Action, Probe};
-use crate::table::{NodeRef, ServiceRef};
+use crate::table::{NodeRef, ProcessRef};
 use crate::tables::Model;
 use reading::source::{Span, path};
 use reading::text::Text;
@@ -174,7 +174,7 @@ impl Model {
 
     /// The pod whose main container is this service.
     #[must_use]
-    pub fn pod_of(&self, at: ServiceRef) -> Option<&Pod> {
+    pub fn pod_of(&self, at: ProcessRef) -> Option<&Pod> {
         self.program_pods.get(&at).or_else(|| self.pod(self.node_of(at)?))
     }
 
@@ -195,12 +195,14 @@ impl Model {
     /// Is this node a pod?
     #[must_use]
     pub fn is_pod(&self, node: &Node) -> bool {
-        node.service.and_then(|at| self.projects.get(at.project)).is_some_and(|project| project.is_manifest)
+        node.process
+            .and_then(|at| self.deployments.get(at.deployment))
+            .is_some_and(|deployment| deployment.is_kubernetes())
     }
 
     /// Do the manifests of one folder have this node and this program?
-    pub fn are_pods(&self, node: &Node, program: ServiceRef) -> bool {
-        self.is_pod(node) && node.service.is_some_and(|at| at.project == program.project)
+    pub fn are_pods(&self, node: &Node, program: ProcessRef) -> bool {
+        self.is_pod(node) && node.process.is_some_and(|at| at.deployment == program.deployment)
     }
 }
 

@@ -6,7 +6,7 @@ use std::net::Ipv4Addr;
 
 use super::{Through, is_local};
 use crate::node::Node;
-use crate::table::{NodeRef, ServiceRef};
+use crate::table::{NodeRef, ProcessRef};
 use crate::tables::{Cluster, Model};
 use knowledge::kafka::address;
 use reading::source::path;
@@ -21,10 +21,10 @@ impl Model {
     /// The broker that a container means with a private IP address and a port that its own project publishes. Only if that listener
     /// advertises localhost: another address would show where the broker really is.
     #[must_use]
-    pub fn behind_own_host(&self, from: ServiceRef, host: &str, port: u16) -> Option<&Node> {
+    pub fn behind_own_host(&self, from: ProcessRef, host: &str, port: u16) -> Option<&Node> {
         const FEW: usize = 16;
         host.parse::<Ipv4Addr>().ok().filter(|ip| ip.is_private() && self.claimed(host).is_empty())?;
-        self.nodes_of(from.project).take(FEW).find(|node| {
+        self.nodes_of(from.deployment).take(FEW).find(|node| {
             let Through::To(published, target) = self.through(node, port) else { return false };
             !is_local(published)
                 && node.advertised_listeners().iter().any(|advertised| {
@@ -64,11 +64,11 @@ pub(super) fn claims(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     // The folders above the one that is checked say nothing.
     let depth = node.name.bytes().filter(|b| *b == b'/').count() + 1;
     let folders = node.folder.rsplit('/').take(depth);
-    let parts = folders.chain(node.service.is_none().then(|| path::file_name(&node.name)));
+    let parts = folders.chain(node.process.is_none().then(|| path::file_name(&node.name)));
     let parts = parts
         .filter(|part| !matches!(*part, "" | "." | ".." | "config" | "kraft" | "conf" | "etc" | "server"));
     // A broker that only advertises localhost may still name its machine as a voter.
-    let is_unnamed = node.service.is_none() && node.is_broker() && !node.says_where_it_is();
+    let is_unnamed = node.process.is_none() && node.is_broker() && !node.says_where_it_is();
     let voters = is_unnamed.then(|| node.voters()).flatten().into_iter().flat_map(|(_, all)| all.iter());
     let own = voters.filter(|v| v.id.is_some() && v.id == node.id()).filter_map(|v| v.host());
     let hosts = listeners.filter_map(|l| l.host()).chain(parts).chain(own);

@@ -3,7 +3,7 @@
 use crate::copies;
 use crate::node::Node;
 use crate::stack::Stack;
-use crate::table::ServiceRef;
+use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::hash::HashSet;
@@ -12,66 +12,67 @@ impl Model {
     /// Is the node on a network that may have containers of other projects?
     #[must_use]
     pub fn on_shared_network(&self, node: &Node) -> bool {
-        node.service.is_some_and(|at| self.joins_other_projects(at))
+        node.process.is_some_and(|at| self.joins_other_deployments(at))
     }
 
     /// Is the service on a network that may have containers of other projects?
     #[must_use]
-    pub fn joins_other_projects(&self, at: ServiceRef) -> bool {
-        let (Some(project), Some(service)) = (self.projects.get(at.project), self.service(at)) else {
+    pub fn joins_other_deployments(&self, at: ProcessRef) -> bool {
+        let (Some(deployment), Some(process)) = (self.deployments.get(at.deployment), self.process(at))
+        else {
             return false;
         };
-        let shared = |name: &str| match project.networks.iter().find(|m| m.name.as_str() == name) {
+        let shared = |name: &str| match deployment.networks.iter().find(|m| m.name.as_str() == name) {
             Some(network) => network.shared,
             // The file that includes this one declares it.
-            None => project.fragment && name != "default",
+            None => deployment.fragment && name != "default",
         };
-        service.networks.iter().any(|n| shared(&n.name))
+        process.networks.iter().any(|n| shared(&n.name))
     }
 
     /// Does this container have its own network stack, without any other service in it?
     #[must_use]
     pub fn alone_in_stack(&self, node: &Node) -> bool {
-        node.service.is_some_and(|at| !self.is_joined(at))
+        node.process.is_some_and(|at| !self.is_joined(at))
     }
 
     /// How many containers or pods run the node; `None` if that is unknown.
     #[must_use]
     pub fn copies(&self, node: &Node) -> Option<u32> {
-        let replicas = node.service.and_then(|at| self.service(at)?.replicas.as_ref());
+        let replicas = node.process.and_then(|at| self.process(at)?.replicas.as_ref());
         replicas.map_or(Some(1), |replicas| replicas.known()?.trim().parse().ok())
     }
 
     /// Does the service have a container with its own addresses?
     #[must_use]
-    pub fn has_own_container(&self, at: ServiceRef) -> bool {
-        self.service(at).is_some_and(|s| s.network_mode.is_none())
+    pub fn has_own_container(&self, at: ProcessRef) -> bool {
+        self.process(at).is_some_and(|s| s.network_mode.is_none())
     }
 
     /// May another container, such as a tunnel to a broker, be behind the service's `localhost`?
     #[must_use]
-    pub fn is_joined(&self, at: ServiceRef) -> bool {
-        let Some((names, service)) = self.places.projects.get(at.project).zip(self.service(at)) else {
+    pub fn is_joined(&self, at: ProcessRef) -> bool {
+        let Some((names, process)) = self.places.deployments.get(at.deployment).zip(self.process(at)) else {
             return true;
         };
-        let container = service.container_name.as_ref().map_or("", |n| n.as_str());
+        let container = process.container_name.as_ref().map_or("", |n| n.as_str());
         names.joined_unknown
-            || names.joined.contains(service.name.as_str())
+            || names.joined.contains(process.name.as_str())
             || names.joined.contains(container)
     }
 
     /// The service whose addresses this one has: itself, unless it has `network_mode: service:NAME`.
     #[must_use]
-    pub fn stack_owner(&self, at: ServiceRef) -> ServiceRef {
-        let mode = self.service(at).and_then(|service| service.network_mode.as_ref()?.known());
+    pub fn stack_owner(&self, at: ProcessRef) -> ProcessRef {
+        let mode = self.process(at).and_then(|process| process.network_mode.as_ref()?.known());
         let name = mode.and_then(|mode| mode.trim().strip_prefix("service:"));
-        name.and_then(|name| self.service_named(at.project, name)).unwrap_or(at)
+        name.and_then(|name| self.process_named(at.deployment, name)).unwrap_or(at)
     }
 
     /// Does the service use the network of its host?
     #[must_use]
-    pub fn is_on_host(&self, at: ServiceRef) -> bool {
-        let mode = self.service(at).and_then(|s| s.network_mode.as_ref());
+    pub fn is_on_host(&self, at: ProcessRef) -> bool {
+        let mode = self.process(at).and_then(|s| s.network_mode.as_ref());
         mode.is_some_and(|mode| mode.known().map(str::trim) == Some("host"))
     }
 
@@ -110,11 +111,11 @@ impl Model {
     /// without containers never runs.
     #[must_use]
     pub fn together(&self, a: &Node, b: &Node) -> bool {
-        let (Some(x), Some(y)) = (a.service, b.service) else { return true };
-        if x.project != y.project {
+        let (Some(x), Some(y)) = (a.process, b.process) else { return true };
+        if x.deployment != y.deployment {
             return true;
         }
-        let (Some(x), Some(y)) = (self.service(x), self.service(y)) else { return true };
+        let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
         let (x, y) = (&x.profiles, &y.profiles);
         x.is_empty() || y.is_empty() || x.iter().any(|p| y.iter().any(|q| p.as_str() == q.as_str()))
     }
@@ -136,10 +137,10 @@ impl Model {
     }
 
     /// The network stack that a node uses, and the service that it belongs to.
-    fn stack_of<'m>(&'m self, node: &'m Node) -> Option<(&'m Stack, Option<ServiceRef>)> {
+    fn stack_of<'m>(&'m self, node: &'m Node) -> Option<(&'m Stack, Option<ProcessRef>)> {
         match &node.stack {
             Stack::Of(at) => Some((&self.node_of(*at)?.stack, Some(*at))),
-            stack => Some((stack, node.service)),
+            stack => Some((stack, node.process)),
         }
     }
 }

@@ -7,14 +7,14 @@ mod networks;
 mod ports;
 
 use crate::client::{Runner, Tool};
+use crate::deployment::Process;
 use crate::neighbour::Neighbour;
 use crate::node::Node;
-use crate::table::{NodeRef, ProjectRef, ServiceRef, Table};
+use crate::table::{DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::tables::Model;
 use addresses::claims;
 use knowledge::kafka::address;
 use names::dns_names;
-use reading::compose::Service;
 use reading::hash::{HashMap, HashSet};
 
 pub use names::Resolved;
@@ -28,7 +28,7 @@ const FEW: u16 = 64;
 struct Called {
     /// In lower case.
     name: Box<str>,
-    service: usize,
+    process: usize,
     /// The only network on which it has that name; `None` if it has the name on all of its networks.
     on: Option<Box<str>>,
 }
@@ -41,7 +41,7 @@ struct Names {
     /// For each service, its place in [`Model::neighbours`], if it is one.
     neighbours: Vec<Option<usize>>,
     /// The names of the services, sorted.
-    services: Vec<Called>,
+    processes: Vec<Called>,
     /// The networks that other projects use too: their keys here, sorted, and their indexes.
     shared: Vec<(Box<str>, u32)>,
     /// Services (or containers) whose network stack another service uses.
@@ -60,7 +60,7 @@ impl Names {
     /// The services with this name (lower case), in their order.
     fn called(&self, name: &str) -> &[Called] {
         let rest =
-            self.services.get(self.services.partition_point(|c| *c.name < *name)..).unwrap_or_default();
+            self.processes.get(self.processes.partition_point(|c| *c.name < *name)..).unwrap_or_default();
         rest.get(..rest.iter().take_while(|c| *c.name == *name).count()).unwrap_or_default()
     }
 
@@ -75,30 +75,30 @@ impl Names {
 #[derive(Debug, Default)]
 pub struct Places {
     /// By project.
-    projects: Table<ProjectRef, Names>,
+    deployments: Table<DeploymentRef, Names>,
     claims: HashMap<String, Vec<NodeRef>>,
     /// For each network that several projects use, the services with each name, ordered by the folder of their project.
-    networks: HashMap<u32, HashMap<Box<str>, Vec<ServiceRef>>>,
+    networks: HashMap<u32, HashMap<Box<str>, Vec<ProcessRef>>>,
 }
 
 impl Places {
     /// Indexes the nodes by all of their names, which must not change afterwards.
     pub fn new(model: &Model) -> Places {
-        let Model { projects, nodes, neighbours, .. } = model;
+        let Model { deployments, nodes, neighbours, .. } = model;
         let mut places = Places::default();
         places.claims.reserve(2 * nodes.len());
-        for project in projects {
-            let count = project.services.len();
+        for deployment in deployments {
+            let count = deployment.processes.len();
             let mut names =
                 Names { nodes: vec![None; count], neighbours: vec![None; count], ..Names::default() };
-            for (s, service) in project.services.iter().enumerate() {
-                let mode = service.network_mode.as_ref().map_or("", |m| m.as_str().trim());
+            for (s, process) in deployment.processes.iter().enumerate() {
+                let mode = process.network_mode.as_ref().map_or("", |m| m.as_str().trim());
                 let joined = mode.strip_prefix("service:").or_else(|| mode.strip_prefix("container:"));
                 names.joined.extend(joined.map(str::to_owned));
-                names.joined_unknown |= service.network_mode.as_ref().is_some_and(|m| m.known().is_none());
-                names.hosts.extend(service.extra_hosts.iter().map(|(host, _)| host.as_str().to_lowercase()));
-                names.published_incomplete |= service.ports_incomplete;
-                for port in &service.ports {
+                names.joined_unknown |= process.network_mode.as_ref().is_some_and(|m| m.known().is_none());
+                names.hosts.extend(process.extra_hosts.iter().map(|(host, _)| host.as_str().to_lowercase()));
+                names.published_incomplete |= process.ports_incomplete;
+                for port in &process.ports {
                     match port.published {
                         Some(range) if range.end - range.start <= FEW => {
                             names.published.extend(range.start..=range.end)
@@ -107,29 +107,30 @@ impl Places {
                         None => names.published_incomplete |= port.published_unknown,
                     }
                 }
-                names.services.extend(dns_names(service).map(|(name, on)| Called {
+                names.processes.extend(dns_names(process).map(|(name, on)| Called {
                     name: name.into(),
-                    service: s,
+                    process: s,
                     on: on.map(Box::from),
                 }));
             }
-            names.services.sort_unstable();
-            names.services.dedup();
+            names.processes.sort_unstable();
+            names.processes.dedup();
             names.published.sort_unstable();
-            places.projects.push(names);
+            places.deployments.push(names);
         }
-        places.meet(projects);
+        places.meet(deployments);
         for (i, neighbour) in neighbours.iter().enumerate() {
             if let Some(slot) = neighbour
-                .service
-                .and_then(|at| places.projects.get_mut(at.project)?.neighbours.get_mut(at.service))
+                .process
+                .and_then(|at| places.deployments.get_mut(at.deployment)?.neighbours.get_mut(at.process))
             {
                 *slot = Some(i);
             }
         }
         for node in nodes {
-            let project = node.service.and_then(|at| Some((at, places.projects.get_mut(at.project)?)));
-            if let Some(slot) = project.and_then(|(at, names)| names.nodes.get_mut(at.service)) {
+            let deployment =
+                node.process.and_then(|at| Some((at, places.deployments.get_mut(at.deployment)?)));
+            if let Some(slot) = deployment.and_then(|(at, names)| names.nodes.get_mut(at.process)) {
                 *slot = Some(node.at);
             }
             for host in claims(node) {
@@ -147,27 +148,27 @@ impl Places {
 impl Model {
     /// The service that `at` refers to.
     #[must_use]
-    pub fn service(&self, at: ServiceRef) -> Option<&Service> {
-        self.projects.get(at.project)?.services.get(at.service)
+    pub fn process(&self, at: ProcessRef) -> Option<&Process> {
+        self.deployments.get(at.deployment)?.processes.get(at.process)
     }
 
     /// The service with this name in its project.
     #[must_use]
-    pub fn service_named(&self, project: ProjectRef, name: &str) -> Option<ServiceRef> {
-        let named = self.places.projects.get(project)?.called(&address::lower(name));
-        let mut named = named.iter().map(|c| ServiceRef { project, service: c.service });
-        named.find(|at| self.service(*at).is_some_and(|s| s.name.as_str() == name))
+    pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {
+        let named = self.places.deployments.get(deployment)?.called(&address::lower(name));
+        let mut named = named.iter().map(|c| ProcessRef { deployment, process: c.process });
+        named.find(|at| self.process(*at).is_some_and(|s| s.name.as_str() == name))
     }
 
     /// The only service of a project that other containers know by this name.
     #[must_use]
-    pub fn service_at(&self, project: ProjectRef, host: &str) -> Option<ServiceRef> {
+    pub fn process_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
         let (first, others) =
-            self.places.projects.get(project)?.called(&address::lower(host)).split_first()?;
+            self.places.deployments.get(deployment)?.called(&address::lower(host)).split_first()?;
         others
             .iter()
-            .all(|other| other.service == first.service)
-            .then_some(ServiceRef { project, service: first.service })
+            .all(|other| other.process == first.process)
+            .then_some(ProcessRef { deployment, process: first.process })
     }
 
     /// The name of whoever runs a tool.
@@ -175,25 +176,25 @@ impl Model {
     pub fn runner<'m>(&'m self, tool: &'m Tool) -> &'m str {
         match (&tool.name, &tool.runner) {
             (Some(name), _) | (None, Runner::Script { name, .. }) => name,
-            (None, Runner::Container(at)) => self.service(*at).map_or("", |service| service.name.as_str()),
+            (None, Runner::Container(at)) => self.process(*at).map_or("", |process| process.name.as_str()),
         }
     }
 
     /// The nodes of a project.
-    pub fn nodes_of(&self, project: ProjectRef) -> impl Iterator<Item = &Node> {
-        let nodes = self.places.projects.get(project).map_or(&[][..], |names| &names.nodes);
+    pub fn nodes_of(&self, deployment: DeploymentRef) -> impl Iterator<Item = &Node> {
+        let nodes = self.places.deployments.get(deployment).map_or(&[][..], |names| &names.nodes);
         nodes.iter().filter_map(|node| self.node((*node)?))
     }
 
     /// The program beside the brokers that runs as service `at`.
     #[must_use]
-    pub fn neighbour_of(&self, at: ServiceRef) -> Option<&Neighbour> {
-        self.neighbours.get(self.places.projects.get(at.project)?.neighbours.get(at.service).copied()??)
+    pub fn neighbour_of(&self, at: ProcessRef) -> Option<&Neighbour> {
+        self.neighbours.get(self.places.deployments.get(at.deployment)?.neighbours.get(at.process).copied()??)
     }
 
     /// The node that runs as service `at`.
     #[must_use]
-    pub fn node_of(&self, at: ServiceRef) -> Option<&Node> {
-        self.node(self.places.projects.get(at.project)?.nodes.get(at.service).copied()??)
+    pub fn node_of(&self, at: ProcessRef) -> Option<&Node> {
+        self.node(self.places.deployments.get(at.deployment)?.nodes.get(at.process).copied()??)
     }
 }

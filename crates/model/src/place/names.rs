@@ -6,12 +6,12 @@
 
 use std::borrow::Cow;
 
+use crate::deployment::Process;
 use crate::node::Node;
 use crate::stack::Stack;
-use crate::table::{ProjectRef, ServiceRef};
+use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
 use knowledge::kafka::address;
-use reading::compose::Service;
 use reading::text::Holes as _;
 
 /// What a host name refers to from a node.
@@ -33,7 +33,7 @@ impl Model {
     /// What `host` refers to from node `from`.
     #[must_use]
     pub fn resolve<'h>(&self, from: &Node, host: &'h str) -> Resolved<'_, 'h> {
-        match self.resolve_from(from.service, host) {
+        match self.resolve_from(from.process, host) {
             Resolved::Node(node) if node == from => Resolved::Own,
             other => other,
         }
@@ -41,7 +41,7 @@ impl Model {
 
     /// What `host` refers to from service `from`, or from a program on some host.
     #[must_use]
-    pub fn resolve_from<'h>(&self, from: Option<ServiceRef>, host: &'h str) -> Resolved<'_, 'h> {
+    pub fn resolve_from<'h>(&self, from: Option<ProcessRef>, host: &'h str) -> Resolved<'_, 'h> {
         // Behind Docker's host, the port decides which node answers.
         if host.has_hole() || host.is_empty() || address::is_docker_host(host) {
             return Resolved::Unknown;
@@ -51,8 +51,8 @@ impl Model {
         }
         let host = address::lower(host);
         let Some(at) = from else { return Resolved::Outside(host) };
-        let Some(service) = self.service(at) else { return Resolved::Outside(host) };
-        let extra = service.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(&host));
+        let Some(process) = self.process(at) else { return Resolved::Outside(host) };
+        let extra = process.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(&host));
         if let Some((_, to)) = extra {
             let to = to.as_str().trim().to_lowercase();
             if to.has_hole() || to == "host-gateway" {
@@ -61,7 +61,7 @@ impl Model {
             if address::is_loopback(&to) {
                 return Resolved::Own;
             }
-            if let Some(other) = self.service_at(at.project, &to) {
+            if let Some(other) = self.process_at(at.deployment, &to) {
                 return self.node_of(other).map_or(Resolved::OtherService, Resolved::Node);
             }
             // The name of a peer with a fixed address: any node that claims either of them.
@@ -70,32 +70,32 @@ impl Model {
             }
             return Resolved::Outside(to.into());
         }
-        let link = service.links.iter().find(|(target, alias)| {
+        let link = process.links.iter().find(|(target, alias)| {
             let seen = alias.as_ref().unwrap_or(target);
             seen.as_str().eq_ignore_ascii_case(&host)
         });
         let linked = link.map(|(target, _)| target.as_str().to_lowercase());
-        let own_host = service.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host));
+        let own_host = process.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host));
         if own_host {
             return self.node_of(at).map_or(Resolved::Own, Resolved::Node);
         }
-        if service.network_mode.is_none() {
+        if process.network_mode.is_none() {
             // A full name may end with a dot.
             let wanted = linked.as_deref().unwrap_or(host.strip_suffix('.').unwrap_or(&host));
-            let names = self.places.projects.get(at.project);
+            let names = self.places.deployments.get(at.deployment);
             let found = names.map(|names| names.called(wanted)).unwrap_or_default();
             let mut reachable = found.iter().filter(|c| {
-                let other = self.service(ServiceRef { project: at.project, service: c.service });
-                c.service == at.service || other.is_some_and(|o| meets(service, o, c.on.as_deref()))
+                let other = self.process(ProcessRef { deployment: at.deployment, process: c.process });
+                c.process == at.process || other.is_some_and(|o| meets(process, o, c.on.as_deref()))
             });
             if let Some(called) = reachable.next() {
-                let to = ServiceRef { project: at.project, service: called.service };
+                let to = ProcessRef { deployment: at.deployment, process: called.process };
                 return self.node_of(to).map_or(Resolved::OtherService, Resolved::Node);
             }
-            if let Some(found) = self.in_other_project(at, wanted) {
+            if let Some(found) = self.in_other_deployment(at, wanted) {
                 return found;
             }
-            if self.may_be_generated(at.project, &host) {
+            if self.may_be_generated(at.deployment, &host) {
                 return Resolved::Unknown;
             }
         }
@@ -107,7 +107,7 @@ impl Model {
     #[must_use]
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
         const FEW: usize = 16;
-        let Some((own, (_, voters))) = node.service.filter(|_| !host.contains('.')).zip(node.voters()) else {
+        let Some((own, (_, voters))) = node.process.filter(|_| !host.contains('.')).zip(node.voters()) else {
             return false;
         };
         let here = || {
@@ -115,31 +115,33 @@ impl Model {
                 .iter()
                 .take(FEW)
                 .filter_map(|voter| voter.host())
-                .filter(|name| self.service_at(own.project, name).is_some())
+                .filter(|name| self.process_at(own.deployment, name).is_some())
         };
-        let has_same_name = |at: ServiceRef| here().any(|name| self.service_at(at.project, name).is_some());
+        let has_same_name =
+            |at: ProcessRef| here().any(|name| self.process_at(at.deployment, name).is_some());
         let claimed = self.claimed(host);
         here().nth(1).is_some()
             && !claimed.is_empty()
             && claimed
                 .iter()
                 .take(FEW)
-                .all(|other| self.node(*other).and_then(|other| other.service).is_some_and(has_same_name))
+                .all(|other| self.node(*other).and_then(|other| other.process).is_some_and(has_same_name))
     }
 
     /// The node of the same project that is called `host`, but only on networks that `from` does not use, so
     /// that it cannot resolve the name.
     #[must_use]
-    pub fn out_of_reach(&self, from: ServiceRef, host: &str) -> Option<&Node> {
-        let own = self.service(from)?;
-        let called = self.places.projects.get(from.project)?.called(&address::lower(host));
+    pub fn out_of_reach(&self, from: ProcessRef, host: &str) -> Option<&Node> {
+        let own = self.process(from)?;
+        let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
         if called.is_empty()
             || own.network_mode.is_some()
             || !matches!(self.resolve_from(Some(from), host), Resolved::Outside(_))
         {
             return None;
         }
-        let mut others = called.iter().map(|c| ServiceRef { project: from.project, service: c.service });
+        let mut others =
+            called.iter().map(|c| ProcessRef { deployment: from.deployment, process: c.process });
         others.find_map(|at| {
             self.node_of(at).filter(|node| self.has_own_container(at) || node.stack == Stack::Container)
         })
@@ -147,52 +149,54 @@ impl Model {
 
     /// Can this container certainly not resolve `host`? A name with a dot may be that of any machine.
     #[must_use]
-    pub fn is_unknown_to(&self, from: ServiceRef, host: &str) -> bool {
+    pub fn is_unknown_to(&self, from: ProcessRef, host: &str) -> bool {
         !host.contains(['.', ':'])
-            && self.projects.get(from.project).is_some_and(|project| !project.fragment)
+            && self.deployments.get(from.deployment).is_some_and(|deployment| !deployment.fragment)
             && self.has_own_container(from)
-            && !self.joins_other_projects(from)
-            && self.service(from).is_some_and(|s| {
+            && !self.joins_other_deployments(from)
+            && self.process(from).is_some_and(|s| {
                 !s.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))
             })
-            && matches!(self.resolve_from(Some(from), host), Resolved::Outside(name) if self.is_nobodys(from.project, &name))
+            && matches!(self.resolve_from(Some(from), host), Resolved::Outside(name) if self.is_nobodys(from.deployment, &name))
     }
 
     /// The namespace of a pod, if it is known.
     #[must_use]
-    pub fn namespace(&self, at: ServiceRef) -> Option<&str> {
-        self.projects.get(at.project)?.namespace.as_deref()
+    pub fn namespace(&self, at: ProcessRef) -> Option<&str> {
+        self.deployments.get(at.deployment)?.namespace.as_deref()
     }
 
     /// The namespace that a pod has to add to `host`, a name of this node, because it is in another one itself.
     #[must_use]
-    pub fn missing_namespace(&self, from: ServiceRef, node: &Node, host: &str) -> Option<&str> {
-        let (own, other) = (self.namespace(from)?, self.namespace(node.service?)?);
+    pub fn missing_namespace(&self, from: ProcessRef, node: &Node, host: &str) -> Option<&str> {
+        let (own, other) = (self.namespace(from)?, self.namespace(node.process?)?);
         (own != other && !host.split('.').skip(1).any(|part| part == other)).then_some(other)
     }
 
     /// Is `host` (lower case) a name that is not defined in this project and not claimed by a node of another
     /// one?
     #[must_use]
-    pub fn is_nobodys(&self, project: ProjectRef, host: &str) -> bool {
-        let Some(names) = self.places.projects.get(project) else { return false };
+    pub fn is_nobodys(&self, deployment: DeploymentRef, host: &str) -> bool {
+        let Some(names) = self.places.deployments.get(deployment) else { return false };
         let claimed = self.claimed(host).iter().filter_map(|n| self.node(*n));
-        let mut elsewhere = claimed.filter(|n| n.service.map(|at| at.project) != Some(project));
+        let mut elsewhere = claimed.filter(|n| n.process.map(|at| at.deployment) != Some(deployment));
         elsewhere.next().is_none()
             && names.called(host).is_empty()
-            && !self.may_be_generated(project, host)
+            && !self.may_be_generated(deployment, host)
             && !names.hosts.iter().any(|h| h == host || h.has_hole())
     }
 
     /// Does `host` have the form of a name that Docker makes up for a service of the project? Compose has `PROJECT-SERVICE-1` and
     /// `SERVICE.NETWORK`, Swarm has `STACK_SERVICE` and `tasks.SERVICE`.
-    fn may_be_generated(&self, project: ProjectRef, host: &str) -> bool {
+    fn may_be_generated(&self, deployment: DeploymentRef, host: &str) -> bool {
         // Rules out IP addresses and most names of machines, much faster than the lookups below.
         let dots = host.bytes().filter(|b| *b == b'.').count();
         if dots > 1 && !host.contains('_') {
             return false;
         }
-        let Some((names, project)) = self.places.projects.get(project).zip(self.projects.get(project)) else {
+        let Some((names, deployment)) =
+            self.places.deployments.get(deployment).zip(self.deployments.get(deployment))
+        else {
             return false;
         };
         let is_service = |name: &str| !names.called(name).is_empty();
@@ -201,14 +205,14 @@ impl Model {
         };
         let is_of_stack = |name: &str| {
             ends_with_service(name, &['_'])
-                && (self.deploys_stack || project.services.iter().any(|s| s.swarm.is_some()))
+                && (self.deploys_stack || deployment.processes.iter().any(|s| s.swarm.is_some()))
         };
         let is_network = |name: &str| {
-            let is_it = |key: &str| match project.network_name(key) {
+            let is_it = |key: &str| match deployment.network_name(key) {
                 Some(own) if own.eq_ignore_ascii_case(name) => true,
                 _ => name.strip_suffix(key).is_some_and(|start| start.ends_with('_')),
             };
-            is_it("default") || project.networks.iter().any(|network| is_it(network.name.as_str()))
+            is_it("default") || deployment.networks.iter().any(|network| is_it(network.name.as_str()))
         };
         let is_numbered = || {
             host.rsplit_once(['-', '_']).is_some_and(|(front, number)| {
@@ -216,23 +220,23 @@ impl Model {
             })
         };
         match host.split_once('.') {
-            Some(("tasks", service)) => is_service(service) || is_of_stack(service),
-            Some((service, network)) => is_service(service) && is_network(network) || is_numbered(),
+            Some(("tasks", process)) => is_service(process) || is_of_stack(process),
+            Some((process, network)) => is_service(process) && is_network(network) || is_numbered(),
             None => is_numbered() || is_of_stack(host),
         }
     }
 }
 
 /// Do two services share a network? If `on` is given, it must be that one.
-fn meets(a: &Service, b: &Service, on: Option<&str>) -> bool {
+fn meets(a: &Process, b: &Process, on: Option<&str>) -> bool {
     let mut shared = a.networks.iter().filter(|n| b.networks.iter().any(|m| n.name == m.name));
     shared.any(|n| on.is_none_or(|on| n.name == on))
 }
 
 /// The names of a service, each with the only network on which it has it; `None` for all of its networks.
-pub(super) fn dns_names(service: &Service) -> impl Iterator<Item = (Cow<'_, str>, Option<&str>)> {
-    let texts = std::iter::once(&service.name).chain(&service.container_name).chain(&service.hostname);
-    let scoped = service
+pub(super) fn dns_names(process: &Process) -> impl Iterator<Item = (Cow<'_, str>, Option<&str>)> {
+    let texts = std::iter::once(&process.name).chain(&process.container_name).chain(&process.hostname);
+    let scoped = process
         .networks
         .iter()
         .flat_map(|n| n.aliases.iter().chain(&n.address).map(|name| (name, Some(n.name.as_str()))));

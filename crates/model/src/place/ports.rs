@@ -2,7 +2,7 @@
 
 use crate::node::Node;
 use crate::stack::Stack;
-use crate::table::{ProjectRef, ServiceRef};
+use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::container::Port;
@@ -36,13 +36,13 @@ impl Model {
             Stack::HostOfProject(_) | Stack::SomeHost | Stack::Host(_) => return Through::Direct,
             Stack::Of(_) | Stack::Unknown => return Through::Unknown,
         }
-        let Some((at, service)) = to.service.and_then(|at| Some((at, self.service(at)?))) else {
+        let Some((at, process)) = to.process.and_then(|at| Some((at, self.process(at)?))) else {
             return Through::Unknown;
         };
         if self.maps_ports(at) == Some(false) {
             return Through::Unknown;
         }
-        let tcp = || service.ports.iter().filter(|p| p.protocol == "tcp");
+        let tcp = || process.ports.iter().filter(|p| p.protocol == "tcp");
         let entry =
             tcp().find(|p| p.publishes(port) && !is_local(p)).or_else(|| tcp().find(|p| p.publishes(port)));
         match entry {
@@ -51,7 +51,7 @@ impl Model {
                 Through::Unknown
             }
             Some(p) => p.target_of(port).map_or(Through::Unknown, |target| Through::To(p, target)),
-            None if service.ports_incomplete || service.ports.iter().any(|p| p.published_unknown) => {
+            None if process.ports_incomplete || process.ports.iter().any(|p| p.published_unknown) => {
                 Through::Unknown
             }
             None => Through::No,
@@ -60,24 +60,24 @@ impl Model {
 
     /// Can any service of the project publish `port` of the host?
     #[must_use]
-    pub fn may_publish(&self, project: ProjectRef, port: u16) -> bool {
+    pub fn may_publish(&self, deployment: DeploymentRef, port: u16) -> bool {
         self.places
-            .projects
-            .get(project)
+            .deployments
+            .get(deployment)
             .is_none_or(|p| p.published_incomplete || p.published.binary_search(&port).is_ok())
     }
 
     /// Do the ports that a service publishes lead to its container? Not if its networks give it an address that
     /// others reach directly (macvlan), or no address at all; `None` if that is unknown.
     #[must_use]
-    pub fn maps_ports(&self, at: ServiceRef) -> Option<bool> {
-        let (project, service) = (self.projects.get(at.project)?, self.service(at)?);
-        if service.networks.is_empty() {
+    pub fn maps_ports(&self, at: ProcessRef) -> Option<bool> {
+        let (deployment, process) = (self.deployments.get(at.deployment)?, self.process(at)?);
+        if process.networks.is_empty() {
             return Some(true);
         }
         let mut out = Some(false);
-        for attachment in &service.networks {
-            let network = project.networks.iter().find(|n| n.name.as_str() == attachment.name);
+        for attachment in &process.networks {
+            let network = deployment.networks.iter().find(|n| n.name.as_str() == attachment.name);
             match network.map_or(Some(true), |n| n.maps_ports) {
                 Some(true) => return Some(true),
                 Some(false) => {}

@@ -93,10 +93,6 @@ pub(super) fn load(
         networks,
         volumes,
         fragment: false,
-        is_script: false,
-        is_workflow: false,
-        is_manifest: false,
-        namespace: None,
         problems: std::mem::take(&mut run.problems.list),
     };
     let declared = consistency::declared(&model);

@@ -29,14 +29,6 @@ pub struct Project {
     /// True if the project refers to things that it does not define, and no file next to it does either. This
     /// is never an error.
     pub fragment: bool,
-    /// Its services are containers that a script starts with `docker run`, not a file for Compose.
-    pub is_script: bool,
-    /// Its services are those of a job in a CI workflow.
-    pub is_workflow: bool,
-    /// Its services are the containers of Kubernetes manifests.
-    pub is_manifest: bool,
-    /// Their namespace, if it is certain and decides which names they know.
-    pub namespace: Option<String>,
     /// Problems in the files themselves.
     pub problems: Vec<Problem>,
 }

@@ -11,7 +11,7 @@ use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::kafka::setting::Origin;
 use knowledge::neighbour::proxy::may_be_proxy;
-use model::{AdvertisedListener, Node, Resolved, ServiceRef, Stack, Through, is_local};
+use model::{AdvertisedListener, Node, ProcessRef, Resolved, Stack, Through, is_local};
 use reading::container::Port;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -20,7 +20,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         cx,
         peers: Peers::new(cx, cluster, Node::serves_clients),
         callers: Callers::new(cx),
-        projects: Projects::new(cx, cluster, Node::serves_clients),
+        deployments: Projects::new(cx, cluster, Node::serves_clients),
         in_one_project: in_one_project(cx, cluster),
     };
     for node in cx.nodes(cluster).filter(|n| n.serves_clients()) {
@@ -40,7 +40,7 @@ struct Look<'c, 'm> {
     cx: &'c OneCluster<'m>,
     peers: Peers<'m>,
     callers: Callers<'c, 'm>,
-    projects: Projects<'m>,
+    deployments: Projects<'m>,
     in_one_project: bool,
 }
 
@@ -110,9 +110,9 @@ impl<'m> Look<'_, 'm> {
         between: bool,
         own: u16,
     ) -> Option<Diagnostic> {
-        let service = self.cx.model.service(node.service?)?;
+        let process = self.cx.model.process(node.process?)?;
         // An explicit host name may resolve outside; a container's id never does.
-        if node.stack != Stack::Container || service.hostname.is_some() {
+        if node.stack != Stack::Container || process.hostname.is_some() {
             return None;
         }
         if self.cx.model.is_beside_job(node) {
@@ -120,7 +120,7 @@ impl<'m> Look<'_, 'm> {
         }
         // Clients outside cannot know a random host port.
         let is_known = |p: &&Port| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
-        let mut ports = service.ports.iter().filter(is_known);
+        let mut ports = process.ports.iter().filter(is_known);
         let port = ports.find(|p| p.protocol == "tcp" && p.target.covers(own))?;
         let message = format!("{} advertises its container id to programs outside", node.title());
         let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
@@ -153,8 +153,8 @@ impl<'m> Look<'_, 'm> {
         let host = advertised.listener.host.as_str();
         if let Some(peer) = self.peers.elsewhere(self.cx, node).filter(|_| between) {
             let within = node.stack == Stack::Container
-                && node.service.is_some()
-                && node.service.map(|at| at.project) == peer.service.map(|at| at.project);
+                && node.process.is_some()
+                && node.process.map(|at| at.deployment) == peer.process.map(|at| at.deployment);
             let message = format!(
                 "{} advertises {host} to the other brokers, but {} {}",
                 node.title(),
@@ -199,11 +199,11 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Diagnostic> {
         let host = advertised.listener.host()?;
         let to_machine = address::is_loopback(host);
-        let service = self.cx.model.service(node.service?)?;
+        let process = self.cx.model.process(node.process?)?;
         if node.stack != Stack::Container {
             return None;
         }
-        let published = service.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
+        let published = process.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
         let (what, entry) = match self.cx.model.through(node, port) {
@@ -237,7 +237,7 @@ impl<'m> Look<'_, 'm> {
                         Some(p),
                     ),
                     // Another service may forward this port. Programs inside the container use the listener's own port.
-                    None if self.cx.model.may_publish(node.service?.project, port) => return None,
+                    None if self.cx.model.may_publish(node.process?.deployment, port) => return None,
                     None if published.is_some()
                         && to_machine
                         && port == own
@@ -260,7 +260,7 @@ impl<'m> Look<'_, 'm> {
         if is_forwarded(self.cx, node, (host, port), published) {
             return None;
         }
-        let peer = self.projects.other(node).filter(|p| between && p.id() != node.id());
+        let peer = self.deployments.other(node).filter(|p| between && p.id() != node.id());
         let code = if peer.is_some() { Code::KL241 } else { Code::KL226 };
         let message = match peer {
             Some(peer) => format!(
@@ -270,21 +270,21 @@ impl<'m> Look<'_, 'm> {
             ),
             None => format!("{} advertises {}, but {what}", node.title(), advertised.listener.entry.as_str()),
         };
-        let mut finding = match (peer, entry, service.ports_key) {
+        let mut finding = match (peer, entry, process.ports_key) {
             (Some(_), Some(p), _) => Diagnostic::at(code, p.text.slice(), message)
                 .label("other hosts cannot reach the listener through this"),
             (Some(_), None, Some(key)) => {
                 Diagnostic::new(code, key, message).label(format!("no entry publishes {port}"))
             }
             (Some(_), None, None) => {
-                Diagnostic::new(code, service.name.span(), message).label("publishes no ports")
+                Diagnostic::new(code, process.name.span(), message).label("publishes no ports")
             }
             (None, _, _) => {
                 let mut finding =
                     Diagnostic::at(code, advertised.listener.entry, message).label("clients are sent here");
                 if let Some(p) = entry {
                     finding = finding.related_text(&p.text, "what is published");
-                } else if let Some(key) = service.ports_key {
+                } else if let Some(key) = process.ports_key {
                     finding = finding.related(key, format!("no entry publishes {port}"));
                 }
                 finding
@@ -296,21 +296,21 @@ impl<'m> Look<'_, 'm> {
                 .key("ports");
         }
         // Another service has the advertised port on the host, or another broker may want it.
-        let is_taken = |at: ServiceRef| {
+        let is_taken = |at: ProcessRef| {
             let others = || {
                 self.cx
                     .model
-                    .nodes_of(at.project)
+                    .nodes_of(at.deployment)
                     .filter(|other| !other.advertised_listeners().is_empty())
                     .nth(1)
                     .is_some()
             };
-            !service.ports.iter().any(|p| p.publishes(port))
-                && (self.cx.model.may_publish(at.project, port) || port == own && others())
+            !process.ports.iter().any(|p| p.publishes(port))
+                && (self.cx.model.may_publish(at.deployment, port) || port == own && others())
         };
         let publish = match published
             .and_then(|p| p.published)
-            .filter(|r| r.end != 0 && node.service.is_some_and(is_taken))
+            .filter(|r| r.end != 0 && node.process.is_some_and(is_taken))
         {
             Some(range) => format!("Advertise the port that is published: {host}:{}.", range.start),
             None => format!("Publish the port that is advertised: \"{port}:{own}\"."),
@@ -322,7 +322,7 @@ impl<'m> Look<'_, 'm> {
             finding = finding.related_value(caller.asked, format!("{} asks this port", caller.caller));
         }
         if entry.is_none() && published.is_none() {
-            finding = publish_fix::publish(self.cx, node, service, (port, own), finding);
+            finding = publish_fix::publish(self.cx, node, process, (port, own), finding);
         }
         Some(if peer.is_some() {
             finding.help(format!(
@@ -344,10 +344,10 @@ impl<'m> Look<'_, 'm> {
 
     /// Does a proxy in the same project publish this port?
     fn is_behind_proxy(&self, node: &Node, port: u16) -> bool {
-        let project = node.service.and_then(|at| self.cx.model.projects.get(at.project));
-        project.into_iter().flat_map(|project| &project.services).any(|service| {
-            service.ports.iter().any(|p| p.publishes(port))
-                && service.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
+        let deployment = node.process.and_then(|at| self.cx.model.deployments.get(at.deployment));
+        deployment.into_iter().flat_map(|deployment| &deployment.processes).any(|process| {
+            process.ports.iter().any(|p| p.publishes(port))
+                && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
         })
     }
 
@@ -366,12 +366,12 @@ impl<'m> Look<'_, 'm> {
         outer: &AdvertisedListener<'m>,
         port: u16,
     ) -> Option<Diagnostic> {
-        let service = self.cx.model.service(node.service?).filter(|service| !service.ports_incomplete)?;
+        let process = self.cx.model.process(node.process?).filter(|process| !process.ports_incomplete)?;
         let listeners = node.advertised_listeners();
-        let entry = |own: u16| service.ports.iter().find(|entry| entry.target.covers(own));
+        let entry = |own: u16| process.ports.iter().find(|entry| entry.target.covers(own));
         let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
         let (inner, entry) = published.next().filter(|_| published.next().is_none())?;
-        inner.host().filter(|host| service.is_called(host))?;
+        inner.host().filter(|host| process.is_called(host))?;
         let message = format!(
             "{} advertises {}, but only the port of {} is published",
             node.title(),
@@ -500,28 +500,28 @@ impl<'m> Look<'_, 'm> {
         host: &str,
         (port, own): (u16, u16),
     ) -> Option<Diagnostic> {
-        let project = node.service?.project;
+        let deployment = node.process?.deployment;
         if node.stack != Stack::Container
             || !is_plain(host)
             || !self.in_one_project
-            || !self.cx.model.is_nobodys(project, host)
+            || !self.cx.model.is_nobodys(deployment, host)
             || advertised.setting.origin == Origin::Image
             || !matches!(self.cx.model.through(node, port), Through::No)
-            || self.cx.model.may_publish(project, port)
+            || self.cx.model.may_publish(deployment, port)
             || port != own
         {
             return None;
         }
         let peer = self.peers.elsewhere(self.cx, node).filter(|p| {
             between
-                && p.service.is_some_and(|at| at.project == project)
+                && p.process.is_some_and(|at| at.deployment == deployment)
                 && self.cx.model.resolve(p, host) == Resolved::Outside(host.into())
         });
         let message =
             format!("{} advertises the host {host}, but nothing in its project has this name", node.title());
         let mut finding = Diagnostic::at(Code::KL227, advertised.listener.host, message)
-            .related(self.cx.model.service(node.service?)?.name.span(), "its own name");
-        if let Some(name) = &self.cx.model.service(node.service?)?.container_name {
+            .related(self.cx.model.process(node.process?)?.name.span(), "its own name");
+        if let Some(name) = &self.cx.model.process(node.process?)?.container_name {
             finding = finding.related_text(name, "and this");
         }
         Some(match peer {
@@ -578,7 +578,7 @@ fn unopened_port(
     let is_own = || address::is_loopback(host) || is_reached_directly(node, advertised);
     let is_same_host = bound.eq_ignore_ascii_case(host) || node.built.is_none() && is_own();
     let (_, listeners) = node.listeners()?;
-    if node.service.is_some() || !is_same_host || listeners.iter().any(|l| l.port().is_none_or(|p| p == port))
+    if node.process.is_some() || !is_same_host || listeners.iter().any(|l| l.port().is_none_or(|p| p == port))
     {
         return None;
     }

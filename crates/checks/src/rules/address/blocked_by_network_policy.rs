@@ -34,7 +34,7 @@ struct Caller<'m> {
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cx.cluster).filter(|node| node.stack == Stack::Container) {
         let Some(labels) = labels(cx, node) else { continue };
-        let namespace = node.service.and_then(|at| cx.model.namespace(at));
+        let namespace = node.process.and_then(|at| cx.model.namespace(at));
         let is_elsewhere = |policy: &NetworkPolicy| {
             namespace.is_some_and(|own| ![own, ""].contains(&policy.namespace.as_str()))
         };
@@ -121,7 +121,7 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
             name: name.to_owned(),
             place: other.anchor,
             labels: labels(cx, other),
-            namespace: other.service.and_then(|at| cx.model.namespace(at)),
+            namespace: other.process.and_then(|at| cx.model.namespace(at)),
             listener,
         })
     });

@@ -1,8 +1,6 @@
 //! KL240: a controller in a container, with peers on other hosts, that does not publish its controller port as the port that
 //! the voter list names.
 
-use reading::hash::HashSet;
-
 use super::projects::{Projects, project_of};
 use super::publish_fix::publish;
 use crate::diagnostic::{Code, Diagnostic};
@@ -10,40 +8,40 @@ use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter::{self, Voter};
-use model::{Node, ProjectRef, Resolved, Stack, is_local};
-use reading::compose::Service;
+use model::{DeploymentRef, Node, Process, Resolved, Stack, is_local};
+use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
-    let projects = Projects::new(cx, cluster, |_| true);
+    let deployments = Projects::new(cx, cluster, |_| true);
     // Which ids each project has.
     let homes = cx.nodes(cluster).filter_map(|n| Some((n.id()?, project_of(n)))).collect();
     for node in cx.nodes(cluster) {
         if node.stack != Stack::Container || !node.is_controller() {
             continue;
         }
-        let Some(service) = node.service.and_then(|at| cx.model.service(at)) else { continue };
-        if let Some(finding) = judge(cx, &projects, &homes, node, service) {
+        let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { continue };
+        if let Some(finding) = judge(cx, &deployments, &homes, node, process) {
             out.push(finding);
         }
     }
 }
 
 /// Node ids, each with the node's project.
-type Homes = HashSet<(i32, Option<ProjectRef>)>;
+type Homes = HashSet<(i32, Option<DeploymentRef>)>;
 
 fn judge(
     cx: &Context<'_>,
-    projects: &Projects<'_>,
+    deployments: &Projects<'_>,
     homes: &Homes,
     node: &Node,
-    service: &Service,
+    process: &Process,
 ) -> Option<Diagnostic> {
     let listeners = node.controller_listeners()?;
     let first: &Listener<'_> = listeners.first()?;
     let target = first.port()?;
-    let mapped = node.service.and_then(|at| cx.model.maps_ports(at)) != Some(false);
-    if service.ports_incomplete || !mapped || !peers_elsewhere(cx, projects, homes, node) {
+    let mapped = node.process.and_then(|at| cx.model.maps_ports(at)) != Some(false);
+    if process.ports_incomplete || !mapped || !peers_elsewhere(cx, deployments, homes, node) {
         return None;
     }
     // The address that other nodes use for this one, from its own voter list.
@@ -59,7 +57,7 @@ fn judge(
         return None;
     }
     let wanted = entry.and_then(|v| v.port()).unwrap_or(target);
-    let tcp = || service.ports.iter().filter(|p| p.protocol == "tcp");
+    let tcp = || process.ports.iter().filter(|p| p.protocol == "tcp");
     // If the voters' port leads to another listener, KL117 reports it.
     if tcp().any(|p| p.publishes(wanted)) {
         let right = tcp().find(|p| p.publishes(wanted))?;
@@ -95,7 +93,7 @@ fn judge(
             node.title()
         ),
     };
-    let mut finding = match (other, service.ports_key) {
+    let mut finding = match (other, process.ports_key) {
         (Some(p), _) => Diagnostic::at(Code::KL240, p.text.slice(), message).label(
             match p.published.filter(|r| r.end != 0) {
                 _ if is_local(p) => "only this host can connect to it".to_owned(),
@@ -107,7 +105,7 @@ fn judge(
             Diagnostic::new(Code::KL240, key, message).label(format!("no entry publishes {wanted}"))
         }
         (None, None) => {
-            Diagnostic::new(Code::KL240, service.name.span(), message).label("publishes no ports")
+            Diagnostic::new(Code::KL240, process.name.span(), message).label("publishes no ports")
         }
     };
     finding = finding
@@ -123,15 +121,15 @@ fn judge(
         finding = finding.related_value(voter.entry, "the address that its peers connect to");
     }
     if other.is_none() {
-        finding = publish(cx, node, service, (wanted, target), finding);
+        finding = publish(cx, node, process, (wanted, target), finding);
     }
     Some(finding)
 }
 
 /// Is another member of the cluster on another host, that is, in another project or at an outside address?
-fn peers_elsewhere(cx: &Context<'_>, projects: &Projects<'_>, homes: &Homes, node: &Node) -> bool {
+fn peers_elsewhere(cx: &Context<'_>, deployments: &Projects<'_>, homes: &Homes, node: &Node) -> bool {
     let home = project_of(node);
-    let other_project = projects.other(node).is_some();
+    let other_project = deployments.other(node).is_some();
     let Some((_, voters)) = node.voters() else {
         let servers = node.settings.get("controller.quorum.bootstrap.servers");
         let servers = servers.map(|s| voter::bootstrap_servers(s.value.slice())).unwrap_or_default();
@@ -156,7 +154,7 @@ fn peers_elsewhere(cx: &Context<'_>, projects: &Projects<'_>, homes: &Homes, nod
         })
 }
 
-fn same_project(cx: &Context<'_>, host: &str, home: Option<ProjectRef>) -> bool {
+fn same_project(cx: &Context<'_>, host: &str, home: Option<DeploymentRef>) -> bool {
     let claimed = cx.model.claimed(host).iter().filter_map(|n| cx.model.nodes.get(*n));
     claimed.into_iter().all(|n| project_of(n) == home)
 }

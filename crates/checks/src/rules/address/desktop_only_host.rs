@@ -5,7 +5,7 @@ use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::address;
 use memchr::memmem;
 use model::connections::Place;
-use model::{Node, ServiceRef};
+use model::{Node, ProcessRef};
 use reading::container::Port;
 use reading::source::FileId;
 use reading::text::Text;
@@ -15,10 +15,10 @@ const HOST: &str = "host.docker.internal";
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
     let clients =
-        clients.flat_map(|c| c.bootstrap.iter().map(|(_, value)| (c.name.as_str(), c.service, value)));
+        clients.flat_map(|c| c.bootstrap.iter().map(|(_, value)| (c.name.as_str(), c.process, value)));
     let voters = cx.nodes(cx.cluster).filter_map(|node| {
         let (setting, _) = node.voters()?;
-        Some((node.name.as_str(), node.service, &setting.value))
+        Some((node.name.as_str(), node.process, &setting.value))
     });
     out.extend(cx.nodes(cx.cluster).find_map(|node| in_workflow(cx, node)));
     out.extend(loopback_only(cx));
@@ -31,7 +31,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             &setting.value,
         ))
     });
-    let mut seen: Vec<ServiceRef> = Vec::new();
+    let mut seen: Vec<ProcessRef> = Vec::new();
     for (name, at, value) in clients.chain(voters).chain(sent) {
         let Some(at) = at.filter(|at| !seen.contains(at)) else { continue };
         if let Some(finding) = judge(cx, name, at, value) {
@@ -43,14 +43,14 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Service containers of a workflow only run on Linux, where the steps of the job do not know the name.
 fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
-    let project = cx.model.projects.get(node.service?.project).filter(|p| p.is_workflow)?;
+    let deployment = cx.model.deployments.get(node.process?.deployment).filter(|p| p.is_workflow())?;
     let (_, advertised) = node.advertised()?;
     let listener = advertised.iter().find(|l| l.host.known() == Some(HOST))?;
     let adds_name = |file: &FileId| {
         let text = cx.sources.file(*file).bytes();
         [&b"/etc/hosts"[..], b"host-gateway"].iter().any(|sign| memmem::find(text, sign).is_some())
     };
-    if project.files.iter().any(adds_name) {
+    if deployment.files.iter().any(adds_name) {
         return None;
     }
     let message =
@@ -68,7 +68,7 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
 /// `host-gateway` is the address of a bridge, where a port that is only published on 127.0.0.1 does not answer.
 fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
-    let asked = clients.filter(|c| c.service.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
+    let asked = clients.filter(|c| c.process.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
         let (_, port) = value
             .known()
             .filter(|servers| servers.contains(HOST))?
@@ -78,8 +78,8 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     });
     let (value, port) = asked?;
     cx.nodes(cx.cluster).find_map(|node| {
-        let service = cx.model.service(node.service?)?;
-        let published = service.ports.iter().filter(|p| p.publishes(port));
+        let process = cx.model.process(node.process?)?;
+        let published = process.ports.iter().filter(|p| p.publishes(port));
         let all: Vec<&Port> = published.collect();
         let [entry] = all.as_slice() else { return None };
         entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
@@ -100,13 +100,13 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     })
 }
 
-fn judge(cx: &OneCluster<'_>, name: &str, at: ServiceRef, value: &Text) -> Option<Diagnostic> {
+fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Option<Diagnostic> {
     let start = memmem::find(value.as_str().as_bytes(), HOST.as_bytes())?;
-    let service = cx.model.service(at)?;
-    if service.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
+    let process = cx.model.process(at)?;
+    if process.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
         return None;
     }
-    let entry = match cx.model.projects.get(at.project)?.is_script {
+    let entry = match cx.model.deployments.get(at.deployment)?.is_docker_run() {
         true => format!("--add-host {HOST}:host-gateway"),
         false => format!("extra_hosts: [\"{HOST}:host-gateway\"] to this service"),
     };

@@ -65,8 +65,8 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
         a.setting.origin != Origin::Image && a.listener.entry.known().is_some() && host.is_some()
     })?;
     let entry = shared.listener.entry;
-    let service = pod.set.as_ref().map_or("SERVICE", |set| set.service.as_str());
-    let own = format!("{}://$HOSTNAME.{service}:{}", shared.listener.name, shared.opened.port_text.as_str());
+    let process = pod.set.as_ref().map_or("SERVICE", |set| set.service.as_str());
+    let own = format!("{}://$HOSTNAME.{process}:{}", shared.listener.name, shared.opened.port_text.as_str());
     let message = format!("all {count} pods of {} advertise the same address: {}", node.name, entry.as_str());
     let is_between = node.inter_broker().is_none_or(|inter| inter.name() == shared.listener.name);
     if !is_between {
@@ -111,9 +111,9 @@ fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &s
         return own_ports;
     }
     // On different hosts, localhost is a different address. On the same one, somebody must be able to use it.
-    let project = |x: &Advertiser<'_>| x.node.service.map(|at| at.project);
+    let deployment = |x: &Advertiser<'_>| x.node.process.map(|at| at.deployment);
     let is_used = leads_to(cx, a, host, port) || leads_to(cx, b, host, port);
-    project(a).is_some() && project(a) == project(b) && is_used
+    deployment(a).is_some() && deployment(a) == deployment(b) && is_used
 }
 
 /// Is this the broker that answers at the address?

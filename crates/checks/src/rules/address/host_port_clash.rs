@@ -5,10 +5,9 @@
 use std::collections::BTreeMap;
 
 use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{Context, OneCluster, OneProject, Sink};
+use crate::rules::{Context, OneCluster, OneDeployment, Sink};
 use knowledge::kafka::address;
-use model::{ClusterRef, Node};
-use reading::compose::Service;
+use model::{ClusterRef, Node, Process};
 use reading::container::Port;
 use reading::text::Slice;
 
@@ -17,7 +16,7 @@ pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cx.cluster) {
         let Some(host) = node.machine() else { continue };
         let ports = hosts.entry(host).or_default();
-        listens(ports, node, Who { node: Some(node), service: None, name: &node.name, is_ours: true });
+        listens(ports, node, Who { node: Some(node), process: None, name: &node.name, is_ours: true });
     }
     for ports in hosts.into_values() {
         tell(cx, &ports, out, Some(cx.at));
@@ -63,7 +62,7 @@ impl Bind {
 #[derive(Debug, Clone, Copy)]
 struct Who<'m> {
     node: Option<&'m Node>,
-    service: Option<&'m Service>,
+    process: Option<&'m Process>,
     name: &'m str,
     /// It is a node, or a known program beside the brokers.
     is_ours: bool,
@@ -84,25 +83,25 @@ struct Claim<'m> {
 /// The claims on each port and protocol.
 type Ports<'m> = BTreeMap<(u16, &'m str), Vec<Claim<'m>>>;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut ports: Ports<'_> = BTreeMap::new();
-    for (at, service) in cx.services() {
+    for (at, process) in cx.processes() {
         let node = cx.model.node_of(at);
-        let replicas = service.replicas.as_ref().map(|r| r.known().map(str::trim));
-        if service.template || replicas.is_some_and(|r| r.is_none_or(|r| r == "0")) {
+        let replicas = process.replicas.as_ref().map(|r| r.known().map(str::trim));
+        if process.template || replicas.is_some_and(|r| r.is_none_or(|r| r == "0")) {
             continue;
         }
-        let is_ours = node.is_some() || cx.model.neighbour_of(at).is_some() && !cx.project.fragment;
-        let who = Who { node, service: Some(service), name: service.name.as_str(), is_ours };
-        match service.network_mode.as_ref().map(|m| m.known().map(str::trim)) {
+        let is_ours = node.is_some() || cx.model.neighbour_of(at).is_some() && !cx.deployment.fragment;
+        let who = Who { node, process: Some(process), name: process.name.as_str(), is_ours };
+        match process.network_mode.as_ref().map(|m| m.known().map(str::trim)) {
             None | Some(Some("bridge")) => {
                 let leads = cx.model.maps_ports(at);
                 if leads == Some(false) {
                     continue;
                 }
                 // Swarm may put each service on another machine, which then has the port to itself.
-                let is_apart = |port: &&Port| service.swarm.is_some() && is_in_host_mode(port);
-                for port in service.ports.iter().filter(|port| !is_apart(port)) {
+                let is_apart = |port: &&Port| process.swarm.is_some() && is_in_host_mode(port);
+                for port in process.ports.iter().filter(|port| !is_apart(port)) {
                     publishes(&mut ports, port, who, leads.is_none());
                 }
             }
@@ -149,8 +148,8 @@ fn listens<'m>(ports: &mut Ports<'m>, node: &'m Node, who: Who<'m>) {
 
 /// Do they run at the same time? `None` when that depends on a profile that only one of them needs.
 fn together(a: Who<'_>, b: Who<'_>) -> Option<bool> {
-    let (Some(x), Some(y)) = (a.service, b.service) else { return Some(true) };
-    let names = |s: &Service| -> Vec<String> { s.profiles.iter().map(|p| p.as_str().to_owned()).collect() };
+    let (Some(x), Some(y)) = (a.process, b.process) else { return Some(true) };
+    let names = |s: &Process| -> Vec<String> { s.profiles.iter().map(|p| p.as_str().to_owned()).collect() };
     let (x, y) = (names(x), names(y));
     match (x.is_empty(), y.is_empty()) {
         (true, true) => Some(true),
@@ -188,7 +187,7 @@ fn rivals(a: &Claim<'_>, b: &Claim<'_>) -> bool {
     }
     let id = |c: &Claim<'_>| c.who.node.and_then(Node::id);
     // Two stand-alone files with one id may be two versions of one node.
-    let versions = a.who.service.is_none() && id(a).is_some() && id(a) == id(b);
+    let versions = a.who.process.is_none() && id(a).is_some() && id(a) == id(b);
     !versions && a.bind.meets(&b.bind)
 }
 
@@ -266,7 +265,7 @@ fn clash(
 
 /// All containers of a service publish the same fixed port. A swarm handles that, Compose does not.
 fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Diagnostic> {
-    let replicas = claim.who.service?.replicas.as_ref()?;
+    let replicas = claim.who.process?.replicas.as_ref()?;
     let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
     let node = claim.who.node?;
     let mut finding = Diagnostic::at(

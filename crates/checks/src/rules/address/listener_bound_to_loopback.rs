@@ -8,7 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
-use model::{Node, ServiceRef, Stack};
+use model::{Node, ProcessRef, Stack};
 use reading::container::Port;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -91,7 +91,7 @@ fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<
     let host = advertised.host().filter(|host| {
         host.contains('.') && !address::stays_on_machine(host) && !address::is_wildcard(host)
     })?;
-    let is_astray = node.service.is_none()
+    let is_astray = node.process.is_none()
         && advertised.port()? == listener.port()?
         && !LOCAL.iter().any(|end| host.ends_with(end))
         && !cx.is_mentioned_near(node, &FORWARDING);
@@ -100,7 +100,7 @@ fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<
 
 /// The `ports` entry that publishes a container's listener.
 fn published<'m>(cx: &Context<'m>, node: &Node, listener: &Listener<'_>) -> Option<&'m Port> {
-    let at: ServiceRef = node.service.filter(|_| node.stack == Stack::Container)?;
+    let at: ProcessRef = node.process.filter(|_| node.stack == Stack::Container)?;
     let port = listener.port()?;
-    cx.model.service(at)?.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(port))
+    cx.model.process(at)?.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(port))
 }

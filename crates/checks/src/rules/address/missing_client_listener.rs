@@ -54,7 +54,7 @@ fn offers(node: &Node, name: &str) -> bool {
     let has = |listener: &Listener<'_>| listener.name == name;
     // In a container, KL247 reports a listener that is open but not advertised.
     let advertised = node.advertised().filter(|(_, all)| {
-        node.service.is_none() && !all.incomplete && all.faults.is_empty() && !all.is_empty()
+        node.process.is_none() && !all.incomplete && all.faults.is_empty() && !all.is_empty()
     });
     node.broker_listeners().is_none_or(|all| all.iter().any(has))
         && advertised.is_none_or(|(_, all)| all.iter().any(|listener| has(&listener)))
@@ -70,15 +70,15 @@ fn sign_of_use(
     let client =
         clients.find(|c| c.answer().is_some_and(|answer| answer.listener.name == advertised.listener.name));
     client.map(|c| (c.asked.span(), format!("{} asks it", c.caller))).or_else(|| {
-        if node.service.is_none() {
+        if node.process.is_none() {
             let is_remote = advertised
                 .listener
                 .host()
                 .is_some_and(|host| !host.is_empty() && !address::is_loopback(host));
             return is_remote.then(|| (advertised.opened.entry.span(), "open to other machines".to_owned()));
         }
-        let (service, own) = (cx.model.service(node.service?)?, advertised.opened.port()?);
-        let port = service.ports.iter().find(|port| port.protocol == "tcp" && port.target.covers(own))?;
+        let (process, own) = (cx.model.process(node.process?)?, advertised.opened.port()?);
+        let port = process.ports.iter().find(|port| port.protocol == "tcp" && port.target.covers(own))?;
         Some((port.text.span(), "published for clients".to_owned()))
     })
 }

@@ -45,15 +45,15 @@ pub(super) fn judge(
 
 fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: bool) -> Option<&'m str> {
     let host = host.known().filter(|host| host.len() > 2 && !host.contains(['.', ':']))?;
-    let service = node
-        .service
+    let process = node
+        .process
         .filter(|_| is_together && node.stack == Stack::Container)
-        .and_then(|at| cx.model.service(at));
-    let own = service.into_iter().flat_map(|service| {
-        let aliases = service.networks.iter().flat_map(|network| &network.aliases);
-        aliases.chain(&service.container_name).chain((!cx.model.is_pod(node)).then_some(&service.name))
+        .and_then(|at| cx.model.process(at));
+    let own = process.into_iter().flat_map(|process| {
+        let aliases = process.networks.iter().flat_map(|network| &network.aliases);
+        aliases.chain(&process.container_name).chain((!cx.model.is_pod(node)).then_some(&process.name))
     });
     let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_slip(host, name))?;
-    let is_free = node.service.is_none_or(|at| cx.model.is_nobodys(at.project, host));
+    let is_free = node.process.is_none_or(|at| cx.model.is_nobodys(at.deployment, host));
     (is_free && matches!(cx.model.resolve(node, host), Resolved::Outside(_))).then_some(right)
 }

@@ -54,8 +54,8 @@ pub(super) fn other_node(
         && cx.model.alone_in_stack(other)
         && !cx.model.is_pod(node);
     // Several services may have this name, and the host may have it, too.
-    let service = cx.model.service(node.service?)?;
-    let has_alias = service.networks.iter().any(|network| !network.aliases.is_empty());
+    let process = cx.model.process(node.process?)?;
+    let has_alias = process.networks.iter().any(|network| !network.aliases.is_empty());
     if !is_apart
         || has_alias
         || is_for_host(cx, node, port, own)
@@ -69,7 +69,7 @@ pub(super) fn other_node(
         format!("{} advertises {}, but that is the name of {}", node.title(), entry.as_str(), other.title());
     let help = format!(
         "Clients and other brokers are sent to the wrong container. Advertise {}:{own}.",
-        service.name.as_str()
+        process.name.as_str()
     );
     Some(
         Diagnostic::at(Code::KL226, entry, message)

@@ -37,7 +37,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(loopback_advertised_controller::check, &[KL229]),
     cluster(controller_port_not_exposed::check, &[KL240]),
     run(service_port::check, &[KL226]),
-    project(host_port_clash::check, &[KL242]),
+    deployment(host_port_clash::check, &[KL242]),
     cluster(host_port_clash::on_machines, &[KL242]),
     cluster(published_ports::check, &[KL243, KL244]),
     cluster(listener_bound_to_loopback::check, &[KL245]),

@@ -8,21 +8,21 @@ use model::connections::Place;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(service) = cx.service_of(node) else { return };
-    let is_mode = service.network_mode.as_ref().is_some_and(|mode| mode.known() == Some("bridge"));
+    let Some(process) = cx.process_of(node) else { return };
+    let is_mode = process.network_mode.as_ref().is_some_and(|mode| mode.known() == Some("bridge"));
     // How `docker run` without --network is read.
-    let is_run = service.network_mode.is_none()
-        && service.networks.iter().all(|n| n.name == "bridge")
-        && !service.networks.is_empty();
-    let is_script = cx.sources.name(service.file).ends_with(".sh");
-    if !(is_mode || is_run && is_script) || !service.extra_hosts.is_empty() || !service.links.is_empty() {
+    let is_run = process.network_mode.is_none()
+        && process.networks.iter().all(|n| n.name == "bridge")
+        && !process.networks.is_empty();
+    let is_script = cx.sources.name(process.file).ends_with(".sh");
+    if !(is_mode || is_run && is_script) || !process.extra_hosts.is_empty() || !process.links.is_empty() {
         return;
     }
     let Some((setting, voters)) = node.voters() else { return };
-    let names = [Some(&service.name), service.container_name.as_ref()];
+    let names = [Some(&process.name), process.container_name.as_ref()];
     let is_own = |host: &str| names.iter().flatten().any(|name| name.as_str().eq_ignore_ascii_case(host));
     let is_host =
-        |host: &str| service.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(host));
+        |host: &str| process.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(host));
     let Some(voter) =
         voters.iter().find(|v| v.address.host.known().is_some_and(|h| is_own(h) && !is_host(h)))
     else {
@@ -57,10 +57,10 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 pub(in crate::rules) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
         let (Place::Container(at), Some(answer)) = (connection.place, connection.answer()) else { continue };
-        if !cx.model.projects.get(at.project).is_some_and(|project| project.is_script) {
+        if !cx.model.deployments.get(at.deployment).is_some_and(|deployment| deployment.is_docker_run()) {
             continue;
         }
-        let Some((own, broker)) = cx.model.service(at).zip(cx.service_of(answer.node)) else { continue };
+        let Some((own, broker)) = cx.model.process(at).zip(cx.process_of(answer.node)) else { continue };
         let name = broker.name.as_str();
         let is_by_name = connection.asked.as_str().rsplit_once(':').is_some_and(|(host, _)| host == name);
         let is_default = own.networks.iter().all(|n| n.name == "bridge") && own.extra_hosts.is_empty();

@@ -156,13 +156,13 @@ const MACHINES: &str = "other machines";
 /// Who can use the advertised address.
 fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>> {
     let host = own.listener.host()?;
-    let service = node.service.filter(|_| node.stack == Stack::Container).and_then(|at| cx.model.service(at));
-    let who = match service {
+    let process = node.process.filter(|_| node.stack == Stack::Container).and_then(|at| cx.model.process(at));
+    let who = match process {
         _ if address::stays_on_machine(host) => "the local machine",
-        Some(service) if host.is_empty() && service.hostname.is_none() => "containers",
-        Some(service) => {
-            let host = if host.is_empty() { service.hostname.as_ref()?.known()? } else { host };
-            if !host.contains('.') && service.is_called(host) { "containers" } else { MACHINES }
+        Some(process) if host.is_empty() && process.hostname.is_none() => "containers",
+        Some(process) => {
+            let host = if host.is_empty() { process.hostname.as_ref()?.known()? } else { host };
+            if !host.contains('.') && process.is_called(host) { "containers" } else { MACHINES }
         }
         None => MACHINES,
     };

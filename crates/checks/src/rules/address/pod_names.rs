@@ -28,9 +28,11 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // Pods that name no broker correctly may belong to no cluster.
     let broker = |connection: &Connection<'_>| {
         let Place::Container(at) = connection.place else { return None };
-        let project = cx.model.projects.get(at.project).filter(|project| project.is_manifest)?;
-        let found = if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&project.folder) } else { own };
-        found.filter(|broker| broker.is_complete() && broker.service != Some(at))
+        let deployment =
+            cx.model.deployments.get(at.deployment).filter(|deployment| deployment.is_kubernetes())?;
+        let found =
+            if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&deployment.folder) } else { own };
+        found.filter(|broker| broker.is_complete() && broker.process != Some(at))
     };
     // One good server in a list is enough. Several pods may get theirs from one ConfigMap.
     let mut seen = HashSet::default();
@@ -45,13 +47,13 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// The names that Services give to the pods of a node.
 fn names<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = &'m str> + use<'m> {
-    let networks = cx.service_of(node).into_iter().flat_map(|service| &service.networks);
+    let networks = cx.process_of(node).into_iter().flat_map(|service| &service.networks);
     networks.flat_map(|network| &network.aliases).map(|alias| alias.as_str())
 }
 
 /// If `host` has the name of one of the node's Services, but another namespace: that part of it, and the right one.
 fn other_namespace<'m, 't>(cx: &Context<'m>, node: &Node, host: Slice<'t>) -> Option<(Slice<'t>, &'m str)> {
-    let own = cx.model.namespace(node.service?)?;
+    let own = cx.model.namespace(node.process?)?;
     let name = host.as_str().trim_end_matches('.').trim_end_matches(".cluster.local").strip_suffix(".svc")?;
     let (rest, written) = host.range(0..name.len()).rsplit_once(b'.')?;
     let service = rest.as_str().rsplit('.').next()?;
@@ -124,11 +126,11 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
             service.known().filter(|_| more.split('.').next() != Some("svc") && !cx.mentions(&POD_LABELS))?;
         // `….kafka.example.com` is a public name.
         let is_full = more.split('.').nth(1) == Some("svc");
-        let space = node.service.and_then(|at| cx.model.namespace(at));
+        let space = node.process.and_then(|at| cx.model.namespace(at));
         (is_full || more.is_empty() || more == space.unwrap_or("default")).then_some(())?;
         let finding = if name == right {
             // Another container of the pod may open the port.
-            node.service.filter(|at| !cx.model.is_joined(*at))?;
+            node.process.filter(|at| !cx.model.is_joined(*at))?;
             let (port, own) = (listener.port()?, opened.port()?);
             node.listeners()?.1.iter().all(|l| l.port().is_some_and(|opened| opened != port)).then_some(())?;
             Diagnostic::at(
@@ -166,7 +168,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
 fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
     let (setting, listeners) =
         node.advertised().filter(|_| node.is_broker() && !cx.model.service_names.is_empty())?;
-    let workload = cx.service_of(node)?.name.as_str();
+    let workload = cx.process_of(node)?.name.as_str();
     let of_set = pod.set.as_ref().and_then(|set| set.service.known());
     let (host, name) = listeners.iter().find_map(|listener| {
         let host = listener.host.as_str();
@@ -196,7 +198,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnosti
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let right =
         names(cx, node).find(|name| cx.model.service_names.contains(*name)).filter(|_| node.is_complete())?;
-    let workload = cx.service_of(node)?.name.as_str();
+    let workload = cx.process_of(node)?.name.as_str();
     let is_unknown = |host: &Slice<'_>| {
         host.known().is_some_and(|host| {
             host.bytes().all(|b| b.is_ascii_lowercase() || b == b'-')
@@ -249,7 +251,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
     }
     let name = host.as_str();
     let is_meant =
-        name.contains("kafka") || cx.service_of(broker).is_some_and(|own| own.name.as_str() == name);
+        name.contains("kafka") || cx.process_of(broker).is_some_and(|own| own.name.as_str() == name);
     let right = names(cx, broker).find(|name| cx.model.service_names.contains(*name))?;
     let right = cx
         .model
@@ -257,7 +259,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
         .map_or(right.to_owned(), |space| format!("{right}.{space}"));
     // Helm calls a Service RELEASE-kafka.
     let may_be_of_chart =
-        name.ends_with("-kafka") && broker.service.is_some_and(|own| own.project != at.project);
+        name.ends_with("-kafka") && broker.process.is_some_and(|own| own.deployment != at.deployment);
     let what = match name.split_once('.') {
         None if is_meant && !may_be_of_chart && !may_exist(cx, name) => "Service",
         Some((pod, rest)) if is_missing_pod(cx, broker, pod, rest) => "pod",

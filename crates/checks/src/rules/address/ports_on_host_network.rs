@@ -8,18 +8,18 @@ use model::{Node, Stack};
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node: &Node = cx.node;
-    let Some(service) = node.service.and_then(|at| cx.model.service(at)) else { return };
-    let Some(mode) = service.network_mode.as_ref().filter(|_| matches!(node.stack, Stack::HostOfProject(_)))
+    let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { return };
+    let Some(mode) = process.network_mode.as_ref().filter(|_| matches!(node.stack, Stack::HostOfProject(_)))
     else {
         return;
     };
     let Some((_, listeners)) = node.listeners().filter(|(_, all)| !all.incomplete) else { return };
     let is_other = |port: u16| !listeners.iter().any(|l| l.port() == Some(port));
-    let moved = service
+    let moved = process
         .ports
         .iter()
         .find(|p| p.published.is_some_and(|r| r.start != p.target.start && is_other(r.start)));
-    let Some(port) = moved.or_else(|| service.ports.first()) else { return };
+    let Some(port) = moved.or_else(|| process.ports.first()) else { return };
     let finding = Diagnostic::at(
         Code::KL260,
         port.text.slice(),

@@ -1,7 +1,7 @@
 //! Whether the nodes of a cluster are in one project, where names without dots are enough.
 
 use crate::rules::Context;
-use model::{Cluster, Node, ProjectRef};
+use model::{Cluster, DeploymentRef, Node};
 
 /// The projects that the nodes of one kind belong to.
 pub(super) struct Projects<'m> {
@@ -32,8 +32,8 @@ pub(in crate::rules) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluste
     cluster.complete && Projects::new(cx, cluster, |_| true).two.is_none()
 }
 
-pub(super) fn project_of(node: &Node) -> Option<ProjectRef> {
-    node.service.map(|at| at.project)
+pub(super) fn project_of(node: &Node) -> Option<DeploymentRef> {
+    node.process.map(|at| at.deployment)
 }
 
 /// A name without dots: a container's, or one on the host's own network.

@@ -2,19 +2,18 @@
 
 use crate::diagnostic::{Diagnostic, Fix, Safety};
 use crate::rules::{Context, new_lines};
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 
 /// Adds the fix that publishes the container's port `target` as `port`, unless another service may have that port.
 pub(super) fn publish(
     cx: &Context<'_>,
     node: &Node,
-    service: &Service,
+    process: &Process,
     (port, target): (u16, u16),
     finding: Diagnostic,
 ) -> Diagnostic {
-    let is_taken = node.service.is_none_or(|at| cx.model.may_publish(at.project, port));
-    match new_lines::port(cx, service, port, target).filter(|_| !is_taken) {
+    let is_taken = node.process.is_none_or(|at| cx.model.may_publish(at.deployment, port));
+    match new_lines::port(cx, process, port, target).filter(|_| !is_taken) {
         Some(edit) => {
             let message = format!("publish port {port} of {}", node.name);
             finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })

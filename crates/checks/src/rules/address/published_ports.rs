@@ -6,22 +6,21 @@ use crate::rules::{Context, OneCluster, Sink};
 use knowledge::image::Family;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::setting::Setting;
-use model::{Cluster, Node, Resolved, Stack, is_local};
-use reading::compose::Service;
+use model::{Cluster, Node, Process, Resolved, Stack, is_local};
 use reading::container::Port;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let meet = meet_inside(cx, cluster);
     for node in cx.nodes(cluster) {
-        let Some(at) = node.service.filter(|_| node.stack == Stack::Container) else { continue };
-        let Some(service) = cx.model.service(at) else { continue };
+        let Some(at) = node.process.filter(|_| node.stack == Stack::Container) else { continue };
+        let Some(process) = cx.model.process(at) else { continue };
         if cx.model.maps_ports(at) == Some(false) {
             continue;
         }
         // Compose turns a range into one entry per port.
-        for entry in service.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
-            let idle = idle(cx, node, service, entry);
+        for entry in process.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
+            let idle = idle(cx, node, process, entry);
             let found = idle.or_else(|| if meet { overexposed(node, entry) } else { None });
             out.extend(found.map(|f| f.node(&node.name).key("ports")));
         }
@@ -34,14 +33,14 @@ fn covers(entry: &[Port], listener: &Listener<'_>) -> bool {
 }
 
 /// KL243. Only for a port that looks like Kafka's, in a container that certainly runs nothing else.
-fn idle(cx: &Context<'_>, node: &Node, service: &Service, entry: &[Port]) -> Option<Diagnostic> {
+fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Option<Diagnostic> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     let target = port.target.start;
     let plain = matches!(
         node.image.family,
         Family::Apache | Family::ApacheNative | Family::Confluent | Family::ConfluentServer | Family::Bitnami
     );
-    if !plain || service.build.is_some() || node.incomplete.is_some() || !cx.model.alone_in_stack(node) {
+    if !plain || process.build.is_some() || node.incomplete.is_some() || !cx.model.alone_in_stack(node) {
         return None;
     }
     let (setting, all) = node.listeners()?;
@@ -87,7 +86,7 @@ fn idle(cx: &Context<'_>, node: &Node, service: &Service, entry: &[Port]) -> Opt
 /// Do all nodes of the cluster reach each other on networks of one project, by names that exist only there?
 fn meet_inside(cx: &OneCluster<'_>, cluster: &Cluster) -> bool {
     in_one_project(cx, cluster)
-        && cx.nodes(cluster).all(|n| n.stack == Stack::Container && n.service.is_some())
+        && cx.nodes(cluster).all(|n| n.stack == Stack::Container && n.process.is_some())
         && !cx.listed().is_empty()
         && cx.listed().iter().all(|list| {
             list.voters().all(|v| {

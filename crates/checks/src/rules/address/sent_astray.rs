@@ -34,7 +34,7 @@ impl<'c, 'm> Callers<'c, 'm> {
     pub(super) fn on_host(&self, port: u16) -> Option<&'c Connection<'m>> {
         self.all.iter().take(FEW).find(|caller| {
             let asked = address::host_port(caller.asked);
-            caller.client.is_some_and(|client| client.service.is_none() && client.kind.scope().is_none())
+            caller.client.is_some_and(|client| client.process.is_none() && client.kind.scope().is_none())
                 && asked.is_some_and(|a| address::is_loopback(a.host.as_str()) && a.port() == Some(port))
         })
     }
@@ -43,7 +43,7 @@ impl<'c, 'm> Callers<'c, 'm> {
     pub(super) fn in_containers(&self, node: &Node, listener: &str) -> Option<&'c Connection<'m>> {
         self.by_listener.get(listener)?.iter().copied().find(|caller| {
             let asks_it = caller.answer().is_some_and(|answer| answer.node == node);
-            asks_it && matches!(caller.place, Place::Container(at) if node.service != Some(at))
+            asks_it && matches!(caller.place, Place::Container(at) if node.process != Some(at))
         })
     }
 
@@ -92,14 +92,14 @@ impl<'c, 'm> Callers<'c, 'm> {
         let host = advertised.listener.host.as_str();
         let on_host = caller.place != Place::Elsewhere && !matches!(caller.place, Place::Container(_));
         // A connector's file is no program: its worker runs it. A tool runs in the container of a service.
-        let service = match (caller.client, caller.place) {
+        let process = match (caller.client, caller.place) {
             (Some(client), _) => {
-                client.service.and_then(|at| cx.model.service(at)).filter(|s| s.name.span() != client.anchor)
+                client.process.and_then(|at| cx.model.process(at)).filter(|s| s.name.span() != client.anchor)
             }
-            (None, Place::Container(at)) => cx.model.service(at),
+            (None, Place::Container(at)) => cx.model.process(at),
             (None, _) => None,
         };
-        let runner = service.map(|service| service.name.as_str());
+        let runner = process.map(|process| process.name.as_str());
         let (code, end, label) = match onward {
             Onward::Itself => (
                 Code::KL221,

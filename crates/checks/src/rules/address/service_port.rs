@@ -1,10 +1,11 @@
 //! KL226, KL240, KL246 in Kubernetes: a Service with an address of its own forwards only the ports that it lists, and no pod has that address.
 
+use std::ops::RangeInclusive;
+
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::kafka::address;
 use model::{AdvertisedListener, Node, ServicePort};
-use std::ops::RangeInclusive;
 
 /// Those that Kubernetes allows by default.
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
@@ -137,7 +138,8 @@ fn not_in_service(
     let port = advertised.listener.port().filter(|port| advertised.opened.port() == Some(*port))?;
     let name = &ways.first().filter(|_| ways.iter().all(|way| way.port != port))?.service;
     // `kafka.local` is a name outside of Kubernetes.
-    let namespace = cx.model.projects.get(node.service?.project)?.namespace.as_deref().unwrap_or("default");
+    let namespace =
+        cx.model.deployments.get(node.process?.deployment)?.namespace.as_deref().unwrap_or("default");
     let is_inner =
         advertised.listener.host.as_str().split('.').nth(1).is_none_or(|second| second == namespace);
     // A patch, a template or another variant of the Service may have the port.

@@ -61,11 +61,11 @@ fn asked(connection: &Connection<'_>) -> Option<Diagnostic> {
 
 fn published(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(service) = cx.service_of(node).filter(|_| node.stack == Stack::Container) else { return };
+    let Some(process) = cx.process_of(node).filter(|_| node.stack == Stack::Container) else { return };
     for listener in node.broker_listeners().unwrap_or_default() {
         let Some(setting) = lacking(node, &listener) else { continue };
         let Some(number) = listener.port() else { continue };
-        let published = service.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(number));
+        let published = process.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(number));
         let published =
             published.map(|p| (&p.text, format!("localhost:{}", p.published.map_or(number, |p| p.start))));
         let by_service = || {

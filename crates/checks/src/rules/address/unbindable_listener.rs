@@ -1,18 +1,20 @@
 //! KL246: a listener bound to an address that its container or machine does not have.
 
+use std::net::Ipv4Addr;
+
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, OneNode, Sink};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
-use model::{Node, Resolved, Stack};
-use reading::compose::{Network, Project, Service};
+use model::{Deployment, Node, Process, Resolved, Stack};
+use reading::compose::Network;
 use reading::hash::HashMap;
-use std::net::Ipv4Addr;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(at) = node.service.filter(|_| node.stack == Stack::Container) else { return };
-    let (Some(project), Some(service)) = (cx.model.projects.get(at.project), cx.model.service(at)) else {
+    let Some(at) = node.process.filter(|_| node.stack == Stack::Container) else { return };
+    let (Some(deployment), Some(process)) = (cx.model.deployments.get(at.deployment), cx.model.process(at))
+    else {
         return;
     };
     if !cx.model.has_own_container(at) {
@@ -25,27 +27,27 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let extra = service.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host));
+        let extra = process.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host));
         let found = match (host.parse::<Ipv4Addr>(), extra) {
-            (Ok(address), _) => lacks(project, service, address)
+            (Ok(address), _) => lacks(deployment, process, address)
                 .then(|| finding(node, &listener, "the container does not have this address")),
             (_, Some((_, to))) => {
                 let address = to.known().and_then(|to| to.parse::<Ipv4Addr>().ok());
                 let is_lost = to.as_str() == "host-gateway"
-                    || address.is_some_and(|a| !a.is_loopback() && lacks(project, service, a));
+                    || address.is_some_and(|a| !a.is_loopback() && lacks(deployment, process, a));
                 is_lost.then(|| {
                     finding(node, &listener, "the container does not have the address of this name")
                         .related_text(to, "the name means this address")
                 })
             }
-            _ if is_own_name(service, host) => None,
+            _ if is_own_name(process, host) => None,
             _ => match cx.model.resolve(node, host) {
                 Resolved::Node(other) => {
                     let finding = finding(node, &listener, "this is the name of another container");
                     Some(finding.related(other.anchor, "this one"))
                 }
                 // Its DNS only has its own names for it, so any other name leads elsewhere or nowhere.
-                Resolved::Outside(name) if !address::is_ip(&name) && is_private(project, service) => {
+                Resolved::Outside(name) if !address::is_ip(&name) && is_private(deployment, process) => {
                     let label = "not a name of this container";
                     // A name with a dot may be one of those that public DNS resolves to loopback.
                     let severity =
@@ -61,7 +63,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// A file that was copied from another machine, and still has that one's address in `listeners`.
 pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
-    let on_hosts = || cx.nodes(cx.cluster).filter(|node| node.service.is_none());
+    let on_hosts = || cx.nodes(cx.cluster).filter(|node| node.process.is_none());
     let is_machine = |host: &&str| !address::is_wildcard(host) && !address::stays_on_machine(host);
     // The voter list says where each controller is.
     let mut owners: HashMap<&str, &Node> = HashMap::default();
@@ -108,10 +110,10 @@ pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// Is `host` a name of the container, maybe with its domain or network after it?
-fn is_own_name(service: &Service, host: &str) -> bool {
-    let aliases = service.networks.iter().flat_map(|n| &n.aliases);
+fn is_own_name(process: &Process, host: &str) -> bool {
+    let aliases = process.networks.iter().flat_map(|n| &n.aliases);
     let mut names =
-        [&service.name].into_iter().chain(&service.hostname).chain(&service.container_name).chain(aliases);
+        [&process.name].into_iter().chain(&process.hostname).chain(&process.container_name).chain(aliases);
     let first = host.split('.').next().unwrap_or(host);
     names.any(|name| {
         name.known().is_none_or(|n| n.eq_ignore_ascii_case(host) || n.eq_ignore_ascii_case(first))
@@ -136,22 +138,22 @@ pub(super) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str)
 }
 
 /// Are all networks of the service those that Compose creates for this project, where it has no other names?
-fn is_private(project: &Project, service: &Service) -> bool {
-    let declared = |name: &str| project.networks.iter().find(|n| n.name.as_str() == name);
-    service.networks.iter().all(|a| declared(&a.name).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
-        && !service.mounts.iter().any(|m| m.target.as_str() == "/etc/hosts")
+fn is_private(deployment: &Deployment, process: &Process) -> bool {
+    let declared = |name: &str| deployment.networks.iter().find(|n| n.name.as_str() == name);
+    process.networks.iter().all(|a| declared(&a.name).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
+        && !process.mounts.iter().any(|m| m.target.as_str() == "/etc/hosts")
 }
 
 /// Is it certain that the container does not have this address?
-fn lacks(project: &Project, service: &Service, address: Ipv4Addr) -> bool {
-    service.networks.iter().all(|attachment| {
+fn lacks(deployment: &Deployment, process: &Process, address: Ipv4Addr) -> bool {
+    process.networks.iter().all(|attachment| {
         if let Some(own) = &attachment.address {
             return own
                 .known()
                 .and_then(|own| own.trim().parse().ok())
                 .is_some_and(|own: Ipv4Addr| own != address);
         }
-        let declared = project.networks.iter().find(|n| n.name.as_str() == attachment.name);
+        let declared = deployment.networks.iter().find(|n| n.name.as_str() == attachment.name);
         declared.map_or_else(|| !is_dynamic(address), |network| is_outside(network, address))
     })
 }

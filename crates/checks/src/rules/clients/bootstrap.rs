@@ -5,7 +5,7 @@ use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::neighbour::variables::names_servers;
 use model::connections::{Answer, Connection, Onward, Place, Route};
-use model::{Client, Node, Resolved, ServiceRef, Stack};
+use model::{Client, Node, ProcessRef, Resolved, Stack};
 use reading::hash::{HashMap, HashSet};
 use reading::text::Slice;
 
@@ -55,12 +55,15 @@ pub(in crate::rules) fn alone(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let started = cx.model.neighbours.iter().filter(|n| n.is_started_by_image);
-    let known: HashSet<ServiceRef> = started.filter_map(|n| n.service).collect();
-    let is_known = |at: ServiceRef| {
+    let known: HashSet<ProcessRef> = started.filter_map(|n| n.process).collect();
+    let is_known = |at: ProcessRef| {
         // `docker run` has all options of its container. The variables of a Dockerfile are only defaults.
-        let is_run = cx.model.service(at).is_some_and(|service| service.build.is_none());
-        let is_whole =
-            cx.model.projects.get(at.project).is_some_and(|p| !p.fragment || p.is_script && is_run);
+        let is_run = cx.model.process(at).is_some_and(|process| process.build.is_none());
+        let is_whole = cx
+            .model
+            .deployments
+            .get(at.deployment)
+            .is_some_and(|p| !p.fragment || p.is_docker_run() && is_run);
         is_whole && known.contains(&at)
     };
     let connections = cx.connections().iter();
@@ -105,7 +108,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
     }
     // A Service in another folder may lead anywhere.
     let host = address::host_of(asked);
-    let is_in_pod = matches!(first.place, Place::Container(at) if cx.model.projects.get(at.project).is_some_and(|p| p.is_manifest));
+    let is_in_pod = matches!(first.place, Place::Container(at) if cx.model.deployments.get(at.deployment).is_some_and(|p| p.is_kubernetes()));
     let is_exposed = || {
         let kinds =
             ["deployment ", "deployment/", "deploy ", "deploy/", "pod ", "pod/", "--name ", "--name="];
@@ -113,8 +116,8 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
     };
     // `kubectl apply -n` gives a namespace to manifests that name none.
     let may_be_there = |node: &Node| {
-        let project = node.service.and_then(|at| cx.model.projects.get(at.project));
-        project.is_some_and(|project| project.is_manifest && project.namespace.is_none())
+        let deployment = node.process.and_then(|at| cx.model.deployments.get(at.deployment));
+        deployment.is_some_and(|deployment| deployment.is_kubernetes() && deployment.namespace.is_none())
             && host.split_once('.').is_some_and(|(name, rest)| {
                 cx.model.service_names.contains(name)
                     && !matches!(rest.split('.').next(), Some("default" | "svc" | "cluster"))
@@ -159,14 +162,14 @@ fn name_of_other_project(
     other: &Node,
 ) -> Option<Diagnostic> {
     let Place::Container(at) = connection.place else { return None };
-    other.service.filter(|own| own.project != at.project && !cx.model.is_pod(other))?;
+    other.process.filter(|own| own.deployment != at.deployment && !cx.model.is_pod(other))?;
     let host = address::host_of(connection.asked.as_str());
     // A program for several clusters, or a project with a shared network, may well mean the other broker.
     let is_closed =
-        cx.model.projects.get(at.project)?.networks.iter().all(|network| network.fixed_name.is_none());
+        cx.model.deployments.get(at.deployment)?.networks.iter().all(|network| network.fixed_name.is_none());
     let has_one = connection.client.is_none_or(|client| client.bootstrap.len() == 1);
-    (is_closed && has_one && cx.model.service_at(at.project, host).is_none()).then_some(())?;
-    let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.project))?;
+    (is_closed && has_one && cx.model.process_at(at.deployment, host).is_none()).then_some(())?;
+    let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.deployment))?;
     let message =
         format!("{} asks for {host}, but no service of its project has this name", connection.caller);
     let finding = Diagnostic::at(Code::KL801, connection.asked, message)
@@ -194,8 +197,8 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
     const IN_SCRIPT: &str = "The names of services only count inside of containers. Run the tool with `docker compose exec`, or ask a \
         listener that is published and advertises localhost.";
     // `bridge` or `none`: it has a container of its own.
-    let own = node.service.filter(|_| node.stack == Stack::Container && connection.place != Place::Host);
-    let mode = own.and_then(|at| cx.model.service(at)?.network_mode.as_ref());
+    let own = node.process.filter(|_| node.stack == Stack::Container && connection.place != Place::Host);
+    let mode = own.and_then(|at| cx.model.process(at)?.network_mode.as_ref());
     let (why, help) = match connection.place {
         Place::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
         Place::Container(at) => match cx.model.missing_namespace(at, node, "") {
@@ -205,15 +208,15 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
                     "A short name only counts in its own namespace. Add .{space} to the name of the host."
                 ),
             ),
-            None if node.service.is_some_and(|own| own.project == at.project) => {
+            None if node.process.is_some_and(|own| own.deployment == at.deployment) => {
                 (APART, IN_PROJECT.to_owned())
             }
-            None if cx.model.projects.get(at.project).is_some_and(|p| p.is_script) => {
+            None if cx.model.deployments.get(at.deployment).is_some_and(|p| p.is_docker_run()) => {
                 (APART, BY_DOCKER.to_owned())
             }
             None => (APART, OTHER_PROJECT.to_owned()),
         },
-        _ if connection.tool.is_some_and(|tool| tool.service().is_none()) => {
+        _ if connection.tool.is_some_and(|tool| tool.process().is_none()) => {
             ("it runs on the host", IN_SCRIPT.to_owned())
         }
         _ => ("it is on the network of the host", ON_HOST.to_owned()),
@@ -249,7 +252,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic
         false => ("in a container, this is the container itself", "Use".to_owned()),
     };
     let mut finding = Diagnostic::at(Code::KL801, connection.asked, message).key(connection.key).label(label);
-    let variables = cx.model.service(at).into_iter().flat_map(|service| &service.environment);
+    let variables = cx.model.process(at).into_iter().flat_map(|process| &process.environment);
     let mut unread = variables
         .filter(|v| connection.client.is_some_and(|c| c.asks_default) && names_servers(v.name.as_str()));
     if let Some(variable) = unread.next() {
@@ -258,7 +261,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic
     // A listener that this container can use, and the address of its broker: first of the one that has this port on the host.
     let port = asked.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
     let is_meant = |node: &&Node| port.is_some_and(|port| cx.model.is_machine_port(node, port));
-    let meant = cx.model.nodes_of(at.project).chain(cx.nodes(cx.cluster)).filter(is_meant);
+    let meant = cx.model.nodes_of(at.deployment).chain(cx.nodes(cx.cluster)).filter(is_meant);
     let advice = match for_container(cx, connection, at, meant.chain(cx.nodes(cx.cluster))) {
         Some((entry, address)) => {
             finding = finding.related_value(entry, "the listener for other containers");
@@ -280,7 +283,7 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic
 fn for_container<'m>(
     cx: &OneCluster<'m>,
     connection: &Connection<'_>,
-    at: ServiceRef,
+    at: ProcessRef,
     nodes: impl Iterator<Item = &'m Node>,
 ) -> Option<(Slice<'m>, String)> {
     nodes.filter(|node| node.serves_clients()).find_map(|node| {

@@ -59,7 +59,7 @@ impl<'m> Java<'m> {
             && neighbour.program.parser == Parser::Java
             && link.base.is_empty();
         // A variable without a value gets it from the shell.
-        let has_all = cx.model.service(neighbour.service?)?.environment.iter().all(|v| v.value.is_some());
+        let has_all = cx.model.process(neighbour.process?)?.environment.iter().all(|v| v.value.is_some());
         (is_known && has_all).then_some(Java {
             name,
             settings: &neighbour.settings,

@@ -5,8 +5,7 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::setting::{KafkaSettings, Setting};
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
-use model::Neighbour;
-use reading::compose::Service;
+use model::{Neighbour, Process};
 use reading::hash::HashSet;
 use reading::source::{Content, FileId, Span, path};
 
@@ -28,8 +27,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(settings) = tool.file() else { continue };
         if settings.iter().next().is_some_and(|first| seen.insert(first.name.file())) {
             out.extend(in_settings(&|| cx.model.runner(tool).to_owned(), settings));
-            let service = tool.service().and_then(|at| cx.model.service(at));
-            out.extend(service.and_then(|service| absent(cx, service, settings)));
+            let process = tool.process().and_then(|at| cx.model.process(at));
+            out.extend(process.and_then(|process| absent(cx, process, settings)));
         }
     }
 }
@@ -97,17 +96,17 @@ fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
 }
 
 /// KL815: the file of a tool asks for SASL, and nothing has a login.
-fn absent(cx: &WholeRun<'_>, service: &Service, settings: &KafkaSettings) -> Option<Diagnostic> {
+fn absent(cx: &WholeRun<'_>, process: &Process, settings: &KafkaSettings) -> Option<Diagnostic> {
     let protocol =
         settings.get("security.protocol").filter(|s| s.value.as_str().trim().starts_with("SASL"))?;
     if settings.get("sasl.jaas.config").is_some()
-        || service.environment_incomplete.is_some()
-        || cx.is_mentioned_with(service.file, &["auth.login.config"])
+        || process.environment_incomplete.is_some()
+        || cx.is_mentioned_with(process.file, &["auth.login.config"])
     {
         return None;
     }
     let message =
-        format!("{} uses {}, but has no login", service.name.as_str(), protocol.value.as_str().trim());
+        format!("{} uses {}, but has no login", process.name.as_str(), protocol.value.as_str().trim());
     let help = "The tool stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set sasl.jaas.config in this file.";
     Some(
         Diagnostic::at(Code::KL815, protocol.place(), message)

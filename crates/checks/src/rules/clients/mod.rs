@@ -24,7 +24,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(bootstrap::check, &[KL801, KL802]),
     cluster_or_clients(bootstrap::alone, &[KL801]),
     cluster(port_not_published::check, &[KL801]),
-    project(waits_for_nobody::check, &[KL801]),
+    deployment(waits_for_nobody::check, &[KL801]),
     cluster(protocol_mismatch::check, &[KL803, KL807]),
     cluster_or_clients(hosted_kafka::check, &[KL803]),
     run(strimzi::check, &[KL801, KL803]),

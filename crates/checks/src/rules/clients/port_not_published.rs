@@ -24,13 +24,13 @@ fn is_script(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
 fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
     // A file for Kafka's own tools may be used in the broker's container.
     let client =
-        connection.client.filter(|client| client.service.is_none() && client.kind.scope().is_none())?;
+        connection.client.filter(|client| client.process.is_none() && client.kind.scope().is_none())?;
     let asked = address::host_port(connection.asked)?;
     let port = asked.port().filter(|_| address::is_loopback(asked.host.as_str()))?;
     let is_closed = |node: &Node| {
         node.stack == Stack::Container
             && matches!(cx.model.through(node, port), Through::No)
-            && node.service.is_some_and(|at| !cx.model.may_publish(at.project, port))
+            && node.process.is_some_and(|at| !cx.model.may_publish(at.deployment, port))
     };
     if cx.model.is_built(&client.folder) || !cx.nodes(cx.cluster).all(is_closed) {
         return None;

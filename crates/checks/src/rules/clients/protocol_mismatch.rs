@@ -41,7 +41,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         // A list of servers leads to the same listener several times.
         if let Some(finding) = found.filter(|_| seen.insert((connection.caller, connection.key)))
             // An application is a client both as its file and as its container.
-            && (connection.client.is_some_and(|client| client.service.is_some()) || !is_in_container(cx, connection))
+            && (connection.client.is_some_and(|client| client.process.is_some()) || !is_in_container(cx, connection))
         {
             let finding = finding.related_value(answer.listener.entry, "the listener that answers");
             out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
@@ -52,7 +52,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Does a container ask the same address, from the same place?
 fn is_in_container(cx: &OneCluster<'_>, own: &Connection<'_>) -> bool {
     let is_same = |other: &&Connection<'_>| {
-        other.asked.span() == own.asked.span() && other.client.is_some_and(|c| c.service.is_some())
+        other.asked.span() == own.asked.span() && other.client.is_some_and(|c| c.process.is_some())
     };
     let speaks =
         |other: &Connection<'_>| other.credentials(cx.model, cx.cluster).protocol.known().map(str::to_owned);
@@ -113,7 +113,7 @@ fn switches(
     if speaks == "PLAINTEXT" && client.login.iter().any(|s| s.name.as_str().ends_with("Net.SASL.User")) {
         return Some(" sarama only logs in if Net.SASL.Enable is true.".to_owned());
     }
-    let program = cx.model.neighbour_of(client.service?)?;
+    let program = cx.model.neighbour_of(client.process?)?;
     let link = program.links().find(|link| link.servers.value.span().contains(connection.asked.span()))?;
     let differs = |part: &str| speaks.contains(part) != wanted.contains(part);
     let keys = match &link.connection.login {

@@ -11,7 +11,7 @@ const FEW: usize = 16;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_optional = |node: &Node| {
-        node.service.and_then(|at| cx.model.service(at)).is_some_and(|s| !s.profiles.is_empty())
+        node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| !s.profiles.is_empty())
     };
     let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_optional(node)).count();
     if brokers < 2 {
@@ -56,7 +56,7 @@ fn is_its_alone(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
     };
     let host = address::lower(address.host.as_str());
     let is_called =
-        |node: &Node| node.service.and_then(|at| cx.model.service(at)).is_some_and(|s| s.is_called(&host));
+        |node: &Node| node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| s.is_called(&host));
     let answers_too = |node: &Node| {
         is_called(node)
             || node.advertised_listeners().iter().any(|a| {

@@ -3,23 +3,23 @@
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use reading::compose::Service;
+use model::Process;
 use reading::hash::HashMap;
 use reading::source::path;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = cx.nodes(cx.cluster).map(|node| (&node.name, node.service, &node.settings));
+    let nodes = cx.nodes(cx.cluster).map(|node| (&node.name, node.process, &node.settings));
     let neighbours = cx
         .cluster
         .neighbours
         .iter()
         .filter_map(|i| cx.model.neighbours.get(*i))
-        .map(|n| (&n.name, n.service, &n.settings));
+        .map(|n| (&n.name, n.process, &n.settings));
     let mut known = HashMap::default();
     for (name, at, settings) in nodes.chain(neighbours) {
-        let Some((at, service)) = at.and_then(|at| Some((at, cx.model.service(at)?))) else { continue };
-        out.extend(stores(service, settings).find_map(|(file, password)| {
-            let (other, first) = *known.entry((at.project, file.clone())).or_insert((name, password));
+        let Some((at, process)) = at.and_then(|at| Some((at, cx.model.process(at)?))) else { continue };
+        out.extend(stores(process, settings).find_map(|(file, password)| {
+            let (other, first) = *known.entry((at.deployment, file.clone())).or_insert((name, password));
             let message = format!("{name} opens {} with another password than {other}", path::file_name(&file));
             let finding = Diagnostic::at(Code::KL809, password.name.slice(), message).label("one password").related_text(&first.name, "another one for the same file");
             let help = "A store has only one, so one of them fails with \"Password verification failed\". Use the same in both places.";
@@ -30,7 +30,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// The stores on the host, each with a password that is written out.
 fn stores<'m>(
-    service: &'m Service,
+    process: &'m Process,
     settings: &'m KafkaSettings,
 ) -> impl Iterator<Item = (String, &'m Setting)> {
     settings.iter().filter_map(|location| {
@@ -40,7 +40,7 @@ fn stores<'m>(
             !text.is_empty() && !text.contains(['$', '<', '{', '"']) && password.origin != Origin::Image
         })?;
         let inside = location.value.known()?.trim();
-        let over = service.mounts.iter().map(|mount| (mount, mount.target.as_str().trim_end_matches('/')));
+        let over = process.mounts.iter().map(|mount| (mount, mount.target.as_str().trim_end_matches('/')));
         let (mount, target) = over
             .filter(|(_, target)| path::is_below(inside, target))
             .max_by_key(|(_, target)| target.len())?;

@@ -3,22 +3,22 @@
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::broken_healthcheck::address::asked;
 use crate::rules::containers::jvm;
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::script::{self, Command};
-use model::{Resolved, ServiceRef};
+use model::{ProcessRef, Resolved};
 use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let waits = |word: &Text| {
         let text = word.as_str();
         text.contains("nc ")
             && ["until ", "while !"].iter().any(|head| text.contains(head))
             && !text.contains("|| nc ")
     };
-    for (at, service) in cx.services() {
+    for (at, process) in cx.processes() {
         let commands: Vec<Vec<Text>> = match cx.model.pod_of(at) {
             Some(pod) => pod.commands.iter().map(|command| command.words.clone()).collect(),
-            None if service.words().any(waits) => vec![service.words().cloned().collect()],
+            None if process.words().any(waits) => vec![process.words().cloned().collect()],
             None => continue,
         };
         for words in commands.iter().filter(|words| words.iter().any(waits)) {
@@ -28,7 +28,7 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
 }
 
 /// `nc -z kafka 9092`
-fn judge(cx: &OneProject<'_>, at: ServiceRef, command: &Command) -> Option<Diagnostic> {
+fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Diagnostic> {
     let asked = asked(command)
         .filter(|_| command.words.first().is_some_and(|word| word.text.as_str() == "nc"))?
         .pop()?;
@@ -46,7 +46,7 @@ fn judge(cx: &OneProject<'_>, at: ServiceRef, command: &Command) -> Option<Diagn
     (!(8000..9000).contains(&port)).then_some(())?;
     let message = format!(
         "{} waits for port {port} of {}, where nothing listens",
-        cx.model.service(at)?.name.as_str(),
+        cx.model.process(at)?.name.as_str(),
         node.title()
     );
     let help = match cx.model.is_pod(node) {

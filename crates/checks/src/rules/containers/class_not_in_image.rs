@@ -33,8 +33,8 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_stock =
         matches!(family, Family::Apache | Family::ApacheNative | Family::Confluent | Family::Bitnami);
     let Some(entry) = node.entry.as_ref().filter(|e| is_stock && e.complete && e.pristine) else { return };
-    let Some(service) = cx.service_of(node) else { return };
-    let image = service.image.as_ref().map_or("", Text::as_str);
+    let Some(process) = cx.process_of(node) else { return };
+    let image = process.image.as_ref().map_or("", Text::as_str);
     // A mounted folder may have the class, and CLASSPATH may name it.
     let may_hold = |m: &Mount| {
         let target = m.target.as_str();
@@ -49,11 +49,11 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // The older name of cp-server.
     let is_enterprise = image.contains("enterprise");
     if is_enterprise
-        || service.build.is_some()
-        || service.is_prepared
-        || has_unknown_mount(service)
+        || process.build.is_some()
+        || process.is_prepared
+        || has_unknown_mount(process)
         || contents::of(image, family, node.versions).is_none()
-        || service.mounts.iter().any(may_hold)
+        || process.mounts.iter().any(may_hold)
         || entry.rest.iter().any(|v| v.name.as_str() == "CLASSPATH")
     {
         return;

@@ -4,27 +4,27 @@
 //! others are its arguments (POSIX `sh`).
 
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, OneProject, Sink};
+use crate::rules::{Context, OneDeployment, Sink};
 use knowledge::image;
 use knowledge::image::scripts::mentions_entrypoint;
-use reading::compose::Service;
+use model::Process;
 use reading::container::Words;
 use reading::source::{Span, path};
 use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    let services = cx.project.services.iter().filter(|s| !cx.project.is_script && !s.template);
-    out.extend(services.filter_map(|service| judge(cx, service)));
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    let processes = cx.deployment.processes.iter().filter(|s| !cx.deployment.is_docker_run() && !s.template);
+    out.extend(processes.filter_map(|process| judge(cx, process)));
 }
 
-fn judge(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
-    let image = service.image.as_ref().filter(|_| service.build.is_none() && service.has_command())?;
+fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
+    let image = process.image.as_ref().filter(|_| process.build.is_none() && process.has_command())?;
     if !image::recognise(image, &cx.settings.images).family.is_kafka() {
         return None;
     }
-    let own = [&service.entrypoint, &service.command].into_iter().flatten();
+    let own = [&process.entrypoint, &process.command].into_iter().flatten();
     let words: Vec<&Text> = own.flat_map(|w| &w.words).collect();
-    let name = service.name.as_str();
+    let name = process.name.as_str();
     let first = path::file_name(words.first()?.as_str());
     if matches!(first, "sh" | "bash" | "ash" | "dash") {
         // -c, -ec, -xc
@@ -53,7 +53,7 @@ fn judge(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
                 ),
         );
     }
-    let parts = [&service.entrypoint, &service.command].into_iter().flatten();
+    let parts = [&process.entrypoint, &process.command].into_iter().flatten();
     if let Some(lost) = parts.filter_map(|part| lost(cx, part)).next() {
         let message = format!("{name} only runs the first part of its command, because no shell runs it");
         return Some(

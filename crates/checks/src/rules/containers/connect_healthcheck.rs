@@ -4,21 +4,20 @@
 
 use super::broken_healthcheck::waiting;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::image::reference::Reference;
-use model::ServiceRef;
-use reading::compose::Service;
+use model::{Process, ProcessRef};
 use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    for (at, service) in cx.services().filter(|_| !cx.project.fragment) {
-        let Some(host) = rest_host(service).filter(|_| service.network_mode.is_none()) else { continue };
-        out.extend(without_port(cx, at, service, host).or_else(|| with_tls(cx, at, service)));
-        let known = host.known().filter(|h| service.hostname.as_ref().is_none_or(|own| own.as_str() != *h));
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for (at, process) in cx.processes().filter(|_| !cx.deployment.fragment) {
+        let Some(host) = rest_host(process).filter(|_| process.network_mode.is_none()) else { continue };
+        out.extend(without_port(cx, at, process, host).or_else(|| with_tls(cx, at, process)));
+        let known = host.known().filter(|h| process.hostname.as_ref().is_none_or(|own| own.as_str() != *h));
         let other =
-            known.and_then(|host| cx.model.service_at(cx.at, host)).and_then(|at| cx.model.service(at));
-        let Some(other) = other.filter(|o| o.name.span() != service.name.span()) else { continue };
-        let name = service.name.as_str();
+            known.and_then(|host| cx.model.process_at(cx.at, host)).and_then(|at| cx.model.process(at));
+        let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };
+        let name = process.name.as_str();
         let message = format!(
             "the health check of {name} asks {} for the REST API of Connect, but that is another container",
             host.as_str()
@@ -35,13 +34,18 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
 }
 
 /// The start script gives the port a default, but a health check only has the variables of the container.
-fn without_port(cx: &OneProject<'_>, at: ServiceRef, service: &Service, host: &Text) -> Option<Diagnostic> {
+fn without_port(
+    cx: &OneDeployment<'_>,
+    at: ProcessRef,
+    process: &Process,
+    host: &Text,
+) -> Option<Diagnostic> {
     const PORT: &str = "CONNECT_REST_PORT";
-    if service.environment_incomplete.is_some() || service.environment.iter().any(|v| v.name.as_str() == PORT)
+    if process.environment_incomplete.is_some() || process.environment.iter().any(|v| v.name.as_str() == PORT)
     {
         return None;
     }
-    let name = service.name.as_str();
+    let name = process.name.as_str();
     let (_, condition) = waiting(cx, at).into_iter().next()?;
     let message = format!("the health check of {name} asks port 80, because {PORT} is not set");
     Some(
@@ -54,18 +58,18 @@ fn without_port(cx: &OneProject<'_>, at: ServiceRef, service: &Service, host: &T
 }
 
 /// The check takes a variable for Kafka's client as the scheme of its URL.
-fn with_tls(cx: &OneProject<'_>, at: ServiceRef, service: &Service) -> Option<Diagnostic> {
+fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option<Diagnostic> {
     const NAME: &str = "CONNECT_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
-    let get = |name: &str| service.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
+    let get = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
     let value =
         get(NAME).filter(|value| value.known().is_some_and(|value| value.eq_ignore_ascii_case("https")))?;
-    if service.environment_incomplete.is_some()
+    if process.environment_incomplete.is_some()
         || get("CONNECT_LISTENERS").is_some_and(|all| all.known().is_none_or(|all| all.contains("https")))
     {
         return None;
     }
     let message =
-        format!("the health check of {} uses https, but its REST API has no TLS", service.name.as_str());
+        format!("the health check of {} uses https, but its REST API has no TLS", process.name.as_str());
     let finding = Diagnostic::at(Code::KL609, value.slice(), message)
         .label("the image's own check takes this as the scheme")
         .help(format!("The container never becomes healthy, although the worker runs. Remove {NAME}: https is Kafka's default."))
@@ -77,12 +81,12 @@ fn with_tls(cx: &OneProject<'_>, at: ServiceRef, service: &Service) -> Option<Di
 }
 
 /// The host name that the health check of Confluent's Connect images asks, if the container runs this check.
-pub(super) fn rest_host(service: &Service) -> Option<&Text> {
-    let mut variables = service.environment.iter();
+pub(super) fn rest_host(process: &Process) -> Option<&Text> {
+    let mut variables = process.environment.iter();
     let host = variables.find(|v| v.name.as_str() == "CONNECT_REST_ADVERTISED_HOST_NAME")?.value.as_ref()?;
-    let image = Reference::parse(service.image.as_ref()?.as_str());
+    let image = Reference::parse(process.image.as_ref()?.as_str());
     let is_connect = image.space == "confluentinc" && image.name.starts_with("cp-kafka-connect");
     let has_own =
-        is_connect && service.build.is_none() && !service.health_is_off && service.health_test.is_none();
+        is_connect && process.build.is_none() && !process.health_is_off && process.health_test.is_none();
     has_own.then_some(host)
 }

@@ -1,9 +1,9 @@
 //! The shell scripts that a Dockerfile copies into an image, and that the build or the container starts.
 
 use crate::rules::Context;
-use knowledge::image::dockerfile::{Built, start_words};
+use knowledge::image::dockerfile::Built;
 use knowledge::script;
-use reading::compose::Service;
+use model::Process;
 use reading::container::Mount;
 use reading::source::{FileId, path};
 use reading::text::Text;
@@ -23,12 +23,11 @@ pub(in crate::rules) fn in_build(cx: &Context<'_>, built: &Built) -> Vec<Started
 }
 
 /// The scripts of the container's entrypoint and command.
-pub(in crate::rules) fn at_start(cx: &Context<'_>, service: &Service, built: &Built) -> Vec<Started> {
-    let words: Vec<Text> =
-        start_words(service, Some(built)).flat_map(|words| &words.words).cloned().collect();
+pub(in crate::rules) fn at_start(cx: &Context<'_>, process: &Process, built: &Built) -> Vec<Started> {
+    let words: Vec<Text> = process.start_words(Some(built)).flat_map(|words| &words.words).cloned().collect();
     let mut found = started(cx, built, script::parse_argv(&words));
     found.retain(|script| {
-        !service.mounts.iter().any(|mount| path::is_below(script.word.as_str(), mount.target.as_str()))
+        !process.mounts.iter().any(|mount| path::is_below(script.word.as_str(), mount.target.as_str()))
     });
     found
 }

@@ -3,8 +3,8 @@
 use super::health_command::{TOOLS, is_one_command};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneCluster, Sink, join_names};
-use model::ServiceRef;
-use reading::compose::{Dependency, Service};
+use model::{Process, ProcessRef};
+use reading::compose::Dependency;
 use reading::container::Words;
 use reading::hash::HashMap;
 
@@ -17,11 +17,11 @@ fn judge(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     let ids: Vec<i32> = list.voters().filter_map(|v| v.id).collect();
     let mut starts = Starts { cx, known: HashMap::default() };
     // The voters that wait, each with what it waits for.
-    let mut waiting: Vec<(ServiceRef, Wait<'_>)> = Vec::new();
+    let mut waiting: Vec<(ProcessRef, Wait<'_>)> = Vec::new();
     for node in
         cx.nodes(cx.cluster).filter(|n| n.is_controller() && n.id().is_some_and(|id| ids.contains(&id)))
     {
-        let Some(at) = node.service else { continue };
+        let Some(at) = node.process else { continue };
         if let Some(wait) = starts.waits(at, 0) {
             waiting.push((at, wait));
         }
@@ -32,7 +32,7 @@ fn judge(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     }
     let (first, wait) = waiting.first()?;
     let names: Vec<&str> =
-        waiting.iter().filter_map(|(at, _)| Some(cx.model.service(*at)?.name.as_str())).collect();
+        waiting.iter().filter_map(|(at, _)| Some(cx.model.process(*at)?.name.as_str())).collect();
     let healthy = wait.on.name.as_str();
     let message = format!(
         "{} {} until {healthy} is healthy, but {healthy} first needs {}",
@@ -68,18 +68,18 @@ fn judge(cx: &OneCluster<'_>) -> Option<Diagnostic> {
 struct Wait<'m> {
     asked: &'m Dependency,
     /// The node that must be healthy first.
-    on: &'m Service,
+    on: &'m Process,
     test: &'m Words,
 }
 
 struct Starts<'c, 'm> {
     cx: &'c OneCluster<'m>,
-    known: HashMap<ServiceRef, Option<Wait<'m>>>,
+    known: HashMap<ProcessRef, Option<Wait<'m>>>,
 }
 
 impl<'m> Starts<'_, 'm> {
     /// The node that `at` waits for, directly or through other services.
-    fn waits(&mut self, at: ServiceRef, depth: usize) -> Option<Wait<'m>> {
+    fn waits(&mut self, at: ProcessRef, depth: usize) -> Option<Wait<'m>> {
         const DEEP: usize = 64;
         if let Some(known) = self.known.get(&at) {
             return *known;
@@ -89,15 +89,15 @@ impl<'m> Starts<'_, 'm> {
         }
         // Compose rejects services that depend on each other in a circle. This ends the search there.
         self.known.insert(at, None);
-        let service = self.cx.model.service(at)?;
-        let found = service.depends_on.iter().filter(|d| d.required).find_map(|d| self.behind(at, d, depth));
+        let process = self.cx.model.process(at)?;
+        let found = process.depends_on.iter().filter(|d| d.required).find_map(|d| self.behind(at, d, depth));
         self.known.insert(at, found);
         found
     }
 
-    fn behind(&mut self, at: ServiceRef, asked: &'m Dependency, depth: usize) -> Option<Wait<'m>> {
-        let to = self.cx.model.service_named(at.project, asked.service.as_str())?;
-        let on = self.cx.model.service(to)?;
+    fn behind(&mut self, at: ProcessRef, asked: &'m Dependency, depth: usize) -> Option<Wait<'m>> {
+        let to = self.cx.model.process_named(at.deployment, asked.service.as_str())?;
+        let on = self.cx.model.process(to)?;
         let healthy = asked.condition.as_ref().is_some_and(|c| c.known() == Some("service_healthy"));
         if healthy
             && let Some(test) = on.health_test.as_ref().filter(|t| needs_quorum(t))

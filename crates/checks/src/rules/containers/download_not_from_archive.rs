@@ -2,13 +2,14 @@
 //!
 //! Source: the download page of Kafka (apache/kafka-site#194, #624, #638 and #809).
 
+use std::ops::Range;
+
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
 use knowledge::image::dockerfile;
 use knowledge::kafka::mention;
 use knowledge::kafka::version::{Named, VersionSet};
 use reading::source::{Content, FileId, Span, path};
-use std::ops::Range;
 
 const SERVERS: [&str; 3] =
     ["downloads.apache.org/kafka/", "dlcdn.apache.org/kafka/", "www.apache.org/dist/kafka/"];
@@ -16,8 +17,12 @@ const SERVERS: [&str; 3] =
 const ARCHIVE: &str = "archive.apache.org/dist/kafka/";
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let builds =
-        cx.model.projects.iter().flat_map(|project| &project.services).filter_map(|s| s.build.as_ref());
+    let builds = cx
+        .model
+        .deployments
+        .iter()
+        .flat_map(|deployment| &deployment.processes)
+        .filter_map(|s| s.build.as_ref());
     let named = builds.filter_map(|build| cx.sources.find(&build.file()?));
     let is_dockerfile =
         |file: &FileId| dockerfile::variant(path::file_name(cx.sources.name(*file))).is_some();

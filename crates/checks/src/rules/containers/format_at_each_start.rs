@@ -14,7 +14,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let fails =
         |f: &&Format| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
-    let found = node.formats.iter().filter(fails).find_map(|format| match node.service {
+    let found = node.formats.iter().filter(fails).find_map(|format| match node.process {
         Some(_) => Some((format, severity(cx, node).filter(|_| format.is_final)?)),
         None => (is_in_command(node, format) && !cx.is_mentioned_with(format.span.file, &[" --rm"])
             || is_before_each_start(cx, format))
@@ -27,7 +27,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
              result into this command as a fixed id, and add --ignore-formatted. \
              If the node has data, use the cluster.id in its meta.properties instead."
         }
-        _ if node.service.is_none() => {
+        _ if node.process.is_none() => {
             "kafka-storage stops with \"already formatted\", and Kafka does not start. Add --ignore-formatted."
         }
         _ => {
@@ -72,14 +72,14 @@ fn is_before_each_start(cx: &OneNode<'_>, format: &Format) -> bool {
 /// How likely it is that the same container, or another one with the same data, starts again. Compose makes a new one after `down`. `None`
 /// for a container that is removed when it ends.
 fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
-    let at = node.service?;
-    let (service, project) = (cx.model.service(at)?, cx.model.projects.get(at.project)?);
-    if project.is_script {
-        let is_removed = service.command.as_ref().is_some_and(|c| cx.sources.text(c.span).contains(" --rm"));
+    let at = node.process?;
+    let (process, deployment) = (cx.model.process(at)?, cx.model.deployments.get(at.deployment)?);
+    if deployment.is_docker_run() {
+        let is_removed = process.command.as_ref().is_some_and(|c| cx.sources.text(c.span).contains(" --rm"));
         return (!is_removed).then_some(Severity::Warning);
     }
     let dirs = dirs(node);
-    let is_kept = service.mounts.iter().any(|m| match (&m.source, &dirs) {
+    let is_kept = process.mounts.iter().any(|m| match (&m.source, &dirs) {
         (MountSource::Volume(_), None) => true,
         (MountSource::Volume(_) | MountSource::Bind(..), Some(dirs)) => {
             dirs.iter().any(|d| path::is_below(d.path, m.target.as_str().trim_end_matches('/')))

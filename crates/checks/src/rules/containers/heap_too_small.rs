@@ -36,7 +36,7 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
 /// The start script of apache/kafka leaves out Kafka's own choice of a collector. With less than 1792 MiB of memory, Java then takes the serial
 /// one, which keeps a third of the heap for new objects.
 fn takes_serial_collector(cx: &OneNode<'_>, node: &Node) -> bool {
-    let limit = node.service.and_then(|at| cx.model.service(at)?.memory.as_ref()?.known());
+    let limit = node.process.and_then(|at| cx.model.process(at)?.memory.as_ref()?.known());
     let is_small = limit.and_then(bytes).is_some_and(|memory| memory < 1792 * MEBIBYTE);
     is_small
         && node.image.family == Family::Apache

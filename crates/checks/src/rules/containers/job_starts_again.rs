@@ -5,16 +5,16 @@ use crate::rules::{Sink, WholeRun};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for service in cx.model.jobs.iter().filter_map(|at| cx.model.service(*at)) {
+    for process in cx.model.jobs.iter().filter_map(|at| cx.model.process(*at)) {
         let always =
-            service.restart.as_ref().filter(|r| matches!(r.known(), Some("always" | "unless-stopped")));
+            process.restart.as_ref().filter(|r| matches!(r.known(), Some("always" | "unless-stopped")));
         let is_endless = |word: &Text| {
             ["while sleep", "while true", "while :"].iter().any(|head| word.as_str().contains(head))
         };
-        let Some(restart) = always.filter(|_| !service.words().any(is_endless)) else { continue };
+        let Some(restart) = always.filter(|_| !process.words().any(is_endless)) else { continue };
         let message = format!(
             "{} creates topics and ends, but Docker starts it again each time",
-            service.name.as_str()
+            process.name.as_str()
         );
         out.push(
             Diagnostic::at(Code::KL641, restart.slice(), message)

@@ -5,8 +5,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::image::Family;
 use knowledge::neighbour::{Parser, connect};
-use model::{Neighbour, Node};
-use reading::compose::Service;
+use model::{Neighbour, Node, Process};
 use reading::container::Variable;
 use reading::text::Text;
 
@@ -26,15 +25,15 @@ pub(in crate::rules) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
         cx.model.neighbours.iter().filter(|n| n.is_started_by_image && n.program.parser == Parser::Java);
     out.extend(programs.filter_map(|program| {
         let variable = format!("{}HEAP_OPTS", program.program.java_options.strip_suffix("OPTS")?);
-        let service = cx.model.service(program.service?)?;
-        if service.words().any(|word| word.as_str().contains("HEAP_OPTS")) {
+        let process = cx.model.process(program.process?)?;
+        if process.words().any(|word| word.as_str().contains("HEAP_OPTS")) {
             return None;
         }
-        let limit = service.memory.as_ref()?;
-        let get = |name: &str| service.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
+        let limit = process.memory.as_ref()?;
+        let get = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
         let of_debezium = get("HEAP_OPTS").filter(|_| program.program.name == connect::DEBEZIUM.name);
         let Some(set) = of_debezium.or_else(|| get(&variable)) else {
-            return default_of_worker(program, service, limit).filter(|_| connect::is_worker(program.program));
+            return default_of_worker(program, process, limit).filter(|_| connect::is_worker(program.program));
         };
         let (heap, most) = (heap(set.known()?)?, bytes(limit.known()?)?);
         (0 < most && most <= heap).then(|| {
@@ -46,7 +45,7 @@ pub(in crate::rules) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// `connect-distributed.sh` allows 2 GiB, but begins with 256 MiB. A worker in Confluent's image is reported to be killed at 1 GiB
 /// (conduktor/terraform-provider-conduktor#221). There is no such report for Debezium's, so only a lower limit counts.
-fn default_of_worker(worker: &Neighbour, service: &Service, limit: &Text) -> Option<Diagnostic> {
+fn default_of_worker(worker: &Neighbour, process: &Process, limit: &Text) -> Option<Diagnostic> {
     let may_set = |variable: &Variable| {
         let name = variable.name.as_str();
         name.ends_with("HEAP_OPTS")
@@ -59,7 +58,7 @@ fn default_of_worker(worker: &Neighbour, service: &Service, limit: &Text) -> Opt
     };
     let too_low = if worker.program.name == connect::DEBEZIUM.name { 512 } else { 1024 };
     let most = bytes(limit.known()?).filter(|most| (1..=too_low * MEBIBYTE).contains(most))?;
-    (service.build.is_none() && !service.environment.iter().any(may_set)).then(|| {
+    (process.build.is_none() && !process.environment.iter().any(may_set)).then(|| {
         let message = format!(
             "{} may grow its Java heap to 2 GiB, but its memory limit is {}",
             worker.title(),
@@ -67,7 +66,7 @@ fn default_of_worker(worker: &Neighbour, service: &Service, limit: &Text) -> Opt
         );
         Diagnostic::at(Code::KL615, limit.slice(), message)
             .label("the limit for the whole container")
-            .related(service.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
+            .related(process.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
             .help(
                 "Linux kills the worker when the heap grows (exit code 137). Raise the limit to at least \
                  1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\".",
@@ -81,7 +80,7 @@ const MOST_PERCENT: f64 = 90.0;
 
 /// `-XX:MaxRAMPercentage=100` takes the whole memory of the container for the heap.
 fn share(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
-    let limit = cx.model.service(node.service?)?.memory.as_ref()?;
+    let limit = cx.model.process(node.process?)?.memory.as_ref()?;
     let (_, value) = node.variable("KAFKA_HEAP_OPTS")?;
     let percent = jvm::options(value).filter_map(|o| jvm::after(o, "-XX:MaxRAMPercentage=")).last()?;
     let number: f64 = percent.known()?.trim().parse().ok()?;
@@ -99,7 +98,7 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
 }
 
 fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
-    let limit = cx.model.service(node.service?)?.memory.as_ref()?;
+    let limit = cx.model.process(node.process?)?.memory.as_ref()?;
     let most = bytes(limit.known()?).filter(|m| *m > 0)?;
     let (heap, set) = heap_of(node)?;
     if heap + OVERHEAD <= most {

@@ -11,8 +11,7 @@ use knowledge::image::{Family, contents};
 use knowledge::kafka::setting::Origin;
 use knowledge::spelling;
 use memchr::memmem;
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 use reading::container::{Mount, MountSource};
 use reading::source::{FileId, path};
 use reading::text::{Slice, Text};
@@ -44,60 +43,60 @@ const NO_START: &str = "Kafka does not start without this file.";
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let is_plain = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
-    let Some(service) = cx.service_of(node).filter(|s| is_plain && shows_all_files(s)) else { return };
-    let image = service.image.as_ref().map_or("", Text::as_str);
+    let Some(process) = cx.process_of(node).filter(|s| is_plain && shows_all_files(s)) else { return };
+    let image = process.image.as_ref().map_or("", Text::as_str);
     if contents::of(image, node.image.family, node.versions).is_none() {
         return;
     }
     let mut found: Sink = Vec::new();
-    found.extend(path_for_a_name(cx, node, service).or_else(|| password_for_a_name(cx, node, service)));
-    found.extend(fixed_names(node, service).or_else(|| fixed_folder(cx, node, service)));
+    found.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
+    found.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
     let is_named = || SECRETS.iter().any(|name| node.variable(name).is_some());
-    found.extend(lacking(cx, &node.name, service, needed).into_iter().map(|finding| {
+    found.extend(lacking(cx, &node.name, process, needed).into_iter().map(|finding| {
         // The image's script looks for these files before Kafka starts.
         let is_secret = is_named() && finding.message.contains("/etc/kafka/secrets/");
         if is_secret { finding.severity(Severity::Error) } else { finding }
     }));
-    if !found.is_empty() && !has_secrets(cx, service) {
+    if !found.is_empty() && !has_secrets(cx, process) {
         out.append(&mut found);
     }
 }
 
 /// Do the files show everything that the container has and its image has not?
-pub(super) fn shows_all_files(service: &Service) -> bool {
-    service.build.is_none() && !service.is_prepared && service.needs.is_empty() && !has_unknown_mount(service)
+pub(super) fn shows_all_files(process: &Process) -> bool {
+    process.build.is_none() && !process.is_prepared && process.needs.is_empty() && !has_unknown_mount(process)
 }
 
 /// Does the file of the service declare secrets with a target, which can be any path? Reads the whole file, so ask this last.
-pub(super) fn has_secrets(cx: &Context<'_>, service: &Service) -> bool {
+pub(super) fn has_secrets(cx: &Context<'_>, process: &Process) -> bool {
     ["\nsecrets:", "target:"]
         .iter()
-        .all(|key| memmem::find(cx.sources.file(service.file).bytes(), key.as_bytes()).is_some())
+        .all(|key| memmem::find(cx.sources.file(process.file).bytes(), key.as_bytes()).is_some())
 }
 
 /// The files that the container called `name` does not have.
 pub(super) fn lacking<'m>(
     cx: &Context<'_>,
     name: &str,
-    service: &Service,
+    process: &Process,
     needed: impl Iterator<Item = Needed<'m>>,
 ) -> Vec<Diagnostic> {
     let mut out = Vec::new();
     let mut told: Vec<&str> = Vec::new();
     for needed in needed {
-        if let Some(finding) = other_file(cx, name, service, &needed) {
+        if let Some(finding) = other_file(cx, name, process, &needed) {
             out.push(finding);
             continue;
         }
-        if !is_missing(service, needed.path.as_str()) {
+        if !is_missing(process, needed.path.as_str()) {
             continue;
         }
         // One wrong folder is one mistake.
         let folder = path::parent(needed.path.as_str());
         if !told.contains(&folder) {
             told.push(folder);
-            out.push(finding(name, service, &needed));
+            out.push(finding(name, process, &needed));
         }
     }
     out
@@ -113,14 +112,14 @@ const SECRETS: [&str; 5] = [
 ];
 
 /// A password where the name of a file with the password is wanted.
-fn password_for_a_name(cx: &OneNode<'_>, node: &Node, service: &Service) -> Option<Diagnostic> {
+fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Option<Diagnostic> {
     let mount =
-        service.mounts.iter().find(|m| m.target.as_str().trim_end_matches('/') == "/etc/kafka/secrets")?;
+        process.mounts.iter().find(|m| m.target.as_str().trim_end_matches('/') == "/etc/kafka/secrets")?;
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
     let is_there = |name: &str| {
         let name = name.trim_start_matches('/');
         let inside = path::join(mount.target.as_str(), name);
-        let has_own = service
+        let has_own = process
             .mounts
             .iter()
             .any(|m| !std::ptr::eq(m, mount) && path::is_below(&inside, m.target.as_str()));
@@ -145,11 +144,11 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, service: &Service) -> Opti
 }
 
 /// A path in a variable that takes the name of a file in `/etc/kafka/secrets`.
-fn path_for_a_name(cx: &Context<'_>, node: &Node, service: &Service) -> Option<Diagnostic> {
+fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Diagnostic> {
     // Two slashes count as one, so `/tls/a.jks` is in a folder `tls` there, and `/a.jks` in the folder itself.
     let is_mounted = |file: &str| {
         let inside = path::normalise(&format!("/etc/kafka/secrets/{file}"));
-        let Some(mount) = mount(service, &inside) else { return false };
+        let Some(mount) = mount(process, &inside) else { return false };
         let below = path::relative(&inside, mount.target.as_str().trim_end_matches('/'));
         !below.contains('/')
             || matches!(&mount.source, MountSource::Bind(_, Some(source)) if cx.model.mounted_files.contains(&path::join(source, &below)))
@@ -176,7 +175,7 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, service: &Service) -> Option<D
 const FOLDERS: [&str; 2] = ["/bitnami/kafka/config/certs", "/opt/bitnami/kafka/config/certs"];
 
 /// Certificates in a folder where Bitnami's scripts do not look, or a folder without one of them.
-fn fixed_folder(cx: &Context<'_>, node: &Node, service: &Service) -> Option<Diagnostic> {
+fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Diagnostic> {
     let kind = node.settings.get("ssl.keystore.type").filter(|s| s.origin == Origin::Image)?.value.known()?;
     let names: &[&str] = match kind {
         "PEM" => &["kafka.keystore.pem", "kafka.keystore.key"],
@@ -188,7 +187,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, service: &Service) -> Option<Diag
     let covers = |m: &&Mount| {
         FOLDERS.iter().any(|f| is_at_or_below(f, m.target.as_str()) || is_at_or_below(m.target.as_str(), f))
     };
-    if let Some(mount) = service.mounts.iter().find(covers) {
+    if let Some(mount) = process.mounts.iter().find(covers) {
         let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
         let is_there = |name: &&&str| cx.model.mounted_files.contains(&path::join(source, name));
         let missing = names.iter().find(|name| !is_there(name))?;
@@ -208,7 +207,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, service: &Service) -> Option<Diag
         let target = m.target.as_str().to_ascii_lowercase();
         ["cert", "ssl", "tls", "keystore", "truststore"].iter().any(|word| target.contains(word))
     };
-    let mount = service.mounts.iter().find(is_certificates)?;
+    let mount = process.mounts.iter().find(is_certificates)?;
     let message = format!(
         "{} does not find its key store, because its image does not look in {}",
         node.name,
@@ -226,7 +225,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, service: &Service) -> Option<Diag
 }
 
 /// Bitnami's scripts only know these names.
-fn fixed_names(node: &Node, service: &Service) -> Option<Diagnostic> {
+fn fixed_names(node: &Node, process: &Process) -> Option<Diagnostic> {
     let is_automatic = |key: &str| {
         node.settings
             .get(key)
@@ -241,7 +240,7 @@ fn fixed_names(node: &Node, service: &Service) -> Option<Diagnostic> {
         let is_there = |folder: &&str| {
             let file = format!("{folder}/{name}");
             // A mount far above holds data.
-            service
+            process
                 .mounts
                 .iter()
                 .any(|m| is_at_or_below(&file, m.target.as_str()) && m.target.as_str().contains("/config"))
@@ -249,7 +248,7 @@ fn fixed_names(node: &Node, service: &Service) -> Option<Diagnostic> {
         is_automatic(key) && !FOLDERS.iter().any(is_there)
     })?;
     let certificates =
-        service.mounts.iter().find(|m| FOLDERS.iter().any(|f| is_at_or_below(m.target.as_str(), f)))?;
+        process.mounts.iter().find(|m| FOLDERS.iter().any(|f| is_at_or_below(m.target.as_str(), f)))?;
     let message = format!("the container of {} has no {name}, which the image needs for TLS", node.name);
     Some(
         Diagnostic::at(Code::KL617, certificates.target.slice(), message)
@@ -309,19 +308,19 @@ fn by_settings(node: &Node) -> Vec<Needed<'_>> {
     stores.collect()
 }
 
-fn is_missing(service: &Service, file: &str) -> bool {
+fn is_missing(process: &Process, file: &str) -> bool {
     let is_certain = file.starts_with('/') && !file.contains(['$', '"', '\'', reading::text::HOLE]);
     let file = &path::normalise(file);
     is_certain
         && !FILLED.iter().any(|folder| is_at_or_below(file, folder))
-        && !service.mounts.iter().any(|m| is_at_or_below(file, m.target.as_str()))
+        && !process.mounts.iter().any(|m| is_at_or_below(file, m.target.as_str()))
 }
 
 /// The folder is mounted, but holds another file of the same kind: `agent-0.17.jar` instead of `agent-0.20.jar`.
-fn other_file(cx: &Context<'_>, name: &str, service: &Service, needed: &Needed<'_>) -> Option<Diagnostic> {
+fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'_>) -> Option<Diagnostic> {
     let file = &path::normalise(needed.path.known()?);
     let (_, kind) = path::file_name(file).rsplit_once('.')?;
-    let over = service.mounts.iter().filter(|m| is_at_or_below(file, m.target.as_str()));
+    let over = process.mounts.iter().filter(|m| is_at_or_below(file, m.target.as_str()));
     let mount = over.max_by_key(|m| m.target.as_str().len())?;
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
     let below = file.strip_prefix(mount.target.as_str().trim_end_matches('/'))?.strip_prefix('/')?;
@@ -330,7 +329,7 @@ fn other_file(cx: &Context<'_>, name: &str, service: &Service, needed: &Needed<'
     let mut others: Vec<&String> = cx.model.mounted_files.iter().filter(beside).collect();
     // A key store and a trust store mostly come together.
     // Where scripts make stores, more may come.
-    if others.len() == 2 && !cx.is_mentioned_with(service.file, &["keytool", "openssl"]) {
+    if others.len() == 2 && !cx.is_mentioned_with(process.file, &["keytool", "openssl"]) {
         others.retain(|other| {
             path::file_name(other).contains("trust") == path::file_name(file).contains("trust")
         });
@@ -351,13 +350,13 @@ fn other_file(cx: &Context<'_>, name: &str, service: &Service, needed: &Needed<'
     })
 }
 
-fn finding(name: &str, service: &Service, needed: &Needed<'_>) -> Diagnostic {
+fn finding(name: &str, process: &Process, needed: &Needed<'_>) -> Diagnostic {
     let file = needed.path.as_str();
     let message = format!("the container of {name} has no {file}, which {} names", needed.key);
     let finding = Diagnostic::at(Code::KL617, needed.path, message)
         .label(format!("the {}; nothing is mounted here", needed.what))
         .key(needed.key);
-    match service.mounts.iter().find(|m| is_like(m, file)) {
+    match process.mounts.iter().find(|m| is_like(m, file)) {
         Some(mount) => {
             let target = mount.target.as_str();
             finding.related_text(&mount.target, "perhaps meant to be the same path").help(format!(

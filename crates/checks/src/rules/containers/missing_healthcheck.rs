@@ -1,29 +1,28 @@
 //! KL614: a service that waits for the health of a node that has no health check.
 
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::image::reference::Reference;
-use model::{Node, ServiceRef};
-use reading::compose::Service;
+use model::{Node, Process, ProcessRef};
 use reading::hash::HashMap;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // One finding for each service without a health check that others wait for.
-    let mut reported: HashMap<ServiceRef, Diagnostic> = HashMap::default();
+    let mut reported: HashMap<ProcessRef, Diagnostic> = HashMap::default();
     let mut order = Vec::new();
-    for waiting in cx.project.services.iter().filter(|_| !cx.project.fragment) {
+    for waiting in cx.deployment.processes.iter().filter(|_| !cx.deployment.fragment) {
         for dependency in waiting.depends_on.iter().filter(|d| d.required) {
             let Some(condition) =
                 dependency.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))
             else {
                 continue;
             };
-            let Some(at) = cx.model.service_named(cx.at, dependency.service.as_str()) else { continue };
+            let Some(at) = cx.model.process_named(cx.at, dependency.service.as_str()) else { continue };
             if let Some(finding) = reported.remove(&at) {
                 reported.insert(at, finding.related_text(condition, "this waits too"));
                 continue;
             }
-            let Some(on) = cx.model.service(at).filter(|s| s.health_test.is_none()) else { continue };
+            let Some(on) = cx.model.process(at).filter(|s| s.health_test.is_none()) else { continue };
             let node = cx.model.node_of(at);
             if !node.map_or_else(|| is_registry(on), |node| has_none(on, node)) {
                 continue;
@@ -50,22 +49,22 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
 }
 
 /// True when the image certainly has no health check. None of the known Kafka images has one.
-fn has_none(service: &Service, node: &Node) -> bool {
-    let image = match (&node.built, &service.build) {
+fn has_none(process: &Process, node: &Node) -> bool {
+    let image = match (&node.built, &process.build) {
         (Some(built), _) if built.health_check == Some(true) => return false,
         (Some(built), _) => Some(&built.base),
         (None, Some(_)) => return false,
-        (None, None) => service.image.as_ref(),
+        (None, None) => process.image.as_ref(),
     };
     image.is_some_and(|image| Reference::parse(image.as_str()).is_official())
 }
 
 /// Unlike Confluent's image of Connect, that of Schema Registry has no health check (schema-registry-images `Dockerfile.ubi8`).
-fn is_registry(service: &Service) -> bool {
-    let image = service
+fn is_registry(process: &Process) -> bool {
+    let image = process
         .image
         .as_ref()
-        .filter(|_| service.build.is_none())
+        .filter(|_| process.build.is_none())
         .map(|image| Reference::parse(image.as_str()));
     image.is_some_and(|image| (image.space, image.name) == ("confluentinc", "cp-schema-registry"))
 }

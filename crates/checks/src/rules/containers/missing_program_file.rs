@@ -7,8 +7,7 @@ use knowledge::image::reference::Reference;
 use knowledge::kafka::setting::Setting;
 use knowledge::neighbour::fits;
 use knowledge::neighbour::login::Login;
-use model::{Model, Neighbour, Tool};
-use reading::compose::Service;
+use model::{Model, Neighbour, Process, Tool};
 use reading::container::MountSource;
 use reading::source::path;
 
@@ -18,15 +17,15 @@ const PUBLIC: [&str; 3] = ["/etc/ssl", "/etc/pki", "/usr"];
 const WITHOUT: &str = "It cannot connect without this file.";
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for tools in cx.model.tools.chunk_by(|a, b| a.service() == b.service()) {
+    for tools in cx.model.tools.chunk_by(|a, b| a.process() == b.process()) {
         out.extend(of_tools(cx, tools));
     }
     for neighbour in &cx.model.neighbours {
-        let service = neighbour.service.and_then(|at| cx.model.service(at));
-        let Some(service) = service.filter(|s| shows_all_files(s)) else { continue };
+        let process = neighbour.process.and_then(|at| cx.model.process(at));
+        let Some(process) = process.filter(|s| shows_all_files(s)) else { continue };
         let stores = stores(neighbour);
         let mut found: Sink = Vec::new();
-        found.extend(stores.iter().find_map(|(store, _)| folder(cx.model, neighbour, service, store)));
+        found.extend(stores.iter().find_map(|(store, _)| folder(cx.model, neighbour, process, store)));
         let needed = stores.iter().map(|(store, what)| Needed {
             path: store.value.slice().trim(),
             what,
@@ -34,13 +33,13 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             without: WITHOUT,
         });
         // Other images have agents and JAAS files of their own.
-        let is_confluents = service
+        let is_confluents = process
             .image
             .as_ref()
             .is_some_and(|image| Reference::parse(image.as_str()).space == "confluentinc");
         let is_read =
-            |name: &str| is_confluents && !service.has_command() && name == neighbour.program.java_options;
-        let options = service
+            |name: &str| is_confluents && !process.has_command() && name == neighbour.program.java_options;
+        let options = process
             .environment
             .iter()
             .filter(|v| is_read(v.name.as_str()))
@@ -48,10 +47,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         found.extend(lacking(
             cx,
             &neighbour.name,
-            service,
+            process,
             needed.chain(by_options(options, "It does not work without this file.")),
         ));
-        if !found.is_empty() && !has_secrets(cx, service) {
+        if !found.is_empty() && !has_secrets(cx, process) {
             out.append(&mut found);
         }
     }
@@ -59,14 +58,14 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The settings of a tool, if a file of that name is mounted at another path.
 fn of_tools(cx: &WholeRun<'_>, tools: &[Tool]) -> Vec<Diagnostic> {
-    let Some(service) =
-        tools.first().and_then(|tool| cx.model.service(tool.service()?)).filter(|s| shows_all_files(s))
+    let Some(process) =
+        tools.first().and_then(|tool| cx.model.process(tool.process()?)).filter(|s| shows_all_files(s))
     else {
         return Vec::new();
     };
     let needed = tools.iter().filter_map(|Tool { call, .. }| {
         let file = call.file.as_ref().filter(|_| !call.is_written)?;
-        let is_mounted = service
+        let is_mounted = process
             .mounts
             .iter()
             .any(|m| path::file_name(m.target.as_str()) == path::file_name(file.as_str()));
@@ -77,7 +76,7 @@ fn of_tools(cx: &WholeRun<'_>, tools: &[Tool]) -> Vec<Diagnostic> {
             without: WITHOUT,
         })
     });
-    lacking(cx, service.name.as_str(), service, needed)
+    lacking(cx, process.name.as_str(), process, needed)
 }
 
 /// The settings with files for TLS, if it is used.
@@ -105,9 +104,9 @@ fn stores(neighbour: &Neighbour) -> Vec<(&Setting, &'static str)> {
 }
 
 /// The path is that of a mounted folder, and the store is in it.
-fn folder(model: &Model, neighbour: &Neighbour, service: &Service, store: &Setting) -> Option<Diagnostic> {
+fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setting) -> Option<Diagnostic> {
     let named = store.value.known()?.trim().trim_end_matches('/');
-    let mount = service.mounts.iter().find(|m| m.target.as_str().trim_end_matches('/') == named)?;
+    let mount = process.mounts.iter().find(|m| m.target.as_str().trim_end_matches('/') == named)?;
     let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
     let is_store = |file: &&String| {
         let kinds = [".jks", ".p12", ".pfx", ".pem", ".crt", ".keystore", ".truststore"];

@@ -1,15 +1,16 @@
 //! KL617: a container that runs a script which its mounted folder only has under a similar name.
 
+use std::cell::LazyCell;
+
 use super::mounted_scripts::on_host;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::script;
 use knowledge::spelling::is_near;
-use reading::compose::Service;
+use model::Process;
 use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::Text;
-use std::cell::LazyCell;
 
 /// How many scripts of a folder are compared.
 const MOST: usize = 64;
@@ -22,17 +23,17 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
         all
     });
-    let of_nodes = cx.model.nodes.iter().filter_map(|node| cx.service_of(node));
-    let services = of_nodes.chain(cx.model.programs().map(|(_, service)| service));
-    for service in
-        services.filter(|s| !s.mounts.is_empty() && s.words().any(|word| word.as_str().contains(".sh")))
+    let of_nodes = cx.model.nodes.iter().filter_map(|node| cx.process_of(node));
+    let processes = of_nodes.chain(cx.model.programs().map(|(_, process)| process));
+    for process in
+        processes.filter(|s| !s.mounts.is_empty() && s.words().any(|word| word.as_str().contains(".sh")))
     {
-        out.extend(judge(cx, service, &by_folder));
+        out.extend(judge(cx, process, &by_folder));
     }
 }
 
-fn judge(cx: &WholeRun<'_>, service: &Service, by_folder: &HashMap<&str, Vec<&str>>) -> Option<Diagnostic> {
-    let words: Vec<Text> = service.words().cloned().collect();
+fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&str>>) -> Option<Diagnostic> {
+    let words: Vec<Text> = process.words().cloned().collect();
     let script = script::parse_argv(&words);
     let mut words = script
         .commands
@@ -42,16 +43,16 @@ fn judge(cx: &WholeRun<'_>, service: &Service, by_folder: &HashMap<&str, Vec<&st
         .map(|word| &word.text);
     words.find_map(|word| {
         // KL009 reports a single file that is mounted, but missing.
-        let is_mounted = service.mounts.iter().any(|mount| mount.target.as_str() == word.as_str());
-        let file = on_host(service, word)
+        let is_mounted = process.mounts.iter().any(|mount| mount.target.as_str() == word.as_str());
+        let file = on_host(process, word)
             .filter(|file| file.ends_with(".sh") && !is_mounted && cx.sources.find(file).is_none())?;
         // Another command may create it.
-        service.words().flat_map(|all| all.as_str().matches(word.as_str())).nth(1).is_none().then_some(())?;
+        process.words().flat_map(|all| all.as_str().matches(word.as_str())).nth(1).is_none().then_some(())?;
         let (folder, name) = (path::parent(&file), path::file_name(&file));
         let similar = by_folder.get(folder)?.iter().take(MOST).find(|other| is_near(name, other))?;
         let message = format!(
             "{} runs {}, but the mounted folder has no such script",
-            service.name.as_str(),
+            process.name.as_str(),
             word.as_str()
         );
         let finding = Diagnostic::at(Code::KL617, word.slice(), message).label("no such file").help(format!(

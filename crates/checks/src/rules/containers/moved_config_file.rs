@@ -14,9 +14,9 @@ const FOLDER: &str = "config/kraft/";
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let four = VersionSet::since((4, 0, 0));
     for node in cx.model.nodes.iter().filter(|n| !n.versions.is_empty() && n.versions.within(four)) {
-        let Some(service) = cx.service_of(node).filter(|s| s.build.is_none()) else { continue };
+        let Some(process) = cx.process_of(node).filter(|s| s.build.is_none()) else { continue };
         let is_mounted = |file: &str| {
-            service.mounts.iter().any(|m| {
+            process.mounts.iter().any(|m| {
                 path::is_below(file, m.target.as_str()) || m.target.as_str().ends_with("config/kraft")
             })
         };

@@ -11,17 +11,18 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
 use knowledge::kafka::version::VersionSet;
 use knowledge::script;
-use model::{Action, Node, Pod, ServiceRef};
-use reading::compose::{Project, Service};
+use model::{Action, Deployment, Node, Pod, Process, ProcessRef};
 use reading::source::Span;
 use reading::text::{Slice, Text};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let stacks = super::start_commands::stacks(cx);
-    for (p, project) in cx.model.projects.entries().filter(|(_, p)| !p.fragment) {
-        for (s, service) in project.services.iter().enumerate() {
-            let Some(swarm) = swarm(project, service).or_else(|| stacks.get(&p).copied()) else { continue };
-            let at = ServiceRef { project: p, service: s };
+    for (p, deployment) in cx.model.deployments.entries().filter(|(_, p)| !p.fragment) {
+        for (s, service) in deployment.processes.iter().enumerate() {
+            let Some(swarm) = swarm(deployment, service).or_else(|| stacks.get(&p).copied()) else {
+                continue;
+            };
+            let at = ProcessRef { deployment: p, process: s };
             let found = controller(cx, at, service)
                 .or_else(|| connect(service))
                 .or_else(|| own_name(cx, at, service));
@@ -180,20 +181,20 @@ fn one_by_one(cx: &WholeRun<'_>, pod: &Pod) -> Option<Diagnostic> {
 }
 
 /// A sign that the service is deployed with `docker stack deploy`.
-fn swarm(project: &Project, service: &Service) -> Option<Span> {
+fn swarm(deployment: &Deployment, service: &Process) -> Option<Span> {
     let is_on = |name: &Text| service.networks.iter().any(|n| n.name == name.as_str());
-    let overlay = project.networks.iter().find(|n| n.is_overlay && is_on(&n.name));
+    let overlay = deployment.networks.iter().find(|n| n.is_overlay && is_on(&n.name));
     service.swarm.or(overlay.map(|n| n.name.span()))
 }
 
 /// Does `host` only exist in Swarm's DNS? A container always knows its own host name.
-fn is_hidden(service: &Service, host: &str) -> bool {
+fn is_hidden(service: &Process, host: &str) -> bool {
     service.name.as_str() == host
         && service.hostname.as_ref().is_none_or(|h| h.known().is_some_and(|h| h != host))
 }
 
 /// A controller with a health check, whose voters are found by the name of the service.
-fn controller(cx: &WholeRun<'_>, at: ServiceRef, service: &Service) -> Option<Diagnostic> {
+fn controller(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Diagnostic> {
     let test = service.health_test.as_ref()?;
     let node = cx.model.node_of(at).filter(|n| n.is_controller())?;
     let (_, voters) = node.voters()?;
@@ -212,7 +213,7 @@ fn controller(cx: &WholeRun<'_>, at: ServiceRef, service: &Service) -> Option<Di
 }
 
 /// A health check of a node or a known program that asks the name of its own service.
-fn own_name(cx: &WholeRun<'_>, at: ServiceRef, service: &Service) -> Option<Diagnostic> {
+fn own_name(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Diagnostic> {
     let name = service.name.as_str();
     let is_ours = cx.model.node_of(at).is_some() || cx.model.neighbour_of(at).is_some();
     let test = service
@@ -238,7 +239,7 @@ fn own_name(cx: &WholeRun<'_>, at: ServiceRef, service: &Service) -> Option<Diag
 }
 
 /// The health check of Confluent's Connect images asks the advertised host name.
-fn connect(service: &Service) -> Option<Diagnostic> {
+fn connect(service: &Process) -> Option<Diagnostic> {
     let host = rest_host(service)?;
     if !is_hidden(service, host.known()?) {
         return None;

@@ -5,9 +5,9 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::script::late_option;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for service in cx.model.projects.iter().filter(|p| p.is_script).flat_map(|p| &p.services) {
-        let option = service.command.as_ref().and_then(|command| late_option(&command.words));
-        let Some((option, image)) = option.zip(service.image.as_ref()) else { continue };
+    for process in cx.model.deployments.iter().filter(|p| p.is_docker_run()).flat_map(|p| &p.processes) {
+        let option = process.command.as_ref().and_then(|command| late_option(&command.words));
+        let Some((option, image)) = option.zip(process.image.as_ref()) else { continue };
         let message = format!(
             "Docker does not read {} and what follows, because it stands behind the image",
             option.as_str()
@@ -15,6 +15,6 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let finding = Diagnostic::at(Code::KL639, option.slice(), message)
             .label("taken as the container's command")
             .related_text(image, "the image");
-        out.push(finding.help("The container gets none of these variables and ports. Move the image behind the last option.").key(service.name.as_str()));
+        out.push(finding.help("The container gets none of these variables and ports. Move the image behind the last option.").key(process.name.as_str()));
     }
 }

@@ -3,32 +3,31 @@
 
 use super::broken_healthcheck::{deciding, form, read, tool};
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::image::contents::{self, Probe};
 use knowledge::image::reference::Reference;
 use knowledge::image::{self, Family};
 use knowledge::kafka::address;
-use model::Neighbour;
-use reading::compose::Service;
+use model::{Neighbour, Process};
 use reading::container::Words;
 use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    for (at, service) in cx.services().filter(|(_, s)| !cx.project.fragment && !s.template) {
-        let (Some(test), Some(image)) = (&service.health_test, &service.image) else { continue };
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.template) {
+        let (Some(test), Some(image)) = (&process.health_test, &process.image) else { continue };
         let is_tool = || image::recognise(image, &cx.settings.images).family == Family::Tool;
         let is_program = cx.model.neighbour_of(at).is_some() || cx.model.node_of(at).is_none() && is_tool();
         let found = match is_program {
-            true => form::fault(service.name.as_str(), test)
-                .or_else(|| missing(cx.model.neighbour_of(at)?, service, test)),
-            false => without_tools(service, image, test),
+            true => form::fault(process.name.as_str(), test)
+                .or_else(|| missing(cx.model.neighbour_of(at)?, process, test)),
+            false => without_tools(process, image, test),
         };
         out.extend(found.map(|finding| finding.key("healthcheck")));
     }
 }
 
 /// The image only has the server (ozangunalp/kafka-native `Dockerfile.native-micro`).
-fn without_tools(service: &Service, image: &Text, test: &Words) -> Option<Diagnostic> {
+fn without_tools(process: &Process, image: &Text, test: &Words) -> Option<Diagnostic> {
     let reference = Reference::parse(image.as_str());
     if (reference.space, reference.name) != ("ogunalp", "kafka-native") {
         return None;
@@ -37,7 +36,7 @@ fn without_tools(service: &Service, image: &Text, test: &Words) -> Option<Diagno
     let command = script.commands.first()?;
     let name = tool(command)?;
     let message =
-        format!("the health check of {} runs {name}, which is not found in its image", service.name.as_str());
+        format!("the health check of {} runs {name}, which is not found in its image", process.name.as_str());
     Some(
         Diagnostic::at(Code::KL609, command.words.first()?.text.slice(), message)
             .label("this image only has the server")
@@ -45,13 +44,13 @@ fn without_tools(service: &Service, image: &Text, test: &Words) -> Option<Diagno
     )
 }
 
-fn missing(neighbour: &Neighbour, service: &Service, test: &Words) -> Option<Diagnostic> {
+fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Diagnostic> {
     // A command, a Dockerfile or a mount may add it.
-    let adds = service.mounts.iter().any(|mount| mount.target.as_str().contains("/bin"));
-    let image = service
+    let adds = process.mounts.iter().any(|mount| mount.target.as_str().contains("/bin"));
+    let image = process
         .image
         .as_ref()
-        .filter(|_| neighbour.is_started_by_image && service.build.is_none() && !adds)?;
+        .filter(|_| neighbour.is_started_by_image && process.build.is_none() && !adds)?;
     let script = read(test);
     let command = deciding(test, &script)?;
     let word = &command.words.first()?.text;
@@ -61,7 +60,7 @@ fn missing(neighbour: &Neighbour, service: &Service, test: &Words) -> Option<Dia
     let in_address = |word: &str| {
         let (url, rest) = word.rsplit_once(':')?;
         let host = url.rsplit('/').next()?;
-        (address::is_loopback(host) || address::is_wildcard(host) || service.is_called(host)).then_some(())?;
+        (address::is_loopback(host) || address::is_wildcard(host) || process.is_called(host)).then_some(())?;
         rest.split('/').next()?.parse().ok()
     };
     // `nc -z localhost 8081`

@@ -40,12 +40,12 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
         _ => return,
     };
-    let Some(service) = cx.service_of(node).filter(|_| node.entry.is_some()) else { return };
+    let Some(process) = cx.process_of(node).filter(|_| node.entry.is_some()) else { return };
     let is_there = |target: &str| target.trim_end_matches('/') == folder;
     let of_pod =
         cx.model.pod(node).into_iter().flat_map(|pod| &pod.volumes).filter(|v| v.is_config && !v.is_part);
     let mut read_only =
-        service.mounts.iter().filter(|m| m.read_only).map(|m| &m.target).chain(of_pod.map(|v| &v.target));
+        process.mounts.iter().filter(|m| m.read_only).map(|m| &m.target).chain(of_pod.map(|v| &v.target));
     if let Some(target) = read_only.find(|target| is_there(target.as_str())) {
         let how = if cx.model.is_pod(node) { "with subPath" } else { "at its own path" };
         out.push(
@@ -63,9 +63,9 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         );
         return;
     }
-    let read_only = service.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
-    let is_writable = service.mounts.iter().any(|m| is_at_or_below(folder, m.target.as_str()));
-    let Some(value) = read_only.filter(|_| !is_writable && service.build.is_none()) else { return };
+    let read_only = process.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
+    let is_writable = process.mounts.iter().any(|m| is_at_or_below(folder, m.target.as_str()));
+    let Some(value) = read_only.filter(|_| !is_writable && process.build.is_none()) else { return };
     let folders = [folder, logs, "/tmp"];
     let writable = if cx.model.is_pod(node) {
         format!("mount an emptyDir at {}", join_names(&folders))

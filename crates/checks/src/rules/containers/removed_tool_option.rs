@@ -5,7 +5,7 @@
 use super::broken_healthcheck;
 use super::health_command::TOOLS;
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneProject, Sink, WholeRun};
+use crate::rules::{OneDeployment, Sink, WholeRun};
 use knowledge::image;
 use knowledge::kafka::mention;
 use knowledge::kafka::version::{Parts, VersionSet};
@@ -47,11 +47,11 @@ const MOVED: [(&str, Parts, &str); 5] = [
     ("kafka.tools.JmxTool", (4, 0, 0), "JmxTool"),
 ];
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    for service in &cx.project.services {
-        let is_suspect = service.words().any(has_option);
-        let test = service.health_test.as_ref().filter(|test| test.words.iter().any(has_option));
-        let Some(image) = service.image.as_ref().filter(|_| service.build.is_none()) else { continue };
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for process in &cx.deployment.processes {
+        let is_suspect = process.words().any(has_option);
+        let test = process.health_test.as_ref().filter(|test| test.words.iter().any(has_option));
+        let Some(image) = process.image.as_ref().filter(|_| process.build.is_none()) else { continue };
         if !is_suspect && test.is_none() {
             continue;
         }
@@ -59,10 +59,10 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
         if !image.family.is_kafka() || image.early || image.versions.is_empty() {
             continue;
         }
-        let words: Vec<Text> = service.words().cloned().collect();
+        let words: Vec<Text> = process.words().cloned().collect();
         let mut scripts = [script::parse_argv(&words)].into_iter().chain(test.map(broken_healthcheck::read));
         let found = scripts.find_map(|script| judge(&script, image.versions));
-        out.extend(found.map(|finding| finding.related(service.name.span(), "in this container")));
+        out.extend(found.map(|finding| finding.related(process.name.span(), "in this container")));
     }
 }
 

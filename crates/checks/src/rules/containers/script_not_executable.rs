@@ -8,8 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
 use knowledge::image::dockerfile::Built;
 use knowledge::{image, script};
-use model::ServiceRef;
-use reading::compose::Service;
+use model::{Process, ProcessRef};
 use reading::source::{Content, path};
 use reading::text::Text;
 
@@ -18,22 +17,22 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         return;
     }
     let mut found = Vec::new();
-    for (project, p) in cx.model.projects.entries() {
-        for (service, s) in p.services.iter().enumerate().filter(|(_, s)| !s.template && s.build.is_none()) {
+    for (deployment, p) in cx.model.deployments.entries() {
+        for (process, s) in p.processes.iter().enumerate().filter(|(_, s)| !s.template && s.build.is_none()) {
             let is_kafka = |image| image::recognise(image, &cx.settings.images).family.is_kafka();
             if s.image.as_ref().is_some_and(is_kafka)
-                || cx.model.neighbour_of(ServiceRef { project, service }).is_some()
+                || cx.model.neighbour_of(ProcessRef { deployment, process }).is_some()
             {
                 found.extend(judge(cx, s));
             }
         }
     }
     found.extend(cx.model.nodes.iter().filter_map(|node| {
-        Some(copied(cx, &node.name, cx.service_of(node)?, node.built.as_deref()?)?.node(&node.name))
+        Some(copied(cx, &node.name, cx.process_of(node)?, node.built.as_deref()?)?.node(&node.name))
     }));
     found.extend(cx.model.builds.iter().filter_map(|(at, built)| {
-        let service = cx.model.service(*at)?;
-        copied(cx, service.name.as_str(), service, built)
+        let process = cx.model.process(*at)?;
+        copied(cx, process.name.as_str(), process, built)
     }));
     out.extend(
         found.into_iter().filter(|finding| !cx.is_mentioned_with(finding.primary.span.file, &["chmod"])),
@@ -52,17 +51,17 @@ fn is_changed_from_outside(cx: &WholeRun<'_>, file: &str) -> bool {
     })
 }
 
-fn judge(cx: &WholeRun<'_>, service: &Service) -> Option<Diagnostic> {
-    let words: Vec<Text> = service.words().cloned().collect();
+fn judge(cx: &WholeRun<'_>, process: &Process) -> Option<Diagnostic> {
+    let words: Vec<Text> = process.words().cloned().collect();
     let scripts =
-        [Some(script::parse_argv(&words)), service.health_test.as_ref().map(broken_healthcheck::read)];
+        [Some(script::parse_argv(&words)), process.health_test.as_ref().map(broken_healthcheck::read)];
     scripts.iter().flatten().flat_map(|script| &script.commands).find_map(|command| {
         let word = &command.words.first()?.text;
-        let file = mounted_file(cx, service, word).filter(|file| cx.model.not_executable.contains(file))?;
+        let file = mounted_file(cx, process, word).filter(|file| cx.model.not_executable.contains(file))?;
         let name = Some(cx.sources.name(file)).filter(|name| !is_changed_from_outside(cx, name))?;
         let message = format!(
             "{} cannot run {}, because {name} is not executable",
-            service.name.as_str(),
+            process.name.as_str(),
             word.as_str()
         );
         let help = format!("A mounted file keeps its mode. Run `chmod +x {name}` and commit the change.");
@@ -70,12 +69,12 @@ fn judge(cx: &WholeRun<'_>, service: &Service) -> Option<Diagnostic> {
     })
 }
 
-fn copied(cx: &WholeRun<'_>, who: &str, service: &Service, built: &Built) -> Option<Diagnostic> {
+fn copied(cx: &WholeRun<'_>, who: &str, process: &Process, built: &Built) -> Option<Diagnostic> {
     if cx.file_says(built.base.file(), "chmod") {
         return None;
     }
     let mut scripts =
-        copied_scripts::in_build(cx, built).into_iter().chain(copied_scripts::at_start(cx, service, built));
+        copied_scripts::in_build(cx, built).into_iter().chain(copied_scripts::at_start(cx, process, built));
     let script = scripts.find(|script| cx.model.not_executable.contains(&script.file))?;
     let name = Some(cx.sources.name(script.file)).filter(|name| !is_changed_from_outside(cx, name))?;
     let message = format!("{who} cannot run {}, because {name} is not executable", script.word.as_str());

@@ -6,8 +6,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun, join_names};
 use knowledge::script::Command;
 use memchr::memmem;
-use model::{Node, ProjectRef, ServiceRef};
-use reading::compose::{Project, Service};
+use model::{Deployment, DeploymentRef, Node, Process, ProcessRef};
 use reading::hash::HashMap;
 use reading::source::{FileId, Span, path};
 use reading::text::Text;
@@ -45,7 +44,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The projects that a script deploys to Swarm, each with the command.
-pub(super) fn stacks(cx: &WholeRun<'_>) -> HashMap<ProjectRef, Span> {
+pub(super) fn stacks(cx: &WholeRun<'_>) -> HashMap<DeploymentRef, Span> {
     let mut found = HashMap::default();
     let deploys = |file: &&FileId| memmem::find(cx.sources.file(**file).bytes(), b"stack deploy").is_some();
     for file in cx.model.all_scripts.iter().filter(deploys) {
@@ -66,8 +65,8 @@ struct Start<'m> {
     /// The position of `up` or `deploy`.
     at: usize,
     is_stack: bool,
-    project: &'m Project,
-    project_ref: ProjectRef,
+    deployment: &'m Deployment,
+    project_ref: DeploymentRef,
 }
 
 impl<'m> Start<'m> {
@@ -94,14 +93,17 @@ impl<'m> Start<'m> {
         if files.next().is_some() {
             return None;
         }
-        let is_it = |project: &Project| match &file {
-            Some(file) => matches!(project.files.as_slice(), [only] if cx.sources.name(*only) == file),
-            None => project.folder == folder && !is_stack,
+        let is_it = |deployment: &Deployment| match &file {
+            Some(file) => matches!(deployment.files.as_slice(), [only] if cx.sources.name(*only) == file),
+            None => deployment.folder == folder && !is_stack,
         };
-        let mut projects =
-            cx.model.projects.entries().filter(|(_, p)| !p.is_script && !p.is_workflow && is_it(p));
-        let (project_ref, project) = projects.next()?;
-        projects.next().is_none().then_some(Start { words, at, is_stack, project, project_ref })
+        let mut deployments = cx
+            .model
+            .deployments
+            .entries()
+            .filter(|(_, p)| !p.is_docker_run() && !p.is_workflow() && is_it(p));
+        let (project_ref, deployment) = deployments.next()?;
+        deployments.next().is_none().then_some(Start { words, at, is_stack, deployment, project_ref })
     }
 
     fn place(&self) -> Option<&Text> {
@@ -111,18 +113,18 @@ impl<'m> Start<'m> {
     /// Does .env switch profiles on, or the command name services, which switches on theirs?
     fn has_profiles(&self, cx: &Context<'_>) -> bool {
         let names_service = self.words.iter().skip(self.at + 1).any(|w| {
-            let service = |s: &Service| s.name.as_str() == w.as_str();
-            w.known().is_none() || self.project.services.iter().any(service)
+            let process = |s: &Process| s.name.as_str() == w.as_str();
+            w.known().is_none() || self.deployment.processes.iter().any(process)
         });
         let is_in =
             |file: &FileId| memmem::find(cx.sources.file(*file).bytes(), b"COMPOSE_PROFILES").is_some();
-        names_service || self.project.env_files.iter().any(is_in)
+        names_service || self.deployment.env_files.iter().any(is_in)
     }
 
-    fn nodes<'a>(&'a self, cx: &'a Context<'m>) -> impl Iterator<Item = (&'m Node, &'m Service)> + 'a {
+    fn nodes<'a>(&'a self, cx: &'a Context<'m>) -> impl Iterator<Item = (&'m Node, &'m Process)> + 'a {
         cx.model.nodes.iter().filter_map(|node| {
-            let at: ServiceRef = node.service.filter(|at| at.project == self.project_ref)?;
-            Some((node, cx.model.service(at)?))
+            let at: ProcessRef = node.process.filter(|at| at.deployment == self.project_ref)?;
+            Some((node, cx.model.process(at)?))
         })
     }
 
@@ -134,7 +136,7 @@ impl<'m> Start<'m> {
         value.chain(equals).find_map(|word| {
             let (name, count) = word.known()?.trim_start_matches("--scale=").split_once('=')?;
             let count: u32 = count.parse().ok().filter(|count| *count > 1)?;
-            let (node, _) = self.nodes(cx).find(|(_, service)| service.name.as_str() == name)?;
+            let (node, _) = self.nodes(cx).find(|(_, process)| process.name.as_str() == name)?;
             let (id, setting) = (node.id()?, node.id_setting()?);
             let message = format!("node id {id} is used by all {count} containers of {}", node.name);
             Some(
@@ -153,19 +155,19 @@ impl<'m> Start<'m> {
 
     /// KL637: Compose refuses a service that needs another one whose profile is off.
     fn needs_profile(&self) -> Option<Diagnostic> {
-        let services = self.project.services.iter();
-        let (service, on, other) =
-            services.filter(|s| s.profiles.is_empty() && !s.template).find_map(|service| {
-                service.depends_on.iter().filter(|d| d.required).find_map(|on| {
+        let processes = self.deployment.processes.iter();
+        let (process, on, other) =
+            processes.filter(|s| s.profiles.is_empty() && !s.template).find_map(|process| {
+                process.depends_on.iter().filter(|d| d.required).find_map(|on| {
                     let named =
-                        |s: &&Service| s.name.as_str() == on.service.as_str() && !s.profiles.is_empty();
-                    Some((service, on, self.project.services.iter().find(named)?))
+                        |s: &&Process| s.name.as_str() == on.service.as_str() && !s.profiles.is_empty();
+                    Some((process, on, self.deployment.processes.iter().find(named)?))
                 })
             })?;
         let profile = other.profiles.first()?;
         let message = format!(
             "{} depends on {}, which this command does not start",
-            service.name.as_str(),
+            process.name.as_str(),
             other.name.as_str()
         );
         Some(
@@ -183,19 +185,19 @@ impl<'m> Start<'m> {
 
     /// KL637: too few voters are started for a majority.
     fn lacks_voters(&self, cx: &Context<'m>) -> Option<Diagnostic> {
-        let controllers: Vec<(&Node, &Service)> =
+        let controllers: Vec<(&Node, &Process)> =
             self.nodes(cx).filter(|(node, _)| node.is_controller()).collect();
-        let (first, _) = controllers.iter().find(|(_, service)| service.profiles.is_empty())?;
+        let (first, _) = controllers.iter().find(|(_, process)| process.profiles.is_empty())?;
         let (_, voters) = first.voters()?;
         let own = cx.cluster_of(first);
         let listed = |node: &&Node| {
             cx.cluster_of(node) == own && voters.iter().any(|v| v.id.is_some() && v.id == node.id())
         };
-        let off: Vec<(&Node, &Service)> =
+        let off: Vec<(&Node, &Process)> =
             controllers.iter().filter(|(n, s)| !s.profiles.is_empty() && listed(n)).copied().collect();
         let (total, started) = (voters.len(), voters.len().saturating_sub(off.len()));
-        let (_, service) = off.first().filter(|_| started * 2 <= total)?;
-        let profile = service.profiles.first()?;
+        let (_, process) = off.first().filter(|_| started * 2 <= total)?;
+        let profile = process.profiles.first()?;
         let names: Vec<&str> = off.iter().map(|(node, _)| node.name.as_str()).collect();
         let message = format!(
             "{} of {total} voters are never started, because the profile of {} is switched off",
@@ -219,9 +221,9 @@ impl<'m> Start<'m> {
         let Some(command) = self.place().filter(|_| self.nodes(cx).next().is_some()) else {
             return Vec::new();
         };
-        let services = || self.project.services.iter().filter(|s| !s.template);
+        let processes = || self.deployment.processes.iter().filter(|s| !s.template);
         let mut out = Vec::new();
-        let condition = services().flat_map(|s| &s.depends_on).find_map(|on| on.condition.as_ref());
+        let condition = processes().flat_map(|s| &s.depends_on).find_map(|on| on.condition.as_ref());
         if let Some(condition) = condition {
             let message = "docker stack deploy refuses a file with conditions in depends_on";
             out.push(
@@ -237,7 +239,7 @@ impl<'m> Start<'m> {
             let line = file.lines().get(file.line_of(span.start)).copied().unwrap_or(0);
             file.text(line as usize..span.start as usize).contains("mem_limit")
         };
-        if let Some(memory) = services().filter_map(|s| s.memory.as_ref()).find(is_old) {
+        if let Some(memory) = processes().filter_map(|s| s.memory.as_ref()).find(is_old) {
             let message = "docker stack deploy refuses a file with mem_limit";
             out.push(
                 Diagnostic::at(Code::KL638, memory.slice(), message)
@@ -252,11 +254,11 @@ impl<'m> Start<'m> {
 
     /// Swarm ignores `container_name`, so only the name of the service leads to it.
     fn unknown_container(&self, cx: &Context<'m>) -> Option<Diagnostic> {
-        self.nodes(cx).find_map(|(node, service)| {
-            let name = service.container_name.as_ref()?;
-            let host = name.known().filter(|name| *name != service.name.as_str())?;
-            let is_hostname = service.hostname.as_ref().is_some_and(|own| own.as_str() == host);
-            let is_alias = service.networks.iter().flat_map(|n| &n.aliases).any(|a| a.as_str() == host);
+        self.nodes(cx).find_map(|(node, process)| {
+            let name = process.container_name.as_ref()?;
+            let host = name.known().filter(|name| *name != process.name.as_str())?;
+            let is_hostname = process.hostname.as_ref().is_some_and(|own| own.as_str() == host);
+            let is_alias = process.networks.iter().flat_map(|n| &n.aliases).any(|a| a.as_str() == host);
             let (_, advertised) = node.advertised().filter(|_| !is_hostname && !is_alias)?;
             let listener = advertised.iter().find(|l| l.host.known() == Some(host))?;
             let message =
@@ -267,7 +269,7 @@ impl<'m> Start<'m> {
                     .related_text(name, "ignored by docker stack deploy")
                     .help(format!(
                         "Swarm only knows services by their own names. Advertise {} instead.",
-                        service.name.as_str()
+                        process.name.as_str()
                     ))
                     .key("container_name")
                     .node(&node.name),

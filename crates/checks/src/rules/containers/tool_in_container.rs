@@ -50,7 +50,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 pub(in crate::rules) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
     for tool in cx.model.tools.iter().filter(|tool| !tool.asks_own_node && tool.call.file_option != "-F") {
-        let Some(node) = tool.service().and_then(|at| cx.model.node_of(at)) else { continue };
+        let Some(node) = tool.process().and_then(|at| cx.model.node_of(at)) else { continue };
         let source = cx.sources.file(tool.call.span.file);
         let is_script = source.name().ends_with(".sh");
         let says = |name: &str| {
@@ -88,8 +88,8 @@ fn is_kubectl(call: &Command) -> bool {
 fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
     let (file, name) = (name.file(), name.known()?);
     let is_it = |node: &&Node| {
-        let service = node.service.and_then(|at| cx.model.service(at));
-        service.is_some_and(|s| {
+        let process = node.process.and_then(|at| cx.model.process(at));
+        process.is_some_and(|s| {
             s.name.as_str() == name
                 || s.container_name.as_ref().is_some_and(|n| n.as_str() == name)
                 || cx.model.is_pod(node) && is_pod_of(name, s.name.as_str())

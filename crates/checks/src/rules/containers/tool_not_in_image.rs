@@ -5,21 +5,20 @@
 
 use super::mounted_scripts::mounted_script;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Context, OneNode, OneProject, Sink};
+use crate::rules::{Context, OneDeployment, OneNode, Sink};
 use knowledge::image::dockerfile::Run;
 use knowledge::image::reference::Reference;
 use knowledge::image::{self, Family, contents};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::library::is_line;
 use knowledge::script::{self, Command, Script};
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 use reading::source::path;
 use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    let services = cx.project.services.iter().filter(|s| s.build.is_none() && !s.template);
-    out.extend(services.filter_map(|service| judge(cx, service).or_else(|| waits_without_nc(cx, service))));
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.template);
+    out.extend(processes.filter_map(|process| judge(cx, process).or_else(|| waits_without_nc(cx, process))));
 }
 
 pub(in crate::rules) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
@@ -96,20 +95,20 @@ fn install(node: &Node) -> Option<Diagnostic> {
     })
 }
 
-fn judge(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
-    let image = service.image.as_ref().filter(|_| service.has_command())?;
+fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
+    let image = process.image.as_ref().filter(|_| process.has_command())?;
     let family = image::recognise(image, &cx.settings.images).family;
-    if !family.is_kafka() || service.environment.iter().any(|v| v.name.as_str() == "PATH") {
+    if !family.is_kafka() || process.environment.iter().any(|v| v.name.as_str() == "PATH") {
         return None;
     }
-    let words: Vec<Text> = service.words().cloned().collect();
+    let words: Vec<Text> = process.words().cloned().collect();
     let own = script::parse_argv(&words);
-    let mounted = words.iter().filter_map(|word| mounted_script(cx, service, word));
+    let mounted = words.iter().filter_map(|word| mounted_script(cx, process, word));
     let (command, word, name) =
-        [own].into_iter().chain(mounted).find_map(|script| wrong_call(service, &script, family))?;
+        [own].into_iter().chain(mounted).find_map(|script| wrong_call(process, &script, family))?;
     let (what, help) = misnamed(family, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
-    let message = format!("{} runs {file}, which is not found in its image", service.name.as_str());
+    let message = format!("{} runs {file}, which is not found in its image", process.name.as_str());
     // A copy of the image may have more, and a branch may be there for another image.
     let is_certain = Reference::parse(image.as_str()).is_official() && !command.is_conditional;
     Some(
@@ -123,21 +122,21 @@ fn judge(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
 }
 
 /// `until nc -z kafka 9092; do …` in an image without `nc`.
-fn waits_without_nc(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
-    let (word, at) = service.words().find_map(|word| {
+fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
+    let (word, at) = process.words().find_map(|word| {
         let at = ["until nc ", "while ! nc "]
             .iter()
             .find_map(|head| Some(word.as_str().find(head)? + head.len() - "nc ".len()))?;
         is_line(word.as_str(), at).then_some((word, at))
     })?;
-    let image = service.image.as_ref()?;
+    let image = process.image.as_ref()?;
     let known = image::recognise(image, &cx.settings.images);
     let installs = ["install", "apk ", "||", "PATH", "command -v", "which "]
         .iter()
         .any(|sign| word.as_str().contains(sign));
     contents::of(image.as_str(), known.family, known.versions)
         .filter(|has| has.lacks("nc", known.versions) && !installs)?;
-    let message = format!("{} waits with nc, which is not found in its image", service.name.as_str());
+    let message = format!("{} waits with nc, which is not found in its image", process.name.as_str());
     Some(
         Diagnostic::at(Code::KL626, word.slice().range(at..at + "nc".len()), message)
             .severity(Severity::Warning)
@@ -149,7 +148,7 @@ fn waits_without_nc(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
 }
 
 /// The first call of a tool under a wrong name: the command, its first word, and the name of the tool.
-fn wrong_call(service: &Service, script: &Script, family: Family) -> Option<(Command, Text, String)> {
+fn wrong_call(process: &Process, script: &Script, family: Family) -> Option<(Command, Text, String)> {
     let sets_path = |name: &Text| name.as_str() == "PATH";
     if script.commands.iter().flat_map(|c| &c.assignments).any(|(name, _)| sets_path(name)) {
         return None;
@@ -157,7 +156,7 @@ fn wrong_call(service: &Service, script: &Script, family: Family) -> Option<(Com
     // Confluent's images have no such script in any folder, unless one is mounted or unpacked.
     let unpacks = |c: &Command| c.words.first().is_some_and(|w| w.text.as_str() == "tar");
     let is_nowhere = matches!(family, Family::Confluent | Family::ConfluentServer)
-        && service.mounts.is_empty()
+        && process.mounts.is_empty()
         && !script.commands.iter().any(unpacks);
     let mut calls = script.commands.iter().filter(|c| !c.delegates && c.hosts.is_empty());
     calls.find_map(|command| {
@@ -170,7 +169,7 @@ fn wrong_call(service: &Service, script: &Script, family: Family) -> Option<(Com
             && !script.functions.contains(file)
             && !is_optional
             // The user's own script.
-            && !service.mounts.iter().any(|m| path::is_below(program, m.target.as_str()))
+            && !process.mounts.iter().any(|m| path::is_below(program, m.target.as_str()))
             // A relative path depends on the working directory.
             && (!program.contains('/') || program.starts_with('/') || is_nowhere);
         (is_tool && misnamed(family, name, program).is_some())

@@ -44,9 +44,9 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Diagnostic> {
     const HELP: &str = "The image writes its own file there at each start, from its KAFKA_CFG_ variables; if it cannot, it ends with `Read-only \
                         file system`. Mount yours at /bitnami/kafka/config/server.properties, where the image looks for one.";
     let node = cx.node;
-    let service = cx.service_of(node).filter(|s| s.build.is_none())?;
+    let process = cx.process_of(node).filter(|s| s.build.is_none())?;
     let entry = node.entry.as_ref().filter(|e| e.pristine)?;
-    let mount = service.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN)?;
+    let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN)?;
     // If the image reads another mounted file, this one may have another purpose.
     if entry.file.is_some_and(|file| file != mount.target.span()) {
         return None;

@@ -5,13 +5,12 @@
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::is_at_or_below;
 use crate::rules::{OneNode, Sink};
-use knowledge::image::Family;
-use knowledge::image::contents;
+use knowledge::image::{Family, contents};
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(service) = cx.service_of(node).filter(|s| s.build.is_none() && !s.is_prepared) else { return };
-    let (Some(user), Some(image)) = (&service.user, &service.image) else { return };
+    let Some(process) = cx.process_of(node).filter(|s| s.build.is_none() && !s.is_prepared) else { return };
+    let (Some(user), Some(image)) = (&process.user, &process.image) else { return };
     if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
         return;
     }
@@ -46,7 +45,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             Err(_) => return,
         },
     };
-    let is_mounted = service.mounts.iter().any(|m| is_at_or_below(config.folder, m.target.as_str()));
+    let is_mounted = process.mounts.iter().any(|m| is_at_or_below(config.folder, m.target.as_str()));
     let has_more_groups = || cx.is_mentioned_near(node, &["group_add", "--group-add", "supplementalGroups"]);
     if is_mounted || !config.denies(number, group) || has_more_groups() {
         return;

@@ -26,14 +26,14 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// The last letter of an id has bits that a UUID does not have. Up to 3.6, Kafka drops them when it formats a directory; later releases
 /// compare the id as it is. That only matters for data of an earlier release, which a volume from elsewhere may hold.
 fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &str) -> Option<Diagnostic> {
-    let at = node.service?;
-    let (project, service) = (cx.model.projects.get(at.project)?, cx.model.service(at)?);
+    let at = node.process?;
+    let (deployment, process) = (cx.model.deployments.get(at.deployment)?, cx.model.process(at)?);
     let named = |mount: &Mount| match &mount.source {
         MountSource::Volume(name) => Some(name.as_str().to_owned()),
         _ => None,
     };
-    let used: Vec<String> = service.mounts.iter().filter_map(named).collect();
-    let volume = project
+    let used: Vec<String> = process.mounts.iter().filter_map(named).collect();
+    let volume = deployment
         .volumes
         .iter()
         .find(|v| !v.starts_empty && used.iter().any(|name| name == v.name.as_str()))?;

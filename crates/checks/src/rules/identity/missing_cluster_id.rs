@@ -119,7 +119,7 @@ fn empty(node: &Node) -> Diagnostic {
 /// Does its command launch Kafka without the script of Confluent's image that formats?
 fn skips_format(cx: &OneCluster<'_>, node: &Node) -> bool {
     let runs = |script: &str| {
-        cx.service_of(node).is_some_and(|s| s.words().any(|word| word.as_str().contains(script)))
+        cx.process_of(node).is_some_and(|s| s.words().any(|word| word.as_str().contains(script)))
     };
     runs("docker/launch") && !runs("docker/ensure") && !runs("docker/run")
 }
@@ -151,7 +151,7 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
     let nodes = || cx.nodes(cx.cluster);
     let is_settled = nodes()
         .any(|node| effective(node).is_some_and(|id| node.is_controller() || id.source == IdSource::Meta));
-    let may_have_data = |node: &Node| cx.service_of(node).is_none_or(|service| !service.mounts.is_empty());
+    let may_have_data = |node: &Node| cx.process_of(node).is_none_or(|process| !process.mounts.is_empty());
     let is_hidden =
         !cx.cluster.complete || nodes().any(|node| effective(node).is_none() && may_have_data(node));
     if is_hidden && !is_settled {

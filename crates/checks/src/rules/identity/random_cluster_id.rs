@@ -21,7 +21,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut places: Vec<Span> = random.iter().map(|r| r.1).collect();
     places.sort();
     places.dedup();
-    let own_each = random.iter().filter(|(n, _)| n.is_some_and(|n| n.service.is_some())).count();
+    let own_each = random.iter().filter(|(n, _)| n.is_some_and(|n| n.process.is_some())).count();
     let folder = |place: &Span| path::parent(cx.sources.name(place.file));
     // With a single node, the scripts in two folders are alternatives.
     let has_choice = cluster.nodes.len() == 1
@@ -75,12 +75,12 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Whether the node keeps its data on a mount that outlives the container.
 fn keeps_data(cx: &Context<'_>, node: &Node) -> bool {
-    let Some(service) = node.service.and_then(|at| cx.model.service(at)) else { return false };
+    let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { return false };
     let Some(dirs) = node.lookup("log.dirs").known().or_else(|| node.lookup("log.dir").known()) else {
         return false;
     };
     dirs.split(',').map(str::trim).any(|dir| {
-        service.mounts.iter().any(|m| {
+        process.mounts.iter().any(|m| {
             let target = m.target.as_str().trim_end_matches('/');
             let kept = matches!(m.source, MountSource::Volume(_) | MountSource::Bind(..));
             kept && !target.is_empty() && reading::source::path::is_below(dir, target)

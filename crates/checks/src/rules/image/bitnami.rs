@@ -63,8 +63,8 @@ fn both_modes(node: &Node) -> Option<Diagnostic> {
 
 /// Only root may use ports below 1024.
 fn low_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
-    let service = cx.service_of(node)?;
-    let is_own_user = service.user.as_ref().is_none_or(|u| u.known().is_some_and(|u| !is_root(u)));
+    let process = cx.process_of(node)?;
+    let is_own_user = process.user.as_ref().is_none_or(|u| u.known().is_some_and(|u| !is_root(u)));
     let (setting, listeners) = node.listeners().filter(|_| is_own_user)?;
     let low = listeners.iter().find(|l| l.port().is_some_and(|port| (1..1024).contains(&port)))?;
     let message = format!("the Bitnami image refuses port {} of {}", low.port()?, node.name);
@@ -236,7 +236,7 @@ fn is_yes(value: &Text) -> bool {
 /// From 4.1 on, the scripts format each controller as the only voter, unless they get the list of the first controllers.
 fn initial_controllers(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     const NAME: &str = "KAFKA_INITIAL_CONTROLLERS";
-    let image = cx.service_of(node)?.image.as_ref()?;
+    let image = cx.process_of(node)?.image.as_ref()?;
     let image = Reference::parse(image.as_str());
     let is_new = node.versions.within(VersionSet::since((4, 1, 0)))
         || image.space == "bitnamisecure" && image.is_latest();

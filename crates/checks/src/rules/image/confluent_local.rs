@@ -23,10 +23,10 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let (name, port) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
     let message = format!("{} has no effect: confluent-local reads JMX_PORT", name.as_str());
     let port = port.as_str().trim();
-    let is_used = cx.model.projects.get(node.service?.project)?.services.iter().any(|service| {
-        let others = service.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
-        let texts = others.filter_map(|v| v.value.as_ref()).chain(service.words());
-        texts.chain(service.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
+    let is_used = cx.model.deployments.get(node.process?.deployment)?.processes.iter().any(|process| {
+        let others = process.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
+        let texts = others.filter_map(|v| v.value.as_ref()).chain(process.words());
+        texts.chain(process.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
     });
     Some(
         Diagnostic::at(Code::KL602, name.slice(), message)
@@ -69,7 +69,7 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         l.port() == Some(29092) && (address::is_wildcard(host) || address::is_loopback(host))
     });
     // Otherwise, nobody seems to use the proxy.
-    let is_used = cx.service_of(node).is_some_and(|s| s.ports.iter().any(|p| p.target.covers(8082)));
+    let is_used = cx.process_of(node).is_some_and(|s| s.ports.iter().any(|p| p.target.covers(8082)));
     if !is_known || !is_used || answers || node.variable(NAME).is_some() {
         return None;
     }

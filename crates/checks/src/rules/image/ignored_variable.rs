@@ -64,8 +64,8 @@ fn trust_store(node: &Node) -> Option<Diagnostic> {
 
 /// Variables for the image's entrypoint, where the command starts Kafka itself. That reads only its file.
 fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
-    let service = cx.service_of(node).filter(|s| s.build.is_none() && node.entry.is_none())?;
-    let words: Vec<&Text> = service.words().collect();
+    let process = cx.process_of(node).filter(|s| s.build.is_none() && node.entry.is_none())?;
+    let words: Vec<&Text> = process.words().collect();
     let start = words.iter().find(|w| w.as_str().contains("kafka-server-start"))?;
     // A script may write the variables to the file.
     let is_plain = |w: &&&Text| {
@@ -78,7 +78,7 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         variable::names_server(v.name.as_str())
             && variable::property(family, v.name.as_str(), node.versions).is_some()
     };
-    let lost: Vec<&Variable> = service.environment.iter().filter(is_server).collect();
+    let lost: Vec<&Variable> = process.environment.iter().filter(is_server).collect();
     let (first, more) = lost.split_first()?;
     let name = first.name.as_str();
     if !is_direct || !words.iter().all(|w| is_plain(&w)) || more.is_empty() && !name.ends_with("_LISTENERS") {
@@ -100,7 +100,7 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     };
     let message = format!("{what}: the command of {} starts Kafka itself", node.name);
     let call = start.slice().split(b'\n').find(|line| line.as_str().contains("kafka-server-start"))?;
-    let all = service
+    let all = process
         .environment
         .iter()
         .filter_map(|v| Some((v, variable::property(family, v.name.as_str(), node.versions)?)));

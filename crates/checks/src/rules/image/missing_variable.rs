@@ -34,7 +34,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if bitnami && entry.file.is_some() {
         return;
     }
-    if bitnami && cx.service_of(node).and_then(|s| s.image.as_ref()).is_some_and(is_first_revision) {
+    if bitnami && cx.process_of(node).and_then(|s| s.image.as_ref()).is_some_and(is_first_revision) {
         return;
     }
     // Variables that are required for the same reason share one finding.
@@ -65,18 +65,18 @@ fn is_first_revision(image: &Text) -> bool {
 /// Strimzi's image leaves the folder for the logs of the program at `/opt/kafka/logs`, where its user may not write
 /// (strimzi-kafka-operator `docker-images`, apache/kafka `bin/kafka-run-class.sh`).
 fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
-    let service = cx.service_of(node).filter(|s| s.build.is_none() && s.user.is_none())?;
-    let image = service.image.as_ref()?;
+    let process = cx.process_of(node).filter(|s| s.build.is_none() && s.user.is_none())?;
+    let image = process.image.as_ref()?;
     if node.image.family != Family::FileOnly || !image.as_str().contains("strimzi/kafka") {
         return None;
     }
     let sets =
         |text: &str| ["LOG_DIR", "KAFKA_GC_LOG_OPTS", "EXTRA_ARGS"].iter().any(|name| text.contains(name));
-    let words = [&service.command, &service.entrypoint].into_iter().flatten().flat_map(|w| &w.words);
-    let is_set = service.environment.iter().any(|v| sets(v.name.as_str()))
+    let words = [&process.command, &process.entrypoint].into_iter().flatten().flat_map(|w| &w.words);
+    let is_set = process.environment.iter().any(|v| sets(v.name.as_str()))
         || words.into_iter().any(|w| sets(w.as_str()))
-        || service.environment_incomplete.is_some()
-        || service.mounts.iter().any(|m| m.target.as_str().starts_with("/opt/kafka"));
+        || process.environment_incomplete.is_some()
+        || process.mounts.iter().any(|m| m.target.as_str().starts_with("/opt/kafka"));
     if is_set {
         return None;
     }

@@ -26,10 +26,10 @@ pub(super) const CHECKS: &[Check] = &[
     node(missing_variable::check, &[KL603]),
     node(discarded_defaults::check, &[KL604]),
     node(image_without_kraft::check, &[KL605]),
-    project(reference::check, &[KL606, KL607, KL613]),
+    deployment(reference::check, &[KL606, KL607, KL613]),
     node(refused_variable::check, &[KL612]),
     node(bitnami::check, &[KL602, KL603, KL612]),
     node(confluent_local::check, &[KL602, KL612, KL801]),
     run(service_link::check, &[KL612]),
-    project(without_variables::check, &[KL602]),
+    deployment(without_variables::check, &[KL602]),
 ];

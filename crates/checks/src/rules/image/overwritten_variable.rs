@@ -11,11 +11,11 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     {
         return;
     }
-    let (Some(at), Some(service), Some(id)) = (node.service, cx.service_of(node), node.id()) else { return };
+    let (Some(at), Some(process), Some(id)) = (node.process, cx.process_of(node), node.id()) else { return };
     // The id only matters if something else has to agree with it.
-    let matters = node.voters().is_some() || cx.model.nodes_of(at.project).nth(1).is_some();
+    let matters = node.voters().is_some() || cx.model.nodes_of(at.deployment).nth(1).is_some();
     for variable in
-        service.environment.iter().filter(|v| matches!(v.name.as_str(), "KAFKA_NODE_ID" | "KAFKA_BROKER_ID"))
+        process.environment.iter().filter(|v| matches!(v.name.as_str(), "KAFKA_NODE_ID" | "KAFKA_BROKER_ID"))
     {
         let wanted = variable.value.as_ref().and_then(|value| value.known()?.trim().parse::<i32>().ok());
         let Some(wanted) = wanted.filter(|wanted| *wanted != id) else { continue };

@@ -1,20 +1,19 @@
 //! KL606, KL607, KL613: the image that a node or a program beside it names.
 
-use reading::hash::HashMap;
-
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::storage::keeper;
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::image::reference::Reference;
 use knowledge::image::{self, Family};
 use model::Node;
+use reading::hash::HashMap;
 use reading::text::{HOLE, Holes as _, Text};
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.
     let mut told: HashMap<(Code, &str), usize> = HashMap::default();
-    let pulled = cx.project.services.iter().filter(|service| service.build.is_none());
-    out.extend(pulled.filter_map(|service| withdrawn(service.image.as_ref()?)));
+    let pulled = cx.deployment.processes.iter().filter(|process| process.build.is_none());
+    out.extend(pulled.filter_map(|process| withdrawn(process.image.as_ref()?)));
     for node in cx.model.nodes_of(cx.at) {
         if let Some(built) = &node.built {
             let base = Reference::parse(built.base.as_str());
@@ -26,7 +25,7 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
             }
         }
         let Some(text) = cx.image_of(node) else { continue };
-        let built = cx.service_of(node).is_some_and(|s| s.build.is_some());
+        let built = cx.process_of(node).is_some_and(|s| s.build.is_some());
         let reference = Reference::parse(text.as_str());
         if built || !node.image.family.is_kafka() {
             continue;
@@ -35,7 +34,7 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
         let pulled =
             unavailable(node, node.image.family, text, &reference).or_else(|| unpinned(text, &reference));
         // Only the image's own script writes the wrong id, and only a volume carries it to another release.
-        let is_kept = || cx.service_of(node).is_some_and(|service| keeper::may_keep_data(node, service));
+        let is_kept = || cx.process_of(node).is_some_and(|process| keeper::may_keep_data(node, process));
         let broken = broken(text, &reference)
             .filter(|_| node.entry.is_some() && (is_kept() || is_among_others(cx, node)));
         for finding in [pulled, broken] {
@@ -54,7 +53,7 @@ pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
 }
 
 /// Does another node of the cluster run another release, which has the right cluster id?
-fn is_among_others(cx: &OneProject<'_>, node: &Node) -> bool {
+fn is_among_others(cx: &OneDeployment<'_>, node: &Node) -> bool {
     let own = cx.cluster_of(node);
     let mut others = cx.model.nodes.iter().filter(|n| own.is_some() && cx.cluster_of(n) == own);
     others.any(|n| n.image.tagged && !n.versions.meets(node.versions))

@@ -3,27 +3,28 @@
 //! Sources: canonical/kafka-rock `rockcraft.yaml` (3.9); strimzi/strimzi-kafka-operator `docker-images/kafka-based/kafka/Dockerfile`.
 
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::image::reference::Reference;
 use knowledge::image::variable;
-use reading::compose::Service;
+use model::Process;
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    let plain = |s: &&Service| !cx.project.fragment && !s.template && s.build.is_none() && !s.has_command();
-    out.extend(cx.project.services.iter().filter(plain).filter_map(judge));
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    let plain =
+        |s: &&Process| !cx.deployment.fragment && !s.template && s.build.is_none() && !s.has_command();
+    out.extend(cx.deployment.processes.iter().filter(plain).filter_map(judge));
 }
 
-fn judge(service: &Service) -> Option<Diagnostic> {
-    let image = service.image.as_ref()?;
+fn judge(process: &Process) -> Option<Diagnostic> {
+    let image = process.image.as_ref()?;
     let reference = Reference::parse(image.as_str());
     if !matches!(reference.space, "strimzi" | "ubuntu") {
         return None;
     }
     let (first, more) = {
-        let mut lost = service.environment.iter().filter(|v| variable::names_server(v.name.as_str()));
+        let mut lost = process.environment.iter().filter(|v| variable::names_server(v.name.as_str()));
         (lost.next()?, lost.count())
     };
-    let name = service.name.as_str();
+    let name = process.name.as_str();
     if (reference.space, reference.name) == ("strimzi", "kafka") {
         let message =
             format!("the container of {name} ends at once, because strimzi/kafka has no command of its own");
@@ -40,7 +41,7 @@ fn judge(service: &Service) -> Option<Diagnostic> {
     }
     let is_old =
         reference.numbers().first() == Some(&3) && (reference.space, reference.name) == ("ubuntu", "kafka");
-    let has_file = service.mounts.iter().any(|m| m.target.as_str().contains("kafka"));
+    let has_file = process.mounts.iter().any(|m| m.target.as_str().contains("kafka"));
     (is_old && !has_file).then(|| {
         let message = format!("{} and {more} more have no effect: ubuntu/kafka does not read variables", first.name.as_str());
         Diagnostic::at(Code::KL602, first.name.slice(), message)

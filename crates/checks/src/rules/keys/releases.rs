@@ -40,7 +40,7 @@ pub(super) fn is_ancient(key: &str) -> bool {
 /// The finding about such a key.
 pub(super) fn judge_ancient(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> {
     // The scripts of an unknown image may read it.
-    let unknown_image = owner.node.is_some_and(|n| n.image.family == Family::Unknown && n.service.is_some());
+    let unknown_image = owner.node.is_some_and(|n| n.image.family == Family::Unknown && n.process.is_some());
     if unknown_image || owner.versions.is_empty() { None } else { removed(owner, setting, VersionSet::NONE) }
 }
 

@@ -25,7 +25,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
     }
     for client in &cx.model.clients {
-        let Some(at) = client.service else { continue };
+        let Some(at) = client.process else { continue };
         let neighbour = cx.model.neighbour_of(at);
         let refuses =
             |l: &Library| l.scheme == Scheme::Invalid || matches!(l.name, "kafka-clients" | "Spring Boot");
@@ -33,7 +33,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             Some(neighbour) if neighbour.program.scheme == Scheme::Skipped => neighbour.program.name,
             Some(_) => continue,
             None => {
-                let mut used = cx.model.libraries.iter().filter(|l| l.service == Some(at));
+                let mut used = cx.model.libraries.iter().filter(|l| l.process == Some(at));
                 let Some(found) = used.find(|l| refuses(l.facts)) else { continue };
                 found.facts.name
             }

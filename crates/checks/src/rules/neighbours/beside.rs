@@ -18,7 +18,7 @@ pub(super) fn of_absent_brokers<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item =
         cx.cluster.clients.iter().filter(move |_| is_absent).filter_map(move |i| model.clients.get(*i));
     let mut seen = HashSet::default();
     clients
-        .filter_map(|client| client.service)
+        .filter_map(|client| client.process)
         .filter(move |at| seen.insert(*at))
         .filter_map(move |at| model.neighbour_of(at))
 }

@@ -81,7 +81,7 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     }
     let first = neighbour.program.connections.first()?;
     neighbour.links().find(|link| std::ptr::eq(link.connection, first))?;
-    let image = cx.model.service(neighbour.service?)?.image.as_ref()?;
+    let image = cx.model.process(neighbour.process?)?.image.as_ref()?;
     neighbour::of_image(image.as_str())?;
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     Some(

@@ -11,7 +11,7 @@ use model::Neighbour;
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in cx.model.neighbours.iter().filter(|n| n.program.name == COLLECTOR && !n.has_other_files)
     {
-        if neighbour.service.is_some_and(|at| cx.model.has_own_container(at)) {
+        if neighbour.process.is_some_and(|at| cx.model.has_own_container(at)) {
             out.extend(neighbour.settings.iter().find_map(|setting| without(neighbour, setting)));
         }
     }

@@ -7,7 +7,7 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
-use model::{Neighbour, ServiceRef};
+use model::{Neighbour, ProcessRef};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all = &cx.model.neighbours;
@@ -20,17 +20,17 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// ksqlDB manages connectors at `ksql.connect.url`, which is `http://localhost:8083` by default.
 fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Diagnostic> {
-    let at = server.service.filter(|at| server.is_complete && cx.model.has_own_container(*at))?;
+    let at = server.process.filter(|at| server.is_complete && cx.model.has_own_container(*at))?;
     if server.settings.iter().any(|s| s.key().contains("connect.")) {
         return None;
     }
-    let mut beside = (0..cx.model.projects.get(at.project)?.services.len())
-        .filter_map(|service| cx.model.neighbour_of(ServiceRef { service, ..at }));
+    let mut beside = (0..cx.model.deployments.get(at.deployment)?.processes.len())
+        .filter_map(|process| cx.model.neighbour_of(ProcessRef { process, ..at }));
     let worker = beside.find(|n| connect::is_worker(n.program))?;
     const STATEMENTS: [&str; 4] =
         ["SOURCE CONNECTOR", "SINK CONNECTOR", "SHOW CONNECTORS", "LIST CONNECTORS"];
-    cx.model.nodes_of(at.project).next().filter(|node| cx.is_mentioned_near(node, &STATEMENTS))?;
-    let name = cx.model.service(worker.service?)?.name.as_str();
+    cx.model.nodes_of(at.deployment).next().filter(|node| cx.is_mentioned_near(node, &STATEMENTS))?;
+    let name = cx.model.process(worker.process?)?.name.as_str();
     let variable = server.program.variable("ksql.connect.url");
     Some(
         Diagnostic::new(
@@ -60,8 +60,8 @@ fn without_list(akhq: &Neighbour) -> Option<Diagnostic> {
 /// Control Center asks for a page that only Confluent's own edition of Connect has.
 fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Option<Diagnostic> {
     const ENDPOINT: &str = "CONTROL_CENTER_CONNECT_HEALTHCHECK_ENDPOINT";
-    let (at, service) = (worker.service?, cx.model.service(worker.service?)?);
-    let image = service.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    let (at, process) = (worker.process?, cx.model.process(worker.process?)?);
+    let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
     // Confluent builds kafka-connect-datagen on cp-kafka-connect.
     let is_plain = image == "kafka-connect-datagen"
         || connect::is_worker(worker.program)
@@ -76,7 +76,7 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
     let asks = center.settings.iter().filter(|_| center.is_complete).find(|s| {
         let address = s.value.as_str().rsplit('/').next().unwrap_or_default();
         let host = address.split(':').next().unwrap_or_default();
-        let called = center.service.and_then(|from| cx.model.service_at(from.project, host));
+        let called = center.process.and_then(|from| cx.model.process_at(from.deployment, host));
         is_cluster(s.name.as_str()) && called == Some(at)
     })?;
     let message = format!("{} does not show {}", center.title(), worker.title());

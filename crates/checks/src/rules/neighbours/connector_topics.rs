@@ -61,7 +61,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             return;
         };
         for connector in
-            cx.model.connectors.iter().filter(|c| c.worker.is_some() && c.worker == worker.service)
+            cx.model.connectors.iter().filter(|c| c.worker.is_some() && c.worker == worker.process)
         {
             out.extend(TOPICS.iter().filter_map(|topics| finding(connector, topics, brokers.count)));
         }

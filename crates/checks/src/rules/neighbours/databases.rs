@@ -1,8 +1,7 @@
 //! The databases that connectors ask, as far as containers beside their workers run them.
 
 use knowledge::image::reference::Reference;
-use model::Connector;
-use reading::compose::Service;
+use model::{Connector, Process};
 use reading::text::{Slice, Text};
 
 /// A kind of database.
@@ -31,9 +30,9 @@ impl Kind {
     }
 
     /// Does the service run such a database?
-    pub(super) fn is_in(&self, service: &Service) -> bool {
+    pub(super) fn is_in(&self, process: &Process) -> bool {
         const TOOLS: [&str; 4] = ["exporter", "express", "connect", "tools"];
-        let image = service.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).repository);
+        let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).repository);
         self.is_named_in(image) && !TOOLS.iter().any(|tool| image.contains(tool))
     }
 }

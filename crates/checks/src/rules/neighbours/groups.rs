@@ -1,10 +1,11 @@
 //! Programs that can be members of the same group, because they are of one kind and run together.
 
+use std::collections::BTreeMap;
+
 use super::beside::{beside, of_absent_brokers, servers};
 use crate::rules::{Context, OneCluster};
 use knowledge::neighbour::{Group, karapace};
 use model::Neighbour;
-use std::collections::BTreeMap;
 
 /// Two programs that can be members of one kind of group, if both run at the same time.
 pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Group); 2]> {
@@ -13,8 +14,8 @@ pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Gr
         let Some(group) = &neighbour.program.group else { continue };
         // Without nodes, only the same address in one project shows that two programs have the same brokers.
         let brokers = match cx.cluster.nodes.is_empty() {
-            true => match neighbour.service.zip(servers(neighbour)) {
-                Some((at, servers)) => Some((at.project, servers)),
+            true => match neighbour.process.zip(servers(neighbour)) {
+                Some((at, servers)) => Some((at.deployment, servers)),
                 None => continue,
             },
             false => None,
@@ -36,17 +37,17 @@ pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Gr
 
 /// Karapace has two programs in one image.
 fn is_proxy(cx: &Context<'_>, neighbour: &Neighbour) -> bool {
-    let service = neighbour.service.and_then(|at| cx.model.service(at));
-    let command = service.into_iter().flat_map(|s| s.words()).map(|word| word.as_str());
+    let process = neighbour.process.and_then(|at| cx.model.process(at));
+    let command = process.into_iter().flat_map(|s| s.words()).map(|word| word.as_str());
     let is_on = |key: &str| neighbour.get(key).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("true"));
     neighbour.program.name == karapace::PROGRAM.name && karapace::is_only_proxy(command, is_on)
 }
 
 /// Services with different profiles are alternatives, and so are those of one name in one folder.
 pub(super) fn run_together(cx: &Context<'_>, a: &Neighbour, b: &Neighbour) -> bool {
-    let (Some(x), Some(y)) = (a.service, b.service) else { return true };
-    let (Some(one), Some(other)) = (cx.model.service(x), cx.model.service(y)) else { return true };
-    if x.project != y.project {
+    let (Some(x), Some(y)) = (a.process, b.process) else { return true };
+    let (Some(one), Some(other)) = (cx.model.process(x), cx.model.process(y)) else { return true };
+    if x.deployment != y.deployment {
         return a.folder != b.folder || one.name.as_str() != other.name.as_str();
     }
     one.profiles.is_empty()

@@ -107,7 +107,7 @@ fn without_protocol(neighbour: &Neighbour, link: &Link<'_>, prefixes: &[&str]) -
         return None;
     }
     let key = format!("{}{prefix}security.protocol", link.base);
-    let name = if neighbour.service.is_some() { neighbour.program.variable(&key) } else { key };
+    let name = if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key };
     Some(
         Diagnostic::at(
             Code::KL815,
@@ -173,8 +173,8 @@ fn without_login(
     {
         return None;
     }
-    let service = cx.model.service(neighbour.service?)?;
-    let options = service.environment.iter().filter(|v| v.name.as_str().contains("OPT"));
+    let process = cx.model.process(neighbour.process?)?;
+    let options = process.environment.iter().filter(|v| v.name.as_str().contains("OPT"));
     let names_file = |text: &&str| text.contains("java.security.auth.login.config");
     let with_file =
         options.clone().filter(|v| v.value.as_ref().and_then(|v| v.known()).filter(names_file).is_some());
@@ -228,8 +228,8 @@ fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Opti
 fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Option<Diagnostic> {
     let Used::Set(protocol) = worker.credentials_of(main).protocol else { return None };
     let is_secured = connect::is_worker(worker.program) && !protocol.value.eq_ignore_ascii_case("PLAINTEXT");
-    let service = worker.service.filter(|_| is_secured)?;
-    let mut connectors = cx.model.connectors.iter().filter(|c| c.worker == Some(service));
+    let process = worker.process.filter(|_| is_secured)?;
+    let mut connectors = cx.model.connectors.iter().filter(|c| c.worker == Some(process));
     let lacks = |kind: &str, connector: &Connector| {
         let is_its = |key: &str| {
             [".security.protocol", ".bootstrap.servers"].iter().any(|end| key.strip_prefix(kind) == Some(end))
@@ -289,7 +289,7 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Opt
         .filter_map(|link| {
             let Login::Kafka(prefixes) = &link.connection.login else { return None };
             let key = format!("{}security.protocol", prefixes.last()?);
-            Some(if neighbour.service.is_some() { neighbour.program.variable(&key) } else { key })
+            Some(if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key })
         })
         .collect();
     Some(
@@ -317,10 +317,10 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
             false => format!("{base}{instead}"),
         };
         // The application's own file may take the variable: `${NAME:default}`.
-        let built = neighbour.service.and_then(|at| cx.model.service(at)?.build.as_ref()?.folder.as_deref());
+        let built = neighbour.process.and_then(|at| cx.model.process(at)?.build.as_ref()?.folder.as_deref());
         let reference = format!("${{{}", setting.name.as_str());
         let takes_it = |other: &Neighbour| {
-            other.service.is_none()
+            other.process.is_none()
                 && built.is_none_or(|folder| path::is_below(&other.folder, folder))
                 && other.settings.iter().any(|s| s.value.as_str().contains(&reference))
         };

@@ -7,13 +7,13 @@ use crate::rules::{OneCluster, Sink};
 use knowledge::image::Family;
 use knowledge::kafka::address;
 use knowledge::neighbour::KAFKA_EXPORTER;
-use model::{Node, Resolved, ServiceRef, Through};
+use model::{Node, ProcessRef, Resolved, Through};
 use reading::text::Slice;
 
 /// A program that asks for metrics.
 struct Caller<'m> {
     name: &'m str,
-    service: ServiceRef,
+    process: ProcessRef,
     /// Where the port is written.
     place: Slice<'m>,
     key: &'m str,
@@ -23,7 +23,7 @@ struct Caller<'m> {
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let model = cx.model;
-    let brokers = || cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.service.is_some());
+    let brokers = || cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.process.is_some());
     // kafka-ui asks every broker at the same port.
     for neighbour in beside(cx) {
         for setting in neighbour.all("kafka.clusters.*.metrics.port") {
@@ -31,22 +31,22 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let is_http =
                 neighbour.get(&kind).is_some_and(|s| s.value.as_str().eq_ignore_ascii_case("prometheus"));
             let port = setting.value.known().and_then(|port| port.trim().parse().ok());
-            let Some((service, port)) = neighbour.service.zip(port) else { continue };
+            let Some((process, port)) = neighbour.process.zip(port) else { continue };
             let (name, place, key) = (neighbour.name.as_str(), setting.place(), setting.name.as_str());
-            let caller = Caller { name, service, place, key, port, is_http };
+            let caller = Caller { name, process, place, key, port, is_http };
             out.extend(brokers().find_map(|node| finding(cx, &caller, node)));
         }
     }
     for scrape in &model.scrapes {
         let asked = scrape.address.slice();
         let Some((host, port)) = asked.as_str().rsplit_once(':') else { continue };
-        let (Some(service), Ok(port)) = (model.service(scrape.service), port.parse()) else { continue };
-        let node = match model.resolve_from(Some(scrape.service), host) {
+        let (Some(process), Ok(port)) = (model.process(scrape.process), port.parse()) else { continue };
+        let node = match model.resolve_from(Some(scrape.process), host) {
             Resolved::Node(node) => node,
-            Resolved::Own if model.has_own_container(scrape.service) => {
-                let name = service.name.as_str();
+            Resolved::Own if model.has_own_container(scrape.process) => {
+                let name = process.name.as_str();
                 let found = brokers().find_map(|node| itself(cx, name, asked, port, node));
-                out.extend(found.or_else(|| exporter(cx, scrape.service, asked, port)));
+                out.extend(found.or_else(|| exporter(cx, scrape.process, asked, port)));
                 continue;
             }
             _ => continue,
@@ -54,9 +54,9 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if cx.cluster_of(node) != Some(cx.at) {
             continue;
         }
-        let name = service.name.as_str();
-        let (service, is_http) = (scrape.service, scrape.is_http);
-        let caller = Caller { name, service, place: asked, key: "targets", port, is_http };
+        let name = process.name.as_str();
+        let (process, is_http) = (scrape.process, scrape.is_http);
+        let caller = Caller { name, process, place: asked, key: "targets", port, is_http };
         out.extend(finding(cx, &caller, node));
     }
 }
@@ -82,15 +82,15 @@ fn itself(cx: &OneCluster<'_>, name: &str, asked: Slice<'_>, port: u16, node: &N
 }
 
 /// The same for kafka_exporter at its usual port.
-fn exporter(cx: &OneCluster<'_>, at: ServiceRef, asked: Slice<'_>, port: u16) -> Option<Diagnostic> {
+fn exporter(cx: &OneCluster<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Option<Diagnostic> {
     let exporter =
         beside(cx).find(|n| n.program.name == KAFKA_EXPORTER && n.get("web.listen-address").is_none())?;
-    let own = exporter.service.filter(|own| {
+    let own = exporter.process.filter(|own| {
         exporter.program.web_port == Some(port)
-            && own.project == at.project
+            && own.deployment == at.deployment
             && cx.model.has_own_container(*own)
     })?;
-    let (name, right) = (cx.model.service(at)?.name.as_str(), cx.model.service(own)?.name.as_str());
+    let (name, right) = (cx.model.process(at)?.name.as_str(), cx.model.process(own)?.name.as_str());
     let message = format!(
         "{name} looks for the metrics of {} at {}, which is its own container",
         exporter.title(),
@@ -107,7 +107,7 @@ fn exporter(cx: &OneCluster<'_>, at: ServiceRef, asked: Slice<'_>, port: u16) ->
 
 fn finding<'m>(cx: &OneCluster<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<Diagnostic> {
     let (name, port, broker) = (caller.name, caller.port, node.title());
-    if !cx.model.has_own_container(caller.service) || node.service == Some(caller.service) {
+    if !cx.model.has_own_container(caller.process) || node.process == Some(caller.process) {
         return None;
     }
     let opened = jvm::ports(node);
@@ -124,9 +124,9 @@ fn finding<'m>(cx: &OneCluster<'m>, caller: &Caller<'m>, node: &'m Node) -> Opti
         Some((_, _, "JMX", _)) => {
             let (place, key) = rmi_host(node)?;
             let host = place.as_str().trim();
-            let (whose, effect) = match cx.model.resolve_from(Some(caller.service), host) {
+            let (whose, effect) = match cx.model.resolve_from(Some(caller.process), host) {
                 _ if address::is_loopback(host) || host == "0.0.0.0" => (format!("{name} itself"), format!("There are no metrics: `Connection refused to host: {host}`.")),
-                Resolved::Node(other) if other.at != node.at && cx.service_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
+                Resolved::Node(other) if other.at != node.at && cx.process_of(other).is_some_and(|s| s.name.as_str() == host) => ("another node".to_owned(), "It does not get the metrics of this broker.".to_owned()),
                 _ => return None,
             };
             Some(

@@ -2,14 +2,14 @@
 //!
 //! Source: `MirrorMakerConfig.ENABLE_INTERNAL_REST_CONFIG` (KIP-710).
 
+use std::collections::BTreeMap;
+
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::neighbour::mirror_maker;
-use model::{Neighbour, ServiceRef};
-use reading::compose::Service;
+use model::{Neighbour, Process, ProcessRef};
 use reading::hash::HashMap;
 use reading::source::FileId;
-use std::collections::BTreeMap;
 
 const KEY: &str = "dedicated.mode.enable.internal.rest";
 
@@ -20,22 +20,22 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if by_file.is_empty() {
         return;
     }
-    let mut groups: BTreeMap<_, Vec<(&Neighbour, &Service)>> = BTreeMap::new();
+    let mut groups: BTreeMap<_, Vec<(&Neighbour, &Process)>> = BTreeMap::new();
     for client in &cx.model.clients {
         let mirror = client.bootstrap.first().and_then(|(_, servers)| by_file.get(&servers.file()));
-        let Some((mirror, at)) = mirror.zip(client.service) else { continue };
-        if let Some((service, flows)) = always_running(cx, at).zip(flows(mirror)) {
-            groups.entry((at.project, flows)).or_default().push((mirror, service));
+        let Some((mirror, at)) = mirror.zip(client.process) else { continue };
+        if let Some((process, flows)) = always_running(cx, at).zip(flows(mirror)) {
+            groups.entry((at.deployment, flows)).or_default().push((mirror, process));
         }
     }
     out.extend(groups.values().filter_map(|nodes| judge(nodes)));
 }
 
 /// The service, if it always runs MirrorMaker. With `--clusters`, each node may serve a cluster of its own.
-fn always_running<'m>(cx: &WholeRun<'m>, at: ServiceRef) -> Option<&'m Service> {
-    let service = cx.model.service(at).filter(|service| service.profiles.is_empty())?;
-    let says = |part: &str| service.words().any(|word| word.as_str().contains(part));
-    (says("connect-mirror-maker") && !says("--clusters")).then_some(service)
+fn always_running<'m>(cx: &WholeRun<'m>, at: ProcessRef) -> Option<&'m Process> {
+    let process = cx.model.process(at).filter(|process| process.profiles.is_empty())?;
+    let says = |part: &str| process.words().any(|word| word.as_str().contains(part));
+    (says("connect-mirror-maker") && !says("--clusters")).then_some(process)
 }
 
 /// The settings that make nodes one group: their flows, and the brokers of those.
@@ -52,11 +52,11 @@ fn flows(mirror: &Neighbour) -> Option<Vec<(&str, &str)>> {
     Some(all)
 }
 
-fn judge(nodes: &[(&Neighbour, &Service)]) -> Option<Diagnostic> {
-    let copies = |service: &Service| {
-        service.replicas.as_ref().and_then(|n| n.known()?.trim().parse().ok()).unwrap_or(1)
+fn judge(nodes: &[(&Neighbour, &Process)]) -> Option<Diagnostic> {
+    let copies = |process: &Process| {
+        process.replicas.as_ref().and_then(|n| n.known()?.trim().parse().ok()).unwrap_or(1)
     };
-    let count = nodes.iter().map(|(_, service)| copies(service)).fold(0, u32::saturating_add);
+    let count = nodes.iter().map(|(_, process)| copies(process)).fold(0, u32::saturating_add);
     let (first, _) = nodes.first().filter(|_| count > 1)?;
     let message = format!(
         "{count} nodes of MirrorMaker have the same flows, but cannot reach each other without {KEY}"
@@ -64,7 +64,7 @@ fn judge(nodes: &[(&Neighbour, &Service)]) -> Option<Diagnostic> {
     let finding = Diagnostic::new(Code::KL814, first.anchor, message).label(format!("{KEY} is not set")).help(format!(
         "Several nodes only work correctly together if each has a REST server for the others. Set {KEY}=true on every node, which needs Kafka 3.5 or later."
     ));
-    Some(nodes.iter().fold(finding.key(KEY), |finding, (_, service)| {
-        finding.related_text(&service.name, "runs MirrorMaker")
+    Some(nodes.iter().fold(finding.key(KEY), |finding, (_, process)| {
+        finding.related_text(&process.name, "runs MirrorMaker")
     }))
 }

@@ -21,7 +21,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(without_source(connector));
     }
     // The variables of Debezium Server may be in the container, and the rest in a file.
-    let variables = cx.model.projects.iter().flat_map(|p| &p.services).flat_map(|s| &s.environment);
+    let variables = cx.model.deployments.iter().flat_map(|p| &p.processes).flat_map(|s| &s.environment);
     let names_history = |name: &str| name.contains("SCHEMA_HISTORY") || name.contains("DATABASE_HISTORY");
     let mut servers = cx
         .model

@@ -7,8 +7,7 @@ use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{self, CONDUKTOR, Demand, Without, connect};
-use model::{Model, Neighbour, Resolved, ServiceRef};
-use reading::compose::Service;
+use model::{Model, Neighbour, Process, ProcessRef, Resolved};
 use reading::container::Variable;
 use reading::hash::HashSet;
 
@@ -22,18 +21,19 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(without_number(neighbour));
         out.extend(incomplete_worker(neighbour));
         out.extend(missing_option(neighbour));
-        let Some(at) = neighbour.service.filter(|_| neighbour.is_started_by_image) else { continue };
-        let project = cx.model.projects.get(at.project);
-        let is_fragment =
-            project.is_none_or(|project| project.fragment && !project.is_script && !project.is_manifest);
+        let Some(at) = neighbour.process.filter(|_| neighbour.is_started_by_image) else { continue };
+        let deployment = cx.model.deployments.get(at.deployment);
+        let is_fragment = deployment.is_none_or(|deployment| {
+            deployment.fragment && !deployment.is_docker_run() && !deployment.is_kubernetes()
+        });
         // Without any variables, the service is completed by another file.
-        let is_whole = |s: &&Service| {
+        let is_whole = |s: &&Process| {
             !s.environment.is_empty()
                 || neighbour.program.takes_options
-                || project.is_some_and(|p| p.is_script)
+                || deployment.is_some_and(|p| p.is_docker_run())
         };
-        if let Some(service) = cx.model.service(at).filter(|s| !is_fragment && is_whole(s)) {
-            let found = missing(cx.model, at, neighbour, service);
+        if let Some(process) = cx.model.process(at).filter(|s| !is_fragment && is_whole(s)) {
+            let found = missing(cx.model, at, neighbour, process);
             out.extend(
                 found.filter(|finding| !finding.keys.iter().any(|name| is_exported(cx, neighbour, name))),
             );
@@ -52,7 +52,7 @@ fn is_exported(cx: &WholeRun<'_>, neighbour: &Neighbour, name: &str) -> bool {
 /// A property file of a Connect worker without a setting that has no default (`StandaloneConfig`, `DistributedConfig`).
 fn incomplete_worker(neighbour: &Neighbour) -> Option<Diagnostic> {
     const TOPICS: [&str; 3] = ["config.storage.topic", "offset.storage.topic", "status.storage.topic"];
-    let is_worker = neighbour.service.is_none() && neighbour.program.name == connect::CONNECT.name;
+    let is_worker = neighbour.process.is_none() && neighbour.program.name == connect::CONNECT.name;
     // A file without servers is only a part of the settings.
     neighbour.links().next().filter(|_| is_worker)?;
     let has = |key: &&str| neighbour.get(key).is_some();
@@ -80,7 +80,7 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Diagnostic> {
     )
 }
 
-fn missing(model: &Model, at: ServiceRef, neighbour: &Neighbour, service: &Service) -> Option<Diagnostic> {
+fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
     let lacks = |demand: &&Demand| {
         let is_needed = demand.if_set.is_none_or(|(name, part)| {
             variable(neighbour, name).is_some_and(|s| s.value.as_str().contains(part))
@@ -137,13 +137,13 @@ fn missing(model: &Model, at: ServiceRef, neighbour: &Neighbour, service: &Servi
             let other = v.name.as_str();
             is_longer(name, other) || is_longer(other, name) || ends_like(name, other) && !is_demanded(other)
         };
-        if let Some(variable) = service.environment.iter().find(is_meant) {
+        if let Some(variable) = process.environment.iter().find(is_meant) {
             finding = finding.related_text(&variable.name, format!("this image needs {name} instead"));
         }
     }
     let is_option = first.starts_with("--");
     // A Dockerfile may change the script.
-    let severity = if service.build.is_some() { Severity::Warning } else { Severity::Error };
+    let severity = if process.build.is_some() { Severity::Warning } else { Severity::Error };
     Some(
         finding
             .severity(severity)
@@ -158,7 +158,8 @@ fn missing(model: &Model, at: ServiceRef, neighbour: &Neighbour, service: &Servi
                 if lacking.len() == 1 { "it" } else { "them" },
                 match () {
                     () if is_option => "to the command",
-                    () if model.projects.get(at.project).is_some_and(|p| p.is_script) => "for the container",
+                    () if model.deployments.get(at.deployment).is_some_and(|p| p.is_docker_run()) =>
+                        "for the container",
                     () => "under `environment`",
                 }
             ))
@@ -168,7 +169,7 @@ fn missing(model: &Model, at: ServiceRef, neighbour: &Neighbour, service: &Servi
 
 /// An option that another one needs, in a script that starts the program outside of containers. Its release is often unknown there.
 fn missing_option(neighbour: &Neighbour) -> Option<Diagnostic> {
-    (neighbour.service.is_none() && neighbour.program.takes_options && neighbour.is_complete).then_some(())?;
+    (neighbour.process.is_none() && neighbour.program.takes_options && neighbour.is_complete).then_some(())?;
     let mut demands = neighbour
         .program
         .demands
@@ -191,13 +192,13 @@ fn missing_option(neighbour: &Neighbour) -> Option<Diagnostic> {
 }
 
 /// Does the program fail without the variable, in the place where this service runs?
-fn is_harmful(model: &Model, at: ServiceRef, without: Without) -> bool {
+fn is_harmful(model: &Model, at: ProcessRef, without: Without) -> bool {
     let Without::Asks(address) = without else { return true };
     let host = address::host_of(address);
     match model.resolve_from(Some(at), host) {
         _ if !model.has_own_container(at) => false,
         Resolved::Own => true,
-        Resolved::Outside(host) => host == "0.0.0.0" || model.is_nobodys(at.project, &host),
+        Resolved::Outside(host) => host == "0.0.0.0" || model.is_nobodys(at.deployment, &host),
         _ => false,
     }
 }
@@ -364,7 +365,7 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnosti
     // Its value may come from the shell, and Spring takes many spellings.
     if cx
         .model
-        .service(neighbour.service?)?
+        .process(neighbour.process?)?
         .environment
         .iter()
         .any(|v| bare(v.name.as_str()) == bare(&variable))

@@ -1,5 +1,7 @@
 //! KL816, KL817, KL801: what the library of an application does not do, according to the files beside its source code.
 
+use std::sync::LazyLock;
+
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::list;
@@ -12,7 +14,6 @@ use reading::hash::HashSet;
 use reading::source::{Content, Span, path};
 use reading::text::Slice;
 use regex::Regex;
-use std::sync::LazyLock;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
@@ -22,8 +23,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         && cx.nodes(cx.cluster).filter(|n| n.is_broker()).all(|node| node.versions.within(first_of_4()));
     let mut told = HashSet::default();
     for client in cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i)) {
-        let is_its = |used: &&UsedLibrary| match client.service {
-            Some(_) => used.service == client.service,
+        let is_its = |used: &&UsedLibrary| match client.process {
+            Some(_) => used.process == client.process,
             // The settings of an application, below the file that names its libraries.
             None => {
                 let top = path::parent(cx.sources.name(used.text.span().file));
@@ -37,7 +38,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             if is_kafka_4 {
                 // An application is a client both as its container and as its file.
                 out.extend(
-                    too_old(client, used).filter(|_| client.service.is_some() || used.service.is_none()),
+                    too_old(client, used).filter(|_| client.process.is_some() || used.process.is_none()),
                 );
             }
             if is_4_0_0 {
@@ -51,7 +52,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     &["bootstrap-servers", "\"${spring.kafka.properties.bootstrap"],
                 )
             };
-            out.extend(not_read(client, used).filter(|_| used.service.is_some() || !is_used()));
+            out.extend(not_read(client, used).filter(|_| used.process.is_some() || !is_used()));
         }
     }
 }
@@ -184,7 +185,7 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
     let is_default = client.bootstrap.iter().any(|(_, value)| {
         ["localhost:9092", "127.0.0.1:9092", "${"].iter().any(|part| value.as_str().contains(part))
     });
-    let only = client.bootstrap.len() == 1 && (used.service.is_some() || !is_default);
+    let only = client.bootstrap.len() == 1 && (used.process.is_some() || !is_default);
     only.then(|| {
         let message = format!(
             "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",

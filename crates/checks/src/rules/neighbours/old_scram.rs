@@ -40,8 +40,8 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
 type Old<'m> = (&'static str, &'m Text, &'static str);
 
 fn of_application<'m>(cx: &OneCluster<'m>, connection: &Connection<'_>) -> Option<Old<'m>> {
-    let at = connection.client?.service?;
-    let all = || cx.model.libraries.iter().filter(|used| used.service == Some(at));
+    let at = connection.client?.process?;
+    let all = || cx.model.libraries.iter().filter(|used| used.process == Some(at));
     // Beside another client, it may only be there for Schema Registry.
     let used = all().find(|used| used.is_exact).filter(|_| all().all(|used| used.facts.is_librdkafka))?;
     let is = |release: &[u32]| is_since(&numbers(used.text.as_str()), release);
@@ -54,8 +54,8 @@ fn of_application<'m>(cx: &OneCluster<'m>, connection: &Connection<'_>) -> Optio
 
 /// The last image of its author has librdkafka 1.8.2.
 fn of_kcat<'m>(cx: &OneCluster<'m>, connection: &Connection<'_>) -> Option<Old<'m>> {
-    let service = cx.model.service(connection.tool?.service()?).filter(|service| service.build.is_none())?;
-    let image = service.image.as_ref()?;
+    let process = cx.model.process(connection.tool?.process()?).filter(|process| process.build.is_none())?;
+    let image = process.image.as_ref()?;
     let reference = Reference::parse(image.as_str());
     let is_old =
         reference.space == "edenhill" && is_since(&numbers(reference.tag?), &[1, 7, 2]) == Some(false);

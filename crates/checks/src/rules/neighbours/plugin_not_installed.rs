@@ -9,8 +9,7 @@ use knowledge::image::{self, Family};
 use knowledge::kafka::class::is_name;
 use knowledge::neighbour::connect::CONVERTERS;
 use knowledge::spelling::is_near;
-use model::{Connector, Neighbour};
-use reading::compose::Service;
+use model::{Connector, Neighbour, Process};
 use reading::container::Mount;
 use reading::source::path;
 use reading::text::Text;
@@ -27,8 +26,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(of_connectors.filter_map(|(_, class)| no_converter(class)));
     out.extend(cx.model.neighbours.iter().filter_map(|worker| in_image_of_broker(cx, worker)));
     for neighbour in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
-        let Some(at) = neighbour.service else { continue };
-        if !cx.model.service(at).is_some_and(|service| is_untouched(neighbour, service)) {
+        let Some(at) = neighbour.process else { continue };
+        if !cx.model.process(at).is_some_and(|process| is_untouched(neighbour, process)) {
             continue;
         }
         let own = ["key.converter", "value.converter"].into_iter().filter_map(|key| neighbour.get(key));
@@ -63,21 +62,21 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnosti
         .iter()
         .filter_map(|key| worker.get(key))
         .find(|class| class.value.as_str().trim().starts_with("io.confluent.connect.avro."))?;
-    let file = worker.service.is_none().then_some(worker.anchor.file)?;
+    let file = worker.process.is_none().then_some(worker.anchor.file)?;
     let mut readers =
         cx.model.clients.iter().filter(|c| c.bootstrap.iter().any(|(_, servers)| servers.file() == file));
-    let service = cx.model.service(readers.find_map(|client| client.service)?)?;
-    let name = service.image.as_ref()?;
+    let process = cx.model.process(readers.find_map(|client| client.process)?)?;
+    let name = process.image.as_ref()?;
     let (reference, family) =
         (Reference::parse(name.as_str()), image::recognise(name, &cx.settings.images).family);
     let is_stock = reference.is_official() && matches!(family, Family::Apache | Family::Confluent)
         || (reference.space, reference.name) == ("strimzi", "kafka");
     let is_plain = is_stock
-        && service.build.is_none()
-        && !service.is_prepared
-        && !cx.is_mentioned_with(service.file, &["compose cp", "docker cp", "volumes_from"])
-        && service.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
-        && !service
+        && process.build.is_none()
+        && !process.is_prepared
+        && !cx.is_mentioned_with(process.file, &["compose cp", "docker cp", "volumes_from"])
+        && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
+        && !process
             .words()
             .any(|word| ["curl", "wget", "install"].iter().any(|tool| word.as_str().contains(tool)));
     is_plain.then(|| {
@@ -130,7 +129,7 @@ fn finding(neighbour: &Neighbour, class: &Text, effect: &str) -> Diagnostic {
 }
 
 /// Is the image used as it is, without files that may be plugins?
-pub(super) fn is_untouched(neighbour: &Neighbour, service: &Service) -> bool {
+pub(super) fn is_untouched(neighbour: &Neighbour, process: &Process) -> bool {
     const PARTS: [&str; 7] = ["plugin", "connect", "java", "jar", "lib", "component", "/kafka"];
     let folders = neighbour.get("plugin.path").map_or("", |s| s.value.as_str());
     let may_hold = |mount: &Mount| {
@@ -142,11 +141,11 @@ pub(super) fn is_untouched(neighbour: &Neighbour, service: &Service) -> bool {
         PARTS.iter().any(|part| target.contains(part))
             && (!target.starts_with("/etc/") || target.contains("jar"))
     };
-    service.build.is_none()
-        && service.command.is_none()
-        && service.entrypoint.is_none()
-        && !service.is_prepared
-        && !service.mounts.iter().any(may_hold)
+    process.build.is_none()
+        && process.command.is_none()
+        && process.entrypoint.is_none()
+        && !process.is_prepared
+        && !process.mounts.iter().any(may_hold)
 }
 
 fn lacks(neighbour: &Neighbour, class: &Text) -> bool {

@@ -24,8 +24,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The name of the image, if the program runs in one of Confluent's to which nothing is added.
 fn of_confluent<'m>(cx: &WholeRun<'m>, neighbour: &Neighbour) -> Option<&'m str> {
-    let service = cx.model.service(neighbour.service?).filter(|service| is_untouched(neighbour, service))?;
-    let image = Reference::parse(service.image.as_ref()?.as_str());
+    let process = cx.model.process(neighbour.process?).filter(|process| is_untouched(neighbour, process))?;
+    let image = Reference::parse(process.image.as_ref()?.as_str());
     (image.space == "confluentinc" && image.name.starts_with("cp-")).then_some(image.name)
 }
 
@@ -55,7 +55,7 @@ fn is_for_files(class: &Text) -> bool {
 fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     const FOLDER: &str = "/usr/share/filestream-connectors";
     let connector =
-        cx.model.connectors.iter().find(|c| c.worker == worker.service && is_for_files(&c.class))?;
+        cx.model.connectors.iter().find(|c| c.worker == worker.process && is_for_files(&c.class))?;
     of_confluent(cx, worker)
         .filter(|_| worker.is_complete && Releases::since(&[7, 2]).has(&worker.release) == Some(true))?;
     let folders = worker.get("plugin.path").map_or(Some(""), |setting| setting.value.known())?;
@@ -78,7 +78,7 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
 /// A script gives the files of the worker and of a connector to `connect-standalone.sh`. Without one, they are only Kafka's samples.
 fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     const TOOL: &str = "connect-standalone.sh";
-    if worker.service.is_some() || worker.get("plugin.path").is_some() {
+    if worker.process.is_some() || worker.get("plugin.path").is_some() {
         return None;
     }
     let name = |file: FileId| path::file_name(cx.sources.name(file));

@@ -3,8 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun, join_names};
 use knowledge::neighbour::connect;
-use model::Neighbour;
-use reading::compose::Service;
+use model::{Neighbour, Process};
 use reading::container::{Mount, MountSource};
 use reading::source::path;
 use reading::text::{Slice, Text};
@@ -20,27 +19,27 @@ const PLUGINS: [&str; 3] = ["plugin", "connector", "jars"];
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        let Some(service) = neighbour.service.and_then(|at| cx.model.service(at)) else { continue };
-        let Some((folders, is_set)) = folders(neighbour, service) else { continue };
+        let Some(process) = neighbour.process.and_then(|at| cx.model.process(at)) else { continue };
+        let Some((folders, is_set)) = folders(neighbour, process) else { continue };
         let is_found = |target: &str| {
             let target = target.trim_end_matches('/');
             folders.iter().any(|folder| path::is_below(target, folder) || path::is_below(folder, target))
         };
         // Its command may copy them, and a variable may put them on the class path.
-        let of_java = service.environment.iter().filter(|v| !v.name.as_str().contains("PLUGIN"));
-        let words = || service.words().chain(of_java.clone().filter_map(|v| v.value.as_ref()));
+        let of_java = process.environment.iter().filter(|v| !v.name.as_str().contains("PLUGIN"));
+        let words = || process.words().chain(of_java.clone().filter_map(|v| v.value.as_ref()));
         let is_used = |mount: &&Mount| words().any(|word| word.as_str().contains(mount.target.as_str()));
-        let mut astray = service.mounts.iter().filter(|mount| {
+        let mut astray = process.mounts.iter().filter(|mount| {
             has_plugins(mount)
                 && !is_found(mount.target.as_str())
                 && !is_used(mount)
-                && !has_requests(cx, mount, !installs(neighbour, service).is_empty())
+                && !has_requests(cx, mount, !installs(neighbour, process).is_empty())
         });
         let mounted =
             astray.next().map(|mount| (mount.target.slice(), mount.target.as_str(), "Mount the folder"));
         let installed = || {
             let (place, folder) =
-                installs(neighbour, service).into_iter().find(|(_, folder)| !is_found(folder))?;
+                installs(neighbour, process).into_iter().find(|(_, folder)| !is_found(folder))?;
             Some((place, folder, "Install it"))
         };
         let Some((place, target, put)) = mounted.or_else(installed) else { continue };
@@ -61,9 +60,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// Where `confluent-hub install` puts connectors, in the Dockerfile or the command: the place that says so, and the folder.
-fn installs<'m>(worker: &'m Neighbour, service: &'m Service) -> Vec<(Slice<'m>, &'m str)> {
+fn installs<'m>(worker: &'m Neighbour, process: &'m Process) -> Vec<(Slice<'m>, &'m str)> {
     const TOOL: &str = "confluent-hub install";
-    let scripts: Vec<&Text> = worker.build_steps.iter().chain(service.words()).collect();
+    let scripts: Vec<&Text> = worker.build_steps.iter().chain(process.words()).collect();
     let moves =
         |script: &&Text| script.as_str().split_whitespace().any(|word| matches!(word, "cp" | "mv" | "ln"));
     if scripts.iter().any(moves) {
@@ -90,7 +89,7 @@ fn installs<'m>(worker: &'m Neighbour, service: &'m Service) -> Vec<(Slice<'m>, 
 }
 
 /// Where the worker looks for connectors, and whether that is set.
-fn folders(neighbour: &Neighbour, service: &Service) -> Option<(Vec<String>, bool)> {
+fn folders(neighbour: &Neighbour, process: &Process) -> Option<(Vec<String>, bool)> {
     let is_debezium = neighbour.program.name == connect::DEBEZIUM.name;
     if !is_debezium && neighbour.program.name != connect::CONNECT.name {
         return None;
@@ -100,7 +99,7 @@ fn folders(neighbour: &Neighbour, service: &Service) -> Option<(Vec<String>, boo
     let mut folders: Vec<String> = match set {
         Some(setting) => list(setting.value.known()?),
         None if is_debezium && neighbour.is_complete => {
-            let own = service.environment.iter().find(|v| v.name.as_str() == "KAFKA_CONNECT_PLUGINS_DIR");
+            let own = process.environment.iter().find(|v| v.name.as_str() == "KAFKA_CONNECT_PLUGINS_DIR");
             list(own.map_or(Some("/kafka/connect"), |v| v.value.as_ref()?.known())?)
         }
         // `ENV CONNECT_PLUGIN_PATH` of kafka-connect-base.

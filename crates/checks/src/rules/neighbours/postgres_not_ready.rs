@@ -6,8 +6,7 @@ use super::databases::asked;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::image::reference::Reference;
-use model::Connector;
-use reading::compose::Service;
+use model::{Connector, Process};
 use reading::container::MountSource;
 use reading::hash::HashSet;
 use reading::text::Text;
@@ -32,12 +31,13 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The service that a connector for PostgreSQL asks, and its image, if that is the official one.
-fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m Service, &'m Text)> {
+fn official_database<'m>(cx: &Context<'m>, connector: &Connector) -> Option<(&'m Process, &'m Text)> {
     if connector.class.as_str() != "io.debezium.connector.postgresql.PostgresConnector" {
         return None;
     }
-    let database =
-        cx.model.service(cx.model.service_at(connector.worker?.project, asked(connector)?.host.known()?)?)?;
+    let database = cx
+        .model
+        .process(cx.model.process_at(connector.worker?.deployment, asked(connector)?.host.known()?)?)?;
     let image =
         database.image.as_ref().filter(|_| database.build.is_none() && database.entrypoint.is_none())?;
     let reference = Reference::parse(image.as_str());
@@ -69,7 +69,7 @@ fn without_plugin(connector: &Connector, image: &Text) -> Option<Diagnostic> {
 fn without_level(
     cx: &Context<'_>,
     connector: &Connector,
-    database: &Service,
+    database: &Process,
     image: &Text,
 ) -> Option<Diagnostic> {
     // A mounted file or a script may set it, and so may the data in a folder of the host.
@@ -82,7 +82,7 @@ fn without_level(
     if !is_plain || !is_off && cx.is_mentioned_around(file, &["wal_level", "wal-level", "config_file"]) {
         return None;
     }
-    let is_pod = cx.model.projects.get(connector.worker?.project)?.is_manifest;
+    let is_pod = cx.model.deployments.get(connector.worker?.deployment)?.is_kubernetes();
     let help = match (is_off, database.has_command(), is_pod) {
         (true, ..) => "Change wal_level=replica to wal_level=logical.",
         (_, true, _) => "Add `-c wal_level=logical` to the arguments of postgres.",

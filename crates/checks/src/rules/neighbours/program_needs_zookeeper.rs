@@ -45,7 +45,7 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Di
     if need.is_content_with_any && has_servers && may_have_zookeeper(cx, neighbour, setting) {
         return None;
     }
-    let image = neighbour.service.and_then(|at| cx.model.service(at)?.image.as_ref());
+    let image = neighbour.process.and_then(|at| cx.model.process(at)?.image.as_ref());
     let message = format!("{} needs ZooKeeper, but this cluster runs without it", neighbour.title());
     let finding = match (setting, image) {
         (Some(setting), _) => Diagnostic::at(
@@ -67,7 +67,7 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Di
         .program
         .connections
         .first()
-        .filter(|_| neighbour.service.is_none() && neighbour.program.parser == Parser::Java);
+        .filter(|_| neighbour.process.is_none() && neighbour.program.parser == Parser::Java);
     let help = match servers {
         Some(connection) => format!(
             "A KRaft cluster has no ZooKeeper. Remove it, and set {} to the brokers' address.",
@@ -84,18 +84,18 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Di
 fn may_have_zookeeper(cx: &Context<'_>, neighbour: &Neighbour, setting: Option<&Setting>) -> bool {
     if let Some(setting) = setting {
         return hosts(&setting.value).any(|host| {
-            match host.as_deref().map(|h| cx.model.resolve_from(neighbour.service, h)) {
+            match host.as_deref().map(|h| cx.model.resolve_from(neighbour.process, h)) {
                 Some(Resolved::Outside(host)) => host.contains(['.', ':']),
                 Some(Resolved::Node(_) | Resolved::Own) => false,
                 _ => true,
             }
         });
     }
-    let Some(project) = neighbour.service.and_then(|at| cx.model.projects.get(at.project)) else {
+    let Some(deployment) = neighbour.process.and_then(|at| cx.model.deployments.get(at.deployment)) else {
         return true;
     };
     let is_zookeeper = |image: &str| image.to_ascii_lowercase().contains("zookeeper");
-    project.services.iter().any(|s| s.image.as_ref().is_some_and(|image| is_zookeeper(image.as_str())))
+    deployment.processes.iter().any(|s| s.image.as_ref().is_some_and(|image| is_zookeeper(image.as_str())))
         || login::filled(&neighbour.settings, "zookeeper.servers")
             .is_some_and(|s| s.value.as_str().contains('.'))
 }

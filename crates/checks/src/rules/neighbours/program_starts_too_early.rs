@@ -2,22 +2,22 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneCluster, Sink};
-use model::{Client, ServiceRef};
-use reading::compose::{Dependency, Service};
+use model::{Client, Process, ProcessRef};
+use reading::compose::Dependency;
 use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut seen: HashSet<ServiceRef> = HashSet::default();
+    let mut seen: HashSet<ProcessRef> = HashSet::default();
     for connection in cx.connections() {
         let (Some(client), Some(answer)) = (connection.client, connection.answer()) else { continue };
-        let (Some(at), Some(broker)) = (client.service, answer.node.service) else { continue };
-        let is_together = at.project == broker.project
-            && cx.model.projects.get(at.project).is_some_and(|p| !p.fragment && !p.is_script);
-        let (Some(service), Some(broker)) = (cx.model.service(at), cx.model.service(broker)) else {
+        let (Some(at), Some(broker)) = (client.process, answer.node.process) else { continue };
+        let is_together = at.deployment == broker.deployment
+            && cx.model.deployments.get(at.deployment).is_some_and(|p| !p.fragment && !p.is_docker_run());
+        let (Some(process), Some(broker)) = (cx.model.process(at), cx.model.process(broker)) else {
             continue;
         };
-        if is_together && seen.insert(at) && ends_for_good(service) {
-            out.extend(finding(cx, client, at, service, broker));
+        if is_together && seen.insert(at) && ends_for_good(process) {
+            out.extend(finding(cx, client, at, process, broker));
         }
     }
 }
@@ -25,23 +25,23 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn finding(
     cx: &OneCluster<'_>,
     client: &Client,
-    at: ServiceRef,
-    service: &Service,
-    broker: &Service,
+    at: ProcessRef,
+    process: &Process,
+    broker: &Process,
 ) -> Option<Diagnostic> {
     let neighbour = cx.model.neighbour_of(at).filter(|n| !n.program.gives_up.is_empty());
     let library = || {
         cx.model
             .libraries
             .iter()
-            .find(|l| l.service == Some(at) && !l.facts.gives_up.is_empty() && !l.is_patient)
+            .find(|l| l.process == Some(at) && !l.facts.gives_up.is_empty() && !l.is_patient)
     };
     let (what, says) = match neighbour {
         Some(neighbour) => (neighbour.program.name, neighbour.program.gives_up),
         None => library().map(|library| (library.facts.name, library.facts.gives_up))?,
     };
     // Without this, nobody expects the program to wait.
-    let dependency = service.depends_on.iter().find(|d| d.service.as_str() == broker.name.as_str())?;
+    let dependency = process.depends_on.iter().find(|d| d.service.as_str() == broker.name.as_str())?;
     let (has_check, broker) = (broker.health_test.is_some(), broker.name.as_str());
     let wait = if has_check {
         format!("Wait for {broker}")
@@ -55,23 +55,23 @@ fn finding(
             .help(format!(
                 "{what} gives up at once: `{says}`. {wait} with condition: service_healthy, or set \
                  restart: on-failure for {}.",
-                service.name.as_str()
+                process.name.as_str()
             ))
             .key("depends_on"),
     )
 }
 
 /// Does nothing wait for the broker, and nothing start the program again?
-fn ends_for_good(service: &Service) -> bool {
+fn ends_for_good(process: &Process) -> bool {
     const WAITING: [&str; 7] = ["wait", "sleep", "until", "dockerize", "nc ", "while", "-f /dev/null"];
     let waits = |d: &Dependency| d.condition.as_ref().is_some_and(|c| c.known() != Some("service_started"));
-    let words = service.words();
+    let words = process.words();
     let restarts =
-        service.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));
+        process.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));
     !restarts
-        && service.swarm.is_none()
-        && service.profiles.is_empty()
-        && !service.depends_on.iter().any(waits)
+        && process.swarm.is_none()
+        && process.profiles.is_empty()
+        && !process.depends_on.iter().any(waits)
         && !words
             .into_iter()
             .any(|word| word.as_str() == "tail" || WAITING.iter().any(|part| word.as_str().contains(part)))

@@ -6,7 +6,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::neighbour::connect;
 use knowledge::script::Request;
-use reading::compose::Service;
+use model::Process;
 use reading::hash::HashMap;
 use reading::source::{FileId, path};
 use serde_json::Value;
@@ -25,7 +25,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     let has_worker = cx.model.neighbours.iter().any(|neighbour| connect::is_worker(neighbour.program));
     for (at, request) in &cx.model.requests {
-        let body = body(cx, at.and_then(|at| cx.model.service(at)), request, &files);
+        let body = body(cx, at.and_then(|at| cx.model.process(at)), request, &files);
         // Other programs have connectors, too.
         if body.is_some() || has_worker && request.url.as_str().contains(":8083/") {
             let found = without_type(request).or_else(|| wrong_form(request, body.as_ref()));
@@ -37,11 +37,11 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// What it sends, if that is a connector.
 fn body(
     cx: &Context<'_>,
-    sender: Option<&Service>,
+    sender: Option<&Process>,
     request: &Request,
     files: &HashMap<&str, Option<FileId>>,
 ) -> Option<Value> {
-    let mounts = sender.iter().flat_map(|service| &service.mounts);
+    let mounts = sender.iter().flat_map(|process| &process.mounts);
     // A mount may give the file another name.
     let on_host =
         |name| mounts.clone().find(|m| path::file_name(m.target.as_str()) == path::file_name(name))?.beside();

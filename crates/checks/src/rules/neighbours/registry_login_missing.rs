@@ -6,7 +6,7 @@ use super::unusable_http_login::demands_login;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::neighbour::{KSQLDB, SPRING, connect};
-use model::{Connector, Neighbour, ServiceRef};
+use model::{Connector, Neighbour, ProcessRef};
 use reading::text::Text;
 
 const URL: &str = "schema.registry.url";
@@ -22,7 +22,7 @@ struct Client<'m> {
     /// The program, unless it is a connector.
     program: Option<&'m Neighbour>,
     /// The container in which it runs.
-    at: Option<ServiceRef>,
+    at: Option<ProcessRef>,
     /// What stands before [`SOURCE`] and [`USER`].
     prefix: &'static str,
     settings: Vec<Entry<'m>>,
@@ -47,7 +47,7 @@ fn of_program<'m>(cx: &WholeRun<'_>, program: &'m Neighbour) -> Vec<Client<'m>> 
     let client = |start: &str, prefix| {
         let settings = program.settings.iter().filter(|s| s.key().starts_with(start));
         let settings = settings.map(|s| Entry { key: s.key(), name: &s.name, value: &s.value }).collect();
-        Client { who: program.title(), program: Some(program), at: program.service, prefix, settings }
+        Client { who: program.title(), program: Some(program), at: program.process, prefix, settings }
     };
     match program.program.name {
         _ if !program.is_complete || cx.may_get(program, ".auth.") => Vec::new(),
@@ -145,7 +145,8 @@ impl Client<'_> {
         let url = self.get(URL).filter(|_| !self.has(".auth.") && !self.has("header."))?;
         let (_, address) = url.value.known().filter(|url| !url.contains('@'))?.trim().split_once("://")?;
         let host = address.split([':', '/', ',']).next()?;
-        let registry = self.at.and_then(|at| cx.model.neighbour_of(cx.model.service_at(at.project, host)?));
+        let registry =
+            self.at.and_then(|at| cx.model.neighbour_of(cx.model.process_at(at.deployment, host)?));
         let demand = registry
             .filter(|registry| registry.get("authentication.skip.paths").is_none())
             .and_then(demands_login);

@@ -5,17 +5,16 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{Renamed, connect};
-use model::Neighbour;
-use reading::compose::Service;
+use model::{Neighbour, Process};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        let Some(service) = neighbour.service.and_then(|at| cx.model.service(at)) else { continue };
+        let Some(process) = neighbour.process.and_then(|at| cx.model.process(at)) else { continue };
         out.extend(of_connector(cx, neighbour));
         let gone = |renamed: &&Renamed| renamed.releases.has(&neighbour.release) == Some(true);
         let renamed = neighbour.program.renamed.iter().filter(gone);
         out.extend(renamed.filter_map(|renamed| {
-            finding(neighbour, service, renamed).or_else(|| in_file(neighbour, renamed))
+            finding(neighbour, process, renamed).or_else(|| in_file(neighbour, renamed))
         }));
     }
 }
@@ -24,7 +23,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     let is_new = neighbour.program.name == connect::DEBEZIUM.name
         && Releases::since(&[2]).has(&neighbour.release) == Some(true);
-    let mut old = cx.model.old_settings.iter().filter(|old| is_new && Some(old.worker) == neighbour.service);
+    let mut old = cx.model.old_settings.iter().filter(|old| is_new && Some(old.worker) == neighbour.process);
     let first = old.next()?;
     let mut finding = Diagnostic::at(
         Code::KL823,
@@ -66,14 +65,14 @@ fn is_ahead(renamed: &Renamed) -> bool {
     renamed.releases.has(&[u32::MAX]) == Some(false)
 }
 
-fn finding(neighbour: &Neighbour, service: &Service, renamed: &Renamed) -> Option<Diagnostic> {
+fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Option<Diagnostic> {
     let new = |name: &str| match renamed.from.ends_with('_') {
         true => Some(format!("{}{}", renamed.to, name.strip_prefix(renamed.from)?)),
         false => (name == renamed.from).then(|| renamed.to.to_owned()),
     };
-    let is_set = |name: &str| service.environment.iter().any(|v| v.name.as_str() == name);
+    let is_set = |name: &str| process.environment.iter().any(|v| v.name.as_str() == name);
     // Both names together serve several releases.
-    let mut old = service.environment.iter().filter_map(|v| Some((&v.name, new(v.name.as_str())?)));
+    let mut old = process.environment.iter().filter_map(|v| Some((&v.name, new(v.name.as_str())?)));
     let (first, right) = old.find(|(_, right)| !is_set(right))?;
     let is_new = is_ahead(renamed);
     let mut finding = Diagnostic::at(

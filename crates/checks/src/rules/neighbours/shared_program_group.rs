@@ -113,7 +113,7 @@ fn judge(cx: &Context<'_>, a: Member<'_>, b: Member<'_>) -> Option<Diagnostic> {
 /// The keys that must differ between separate groups.
 fn keys((neighbour, group): Member<'_>) -> String {
     let keys = std::iter::once(group.id.0).chain(group.topics.iter().map(|(key, _)| *key));
-    let names = keys.map(|key| match neighbour.service.is_some() {
+    let names = keys.map(|key| match neighbour.process.is_some() {
         true => neighbour.program.variable(key),
         false => key.to_owned(),
     });
@@ -140,7 +140,7 @@ fn difference(cx: &Context<'_>, (a, group): Member<'_>, (b, other): Member<'_>) 
 
 /// What decides which plugins a worker has: its image, what is mounted into its plugin folders, and what its command installs.
 fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec<String>> {
-    let service = cx.model.service(neighbour.service?)?;
+    let process = cx.model.process(neighbour.process?)?;
     let path = neighbour.get("plugin.path").map_or("", |s| s.value.as_str());
     let folders: Vec<&str> = path
         .split(',')
@@ -149,7 +149,7 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec
         .chain(group.plugins.iter().copied())
         .collect();
     let mut found: Vec<String> = Vec::new();
-    for mount in &service.mounts {
+    for mount in &process.mounts {
         let target = mount.target.as_str().trim_end_matches('/');
         if !folders.iter().any(|folder| path::is_below(target, folder.trim_end_matches('/'))) {
             continue;
@@ -161,16 +161,16 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec
             _ => return None,
         }
     }
-    let words = service.entrypoint.iter().chain(&service.command).flat_map(|w| &w.words);
+    let words = process.entrypoint.iter().chain(&process.command).flat_map(|w| &w.words);
     let words = words.flat_map(|w| w.as_str().split_whitespace());
     // `confluent-hub install --no-prompt confluentinc/kafka-connect-jdbc:10.7.4`
     let is_plugin = |word: &&str| {
         word.contains('/') && word.contains(':') && !word.contains("//") && !word.starts_with(['/', '.'])
     };
     found.extend(words.filter(is_plugin).map(str::to_owned));
-    found.push(match &service.build {
+    found.push(match &process.build {
         Some(build) => format!("{:?} {:?}", build.folder, build.dockerfile.as_ref().map(|d| d.as_str())),
-        None => Reference::parse(service.image.as_ref()?.known()?).name.to_owned(),
+        None => Reference::parse(process.image.as_ref()?.known()?).name.to_owned(),
     });
     found.sort();
     Some(found)

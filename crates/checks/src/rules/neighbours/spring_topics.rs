@@ -13,7 +13,7 @@ use reading::hash::HashSet;
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let makers = &cx.model.topic_makers;
     let mut told = HashSet::default();
-    for application in beside(cx).filter(|n| n.service.is_none() && !makers.is_empty()) {
+    for application in beside(cx).filter(|n| n.process.is_none() && !makers.is_empty()) {
         let Some(maker) = makers.iter().find(|maker| maker.settings == application.anchor.file) else {
             continue;
         };
@@ -24,7 +24,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             maker.replicas.iter().filter(|n| n.as_str().parse().is_ok_and(|n: u32| n > brokers.count));
         // Another profile may be for a larger cluster.
         let mut profiles =
-            cx.model.neighbours.iter().filter(|n| n.service.is_none() && n.folder == application.folder);
+            cx.model.neighbours.iter().filter(|n| n.process.is_none() && n.folder == application.folder);
         let is_answered = |link: Link<'_>| {
             cx.connections()
                 .iter()

@@ -33,13 +33,13 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let used = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
-    let used = used.filter_map(|client| Some((client, cx.model.service(client.service?)?)));
+    let used = used.filter_map(|client| Some((client, cx.model.process(client.process?)?)));
     // A program that is known creates its own topics.
-    let used = used.filter(|(client, _)| !cx.model.neighbours.iter().any(|n| n.service == client.service));
-    for (client, service) in used {
-        let project = client.service.and_then(|at| cx.model.projects.get(at.project));
-        let mut named: Vec<(&Variable, Slice<'_>)> = service.environment.iter().flat_map(topics).collect();
-        named.retain(|(variable, _)| !project.is_some_and(|project| project.shares(variable)));
+    let used = used.filter(|(client, _)| !cx.model.neighbours.iter().any(|n| n.process == client.process));
+    for (client, process) in used {
+        let deployment = client.process.and_then(|at| cx.model.deployments.get(at.deployment));
+        let mut named: Vec<(&Variable, Slice<'_>)> = process.environment.iter().flat_map(topics).collect();
+        named.retain(|(variable, _)| !deployment.is_some_and(|deployment| deployment.shares(variable)));
         // Programs may also create their topics themselves; those that the commands create show that this one does not.
         if !named.iter().any(|(_, topic)| commands.have(topic.as_str())) {
             continue;
@@ -67,8 +67,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Source connectors that do not create their topics (KIP-158), where nothing else creates any.
 fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Diagnostic> {
-    let workers = beside(cx).filter(|worker| worker.service.is_some());
-    let connectors = workers.flat_map(|w| cx.model.connectors.iter().filter(move |c| c.worker == w.service));
+    let workers = beside(cx).filter(|worker| worker.process.is_some());
+    let connectors = workers.flat_map(|w| cx.model.connectors.iter().filter(move |c| c.worker == w.process));
     let without = connectors.filter(|c| c.is_source() && c.settings.lacks("topic.creation."));
     let Some(setting) = broker.settings.get(AUTOMATIC).filter(|_| cx.cluster.topics.is_empty()) else {
         return Vec::new();
@@ -94,12 +94,12 @@ fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Diagnostic> {
 /// A console producer or consumer in a container, where no command creates any topic, and no program could.
 fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Diagnostic> {
     let tools = cx.cluster.tools.iter().filter_map(|i| cx.model.tools.get(*i));
-    let mut used = tools.filter_map(|tool| Some((tool, tool.service()?, tool.call.topic.as_ref()?)));
+    let mut used = tools.filter_map(|tool| Some((tool, tool.process()?, tool.call.topic.as_ref()?)));
     let (tool, at, topic) =
         used.find(|(.., topic)| topic.known().is_some_and(|name| !name.starts_with('_')))?;
     let mut clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
     if !cx.cluster.topics.is_empty()
-        || clients.any(|client| client.service != Some(at))
+        || clients.any(|client| client.process != Some(at))
         || cx.is_mentioned_near(broker, &MAKERS)
     {
         return None;
@@ -122,11 +122,11 @@ struct Commands<'m>(Vec<&'m str>);
 
 impl<'m> Commands<'m> {
     fn new(cx: &OneCluster<'m>) -> Commands<'m> {
-        let projects = &cx.model.projects;
-        let is_compose = |file: FileId| projects.iter().any(|project| project.files.contains(&file));
+        let deployments = &cx.model.deployments;
+        let is_compose = |file: FileId| deployments.iter().any(|deployment| deployment.files.contains(&file));
         let texts = |topic: &'m Topic| {
-            let service = topic.service.and_then(|at| cx.model.service(at));
-            let words = service.into_iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten();
+            let process = topic.process.and_then(|at| cx.model.process(at));
+            let words = process.into_iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten();
             let mut texts: Vec<&str> = words.flat_map(|words| &words.words).map(Text::as_str).collect();
             let file = topic.span.file;
             if let (false, Content::Text(text)) = (is_compose(file), cx.sources.file(file).content()) {

@@ -13,9 +13,9 @@ use model::Neighbour;
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // Of a service, only the variables are known.
     let springs: Vec<&Neighbour> = cx.model.neighbours.iter().filter(|n| n.program.name == SPRING).collect();
-    for neighbour in springs.iter().filter(|n| n.service.is_none()) {
+    for neighbour in springs.iter().filter(|n| n.process.is_none()) {
         // Other profiles of the application, and the variables of containers, may have the address for all.
-        let others = springs.iter().filter(|n| n.service.is_some() || n.folder == neighbour.folder);
+        let others = springs.iter().filter(|n| n.process.is_some() || n.folder == neighbour.folder);
         let is_for_all = |n: &&&Neighbour| {
             ["", "admin.properties.", "properties."].iter().any(|part| servers(n, part).is_some())
         };

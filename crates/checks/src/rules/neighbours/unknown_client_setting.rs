@@ -25,7 +25,7 @@ pub(super) const OF_LIBRDKAFKA: [(&str, &str); 9] = [
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // The keys of other property files are checked with those of Kafka's own clients.
-        if neighbour.service.is_some() || neighbour.program.parser == Parser::Framework {
+        if neighbour.process.is_some() || neighbour.program.parser == Parser::Framework {
             let judge = |setting| {
                 unread(neighbour, setting)
                     .or_else(|| misspelt(cx, neighbour, setting))
@@ -109,7 +109,7 @@ fn is_springs_default(neighbour: &Neighbour, key: &str, value: &str) -> bool {
         Some("StringSerializer" | "StringDeserializer")
     );
     neighbour.program.name == SPRING
-        && neighbour.service.is_none()
+        && neighbour.process.is_none()
         && (key.ends_with("serializer") && is_for_strings
             || key.ends_with("-servers")
                 && value

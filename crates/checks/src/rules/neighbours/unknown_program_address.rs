@@ -34,9 +34,9 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// All containers of a service have the same variables.
 fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     let group = neighbour.program.group.as_ref()?;
-    let service = cx.model.service(neighbour.service?).filter(|service| !service.has_command())?;
+    let process = cx.model.process(neighbour.process?).filter(|process| !process.has_command())?;
     // Swarm may give each its own group: `{{.Task.Slot}}`.
-    let replicas = service.replicas.as_ref().filter(|_| {
+    let replicas = process.replicas.as_ref().filter(|_| {
         neighbour.get(group.id.0).is_none_or(|id| id.value.known().is_some_and(|id| !id.contains("{{")))
     })?;
     let count = replicas.known()?.trim().parse::<u32>().ok().filter(|count| *count > 1)?;
@@ -59,8 +59,8 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Diagnosti
     let shared =
         host(a).filter(|shared| !is_loopback(host_in(shared)) && host(b).as_ref() == Some(shared))?;
     // Projects with a service of the same name are usually alternatives.
-    let project = |n: &Neighbour| n.service.map(|at| at.project);
-    if !shared.contains('.') && project(a) != project(b) {
+    let deployment = |n: &Neighbour| n.process.map(|at| at.deployment);
+    if !shared.contains('.') && deployment(a) != deployment(b) {
         return None;
     }
     // Several can run on one machine, with different ports.
@@ -91,7 +91,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
     let setting: &Setting = from.get(group.host).filter(|_| !group.host.is_empty())?;
     let whole = setting.value.known()?.trim().to_lowercase();
     let host = host_in(&whole);
-    let (own, other) = (from.service?, to.service?);
+    let (own, other) = (from.process?, to.process?);
     let label = match cx.model.resolve_from(Some(other), host) {
         // Seen with `RestServer.advertisedUrl` of 4.3.1.
         _ if host.contains('_') && group.what == connect::CLUSTER => {
@@ -100,14 +100,14 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
         Resolved::Own if is_loopback(host) => "this is each container itself",
         Resolved::Outside(name)
             if !name.contains(['.', ':'])
-                && cx.model.is_nobodys(own.project, &name)
-                && cx.model.is_nobodys(other.project, &name) =>
+                && cx.model.is_nobodys(own.deployment, &name)
+                && cx.model.is_nobodys(other.deployment, &name) =>
         {
             "no container has this name"
         }
         _ => return None,
     };
-    let service = match cx.model.service(own)?.name.as_str() {
+    let process = match cx.model.process(own)?.name.as_str() {
         name if host != whole => whole.replacen(&format!("//{host}"), &format!("//{name}"), 1),
         name if name.contains('_') => {
             format!("{}, and give the service this `hostname`", name.replace('_', "-"))
@@ -124,7 +124,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
             ),
         )
         .label(label)
-        .help(format!("{} Set {} to {service}.", group.unreachable, setting.name.as_str()))
+        .help(format!("{} Set {} to {process}.", group.unreachable, setting.name.as_str()))
         .key(setting.name.as_str()),
     )
 }

@@ -7,15 +7,14 @@ use super::databases::{Asked, asked};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::kafka::address;
-use model::{Connector, ServiceRef};
-use reading::compose::Service;
+use model::{Connector, Process, ProcessRef};
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let names = LazyCell::new(|| -> HashSet<String> {
-        let services = cx.model.projects.iter().flat_map(|project| &project.services);
-        services.flat_map(Service::names).map(str::to_ascii_lowercase).collect()
+        let processes = cx.model.deployments.iter().flat_map(|deployment| &deployment.processes);
+        processes.flat_map(Process::names).map(str::to_ascii_lowercase).collect()
     });
     let scripts = LazyCell::new(|| rewriting_scripts(cx));
     for connector in &cx.model.connectors {
@@ -36,12 +35,12 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
         |host: &&str| host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'));
     let host = asked.host.known().filter(is_name)?;
     let port = asked.port.map_or(Some(asked.kind.port), |port| port.known()?.parse().ok())?;
-    let services = &cx.model.projects.get(worker.project)?.services;
-    let found = match services.iter().find(|service| service.is_called(host)) {
+    let processes = &cx.model.deployments.get(worker.deployment)?.processes;
+    let found = match processes.iter().find(|process| process.is_called(host)) {
         Some(database) => port_of_host(&asked, port, database),
         None => {
-            let databases: Vec<&Service> =
-                services.iter().filter(|service| asked.kind.is_in(service)).collect();
+            let databases: Vec<&Process> =
+                processes.iter().filter(|process| asked.kind.is_in(process)).collect();
             let published =
                 databases.iter().find(|database| database.ports.iter().any(|p| p.publishes(port)));
             let only = databases.first().filter(|_| databases.len() == 1);
@@ -67,9 +66,9 @@ fn rewriting_scripts<'m>(cx: &Context<'m>) -> HashMap<&'m str, Vec<Cow<'m, str>>
 /// `localhost`, or a name that no container has.
 fn other_host(
     cx: &Context<'_>,
-    worker: ServiceRef,
+    worker: ProcessRef,
     asked: &Asked<'_>,
-    database: &Service,
+    database: &Process,
 ) -> Option<Diagnostic> {
     let (host, title, name) = (asked.host.as_str(), asked.kind.title, database.name.as_str());
     // A script or a person replaces `DB_HOST` and `change-me`.
@@ -95,7 +94,7 @@ fn other_host(
 }
 
 /// The port under which the host knows the database.
-fn port_of_host(asked: &Asked<'_>, port: u16, database: &Service) -> Option<Diagnostic> {
+fn port_of_host(asked: &Asked<'_>, port: u16, database: &Process) -> Option<Diagnostic> {
     let (own, name) = (asked.kind.port, database.name.as_str());
     let published = database.ports.iter().find(|p| p.target_of(port) == Some(own))?;
     if port == own || !asked.kind.is_in(database) || database.ports.iter().any(|p| p.target.covers(port)) {

@@ -3,26 +3,25 @@
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::spelling;
-use model::Neighbour;
-use reading::compose::Service;
+use model::{Neighbour, Process};
 use reading::source::Content;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        let service = neighbour.service.and_then(|at| cx.model.service(at));
+        let process = neighbour.process.and_then(|at| cx.model.process(at));
         // A Dockerfile or a script may set it.
-        let is_whole = |s: &&Service| {
+        let is_whole = |s: &&Process| {
             s.environment_incomplete.is_none() && s.build.is_none() && s.entrypoint.is_none() && !s.template
         };
-        if let Some(service) = service.filter(is_whole) {
-            out.extend(unset(cx, neighbour, service));
+        if let Some(process) = process.filter(is_whole) {
+            out.extend(unset(cx, neighbour, process));
         }
     }
 }
 
-fn unset(cx: &WholeRun<'_>, neighbour: &Neighbour, service: &Service) -> Vec<Diagnostic> {
+fn unset(cx: &WholeRun<'_>, neighbour: &Neighbour, process: &Process) -> Vec<Diagnostic> {
     let mut out = Vec::new();
-    for link in neighbour.links().filter(|link| link.servers.value.file() != service.file) {
+    for link in neighbour.links().filter(|link| link.servers.value.file() != process.file) {
         // Fluent Bit: `env:` in YAML, and `@SET` in its own format.
         let in_file = |name: &str| {
             let Content::Text(text) = cx.sources.file(link.servers.value.file()).content() else {
@@ -34,7 +33,7 @@ fn unset(cx: &WholeRun<'_>, neighbour: &Neighbour, service: &Service) -> Vec<Dia
             })
         };
         let is_set =
-            |name: &str| service.environment.iter().any(|v| v.name.as_str() == name) || in_file(name);
+            |name: &str| process.environment.iter().any(|v| v.name.as_str() == name) || in_file(name);
         let Some(name) = variables(link.servers.value.as_str()).find(|name| !is_set(name)) else { continue };
         let message =
             format!("{} takes the brokers' address from {name}, which is not set", neighbour.title());
@@ -48,7 +47,7 @@ fn unset(cx: &WholeRun<'_>, neighbour: &Neighbour, service: &Service) -> Vec<Dia
         let is_like = |other: &str| {
             other.contains("KAFKA") || other.contains("BROKER") || spelling::is_near(other, name)
         };
-        for other in service.environment.iter().filter(|v| is_like(v.name.as_str())).take(2) {
+        for other in process.environment.iter().filter(|v| is_like(v.name.as_str())).take(2) {
             finding = finding.related_text(&other.name, "the container has this one");
         }
         out.push(finding);

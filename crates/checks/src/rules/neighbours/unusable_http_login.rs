@@ -36,10 +36,10 @@ pub(super) fn demands_login(program: &Neighbour) -> Option<&Setting> {
 }
 
 fn without_file(cx: &WholeRun<'_>, program: &Neighbour, method: &Setting) -> Option<Diagnostic> {
-    let service = cx.model.service(program.service?).filter(|service| service.build.is_none())?;
+    let process = cx.model.process(program.process?).filter(|process| process.build.is_none())?;
     let may_name =
         |value: Option<&Text>| value.and_then(Text::known).is_none_or(|value| value.contains(OPTION));
-    let mut options = service.environment.iter().filter(|variable| {
+    let mut options = process.environment.iter().filter(|variable| {
         // Only Kafka's own scripts read this one.
         let name = variable.name.as_str();
         name != "KAFKA_OPTS" && ["_OPTS", "_OPTIONS", "EXTRA_ARGS"].iter().any(|end| name.ends_with(end))
@@ -76,7 +76,7 @@ fn without_realm(program: &Neighbour, file: &Text) -> Option<Diagnostic> {
 }
 
 fn moved_class(cx: &WholeRun<'_>, program: &Neighbour, file: &Text) -> Option<Diagnostic> {
-    cx.model.service(program.service?).filter(|service| service.build.is_none())?;
+    cx.model.process(program.process?).filter(|process| process.build.is_none())?;
     let (wrong, right, releases) = match Releases::since(&[8]).has(&program.release)? {
         true => (OLD, NEW, "from 8.0 on"),
         false => (NEW, OLD, "before 8.0"),

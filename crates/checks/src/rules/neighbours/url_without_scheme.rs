@@ -25,13 +25,13 @@ const URLS: [&str; 6] = [
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
-        let service = neighbour.service.and_then(|at| cx.model.service(at));
+        let process = neighbour.process.and_then(|at| cx.model.process(at));
         // The other variables of an application are its own, and an env file may be for several programs.
         let is_read = |v: &&Variable| {
             neighbour.program.parser != Parser::Framework && !v.from_file
                 || neighbour.program.key(v.name.as_str()).is_some()
         };
-        let variables = service.into_iter().flat_map(|s| &s.environment).filter(is_read);
+        let variables = process.into_iter().flat_map(|s| &s.environment).filter(is_read);
         out.extend(variables.filter_map(|v| judge(&neighbour.title(), &v.name, v.value.as_ref()?)));
         let listeners = neighbour
             .get("listeners")

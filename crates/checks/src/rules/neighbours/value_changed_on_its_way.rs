@@ -72,8 +72,8 @@ fn password(neighbour: &Neighbour, key: &str) -> Vec<Diagnostic> {
 /// Vector replaced variables in its file before it parsed it, and stopped doing so in 0.57.
 fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Diagnostic> {
     const ALLOW: &str = "VECTOR_DANGEROUSLY_ALLOW_ENV_VAR_INTERPOLATION";
-    let service = neighbour.service.and_then(|at| cx.model.service(at));
-    let variable = |name: &str| service.and_then(|s| s.environment.iter().find(|v| v.name.as_str() == name));
+    let process = neighbour.process.and_then(|at| cx.model.process(at));
+    let variable = |name: &str| process.and_then(|s| s.environment.iter().find(|v| v.name.as_str() == name));
     let is_allowed = variable(ALLOW).and_then(|v| v.value.as_ref()).is_some_and(|v| is_on(v.as_str()));
     let Some(is_replaced) =
         Releases::before(&[0, 57]).has(&neighbour.release).map(|is_old| is_old || is_allowed)
@@ -89,7 +89,7 @@ fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Diagnostic> {
             if is_replaced {
                 // With braces, it is certainly meant to be a variable.
                 let is_lost = plain_variables(value).any(|name| variable(name).is_none());
-                if is_lost && service.is_none_or(|s| s.environment_incomplete.is_none()) {
+                if is_lost && process.is_none_or(|s| s.environment_incomplete.is_none()) {
                     found.push(finding(
                         setting,
                         format!("{} replaces a part of {} with a variable that is not set", neighbour.title(), setting.name.as_str()),

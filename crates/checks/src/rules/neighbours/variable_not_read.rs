@@ -16,8 +16,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.clients.iter().filter_map(|worker| in_image_of_broker(cx, worker)));
     out.extend(cx.model.neighbours.iter().filter_map(|program| java_options(cx, program)));
     for found in &cx.model.misnamed {
-        let Some(service) = cx.model.service(found.service) else { continue };
-        let (name, read, set) = (service.name.as_str(), found.read.as_str(), found.set.as_str());
+        let Some(process) = cx.model.process(found.process) else { continue };
+        let (name, read, set) = (process.name.as_str(), found.read.as_str(), found.set.as_str());
         out.push(
             Diagnostic::at(
                 Code::KL829,
@@ -38,9 +38,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Diagnostic> {
     const SET: &str = "KAFKA_OPTS";
     let read = Some(program.program.java_options).filter(|read| !["", SET].contains(read))?;
-    let service =
-        cx.model.service(program.service?).filter(|_| program.is_complete && program.is_started_by_image)?;
-    let variable = |name: &str| service.environment.iter().find(|v| v.name.as_str() == name);
+    let process =
+        cx.model.process(program.process?).filter(|_| program.is_complete && program.is_started_by_image)?;
+    let variable = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name);
     let set = variable(SET).filter(|_| variable(read).is_none())?;
     let options = set.value.as_ref()?.known()?;
     (options.contains("-Dorg.apache.kafka.") && !options.contains("login.config")).then(|| {
@@ -54,8 +54,8 @@ fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Diagnostic> {
 /// The start script of Debezium's image sets the converters from variables of its own, whatever those of Confluent's image say.
 fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     const DEFAULT: &str = "org.apache.kafka.connect.json.JsonConverter";
-    let service = cx.model.service(worker.service?).filter(|_| worker.is_started_by_image)?;
-    let mut lost = service.environment.iter().filter_map(|variable| {
+    let process = cx.model.process(worker.process?).filter(|_| worker.is_started_by_image)?;
+    let mut lost = process.environment.iter().filter_map(|variable| {
         let read = variable.name.as_str().strip_prefix("CONNECT_")?;
         let key = worker.program.key(read).filter(|key| key.ends_with(".converter"))?;
         let is_lost = worker.get(&key).is_none() && variable.value.as_ref()?.known()?.trim() != DEFAULT;
@@ -72,9 +72,9 @@ fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagno
 
 /// It reads the classes of the converters without a prefix, but not their settings.
 fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
-    let service =
-        cx.model.service(worker.service?).filter(|s| worker.is_started_by_image && s.build.is_none())?;
-    let mut lost = service.environment.iter().filter(|variable| {
+    let process =
+        cx.model.process(worker.process?).filter(|s| worker.is_started_by_image && s.build.is_none())?;
+    let mut lost = process.environment.iter().filter(|variable| {
         let name = variable.name.as_str();
         let is_default = name.ends_with("_SCHEMAS_ENABLE")
             && variable.value.as_ref().is_some_and(|v| v.as_str() == "true");
@@ -101,11 +101,11 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
 
 /// A worker in the image of Apache's broker, with the variables of Confluent's image for Connect.
 fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Diagnostic> {
-    let service = cx.model.service(worker.service?).filter(|service| service.build.is_none())?;
+    let process = cx.model.process(worker.process?).filter(|process| process.build.is_none())?;
     let (servers, _) =
         worker.bootstrap.iter().find(|(name, _)| name.as_str() == "CONNECT_BOOTSTRAP_SERVERS")?;
-    let family = image::recognise(service.image.as_ref()?, &cx.settings.images).family;
-    let words: Vec<Text> = service.words().cloned().collect();
+    let family = image::recognise(process.image.as_ref()?, &cx.settings.images).family;
+    let words: Vec<Text> = process.words().cloned().collect();
     let script = script::parse_argv(&words);
     let mut commands = script.commands.iter().filter(|command| !command.delegates);
     let (only, None) = (commands.next()?, commands.next()) else { return None };
@@ -114,7 +114,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Diagnostic> 
         && ["connect-distributed.sh", "connect-standalone.sh"]
             .iter()
             .any(|name| tool.as_str().ends_with(name))
-        && !cx.is_mentioned_with(service.file, &[":CONNECT_"]);
+        && !cx.is_mentioned_with(process.file, &[":CONNECT_"]);
     is_unread.then(|| {
         Diagnostic::at(Code::KL829, servers.slice(), format!("{} does not read its CONNECT_ variables", worker.name))
             .label("only the images of Confluent and Debezium read these")

@@ -59,7 +59,7 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
 fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
     let (host, port) = (asked.host.to_lowercase(), asked.port);
     let named = |node: &&Node| {
-        node.service.and_then(|at| cx.model.service(at)).is_some_and(|s| s.name.as_str() == host)
+        node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| s.name.as_str() == host)
     };
     let mut nodes: Vec<&Node> = cx.model.nodes.iter().filter(named).collect();
     if nodes.is_empty() {
@@ -69,7 +69,7 @@ fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
     if address::is_loopback(&host) {
         nodes = cx.nodes_near(asked.place.span().file).collect();
         // A published port may lead to another one, and the script may be for the machine of a controller that is not here.
-        nodes.iter().all(|node| node.service.is_none() && node.is_controller()).then_some(())?;
+        nodes.iter().all(|node| node.process.is_none() && node.is_controller()).then_some(())?;
     }
     // Projects may have services of the same name.
     let for_clients = nodes.iter().map(|node| listener_for_clients(node, port));

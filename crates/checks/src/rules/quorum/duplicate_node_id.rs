@@ -37,7 +37,7 @@ fn rivals<'m>(cx: &Context<'m>, nodes: &[&'m Node]) -> Vec<&'m Node> {
 fn are_variants(a: &Node, b: &Node) -> bool {
     let is_loose = |node: &Node| {
         let name = path::file_name(&node.name);
-        node.service.is_none()
+        node.process.is_none()
             && node.settings.get("process.roles").is_none()
             && !name.contains(|c: char| c.is_ascii_digit())
             && !names_host(name)

@@ -89,11 +89,11 @@ pub(in crate::rules) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
 fn node_of<'m>(model: &'m Model, folder: &str, named: &Text) -> Option<&'m Node> {
     let named = named.known()?;
     let is_named = |n: &&Node| {
-        n.service.is_none() && n.starts.iter().any(|s| s.config.as_ref().is_some_and(|c| c.as_str() == named))
+        n.process.is_none() && n.starts.iter().any(|s| s.config.as_ref().is_some_and(|c| c.as_str() == named))
     };
     let by_path = || {
         let wanted = path::join(folder, named.trim_start_matches("./"));
-        model.nodes.iter().find(|n| n.service.is_none() && n.name == wanted.trim_end_matches(".properties"))
+        model.nodes.iter().find(|n| n.process.is_none() && n.name == wanted.trim_end_matches(".properties"))
     };
     by_path().or_else(|| model.nodes.iter().find(is_named))
 }

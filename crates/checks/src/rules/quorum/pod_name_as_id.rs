@@ -6,14 +6,14 @@ use knowledge::script;
 use reading::source::Span;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
-    let Some((pod, service)) = cx.model.pod(cx.node).zip(cx.service_of(cx.node)) else { return };
+    let Some((pod, process)) = cx.model.pod(cx.node).zip(cx.process_of(cx.node)) else { return };
     let is_id = |name: &str| matches!(name, "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID");
     let is_name = |written: &str| {
         let name = written.trim_matches(['"', '\'']).strip_prefix('$').unwrap_or("");
         pod.name_variables.iter().any(|variable| variable == name.trim_matches(['(', ')', '{', '}']))
     };
     let in_variable = || {
-        let variable = service.environment.iter().find(|v| is_id(v.name.as_str()))?;
+        let variable = process.environment.iter().find(|v| is_id(v.name.as_str()))?;
         let written = cx.sources.text(variable.value.as_ref()?.place());
         let is_it = pod.name_variables.iter().any(|name| name == variable.name.as_str())
             || written.contains("$(") && written != "$(HOSTNAME)" && is_name(&written);

@@ -59,7 +59,7 @@ impl Kinship {
                 (name.is_numbered() || file.is_numbered()).then(|| file.stem + &name.stem)
             }
             Kinship::Numbers => Some([file, &node.name].concat().replace(|c: char| c.is_ascii_digit(), "")),
-            Kinship::Place => Some(if node.service.is_some() { file } else { &node.folder }.to_owned()),
+            Kinship::Place => Some(if node.process.is_some() { file } else { &node.folder }.to_owned()),
             Kinship::Folders => {
                 let is_own = |folder: &&str| !matches!(path::file_name(folder), "config" | "conf" | "kraft");
                 Some(
@@ -75,7 +75,7 @@ impl Kinship {
 fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
     // A program with several lists of brokers, such as MirrorMaker, expects several clusters.
     let with_lists = cx.model.clients.iter().filter(|client| client.bootstrap.len() > 1);
-    let mirrored: HashSet<_> = with_lists.filter_map(|client| Some(client.service?.project)).collect();
+    let mirrored: HashSet<_> = with_lists.filter_map(|client| Some(client.process?.deployment)).collect();
     for kinship in [Kinship::Nodes, Kinship::Numbers, Kinship::Place, Kinship::Folders] {
         let mut alike: BTreeMap<String, Vec<&Node>> = BTreeMap::new();
         for (key, node) in alone.iter().filter_map(|node| Some((kinship.key(cx, node)?, *node))) {
@@ -86,7 +86,7 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
             let has_one_id = nodes.iter().all(|node| node.written_cluster_id().is_some());
             let need_peers = nodes.iter().all(|node| needs_peers(node));
             let is_mirrored =
-                nodes.iter().filter_map(|node| node.service).any(|at| mirrored.contains(&at.project));
+                nodes.iter().filter_map(|node| node.process).any(|at| mirrored.contains(&at.deployment));
             let are_many = nodes.len() > 2;
             let is_meant = match kinship {
                 Kinship::Nodes if is_mirrored => are_many && need_peers,
@@ -161,7 +161,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
     let listed = voter::bootstrap_servers(servers.slice());
     let mut nodes: Vec<&Node> = Vec::new();
     for server in listed.iter().filter(|_| listed.len() > 1) {
-        let found = match cx.model.resolve_from(client.service, server.address?.host.known()?) {
+        let found = match cx.model.resolve_from(client.process, server.address?.host.known()?) {
             Resolved::Node(node) => Some(node),
             Resolved::Outside(host) => match cx.model.claimed(&host) {
                 [only] => cx.model.node(*only),
@@ -268,14 +268,14 @@ fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
     if let Some(slot) = pattern.get_mut(at) {
         *slot = "*";
     }
-    let service = node.service.and_then(|s| cx.model.service(s)).map_or("", |s| s.name.as_str());
+    let process = node.process.and_then(|s| cx.model.process(s)).map_or("", |s| s.name.as_str());
     // In a half-edited copy, the only voter already has the new id.
     let voters = setting.value.known()?.trim();
     let voters = match (node.id(), voters.split_once('@')) {
         (Some(id), Some((first, rest))) if first == id.to_string() => rest,
         _ => voters,
     };
-    Some(format!("{} {service} {voters}", pattern.join("/")))
+    Some(format!("{} {process} {voters}", pattern.join("/")))
 }
 
 /// Is this a controller that lists only itself as a voter?

@@ -23,7 +23,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(start) = spans.chain(by_service).next() else { continue };
         let node = cx
             .started_by(file)
-            .or_else(|| cx.model.nodes.iter().find(|n| n.service.is_none() && n.is_kraft()));
+            .or_else(|| cx.model.nodes.iter().find(|n| n.process.is_none() && n.is_kraft()));
         let Some(node) = node.filter(|n| n.is_broker() || n.is_controller()) else { continue };
         if !node.metas.is_empty() || may_format(cx) {
             continue;
@@ -43,8 +43,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// A Dockerfile that installs Kafka, and whose command only starts it.
 fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     // Whoever runs an image by hand may format its volume in the same way.
-    let is_by_hand =
-        node.service.and_then(|at| cx.model.projects.get(at.project)).is_some_and(|p| p.is_script);
+    let is_by_hand = node
+        .process
+        .and_then(|at| cx.model.deployments.get(at.deployment))
+        .is_some_and(|p| p.is_docker_run());
     let built = node.built.as_deref().filter(|_| !is_by_hand && node.metas.is_empty())?;
     let install = built.runs.iter().map(|run| &run.text).find(|run| {
         let text = run.as_str();
@@ -53,8 +55,8 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let words = built.entrypoint.as_ref().or(built.command.as_ref())?;
     let start = words.words.iter().find(|w| w.as_str().contains("kafka-server-start"))?;
     let has_own = node
-        .service
-        .and_then(|at| cx.model.service(at))
+        .process
+        .and_then(|at| cx.model.process(at))
         .is_some_and(|s| s.command.is_some() || s.entrypoint.is_some());
     let is_kraft = node.settings.get("process.roles").is_some()
         || node.versions.within(VersionSet::since((4, 0, 0)))

@@ -48,22 +48,22 @@ fn by_luck(
     let address: Ipv4Addr = voter.host()?.parse().ok()?;
     let [first, second, ..] = address.octets();
     let owner = owners.of(voter)?;
-    let (at, service) = (owner.service?, cx.model.service(owner.service?)?);
-    let project = cx.model.projects.get(at.project)?;
+    let (at, process) = (owner.process?, cx.model.process(owner.process?)?);
+    let deployment = cx.model.deployments.get(at.deployment)?;
     // Docker's own range. A machine may have such an address, too, but then the port is published.
     let is_dockers = first == 172 && (17..32).contains(&second);
-    let is_fixed = project.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
-        || service.networks.iter().any(|n| n.address.is_some());
+    let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
+        || process.networks.iter().any(|n| n.address.is_some());
     let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
     if !is_dockers
         || is_fixed
         || is_published
         || owner.stack != Stack::Container
-        || service.network_mode.is_some()
+        || process.network_mode.is_some()
     {
         return None;
     }
-    let name = service.name.as_str();
+    let name = process.name.as_str();
     Some(
         Diagnostic::at(Code::KL119, voter.address.host, format!("{address} is only by chance the address of {}", owner.name))
             .label("no network has fixed addresses")
@@ -103,9 +103,9 @@ fn unresolvable(
     voter: &Voter<'_>,
     owners: &Owners<'_>,
 ) -> Option<String> {
-    let project = list.node.service?.project;
+    let deployment = list.node.process?.deployment;
     let owner = owners.of(voter)?;
-    let inside = owner.service.is_some_and(|at| at.project == project);
+    let inside = owner.process.is_some_and(|at| at.deployment == deployment);
     if !inside
         || list.node.stack != Stack::Container
         || owner.stack != Stack::Container
@@ -117,22 +117,22 @@ fn unresolvable(
     // If the port is published, the name may be that of the machine.
     let published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
     let plain = !host.contains('.') && !host.contains(':');
-    let unknown = plain && !published && cx.model.is_nobodys(project, &host);
+    let unknown = plain && !published && cx.model.is_nobodys(deployment, &host);
     (unknown || is_apart(cx, list, &host)).then(|| host.into_owned())
 }
 
 /// Can something outside the project give the node a name? Another project on its network cannot, but a file that includes this one can,
 /// and so can the DNS of Kubernetes or of the machine's own network.
 fn may_have_other_names(cx: &Context<'_>, node: &Node) -> bool {
-    let Some(at) = node.service else { return true };
+    let Some(at) = node.process else { return true };
     cx.model.pod(node).is_some()
         || cx.model.maps_ports(at) == Some(false)
-        || cx.model.projects.get(at.project).is_none_or(|project| project.fragment)
+        || cx.model.deployments.get(at.deployment).is_none_or(|deployment| deployment.fragment)
 }
 
 /// Whether the name exists, but only on networks that the node is not on.
 fn is_apart(cx: &Context<'_>, list: &Listed<'_>, host: &str) -> bool {
-    list.node.service.is_some_and(|at| cx.model.out_of_reach(at, host).is_some())
+    list.node.process.is_some_and(|at| cx.model.out_of_reach(at, host).is_some())
 }
 
 fn finding(
@@ -144,7 +144,7 @@ fn finding(
 ) -> Option<Diagnostic> {
     let (list, voter) = entries.first()?;
     let owner = owners.of(voter)?;
-    let service = cx.model.service(owner.service?)?;
+    let process = cx.model.process(owner.process?)?;
     let names: Vec<&str> = entries.iter().map(|(l, _)| l.node.name.as_str()).collect();
     let is_apart = is_apart(cx, list, host);
     let message = format!(
@@ -158,18 +158,18 @@ fn finding(
             "nothing in this project has that name"
         },
         voter.id_text.as_str(),
-        service.name.as_str()
+        process.name.as_str()
     );
     // On a shared network, a proxy of another project may have the name.
     let is_certain = !cx.model.on_shared_network(list.node);
     let advice = if is_apart {
         "Put both services on a network where this name is defined.".to_owned()
     } else {
-        format!("Use the service name {} in controller.quorum.voters on every node.", service.name.as_str())
+        format!("Use the service name {} in controller.quorum.voters on every node.", process.name.as_str())
     };
     let mut finding = Diagnostic::at(Code::KL119, voter.address.host, message)
         .label("containers cannot resolve this host")
-        .related(service.name.span(), format!("node {} is here", voter.id_text.as_str()))
+        .related(process.name.span(), format!("node {} is here", voter.id_text.as_str()))
         .severity(if stopped && is_certain { Severity::Error } else { Severity::Warning })
         .help(format!(
             "The name cannot be resolved (UnknownHostException), so {} {advice}",
@@ -180,7 +180,7 @@ fn finding(
             }
         ))
         .key("controller.quorum.voters");
-    for name in service.container_name.iter().chain(&service.hostname) {
+    for name in process.container_name.iter().chain(&process.hostname) {
         finding = finding.related_text(name, "another name of this service");
     }
     for (l, v) in entries {

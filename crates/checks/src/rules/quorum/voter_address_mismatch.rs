@@ -128,7 +128,7 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let port = entry.port()?;
     let listeners = node.controller_listeners()?;
     let own = listeners.iter().find(|l| l.name == entry.name)?;
-    let published = node.service.and_then(|at| cx.model.service(at));
+    let published = node.process.and_then(|at| cx.model.process(at));
     let reached = own.port()? == port
         || published.is_some_and(|s| {
             s.ports_incomplete || s.ports.iter().any(|p| p.published_unknown || p.publishes(port))

@@ -1,11 +1,10 @@
 //! KL121, KL141: an even number of voters, or a single one for several brokers.
 
-use reading::hash::HashSet;
-
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::voter_lists::Listed;
 use crate::rules::{OneCluster, Sink};
 use model::Node;
+use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(list) = cx.listed().iter().find(|l| l.node.is_controller()).or(cx.listed().first()) else {
@@ -51,9 +50,9 @@ fn even(list: &Listed<'_>, count: usize, matters: bool) -> Diagnostic {
 /// Are two controllers certainly on different machines? The containers of one project are usually on the same one.
 fn spans_machines(cx: &OneCluster<'_>) -> bool {
     let mut controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
-    let project = |n: &Node| n.service.map(|at| at.project);
+    let deployment = |n: &Node| n.process.map(|at| at.deployment);
     controllers.next().is_some_and(|first| {
-        let is_apart = |n: &Node| project(n).is_none() || project(n) != project(first);
+        let is_apart = |n: &Node| deployment(n).is_none() || deployment(n) != deployment(first);
         controllers.any(|n| is_apart(n) && !cx.model.may_share_host(first, n))
     })
 }

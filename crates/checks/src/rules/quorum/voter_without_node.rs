@@ -38,7 +38,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let majority = missing.len() * 2 >= all.len();
     // Inside one project, a name without dots should be one of its services; other addresses are other machines.
     let inside = missing.values().flatten().any(|(from, v)| {
-        let in_project = from.service.is_some_and(|at| cx.model.has_own_container(at));
+        let in_project = from.process.is_some_and(|at| cx.model.has_own_container(at));
         let plain = v.host().is_some_and(|h| !h.contains('.') && !h.contains(':'));
         in_project && plain && !spans_hosts(cx, cluster) || has_no_pod(cx, from, v)
     });
@@ -108,7 +108,7 @@ fn distinct(entries: &[(&Node, Voter<'_>)]) -> usize {
 
 /// Whether the cluster has files of several hosts (projects, folders).
 fn spans_hosts<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
-    let mut units = cx.nodes(cluster).map(|n| (n.service.map(|s| s.project), n.folder.as_str()));
+    let mut units = cx.nodes(cluster).map(|n| (n.process.map(|s| s.deployment), n.folder.as_str()));
     let first = units.next();
     units.any(|u| Some(u) != first)
 }
@@ -127,9 +127,9 @@ impl Controllers {
         let nodes: Vec<&Node> =
             cx.nodes(cluster).filter(|n| n.roles().is_none_or(|r| r.controller)).collect();
         let is_replicated = |node: &&Node| {
-            let replicas = node.service.and_then(|at| cx.model.service(at)?.replicas.as_ref());
+            let replicas = node.process.and_then(|at| cx.model.process(at)?.replicas.as_ref());
             let is_template =
-                node.service.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
+                node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
             node.id().is_none()
                 && (is_template || replicas.is_some_and(|r| !matches!(r.as_str().trim(), "0" | "1")))
         };

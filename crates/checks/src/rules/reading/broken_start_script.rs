@@ -148,10 +148,10 @@ fn without_zookeeper(cx: &Context<'_>, file: FileId, text: &str) -> Option<Diagn
 /// A container whose command starts Kafka in the background, and which therefore ends.
 fn ends_at_once(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     const WAITING: [&str; 6] = ["tail", "sleep", "wait", "while", "exec", "supervis"];
-    let service = cx.model.service(node.service?)?;
+    let process = cx.model.process(node.process?)?;
     let built = node.built.as_deref();
-    let command = service.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
-    let entrypoint = service.entrypoint.as_ref().or(built.and_then(|b| b.entrypoint.as_ref()));
+    let command = process.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
+    let entrypoint = process.entrypoint.as_ref().or(built.and_then(|b| b.entrypoint.as_ref()));
     let words: Vec<&Text> = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).collect();
     let all: Vec<&str> = words.iter().map(|w| w.as_str()).collect();
     let all = all.join(" ");

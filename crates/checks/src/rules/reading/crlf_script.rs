@@ -6,8 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
 use crate::rules::containers::copied_scripts;
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::script;
-use model::{Node, Saved};
-use reading::compose::Service;
+use model::{Node, Process, Saved};
 use reading::container::{Mount, MountSource};
 use reading::source::{File, FileId, Span, path};
 use reading::text::Text;
@@ -85,8 +84,8 @@ struct Run {
 
 /// The place that makes the container of `node` run the script, which is `file` on the host and mounted or copied into the container.
 fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
-    let at = node.service?;
-    let service: &Service = cx.model.projects.get(at.project)?.services.get(at.service)?;
+    let at = node.process?;
+    let process: &Process = cx.model.deployments.get(at.deployment)?.processes.get(at.process)?;
     let built = node.built.as_deref();
     // A build may convert the scripts that it copies.
     let converts = |text: &Text| text.as_str().contains("dos2unix") || text.as_str().contains("\\r");
@@ -96,9 +95,9 @@ fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
         let below = file.strip_prefix(source.as_str()).filter(|_| path::is_below(file, source))?;
         Some(path::join(mount.target.as_str(), below.trim_start_matches('/')))
     };
-    let path = service.mounts.iter().chain(copied).find_map(inside)?;
-    let entrypoint = service.entrypoint.as_ref().or(built.and_then(|b| b.entrypoint.as_ref()));
-    let command = service.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
+    let path = process.mounts.iter().chain(copied).find_map(inside)?;
+    let entrypoint = process.entrypoint.as_ref().or(built.and_then(|b| b.entrypoint.as_ref()));
+    let command = process.command.as_ref().or(built.and_then(|b| b.command.as_ref()));
     let mut words = [entrypoint, command].into_iter().flatten().flat_map(|w| &w.words).enumerate();
     let Some((at, word)) = words.find(|(_, word)| word.as_str().contains(&path)) else {
         let script =

@@ -3,9 +3,9 @@
 //! Source: the kubelet's `makeEnvironmentVariables`.
 
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{OneProject, Sink};
+use crate::rules::{OneDeployment, Sink};
 use knowledge::spelling;
-use model::ServiceRef;
+use model::ProcessRef;
 
 /// Signs that something adds keys.
 const ADDING: [&str; 6] = [
@@ -17,9 +17,11 @@ const ADDING: [&str; 6] = [
     "autogenerate",
 ];
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    for (service, container) in cx.project.services.iter().enumerate().filter(|_| cx.project.is_manifest) {
-        let at = ServiceRef { project: cx.at, service };
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for (process, container) in
+        cx.deployment.processes.iter().enumerate().filter(|_| cx.deployment.is_kubernetes())
+    {
+        let at = ProcessRef { deployment: cx.at, process };
         let is_ours = cx.model.node_of(at).is_some()
             || cx.model.neighbour_of(at).is_some_and(|n| n.is_started_by_image);
         for missing in cx.model.pod_of(at).into_iter().flat_map(|pod| &pod.missing_keys) {

@@ -4,34 +4,35 @@ use std::cell::LazyCell;
 
 use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::rules::{Sink, WholeRun};
-use model::{Absent, Node, ProjectRef, ServiceRef, Table};
-use reading::compose::{Problem, Project, Service};
+use model::{Absent, Deployment, DeploymentRef, Node, Process, ProcessRef, Table};
+use reading::compose::Problem;
 use reading::container::{MountKind, MountSource};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Span, path};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let mut nodes: Table<ProjectRef, Vec<&Node>> = cx.model.projects.iter().map(|_| Vec::new()).collect();
+    let mut nodes: Table<DeploymentRef, Vec<&Node>> =
+        cx.model.deployments.iter().map(|_| Vec::new()).collect();
     for node in &cx.model.nodes {
-        if let Some(all) = node.service.and_then(|at| nodes.get_mut(at.project)) {
+        if let Some(all) = node.process.and_then(|at| nodes.get_mut(at.deployment)) {
             all.push(node);
         }
     }
-    let programs: HashSet<ServiceRef> = cx.model.programs().map(|(at, _)| at).collect();
-    for ((at, project), nodes) in cx.model.projects.entries().zip(&nodes) {
+    let programs: HashSet<ProcessRef> = cx.model.programs().map(|(at, _)| at).collect();
+    for ((at, deployment), nodes) in cx.model.deployments.entries().zip(&nodes) {
         // A fragment's paths may be relative to another folder, and projects without Kafka are out of scope.
-        if project.fragment || nodes.is_empty() {
+        if deployment.fragment || nodes.is_empty() {
             continue;
         }
         let first = nodes.first().and_then(|n| cx.cluster_of(n));
         let cluster = first.filter(|c| nodes.iter().all(|n| cx.cluster_of(n) == Some(*c)));
         let mut found: Vec<Diagnostic> = Vec::new();
         let mut index: HashMap<(&str, &str), usize> = HashMap::default();
-        let ours = nodes.iter().filter_map(|n| project.services.get(n.service?.service));
-        let needed = LazyCell::new(|| project.needed_by(ours.map(|s| s.name.as_str())));
-        for problem in &project.problems {
+        let ours = nodes.iter().filter_map(|n| deployment.processes.get(n.process?.process));
+        let needed = LazyCell::new(|| deployment.needed_by(ours.map(|s| s.name.as_str())));
+        for problem in &deployment.problems {
             let Problem::MissingReference { span, path, what } = problem else { continue };
-            let is_started_there = || cx.is_mentioned_around(&project.folder, &["--project-directory"]);
+            let is_started_there = || cx.is_mentioned_around(&deployment.folder, &["--project-directory"]);
             if cx
                 .model
                 .absent
@@ -41,29 +42,29 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             }
             // Env files often exist on one machine only. Only those of services that Kafka needs are in scope.
-            let mut asking = asking(project, *span);
+            let mut asking = asking(deployment, *span);
             if asking.clone().next().is_some() && !asking.any(|s| needed.contains(s.name.as_str())) {
                 continue;
             }
-            let mut finding = reference(cx, project, *span, path, what);
+            let mut finding = reference(cx, deployment, *span, path, what);
             finding.cluster = cluster;
             finding.nodes = nodes.iter().map(|n| n.name.clone()).collect();
             put(&mut found, &mut index, (path, what), finding);
         }
         for node in nodes {
-            let Some(service) = node.service.and_then(|at| project.services.get(at.service)) else {
+            let Some(process) = node.process.and_then(|at| deployment.processes.get(at.process)) else {
                 continue;
             };
             let read = node.incomplete.as_ref().map(|gap| gap.span);
-            for (source, mut finding) in mounts(cx, service, read) {
+            for (source, mut finding) in mounts(cx, process, read) {
                 cx.about(node, &mut finding);
                 put(&mut found, &mut index, (source, "mount"), finding);
             }
         }
         // The programs beside the brokers.
-        let is_program = |service: usize| programs.contains(&ServiceRef { project: at, service });
-        for (_, service) in project.services.iter().enumerate().filter(|(s, _)| is_program(*s)) {
-            for (source, mut finding) in mounts(cx, service, None) {
+        let is_program = |process: usize| programs.contains(&ProcessRef { deployment: at, process });
+        for (_, process) in deployment.processes.iter().enumerate().filter(|(s, _)| is_program(*s)) {
+            for (source, mut finding) in mounts(cx, process, None) {
                 finding.cluster = cluster;
                 put(&mut found, &mut index, (source, "mount"), finding);
             }
@@ -97,7 +98,7 @@ fn put<'m>(
     *known = one;
 }
 
-fn reference(cx: &WholeRun<'_>, project: &Project, span: Span, path: &str, what: &str) -> Diagnostic {
+fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str, what: &str) -> Diagnostic {
     let absent = cx.model.absent.get(path).cloned().unwrap_or_default();
     let env_file = what == "env_file";
     let message = format!("the {what} {path} does not exist");
@@ -110,7 +111,7 @@ fn reference(cx: &WholeRun<'_>, project: &Project, span: Span, path: &str, what:
     let mut finding = Diagnostic::new(Code::KL009, span, message)
         .label("file not found")
         .help(format!("Compose rejects the whole project, so no service starts. {advice}"));
-    let asks = asking(project, span);
+    let asks = asking(deployment, span);
     let switched = env_file && asks.clone().next().is_some() && asks.clone().all(|s| !s.profiles.is_empty());
     if switched {
         finding = finding
@@ -125,8 +126,11 @@ fn reference(cx: &WholeRun<'_>, project: &Project, span: Span, path: &str, what:
 }
 
 /// The services whose env file is named at `span`.
-fn asking(project: &Project, span: Span) -> impl Iterator<Item = &Service> + Clone {
-    project.services.iter().filter(move |s| s.environment_incomplete.as_ref().is_some_and(|o| o.span == span))
+fn asking(deployment: &Deployment, span: Span) -> impl Iterator<Item = &Process> + Clone {
+    deployment
+        .processes
+        .iter()
+        .filter(move |s| s.environment_incomplete.as_ref().is_some_and(|o| o.span == span))
 }
 
 /// True for a file that is kept out of the repository on purpose, so that every user has to create it.
@@ -152,14 +156,14 @@ fn advice(absent: &Absent, file: &str, env_file: bool) -> String {
 /// Missing files that are mounted one by one. Docker creates a folder in place of a missing file, but no container for a config without its
 /// file (docker compose `pkg/compose/create.go`: `buildContainerConfigMounts` binds without creating the source).
 /// `read`: the place of a mount whose file certainly has the settings.
-fn mounts<'m>(cx: &WholeRun<'m>, service: &'m Service, read: Option<Span>) -> Vec<(&'m str, Diagnostic)> {
+fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Vec<(&'m str, Diagnostic)> {
     let mut found = Vec::new();
-    for mount in &service.mounts {
+    for mount in &process.mounts {
         let MountSource::Bind(written, Some(source)) = &mount.source else { continue };
         let Some(absent) = cx.model.absent.get(source).filter(|a| !a.written) else { continue };
         let target = mount.target.as_str();
         // The command looks whether the file is there.
-        if service.words().any(|word| word.as_str().contains(&format!("[ -f {target} ]"))) {
+        if process.words().any(|word| word.as_str().contains(&format!("[ -f {target} ]"))) {
             continue;
         }
         let read = read.is_some_and(|place| place == mount.target.span());

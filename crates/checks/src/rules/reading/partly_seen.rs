@@ -7,7 +7,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun, join_names};
 use knowledge::kafka::setting::Origin;
 use knowledge::secret::is_secret_key;
-use model::{ClusterRef, Node, ProjectRef};
+use model::{ClusterRef, DeploymentRef, Node};
 use reading::compose::Problem;
 use reading::hash::HashSet;
 use reading::source::{ReadError, Span};
@@ -18,9 +18,9 @@ type Place<'m> = (ClusterRef, &'m Node, Span);
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // KL009 already reports the missing files of projects with nodes, if only as a hint; with `--strict` they count here too.
-    let kafka: HashSet<ProjectRef> =
-        cx.model.nodes.iter().filter_map(|n| n.service).map(|s| s.project).collect();
-    let with_nodes = || cx.model.projects.entries().filter(|(i, p)| kafka.contains(i) && !p.fragment);
+    let kafka: HashSet<DeploymentRef> =
+        cx.model.nodes.iter().filter_map(|n| n.process).map(|s| s.deployment).collect();
+    let with_nodes = || cx.model.deployments.entries().filter(|(i, p)| kafka.contains(i) && !p.fragment);
     let missing = with_nodes().flat_map(|(_, p)| &p.problems).filter_map(|p| match p {
         Problem::MissingReference { span, .. } => Some(*span),
         _ => None,
@@ -40,9 +40,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             };
             reported.insert(gap.span);
-            let service =
-                node.service.and_then(|at| cx.model.projects.get(at.project)?.services.get(at.service));
-            if let Some(image) = service.and_then(|s| s.image.as_ref()).filter(|_| gap.span == node.anchor) {
+            let process = node
+                .process
+                .and_then(|at| cx.model.deployments.get(at.deployment)?.processes.get(at.process));
+            if let Some(image) = process.and_then(|s| s.image.as_ref()).filter(|_| gap.span == node.anchor) {
                 implied.entry((&gap.why, image.as_str())).or_default().push((c, node, gap.span));
                 continue;
             }
@@ -60,8 +61,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(of_nodes(nodes, message).map(|f| f.label("not seen").help(FINISHED)));
     }
     // Unseen input only matters in projects with nodes.
-    let projects = cx.model.projects.entries().filter(|(i, _)| kafka.contains(i));
-    for problem in projects.flat_map(|(_, p)| &p.problems) {
+    let deployments = cx.model.deployments.entries().filter(|(i, _)| kafka.contains(i));
+    for problem in deployments.flat_map(|(_, p)| &p.problems) {
         match problem {
             Problem::NotSeen(gap) if !reported.contains(&gap.span) => {
                 out.push(finding(gap.span, format!("not checked: {}", gap.why)))
@@ -112,9 +113,9 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let first = unknown.first().filter(|_| node.incomplete.is_none())?;
     let keys: Vec<&str> = unknown.iter().map(|setting| setting.key()).collect();
     let are = if keys.len() == 1 { "is" } else { "are" };
-    let project = node.service.and_then(|at| cx.model.projects.get(at.project));
+    let deployment = node.process.and_then(|at| cx.model.deployments.get(at.deployment));
     let is_unset = |problem: &Problem| matches!(problem, Problem::Unset { .. });
-    let help = match project.is_some_and(|project| project.problems.iter().any(is_unset)) {
+    let help = match deployment.is_some_and(|deployment| deployment.problems.iter().any(is_unset)) {
         true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",
         false => FINISHED,
     };

@@ -1,6 +1,5 @@
 //! KL001, KL002, KL003, KL005, KL007, KL008, KL010, KL014: turns the problems that the `reading` package found into findings.
 
-use reading::hash::HashSet;
 use std::collections::BTreeMap;
 
 use super::{properties, unset_variable};
@@ -8,8 +7,9 @@ use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::rules::containers::jvm;
 use crate::rules::{Sink, WholeRun};
 use knowledge::neighbour::Parser;
-use model::{ClusterRef, ProjectRef, Table};
+use model::{ClusterRef, DeploymentRef, Table};
 use reading::compose::Problem;
+use reading::hash::HashSet;
 use reading::source::{FileId, ReadError, Span};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -27,39 +27,39 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         }
     }
     let members = Members::by_project(cx);
-    for (p, project) in cx.model.projects.entries() {
-        if project.problems.is_empty() {
+    for (p, deployment) in cx.model.deployments.entries() {
+        if deployment.problems.is_empty() {
             continue;
         }
-        let Some(Members { nodes, services, tools, clusters }) = members.get(p) else { continue };
+        let Some(Members { nodes, processes, tools, clusters }) = members.get(p) else { continue };
         // If a file cannot be parsed, its services are unknown: then its text decides whether it has to do with Kafka.
         let broken =
-            project.problems.iter().any(|p| matches!(p, Problem::Syntax { .. } | Problem::NotUtf8 { .. }));
-        let may_hide = broken || project.services.is_empty();
-        if services.is_empty() && !(may_hide && project.files.iter().any(|f| speaks_of_kafka(cx, *f))) {
+            deployment.problems.iter().any(|p| matches!(p, Problem::Syntax { .. } | Problem::NotUtf8 { .. }));
+        let may_hide = broken || deployment.processes.is_empty();
+        if processes.is_empty() && !(may_hide && deployment.files.iter().any(|f| speaks_of_kafka(cx, *f))) {
             continue;
         }
         let ours: HashSet<&str> =
-            services.iter().filter_map(|s| project.services.get(*s)).map(|s| s.name.as_str()).collect();
+            processes.iter().filter_map(|s| deployment.processes.get(*s)).map(|s| s.name.as_str()).collect();
         let runs_tool = |name: &str| {
-            tools.iter().filter_map(|s| project.services.get(*s)).any(|s| s.name.as_str() == name)
+            tools.iter().filter_map(|s| deployment.processes.get(*s)).any(|s| s.name.as_str() == name)
         };
         // An application's own variables have little to do with a Kafka that runs elsewhere.
         let is_program = |name: &str| {
-            let program = cx.model.service_named(p, name).and_then(|at| cx.model.neighbour_of(at));
+            let program = cx.model.process_named(p, name).and_then(|at| cx.model.neighbour_of(at));
             ours.contains(name) && program.is_some_and(|n| n.program.parser != Parser::Framework)
         };
         let cluster = if let [only] = clusters.as_slice() { Some(*only) } else { None };
         let start = out.len();
         let mut unset: BTreeMap<&str, Vec<Span>> = BTreeMap::new();
         let mut lacking: BTreeMap<&str, Vec<(Span, &str)>> = BTreeMap::new();
-        let undeclared_at: HashSet<Span> = project
+        let undeclared_at: HashSet<Span> = deployment
             .problems
             .iter()
             .filter_map(|p| if let Problem::Undeclared { span, .. } = p { Some(*span) } else { None })
             .collect();
         let mut malformed: HashSet<Span> = HashSet::default();
-        for problem in &project.problems {
+        for problem in &deployment.problems {
             match problem {
                 // A name that does not exist may also have a form that Compose rejects. Report it once.
                 Problem::Invalid { span, .. } if undeclared_at.contains(span) => {
@@ -81,9 +81,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         }
         if !lacking.is_empty() {
-            let needed = project.needed_by(ours.iter().copied());
+            let needed = deployment.needed_by(ours.iter().copied());
             let stops_nodes = |name: &str| {
-                let service = cx.model.service_named(p, name).and_then(|at| cx.model.service(at));
+                let service = cx.model.process_named(p, name).and_then(|at| cx.model.process(at));
                 !nodes.is_empty() && service.is_some_and(|service| service.profiles.is_empty())
             };
             out.extend(
@@ -93,7 +93,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             );
         }
         // Logins for a Kafka elsewhere usually come from the shell, so hints would only be noise.
-        let unset = unset_variable::findings(cx, project, unset).into_iter();
+        let unset = unset_variable::findings(cx, deployment, unset).into_iter();
         out.extend(unset.filter(|finding| !nodes.is_empty() || finding.severity != Severity::Info));
         for finding in out.iter_mut().skip(start) {
             finding.cluster = cluster;
@@ -111,7 +111,7 @@ struct Members<'m> {
     /// Its nodes.
     nodes: Vec<&'m str>,
     /// Its services that are nodes or clients.
-    services: Vec<usize>,
+    processes: Vec<usize>,
     /// Its services that run a tool against a broker.
     tools: Vec<usize>,
     /// The clusters that have nodes in it.
@@ -119,28 +119,29 @@ struct Members<'m> {
 }
 
 impl<'m> Members<'m> {
-    fn by_project(cx: &WholeRun<'m>) -> Table<ProjectRef, Members<'m>> {
-        let mut all: Table<ProjectRef, Members<'m>> =
-            cx.model.projects.iter().map(|_| Members::default()).collect();
+    fn by_project(cx: &WholeRun<'m>) -> Table<DeploymentRef, Members<'m>> {
+        let mut all: Table<DeploymentRef, Members<'m>> =
+            cx.model.deployments.iter().map(|_| Members::default()).collect();
         for node in &cx.model.nodes {
-            let Some(at) = node.service else { continue };
-            let Some(members) = all.get_mut(at.project) else { continue };
+            let Some(at) = node.process else { continue };
+            let Some(members) = all.get_mut(at.deployment) else { continue };
             members.nodes.push(&node.name);
-            members.services.push(at.service);
+            members.processes.push(at.process);
         }
-        for at in cx.model.clients.iter().filter_map(|c| c.service) {
-            if let Some(members) = all.get_mut(at.project) {
-                members.services.push(at.service);
+        for at in cx.model.clients.iter().filter_map(|c| c.process) {
+            if let Some(members) = all.get_mut(at.deployment) {
+                members.processes.push(at.process);
             }
         }
-        for at in cx.model.tools.iter().filter_map(|tool| tool.service()) {
-            if let Some(members) = all.get_mut(at.project).filter(|m| m.tools.last() != Some(&at.service)) {
-                members.tools.push(at.service);
+        for at in cx.model.tools.iter().filter_map(|tool| tool.process()) {
+            if let Some(members) = all.get_mut(at.deployment).filter(|m| m.tools.last() != Some(&at.process))
+            {
+                members.tools.push(at.process);
             }
         }
         for (c, cluster) in cx.clusters() {
-            for at in cx.nodes(cluster).filter_map(|n| n.service) {
-                if let Some(members) = all.get_mut(at.project)
+            for at in cx.nodes(cluster).filter_map(|n| n.process) {
+                if let Some(members) = all.get_mut(at.deployment)
                     && members.clusters.last() != Some(&c)
                 {
                     members.clusters.push(c);

@@ -7,21 +7,20 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::image::variable;
 use knowledge::kafka::catalog::{self, Scope};
 use memchr::memmem;
-use model::Node;
-use reading::compose::Project;
+use model::{Deployment, Node};
 use reading::dotenv;
 use reading::source::FileId;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for (at, project) in cx.model.projects.entries() {
+    for (at, deployment) in cx.model.deployments.entries() {
         let Some(node) = cx.model.nodes_of(at).find(|node| node.entry.is_some()) else { continue };
-        for file in &project.env_files {
-            out.extend(of_file(cx, project, node, *file));
+        for file in &deployment.env_files {
+            out.extend(of_file(cx, deployment, node, *file));
         }
     }
 }
 
-fn of_file(cx: &WholeRun<'_>, project: &Project, node: &Node, file: FileId) -> Option<Diagnostic> {
+fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, file: FileId) -> Option<Diagnostic> {
     let found = dotenv::parse(file, cx.sources.file(file).content());
     let sets_kafka = |name: &str| {
         let key = variable::property(node.image.family, name, node.versions)?;
@@ -35,12 +34,12 @@ fn of_file(cx: &WholeRun<'_>, project: &Project, node: &Node, file: FileId) -> O
         (!catalog::defs(Scope::Server, &key).is_empty() && node.settings.get(&key).is_none()).then_some(key)
     };
     // Scripts and other programs may read it too.
-    let users = project.files.iter().chain(&cx.model.scripts);
+    let users = deployment.files.iter().chain(&cx.model.scripts);
     let texts: Vec<&[u8]> = users.map(|f| cx.sources.file(*f).bytes()).collect();
     let is_used = |name: &str| {
         let named = |v: &reading::compose::Variable| v.name.as_str() == name;
         texts.iter().any(|text| memmem::find(text, name.as_bytes()).is_some())
-            || project.services.iter().any(|s| s.environment.iter().any(named))
+            || deployment.processes.iter().any(|s| s.environment.iter().any(named))
     };
     let mut lost = found.entries.iter().filter_map(|e| {
         let name = e.key.as_str();

@@ -31,10 +31,10 @@ pub(in crate::rules) fn in_container(cx: &OneNode<'_>, out: &mut Sink) {
     let may_write = |text: &Text| text.as_str().contains(".properties") && text.as_str().contains('>');
     let runs = cx.node.built.iter().flat_map(|built| &built.runs).filter(|run| may_write(&run.text));
     // The commands of a script are in that script.
-    let service = cx
-        .service_of(cx.node)
-        .filter(|service| service.words().any(may_write) && !cx.model.scripts.contains(&service.file));
-    let command = service.map(|service| script::parse_argv(&Vec::from_iter(service.words().cloned())));
+    let process = cx
+        .process_of(cx.node)
+        .filter(|process| process.words().any(may_write) && !cx.model.scripts.contains(&process.file));
+    let command = process.map(|process| script::parse_argv(&Vec::from_iter(process.words().cloned())));
     let edits = runs.map(|run| run.script()).chain(command).flat_map(|script| script.edits());
     out.extend(edits.filter_map(|edit| emptied(&edit)));
 }

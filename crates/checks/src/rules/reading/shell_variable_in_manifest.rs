@@ -28,7 +28,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     for program in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
         let references = program
-            .service
+            .process
             .and_then(|at| cx.model.pod_of(at))
             .into_iter()
             .flat_map(|pod| &pod.shell_variables);

@@ -4,7 +4,7 @@
 //! tried with 3.9.2 and 4.3.1.
 
 use crate::diagnostic::{Code, Diagnostic, Effect};
-use crate::rules::{OneProject, Sink, WholeRun};
+use crate::rules::{OneDeployment, Sink, WholeRun};
 use knowledge::script::{self, ServerStart};
 use reading::text::Text;
 
@@ -14,11 +14,11 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-pub(in crate::rules) fn in_containers(cx: &OneProject<'_>, out: &mut Sink) {
+pub(in crate::rules) fn in_containers(cx: &OneDeployment<'_>, out: &mut Sink) {
     // The commands of a script are in that script.
-    for (_, service) in cx.services().filter(|(_, s)| !s.template && !cx.project.is_script) {
-        if service.words().any(|word| word.as_str().contains("kafka-server-start")) {
-            let words: Vec<Text> = service.words().cloned().collect();
+    for (_, process) in cx.processes().filter(|(_, s)| !s.template && !cx.deployment.is_docker_run()) {
+        if process.words().any(|word| word.as_str().contains("kafka-server-start")) {
+            let words: Vec<Text> = process.words().cloned().collect();
             out.extend(script::parse_argv(&words).server_starts().iter().filter_map(judge));
         }
     }

@@ -4,20 +4,20 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for service in cx.model.stray_templates.iter().filter_map(|at| cx.model.service(*at)) {
-        if !service.profiles.is_empty()
-            || service.replicas.as_ref().is_some_and(|count| count.as_str() == "0")
+    for process in cx.model.stray_templates.iter().filter_map(|at| cx.model.process(*at)) {
+        if !process.profiles.is_empty()
+            || process.replicas.as_ref().is_some_and(|count| count.as_str() == "0")
         {
             continue;
         }
-        let name = service.name.as_str();
+        let name = process.name.as_str();
         let help = format!(
             "Its container has only a part of the settings of a node. Move the block above `services`, as x-{}.",
             name.trim_start_matches("x-")
         );
         let message = format!("{name} is a template for other services, but Compose starts it, too");
         out.push(
-            Diagnostic::at(Code::KL021, service.name.slice(), message)
+            Diagnostic::at(Code::KL021, process.name.slice(), message)
                 .label("every entry here is a service")
                 .help(help)
                 .key(name),

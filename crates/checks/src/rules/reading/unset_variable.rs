@@ -6,13 +6,13 @@ use std::collections::BTreeMap;
 
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
-use reading::compose::Project;
+use model::Deployment;
 use reading::dotenv;
 use reading::source::{FileId, Span};
 use reading::text::{HOLE, Text};
 
 /// A finding for each unset variable of a project, with all its places.
-pub(super) fn findings(cx: &WholeRun<'_>, project: &Project, unset: BTreeMap<&str, Vec<Span>>) -> Sink {
+pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeMap<&str, Vec<Span>>) -> Sink {
     let mut out = Sink::new();
     if unset.is_empty() {
         return out;
@@ -22,7 +22,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, project: &Project, unset: BTreeMap<&st
         let found = dotenv::parse(file, cx.sources.file(file).content());
         found.entries.iter().map(|e| (e.key.as_str().to_owned(), e.value.is_some())).collect()
     };
-    let in_env: Vec<(String, bool)> = project.env_files.iter().copied().flat_map(names).collect();
+    let in_env: Vec<(String, bool)> = deployment.env_files.iter().copied().flat_map(names).collect();
     let env_files = cx.notes.iter().filter(|n| n.what == "env file");
     let env_files: Vec<FileId> = env_files.filter_map(|n| cx.sources.find(&n.path)).collect();
     for (name, mut spans) in unset {
@@ -31,11 +31,11 @@ pub(super) fn findings(cx: &WholeRun<'_>, project: &Project, unset: BTreeMap<&st
             continue;
         }
         let (slips, plain): (Vec<Span>, Vec<Span>) = spans.drain(..).partition(|span| {
-            is_meant_as_text(cx, *span, name) && of_container(project, &[*span], name).is_none()
+            is_meant_as_text(cx, *span, name) && of_container(deployment, &[*span], name).is_none()
         });
         out.extend(dollar(&slips, name));
         let Some(mut finding) = unset_variable(&plain, name) else { continue };
-        if let Some(own) = of_container(project, &plain, name) {
+        if let Some(own) = of_container(deployment, &plain, name) {
             finding = finding.severity(Severity::Warning).related(own, "set only inside the container").help(format!(
                 "Compose replaces ${name} before the container starts, from the shell or .env. Write $${name}, so that the shell in the \
                  container does it."
@@ -44,7 +44,7 @@ pub(super) fn findings(cx: &WholeRun<'_>, project: &Project, unset: BTreeMap<&st
             finding = finding.severity(Severity::Warning).help(format!(
                 "The brace closes before the default, which then stays in the text. Write ${{{name}:-value}}."
             ));
-        } else if let Some(file) = beside_script(cx, project, name) {
+        } else if let Some(file) = beside_script(cx, deployment, name) {
             finding = finding.help(format!(
                 "{file} sets {name}, but Compose only reads that file if you start it in the same folder. Move it beside the compose file, or start \
                  Compose with --env-file."
@@ -81,20 +81,20 @@ fn has_default_behind(cx: &WholeRun<'_>, used: Span) -> bool {
 
 /// `${KAFKA-HOST}` is the variable KAFKA with the default HOST, but .env has KAFKA-HOST.
 pub(in crate::rules) fn hyphens(cx: &WholeRun<'_>, out: &mut Sink) {
-    for (p, project) in cx.model.projects.entries() {
+    for (p, deployment) in cx.model.deployments.entries() {
         if cx.model.nodes_of(p).next().is_some() {
-            hyphens_of(cx, project, out);
+            hyphens_of(cx, deployment, out);
         }
     }
 }
 
-fn hyphens_of(cx: &WholeRun<'_>, project: &Project, out: &mut Sink) {
-    for file in &project.env_files {
+fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
+    for file in &deployment.env_files {
         let found = dotenv::parse(*file, cx.sources.file(*file).content());
         for entry in found.entries.iter().filter(|e| e.key.as_str().contains('-')) {
             let name = entry.key.as_str();
             let written = format!("${{{name}}}");
-            let place = project.files.iter().find_map(|file| {
+            let place = deployment.files.iter().find_map(|file| {
                 let at = memchr::memmem::find(cx.sources.file(*file).bytes(), written.as_bytes())?;
                 Some(Span::new(*file, at..at + written.len()))
             });
@@ -117,9 +117,9 @@ fn hyphens_of(cx: &WholeRun<'_>, project: &Project, out: &mut Sink) {
 
 /// The `.env` in the folder above, if it sets the variable. Newer releases of Compose also read the one in the current folder (docker/compose
 /// `cmd/compose/compose.go`).
-fn beside_script(cx: &WholeRun<'_>, project: &Project, name: &str) -> Option<String> {
-    let folder = reading::source::path::parent(&project.folder);
-    if project.folder.is_empty() || !project.env_files.is_empty() {
+fn beside_script(cx: &WholeRun<'_>, deployment: &Deployment, name: &str) -> Option<String> {
+    let folder = reading::source::path::parent(&deployment.folder);
+    if deployment.folder.is_empty() || !deployment.env_files.is_empty() {
         return None;
     }
     let path = reading::source::path::join(folder, ".env");
@@ -129,14 +129,14 @@ fn beside_script(cx: &WholeRun<'_>, project: &Project, name: &str) -> Option<Str
 }
 
 /// Where the service whose command or health check uses the variable sets it: in its environment, or in that command.
-fn of_container(project: &Project, spans: &[Span], name: &str) -> Option<Span> {
+fn of_container(deployment: &Deployment, spans: &[Span], name: &str) -> Option<Span> {
     let is_inside = |whole: &Span| {
         spans.iter().any(|s| s.file == whole.file && whole.start <= s.start && s.end <= whole.end)
     };
-    project.services.iter().find_map(|service| {
-        let words = [&service.command, &service.entrypoint, &service.health_test];
+    deployment.processes.iter().find_map(|process| {
+        let words = [&process.command, &process.entrypoint, &process.health_test];
         let using = words.into_iter().flatten().find(|words| is_inside(&words.span))?;
-        let Some(own) = service.environment.iter().find(|v| v.name.as_str() == name) else {
+        let Some(own) = process.environment.iter().find(|v| v.name.as_str() == name) else {
             return using.words.iter().find_map(|script| assignment(script, name));
         };
         // `NAME: ${NAME}` passes the same variable on.

@@ -80,11 +80,15 @@ fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Diag
 fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Diagnostic> {
     let value = setting.value.slice();
     let sign = value.as_str().chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
-    let project = cx.model.projects.get(cx.node.service?.project).filter(|project| project.is_script)?;
+    let deployment = cx
+        .model
+        .deployments
+        .get(cx.node.process?.deployment)
+        .filter(|deployment| deployment.is_docker_run())?;
     value
         .known()?
         .get(1..)
-        .filter(|rest| rest.ends_with(sign) && !project.files.contains(&setting.name.file()))?;
+        .filter(|rest| rest.ends_with(sign) && !deployment.files.contains(&setting.name.file()))?;
     let finding = Diagnostic::at(
         Code::KL014,
         value,

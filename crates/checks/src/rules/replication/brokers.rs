@@ -22,7 +22,7 @@ impl<'m> Brokers<'m> {
         for node in cx.nodes(cluster) {
             let roles = node.roles().filter(|r| r.broker || r.controller)?;
             // A template or a loop makes several nodes of one text.
-            if node.service.is_none()
+            if node.process.is_none()
                 && node.id_setting().is_some_and(|id| id.value.known().is_none())
                 && (!roles.controller
                     || node.voters().is_some_and(|(_, voters)| voters.iter().count() > cluster.nodes.len()))
@@ -65,9 +65,9 @@ pub(in crate::rules) enum Certainty {
 /// Does its project have another broker, which lacks its quorum and so is in no cluster yet?
 fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
     const FEW: usize = 64;
-    let Some(at) = cx.nodes(cx.cluster).find_map(|node| node.service) else { return false };
+    let Some(at) = cx.nodes(cx.cluster).find_map(|node| node.process) else { return false };
     let mut others =
-        cx.model.nodes_of(at.project).take(FEW).filter(|node| cx.cluster_of(node) != Some(cx.at));
+        cx.model.nodes_of(at.deployment).take(FEW).filter(|node| cx.cluster_of(node) != Some(cx.at));
     others.any(|node| {
         node.is_broker()
             && node.voters().is_none()
@@ -77,10 +77,10 @@ fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
 
 /// Does one Compose project run the whole cluster, with a quorum that other machines do not reach?
 fn is_one_project(cx: &OneCluster<'_>) -> bool {
-    let mut projects = cx.nodes(cx.cluster).map(|n| n.service.map(|at| at.project));
-    let first = projects.next().flatten();
+    let mut deployments = cx.nodes(cx.cluster).map(|n| n.process.map(|at| at.deployment));
+    let first = deployments.next().flatten();
     let is_inside = |host: &str| !host.contains(['.', ':']);
     first.is_some()
-        && projects.all(|project| project == first)
+        && deployments.all(|deployment| deployment == first)
         && cx.listed().iter().all(|list| list.voters().all(|v| v.host().is_some_and(is_inside)))
 }

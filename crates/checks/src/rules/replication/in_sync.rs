@@ -86,7 +86,7 @@ fn without_transactions(cx: &OneCluster<'_>, brokers: &[Broker<'_>]) -> Severity
     let is_written = brokers.iter().any(|broker| broker.in_sync.setting.is_some());
     // The files of a server say nothing about its clients, and somebody has thought of transactions.
     let is_server =
-        cx.cluster.clients.is_empty() && brokers.iter().all(|broker| broker.node.service.is_none());
+        cx.cluster.clients.is_empty() && brokers.iter().all(|broker| broker.node.process.is_none());
     match (cx.settings.production, is_written) {
         (true, true) => Severity::Error,
         (true, false) => Severity::Warning,

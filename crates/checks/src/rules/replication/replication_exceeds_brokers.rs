@@ -97,9 +97,11 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if factor(topic).is_some_and(|factor| factor > brokers.count) {
             let finding = of_topic(&brokers, &topic.name, replicas);
             // A script may be for another cluster, but a container of the same project is not.
-            let project = topic.service.map(|at| at.project);
-            let is_ours =
-                brokers.nodes.iter().any(|n| project.is_some() && n.service.map(|at| at.project) == project);
+            let deployment = topic.process.map(|at| at.deployment);
+            let is_ours = brokers
+                .nodes
+                .iter()
+                .any(|n| deployment.is_some() && n.process.map(|at| at.deployment) == deployment);
             let is_sure = is_ours || cx.cluster.declared;
             out.push(if is_sure { finding } else { finding.severity(Severity::Warning) });
         }

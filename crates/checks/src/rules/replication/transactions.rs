@@ -53,8 +53,8 @@ fn clients<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Client> + use<'m
 
 /// A variable of any program, or an option for Java in it: `-Dstreams.processing.guarantee=exactly_once_v2`.
 fn in_variable(cx: &OneCluster<'_>) -> Option<Span> {
-    let services = clients(cx).filter_map(|client| cx.model.service(client.service?));
-    let mut values = services.flat_map(|s| &s.environment).filter_map(|v| v.value.as_ref());
+    let processes = clients(cx).filter_map(|client| cx.model.process(client.process?));
+    let mut values = processes.flat_map(|s| &s.environment).filter_map(|v| v.value.as_ref());
     values
         .find(|v| v.as_str().starts_with("exactly_once") || v.as_str().contains("guarantee=exactly_once"))
         .map(|v| v.span())

@@ -25,7 +25,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let all: u64 = brokers.iter().map(copies).sum();
     // Without a profile, fewer brokers may run, and then the factor is right.
     let always: u64 =
-        brokers.iter().filter(|n| cx.service_of(n).is_none_or(|s| s.profiles.is_empty())).map(copies).sum();
+        brokers.iter().filter(|n| cx.process_of(n).is_none_or(|s| s.profiles.is_empty())).map(copies).sum();
     if all < 3 || matches!(always, 1 | 2) {
         return;
     }

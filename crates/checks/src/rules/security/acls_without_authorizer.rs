@@ -41,7 +41,7 @@ fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
 /// A script may be for any cluster, so it has to name a machine of this one.
 fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     let first =
-        cx.nodes(cx.cluster).find(|node| node.service.is_none() && cx.is_mentioned_near(node, &[OPTION]))?;
+        cx.nodes(cx.cluster).find(|node| node.process.is_none() && cx.is_mentioned_near(node, &[OPTION]))?;
     let mut scripts = cx.model.all_scripts.iter().filter(|file| cx.concerns(**file, first));
     scripts.find_map(|file| {
         let call = cx.script(*file).calls().into_iter().find(adds)?;

@@ -28,7 +28,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 )
             }
             // While developing, this is what everybody does.
-            Some("PLAINTEXT") if production && node.service.is_some() => {
+            Some("PLAINTEXT") if production && node.process.is_some() => {
                 let message =
                     format!("{} of {} is open to everybody who can reach it", listener.name, node.title());
                 Diagnostic::at(Code::KL708, listener.entry, message).label("PLAINTEXT").help(
@@ -47,13 +47,13 @@ pub(super) fn is_reachable(cx: &OneNode<'_>, listener: &Listener<'_>) -> bool {
     if listener.host().is_none_or(address::is_loopback) {
         return false;
     }
-    let Some(at) = cx.node.service else { return true };
-    let Some(service) = cx.model.service(at) else { return false };
+    let Some(at) = cx.node.process else { return true };
+    let Some(process) = cx.model.process(at) else { return false };
     if !cx.model.has_own_container(at) {
-        return service.network_mode.as_ref().is_some_and(|mode| mode.as_str() == "host");
+        return process.network_mode.as_ref().is_some_and(|mode| mode.as_str() == "host");
     }
     let leads_here = |port: u16| {
-        service.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_local(p))
+        process.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_local(p))
     };
     listener.port().is_some_and(leads_here)
 }

@@ -38,7 +38,7 @@ fn finding(node: &Node) -> Option<Diagnostic> {
     let missing = match (mechanism, login) {
         (Some(_), Some(_)) => return None,
         // A JAAS file may have the login.
-        (Some(_), None) if node.jaas.is_some() || node.service.is_none() => return None,
+        (Some(_), None) if node.jaas.is_some() || node.process.is_none() => return None,
         (Some(_), None) => "sasl.jaas.config",
         // Without a mechanism it is GSSAPI.
         (None, _) => {

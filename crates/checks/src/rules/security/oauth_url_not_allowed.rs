@@ -83,15 +83,15 @@ pub(in crate::rules) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.tools.iter().filter_map(|tool| {
         let setting = tool.file()?.get("sasl.oauthbearer.token.endpoint.url")?;
         let address = setting.value.known().map(str::trim).filter(|address| address.starts_with("http"))?;
-        let service = cx.model.service(tool.service()?).filter(|s| s.build.is_none() && s.environment_incomplete.is_none())?;
-        let image = image::recognise(service.image.as_ref()?, &cx.settings.images);
+        let process = cx.model.process(tool.process()?).filter(|s| s.build.is_none() && s.environment_incomplete.is_none())?;
+        let image = image::recognise(process.image.as_ref()?, &cx.settings.images);
         let handler = tool.file()?.get("sasl.login.callback.handler.class")?;
-        let is_unknown = |name: &&str| service.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().is_none_or(|v| v.known().is_none()));
+        let is_unknown = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().is_none_or(|v| v.known().is_none()));
         let is_refused = image.family.is_kafka()
             && image.versions.within(VersionSet::since((4, 0, 0)))
             && handler.value.as_str().trim().starts_with("org.apache.kafka.")
             && !jvm::VARIABLES.iter().any(is_unknown)
-            && !cx.is_mentioned_with(service.file, &[PROPERTY]);
+            && !cx.is_mentioned_with(process.file, &[PROPERTY]);
         is_refused.then(|| {
             let message = format!("{} may not ask {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
             Diagnostic::at(Code::KL714, setting.place(), message)

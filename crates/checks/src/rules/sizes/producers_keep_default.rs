@@ -111,7 +111,7 @@ fn raised_on_broker(
 /// Is it a Connect worker that may write to Kafka, with the default limit?
 fn keeps_default(cx: &OneCluster<'_>, program: &Neighbour) -> bool {
     let connectors =
-        || cx.model.connectors.iter().filter(|c| c.worker.is_none() || c.worker == program.service);
+        || cx.model.connectors.iter().filter(|c| c.worker.is_none() || c.worker == program.process);
     connect::is_worker(program.program)
         && program.is_complete
         && !cx.may_get(program, KEY)
@@ -122,7 +122,7 @@ fn keeps_default(cx: &OneCluster<'_>, program: &Neighbour) -> bool {
 
 /// User interfaces, exporters and registries send nothing large.
 fn may_produce(cx: &OneCluster<'_>, client: &Client) -> bool {
-    let known = client.service.and_then(|at| cx.model.neighbour_of(at));
+    let known = client.process.and_then(|at| cx.model.neighbour_of(at));
     matches!(client.kind, ClientKind::Producer | ClientKind::Service)
         && known.is_none_or(|n| n.program.carries_data)
 }

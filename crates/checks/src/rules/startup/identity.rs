@@ -78,7 +78,7 @@ fn roles(node: &Node) -> Option<Diagnostic> {
 /// A file such as `broker.default.properties`, to which a script adds the id and the roles.
 fn only_has_defaults(node: &Node) -> bool {
     let mut words = path::file_name(&node.name).split(['.', '-', '_']);
-    node.service.is_none()
+    node.process.is_none()
         && node.id().is_none()
         && words.any(|word| matches!(word, "default" | "defaults" | "base" | "common"))
 }

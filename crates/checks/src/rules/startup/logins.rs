@@ -250,7 +250,7 @@ fn given(node: &Node) -> Given {
         return Given::Likely;
     }
     let Some(entry) = node.entry.as_deref() else {
-        return if node.service.is_none() { Given::Perhaps } else { Given::Likely };
+        return if node.process.is_none() { Given::Perhaps } else { Given::Likely };
     };
     // The scripts of these images do not write a JAAS file. Bitnami's do, in some releases.
     let plain = matches!(

@@ -13,7 +13,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
     let is_single = cluster.nodes.len() < 2;
-    let restart = |node: &Node| cx.service_of(node)?.restart.as_ref()?.known();
+    let restart = |node: &Node| cx.process_of(node)?.restart.as_ref()?.known();
     if is_single && !cx.nodes(cluster).all(|node| matches!(restart(node), Some("always" | "unless-stopped")))
     {
         return;
@@ -24,9 +24,9 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if matches!(node.image.family, Family::Wurstmeister | Family::Debezium) || !node.is_kraft() {
             continue;
         }
-        let Some(service) = cx.service_of(node).filter(|s| !has_unknown_mount(s)) else { continue };
+        let Some(process) = cx.process_of(node).filter(|s| !has_unknown_mount(s)) else { continue };
         let Some(dirs) = dirs(node) else { continue };
-        let keepers: Vec<Keeper> = dirs.iter().map(|d| keeper(node, service, d.path)).collect();
+        let keepers: Vec<Keeper> = dirs.iter().map(|d| keeper(node, process, d.path)).collect();
         if keepers.iter().all(|k| matches!(k, Keeper::Named)) {
             kept.get_or_insert(node);
         }

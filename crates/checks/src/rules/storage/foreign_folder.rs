@@ -105,8 +105,8 @@ fn nested(node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
 
 /// Another volume or folder mounted below a log directory.
 fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
-    let service = cx.service_of(node)?;
-    let (mount, dir, name) = service.mounts.iter().find_map(|mount| {
+    let process = cx.process_of(node)?;
+    let (mount, dir, name) = process.mounts.iter().find_map(|mount| {
         let is_folder = match &mount.source {
             MountSource::Volume(_) | MountSource::Anonymous => true,
             // A mounted file such as meta.properties does no harm.
@@ -166,13 +166,13 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
 
 /// A volume that is a whole file system with `lost+found` in its root.
 fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
-    let service = cx.service_of(node)?;
-    let project = cx.model.projects.get(node.service?.project)?;
+    let process = cx.process_of(node)?;
+    let deployment = cx.model.deployments.get(node.process?.deployment)?;
     dirs.iter().find_map(|dir| {
         let mount =
-            mount(service, dir.path).filter(|m| m.target.as_str().trim_end_matches('/') == dir.path)?;
+            mount(process, dir.path).filter(|m| m.target.as_str().trim_end_matches('/') == dir.path)?;
         let MountSource::Volume(name) = &mount.source else { return None };
-        let volume = project.volumes.iter().find(|v| v.name.as_str() == name.as_str())?;
+        let volume = deployment.volumes.iter().find(|v| v.name.as_str() == name.as_str())?;
         let kind = volume.file_system.as_ref().filter(|kind| is_ext(kind.as_str()))?;
         let finding = Diagnostic::at(Code::KL308, mount.target.slice(), full(node, dir.path))
             .label("the root of the disk");
@@ -182,7 +182,7 @@ fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnosti
 
 /// The same on a machine, where a script makes and mounts the disk.
 fn whole_disk(node: &Node, dirs: &[Dir], disks: &[(String, Span)]) -> Option<Diagnostic> {
-    if node.service.is_some() {
+    if node.process.is_some() {
         return None;
     }
     dirs.iter().find_map(|dir| {

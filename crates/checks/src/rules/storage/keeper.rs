@@ -3,8 +3,7 @@
 use super::dirs::{Dir, dirs};
 use crate::rules::mounts::{is_at_or_below, mount};
 use knowledge::image::{Family, contents};
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 use reading::container::{MountKind, MountSource};
 
 /// What keeps a directory of a container.
@@ -23,8 +22,8 @@ pub(super) enum Keeper {
 }
 
 /// What keeps `path`.
-pub(super) fn keeper(node: &Node, service: &Service, path: &str) -> Keeper {
-    let found = mount(service, path);
+pub(super) fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
+    let found = mount(process, path);
     // A volume that the image declares hides that part of a volume mounted at a parent folder.
     if let Some(own) = image_volume(node).filter(|own| is_at_or_below(path, own)) {
         let above = found.is_none_or(|m| !is_at_or_below(m.target.as_str(), own));
@@ -44,9 +43,9 @@ pub(super) fn keeper(node: &Node, service: &Service, path: &str) -> Keeper {
 }
 
 /// May a volume or a host folder have the node's data?
-pub(in crate::rules) fn may_keep_data(node: &Node, service: &Service) -> bool {
-    let is_mounted = |dir: &Dir| mount(service, dir.path).is_some();
-    !service.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
+pub(in crate::rules) fn may_keep_data(node: &Node, process: &Process) -> bool {
+    let is_mounted = |dir: &Dir| mount(process, dir.path).is_some();
+    !process.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
 }
 
 /// The data volume that the image declares.

@@ -39,7 +39,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(overruled_setting::check, &[KL330]),
     cluster(anonymous_data_volume::check, &[KL611]),
     cluster(unwritable_data_directory::check, &[KL306]),
-    project(unwritable_mount::check, &[KL306]),
+    deployment(unwritable_mount::check, &[KL306]),
     run(unwritable_mount::of_pods, &[KL306]),
     node(unwritable_mount::read_only, &[KL306]),
 ];

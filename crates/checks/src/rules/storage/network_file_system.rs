@@ -14,12 +14,12 @@ const HELP: &str = "Kafka deletes and renames files that are open, which fails h
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let (Some(service), Some(at)) = (cx.service_of(node), node.service) else { return };
-    let Some(project) = cx.model.projects.get(at.project) else { return };
+    let (Some(process), Some(at)) = (cx.process_of(node), node.process) else { return };
+    let Some(deployment) = cx.model.deployments.get(at.deployment) else { return };
     for dir in dirs(node).unwrap_or_default() {
-        let Some(mount) = mount(service, dir.path) else { continue };
+        let Some(mount) = mount(process, dir.path) else { continue };
         let MountSource::Volume(name) = &mount.source else { continue };
-        let volume = project.volumes.iter().find(|v| v.name.as_str() == name.as_str());
+        let volume = deployment.volumes.iter().find(|v| v.name.as_str() == name.as_str());
         let Some(kind) = volume.and_then(|v| v.file_system.as_ref()) else { continue };
         let Some(shown) = shown(kind.as_str().trim()) else { continue };
         out.push(
@@ -50,7 +50,7 @@ pub(in crate::rules) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
     if shares.is_empty() {
         return;
     }
-    for node in cx.model.nodes.iter().filter(|node| node.service.is_none()) {
+    for node in cx.model.nodes.iter().filter(|node| node.process.is_none()) {
         let dirs = dirs(node).unwrap_or_default();
         let found = shares.iter().filter(|(span, ..)| cx.concerns(span.file, node)).find_map(
             |(span, target, shown)| {

@@ -11,7 +11,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{has_unknown_mount, mount};
 use crate::rules::{OneCluster, Sink, join_names};
 use knowledge::kafka::address;
-use model::{Node, NodeRef, ProjectRef, Stack};
+use model::{DeploymentRef, Node, NodeRef, Stack};
 use reading::container::MountSource;
 use reading::source::path;
 use reading::text::{Holes as _, Text};
@@ -20,7 +20,7 @@ use reading::text::{Holes as _, Text};
 type User<'m> = (&'m Node, Dir<'m>);
 
 /// Where a directory really is, with the project in which that name counts.
-type Place = (Option<ProjectRef>, String);
+type Place = (Option<DeploymentRef>, String);
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.cluster.nodes.len() < 2 {
@@ -52,7 +52,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// The directory as the host sees it, if that is known.
 fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
-    let Some(at) = node.service else {
+    let Some(at) = node.process else {
         // `docker run` starts it in a container, which has a file system of its own.
         if let Stack::Host(host) = &node.stack {
             return Some((
@@ -63,18 +63,18 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
         let machine = node.machine().map(str::to_owned).or_else(|| bound_host(node))?;
         return Some((None, format!("{machine} {}", dir.path)));
     };
-    let service = cx.model.service(at).filter(|s| !has_unknown_mount(s))?;
-    if !matches!(keeper(node, service, dir.path), Keeper::Named) {
+    let process = cx.model.process(at).filter(|s| !has_unknown_mount(s))?;
+    if !matches!(keeper(node, process, dir.path), Keeper::Named) {
         return None;
     }
-    let mount = mount(service, dir.path)?;
+    let mount = mount(process, dir.path)?;
     let source = match &mount.source {
         MountSource::Bind(_, Some(path)) => path.trim_end_matches('/'),
         MountSource::Volume(name) => name.known()?,
         _ => return None,
     };
     let rest = dir.path.strip_prefix(mount.target.as_str().trim_end_matches('/'))?;
-    Some((Some(at.project), [source, rest].concat()))
+    Some((Some(at.deployment), [source, rest].concat()))
 }
 
 /// Where these `--volume` options put a directory of the container.

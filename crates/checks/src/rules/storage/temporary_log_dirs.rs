@@ -10,7 +10,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(in_empty_dir(cx));
     // In a container, volumes decide: see KL304 and KL611.
-    if node.service.is_some() || !node.is_kraft() {
+    if node.process.is_some() || !node.is_kraft() {
         return;
     }
     let Some(dirs) = dirs(node) else { return };
@@ -41,10 +41,10 @@ fn severity(cx: &OneNode<'_>) -> Severity {
 /// A StatefulSet is there to keep data. A Deployment with an `emptyDir` is usually meant to be thrown away.
 fn in_empty_dir(cx: &OneNode<'_>) -> Option<Diagnostic> {
     cx.model.pod(cx.node)?.set.as_ref()?;
-    let (service, dirs) = (cx.service_of(cx.node)?, dirs(cx.node)?);
+    let (process, dirs) = (cx.process_of(cx.node)?, dirs(cx.node)?);
     let volume = dirs
         .iter()
-        .filter_map(|dir| mount(service, dir.path))
+        .filter_map(|dir| mount(process, dir.path))
         .find(|m| m.kind == MountKind::Volume(Some("emptyDir")))?;
     let message =
         format!("{} stores its data in an emptyDir, which is deleted with its pod", cx.node.title());

@@ -9,8 +9,7 @@ use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
 use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::image::Family;
 use knowledge::image::contents::{self, Contents};
-use model::Node;
-use reading::compose::{Project, Service};
+use model::{Deployment, Node, Process};
 use reading::container::{Mount, MountKind, MountSource};
 use reading::source::path;
 use reading::text::Text;
@@ -67,20 +66,20 @@ fn judge<'m>(cx: &Context<'m>, node: &'m Node, changes_owners: &dyn Fn() -> bool
     if node.image.early {
         return None;
     }
-    let service = cx.service_of(node).filter(|s| {
+    let process = cx.process_of(node).filter(|s| {
         (s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings()))
             && !s.is_prepared
             && !has_unknown_mount(s)
     })?;
-    let project = cx.model.projects.get(node.service?.project)?;
-    let image = node.built.as_ref().map(|built| &built.base).or(service.image.as_ref())?;
+    let deployment = cx.model.deployments.get(node.process?.deployment)?;
+    let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
     let contents = contents::of(image.as_str(), node.image.family, node.versions)?;
-    if service.user.as_ref().is_some_and(|u| !is_other_user(u)) {
+    if process.user.as_ref().is_some_and(|u| !is_other_user(u)) {
         return None;
     }
     // Java does not start without the folder for its own log files (`bin/kafka-run-class.sh`).
     let is_mounted =
-        |path: &&str| service.mounts.iter().any(|m| m.target.as_str().trim_end_matches('/') == *path);
+        |path: &&str| process.mounts.iter().any(|m| m.target.as_str().trim_end_matches('/') == *path);
     let config =
         contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
     let config = config.map(|path| Dir { path, set: None, setting: None });
@@ -89,14 +88,14 @@ fn judge<'m>(cx: &Context<'m>, node: &'m Node, changes_owners: &dyn Fn() -> bool
         .map(|path| Dir { path, set: None, setting: None });
     dirs(node).unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
         // The image's own volume has the right owner, and hides that part of a volume at a folder above.
-        let mount = mount(service, dir.path);
+        let mount = mount(process, dir.path);
         let own = image_volume(node).filter(|own| is_at_or_below(dir.path, own));
         if own.is_some_and(|own| mount.is_none_or(|m| !is_at_or_below(m.target.as_str(), own))) {
             return None;
         }
         let kind = match mount.filter(|m| m.kind == MountKind::Tmpfs) {
             Some(mount) => tmpfs_of_root(cx, node, contents, mount).then_some(Kind::Tmpfs)?,
-            None => kind(cx, (project, service), contents, &dir, mount)?,
+            None => kind(cx, (deployment, process), contents, &dir, mount)?,
         };
         // A script may prepare a host folder.
         let is_folder = matches!(kind, Kind::NewFolder | Kind::Folder);
@@ -122,8 +121,8 @@ fn tmpfs_of_root(cx: &Context<'_>, node: &Node, contents: &Contents, mount: &Mou
 }
 
 /// Does the script with this service have a `mkdir` for the folder, or for a variable?
-fn makes_folder(cx: &Context<'_>, service: &Service, folder: &str) -> bool {
-    let script = String::from_utf8_lossy(cx.sources.file(service.file).bytes());
+fn makes_folder(cx: &Context<'_>, process: &Process, folder: &str) -> bool {
+    let script = String::from_utf8_lossy(cx.sources.file(process.file).bytes());
     script
         .lines()
         .any(|line| line.contains("mkdir") && (line.contains('$') || line.contains(path::file_name(folder))))
@@ -137,7 +136,7 @@ fn is_other_user(user: &Text) -> bool {
 
 fn kind(
     cx: &Context<'_>,
-    (project, service): (&Project, &Service),
+    (deployment, process): (&Deployment, &Process),
     contents: &Contents,
     dir: &Dir,
     mount: Option<&Mount>,
@@ -149,9 +148,9 @@ fn kind(
         return None;
     }
     let is_shared = |same: &dyn Fn(&MountSource) -> bool| {
-        let others = project.services.iter().filter(|s| s.name.span() != service.name.span());
+        let others = deployment.processes.iter().filter(|s| s.name.span() != process.name.span());
         let others = others.filter(|s| {
-            s.image.as_ref().map(Text::as_str) != service.image.as_ref().map(Text::as_str) || s.user.is_some()
+            s.image.as_ref().map(Text::as_str) != process.image.as_ref().map(Text::as_str) || s.user.is_some()
         });
         others.flat_map(|s| &s.mounts).any(|m| same(&m.source))
     };
@@ -160,7 +159,7 @@ fn kind(
     match &mount.source {
         MountSource::Anonymous => is_root_owned.then_some(Kind::Volume),
         MountSource::Volume(name) => {
-            let declared = project.volumes.iter().find(|v| v.name.as_str() == name.as_str())?;
+            let declared = deployment.volumes.iter().find(|v| v.name.as_str() == name.as_str())?;
             // Another service may change the owner first.
             let prepared = is_shared(&|s| matches!(s, MountSource::Volume(n) if n.as_str() == name.as_str()));
             (declared.starts_empty && !prepared && is_root_owned).then_some(Kind::Volume)
@@ -169,13 +168,14 @@ fn kind(
             let prepared = source.as_ref().is_some_and(|source| {
                 is_shared(&|s| matches!(s, MountSource::Bind(_, Some(p)) if path::is_below(source, p)))
             });
-            if service.user.is_some() || prepared {
+            if process.user.is_some() || prepared {
                 return None;
             }
             let is_new = source.as_ref().is_some_and(|s| cx.model.absent_folders.contains(s));
             // The script that runs the container may make the folder first.
             let is_new = is_new
-                && !(project.is_script && makes_folder(cx, service, source.as_deref().unwrap_or_default()));
+                && !(deployment.is_docker_run()
+                    && makes_folder(cx, process, source.as_deref().unwrap_or_default()));
             Some(if is_new { Kind::NewFolder } else { Kind::Folder })
         }
         _ => None,

@@ -11,11 +11,10 @@ use super::keeper::image_volume;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::mounted_scripts::mounted_script;
 use crate::rules::mounts::is_at_or_below;
-use crate::rules::{Context, OneNode, OneProject, Sink, WholeRun};
+use crate::rules::{Context, OneDeployment, OneNode, Sink, WholeRun};
 use knowledge::image::{self, contents};
 use knowledge::script;
-use model::{Node, Pod, PodVolume};
-use reading::compose::Service;
+use model::{Node, Pod, PodVolume, Process};
 use reading::container::MountSource;
 use reading::text::Text;
 
@@ -29,16 +28,16 @@ pub(in crate::rules) fn of_pods(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-pub(in crate::rules) fn check(cx: &OneProject<'_>, out: &mut Sink) {
-    for service in cx.project.services.iter().filter(|s| s.build.is_none() && s.user.is_none()) {
-        out.extend(folder_of_root(cx, service));
+pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for process in cx.deployment.processes.iter().filter(|s| s.build.is_none() && s.user.is_none()) {
+        out.extend(folder_of_root(cx, process));
     }
 }
 
 /// A log directory that is itself mounted with `:ro`.
 pub(in crate::rules) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
     let mounts =
-        cx.node.service.and_then(|at| cx.model.service(at)).into_iter().flat_map(|service| &service.mounts);
+        cx.node.process.and_then(|at| cx.model.process(at)).into_iter().flat_map(|process| &process.mounts);
     let is_data = |target: &str| {
         dirs(cx.node).is_some_and(|dirs| dirs.iter().any(|dir| dir.path == target.trim_end_matches('/')))
     };
@@ -96,9 +95,9 @@ fn machine_folder_of_root(
     volume: &PodVolume,
     user: impl Display,
 ) -> Option<Diagnostic> {
-    let (service, folder) = (cx.service_of(node)?, volume.new_folder.as_ref()?);
-    if service.is_prepared
-        || service.user.is_some()
+    let (process, folder) = (cx.process_of(node)?, volume.new_folder.as_ref()?);
+    if process.is_prepared
+        || process.user.is_some()
         || node.image.early
         || cx.is_mentioned_near(node, &["chown", "chmod"])
     {
@@ -123,23 +122,23 @@ fn machine_folder_of_root(
 }
 
 /// A script that writes to a host folder that Docker has to create.
-fn folder_of_root(cx: &Context<'_>, service: &Service) -> Option<Diagnostic> {
-    let image = service.image.as_ref().filter(|_| service.has_command() && !service.mounts.is_empty())?;
+fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
+    let image = process.image.as_ref().filter(|_| process.has_command() && !process.mounts.is_empty())?;
     let known = image::recognise(image, &cx.settings.images);
     let contents = contents::of(image.as_str(), known.family, known.versions)?;
-    let words: Vec<Text> = service.words().cloned().collect();
+    let words: Vec<Text> = process.words().cloned().collect();
     let own = script::parse_argv(&words);
     let called: Vec<Text> = own.commands.iter().filter_map(|c| Some(c.words.first()?.text.clone())).collect();
-    let mounted = called.iter().filter_map(|word| mounted_script(cx, service, word));
+    let mounted = called.iter().filter_map(|word| mounted_script(cx, process, word));
     let scripts: Vec<_> = mounted.chain([own]).collect();
     let written = scripts.iter().flat_map(|s| &s.commands).filter(|c| !c.delegates).flat_map(|c| &c.writes);
     written.filter(|file| file.known().is_some()).find_map(|file| {
-        let mount = service.mounts.iter().find(|m| is_at_or_below(file.as_str(), m.target.as_str()))?;
+        let mount = process.mounts.iter().find(|m| is_at_or_below(file.as_str(), m.target.as_str()))?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };
         let user = contents.user;
         let message = format!(
             "on Linux, {} cannot write {}, because Docker creates the host folder {} for root",
-            service.name.as_str(),
+            process.name.as_str(),
             file.as_str(),
             source.as_str()
         );

@@ -7,8 +7,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{has_unknown_mount, is_at_or_below};
 use crate::rules::{OneNode, Sink};
 use knowledge::image::{Family, contents};
-use model::{Node, ServiceRef};
-use reading::compose::Service;
+use model::{Node, Process, ProcessRef};
 use reading::container::{Mount, MountKind, MountSource};
 use reading::source::path;
 
@@ -21,18 +20,18 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.image.family == Family::Wurstmeister {
         return;
     }
-    let Some(service) = cx.service_of(node).filter(|s| !has_unknown_mount(s)) else { return };
-    if let Some(finding) = drive(cx, node, service) {
+    let Some(process) = cx.process_of(node).filter(|s| !has_unknown_mount(s)) else { return };
+    if let Some(finding) = drive(cx, node, process) {
         out.push(finding);
         return;
     }
     let Some(dirs) = dirs(node) else { return };
     let lost = |k| matches!(k, Keeper::Container | Keeper::Image | Keeper::Anonymous);
-    let Some(dir) = dirs.iter().find(|d| lost(keeper(node, service, d.path))) else { return };
+    let Some(dir) = dirs.iter().find(|d| lost(keeper(node, process, d.path))) else { return };
     // A volume that the image declares may hide the user's volume.
     let hidden = image_volume(node).filter(|own| is_at_or_below(dir.path, own));
     let over = hidden.and_then(|own| {
-        service.mounts.iter().find(|m| is_named(m) && is_at_or_below(own, m.target.as_str()))
+        process.mounts.iter().find(|m| is_named(m) && is_at_or_below(own, m.target.as_str()))
     });
     let unused = |m: &&Mount| {
         is_named(m)
@@ -40,7 +39,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             && !dirs.iter().any(|d| is_at_or_below(d.path, m.target.as_str()))
             && !is_exchange(cx, m)
     };
-    let Some(mount) = over.or_else(|| service.mounts.iter().find(unused)) else { return };
+    let Some(mount) = over.or_else(|| process.mounts.iter().find(unused)) else { return };
     let target = mount.target.as_str();
     let (message, label) = match (over, hidden) {
         (Some(_), Some(own)) => (
@@ -55,9 +54,11 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             "Kafka writes nothing here",
         ),
     };
-    let loss = match node.service.and_then(|at| cx.model.projects.get(at.project)) {
+    let loss = match node.process.and_then(|at| cx.model.deployments.get(at.deployment)) {
         _ if cx.model.is_pod(node) => "A new pod starts without the data of the old one",
-        Some(project) if project.is_script => "A new container starts without the data of the old one",
+        Some(deployment) if deployment.is_docker_run() => {
+            "A new container starts without the data of the old one"
+        }
         _ => "`docker compose down` loses the data",
     };
     // In a pod, the volume has the same owner at any path.
@@ -95,14 +96,14 @@ fn is_above(folder: &str, path: &str) -> bool {
 }
 
 /// `k:/var/lib/kafka/data`: Compose takes a single letter for a drive of Windows (compose-go `format/volume.go`).
-fn drive(cx: &OneNode<'_>, node: &Node, service: &Service) -> Option<Diagnostic> {
-    let project = cx.model.projects.get(node.service?.project)?;
+fn drive(cx: &OneNode<'_>, node: &Node, process: &Process) -> Option<Diagnostic> {
+    let deployment = cx.model.deployments.get(node.process?.deployment)?;
     let letter = |m: &Mount| {
         let (letter, path) = m.target.as_str().split_once(':')?;
-        let is_declared = project.volumes.iter().any(|v| v.name.as_str() == letter);
+        let is_declared = deployment.volumes.iter().any(|v| v.name.as_str() == letter);
         (letter.len() == 1 && path.starts_with('/') && is_declared).then(|| letter.to_owned())
     };
-    let (mount, letter) = service.mounts.iter().find_map(|m| Some((m, letter(m)?)))?;
+    let (mount, letter) = process.mounts.iter().find_map(|m| Some((m, letter(m)?)))?;
     let message = format!(
         "{} does not use the volume {letter}, because Compose takes {letter}: for a drive",
         node.name
@@ -117,26 +118,26 @@ fn drive(cx: &OneNode<'_>, node: &Node, service: &Service) -> Option<Diagnostic>
 
 /// Does a program beside Kafka mount the same host folder? Then it is for files that they pass to each other.
 fn is_exchange(cx: &OneNode<'_>, mount: &Mount) -> bool {
-    let (Some(own), MountSource::Bind(_, Some(folder))) = (cx.node.service, &mount.source) else {
+    let (Some(own), MountSource::Bind(_, Some(folder))) = (cx.node.process, &mount.source) else {
         return false;
     };
     let is_same = |other: &Mount| matches!(&other.source, MountSource::Bind(_, Some(f)) if f == folder);
-    let services = cx.model.projects.get(own.project).into_iter().flat_map(|p| &p.services);
-    services.enumerate().any(|(service, s)| {
-        cx.model.neighbour_of(ServiceRef { service, ..own }).is_some() && s.mounts.iter().any(is_same)
+    let processes = cx.model.deployments.get(own.deployment).into_iter().flat_map(|p| &p.processes);
+    processes.enumerate().any(|(process, s)| {
+        cx.model.neighbour_of(ProcessRef { process, ..own }).is_some() && s.mounts.iter().any(is_same)
     })
 }
 
 /// Does another node of the project mount the same volume or host folder?
 fn is_shared(cx: &OneNode<'_>, mount: &Mount) -> bool {
-    let Some(own) = cx.node.service.filter(|_| !cx.model.is_pod(cx.node)) else { return false };
+    let Some(own) = cx.node.process.filter(|_| !cx.model.is_pod(cx.node)) else { return false };
     let is_same = |other: &Mount| match (&mount.source, &other.source) {
         (MountSource::Volume(a), MountSource::Volume(b)) => a.known().is_some() && a.as_str() == b.as_str(),
         (MountSource::Bind(_, Some(a)), MountSource::Bind(_, Some(b))) => a == b,
         _ => false,
     };
-    let others = cx.model.nodes_of(own.project).filter(|node| node.at != cx.node.at).take(FEW);
-    others.filter_map(|node| cx.service_of(node)).any(|other| other.mounts.iter().any(is_same))
+    let others = cx.model.nodes_of(own.deployment).filter(|node| node.at != cx.node.at).take(FEW);
+    others.filter_map(|node| cx.process_of(node)).any(|other| other.mounts.iter().any(is_same))
 }
 
 /// A named volume or a host folder that Kafka may write to.

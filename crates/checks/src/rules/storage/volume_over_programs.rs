@@ -9,12 +9,12 @@ use reading::source::path;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(service) = cx.service_of(node).filter(|s| s.build.is_none()) else { return };
-    let Some(image) = &service.image else { return };
+    let Some(process) = cx.process_of(node).filter(|s| s.build.is_none()) else { return };
+    let Some(image) = &process.image else { return };
     let Some(contents) = contents::of(image.as_str(), node.image.family, node.versions) else { return };
-    for mount in &service.mounts {
+    for mount in &process.mounts {
         let target = mount.target.as_str().trim_end_matches('/');
-        out.extend(hides_scripts(cx, mount).filter(|_| !service.has_command()));
+        out.extend(hides_scripts(cx, mount).filter(|_| !process.has_command()));
         if !contents.programs.contains(&target) {
             continue;
         }
@@ -47,7 +47,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Diagnostic> {
     let is_apaches = matches!(cx.node.image.family, Family::Apache | Family::ApacheNative);
     let is_restored = cx
-        .service_of(cx.node)?
+        .process_of(cx.node)?
         .mounts
         .iter()
         .any(|other| path::is_below(other.target.as_str(), "/etc/kafka/docker"));

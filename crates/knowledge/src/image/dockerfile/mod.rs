@@ -71,12 +71,20 @@ impl Run {
     }
 }
 
-/// The entrypoint and the command with which the container starts. An entrypoint of the service also drops the command of the image.
+/// The entrypoint and the command with which a container starts. An entrypoint of its own also drops the command of the image.
+pub fn start<'s>(
+    entrypoint: Option<&'s Words>,
+    command: Option<&'s Words>,
+    built: Option<&'s Built>,
+) -> impl Iterator<Item = &'s Words> {
+    let of_image = built.filter(|_| entrypoint.is_none());
+    let entrypoint = entrypoint.or(of_image.and_then(|built| built.entrypoint.as_ref()));
+    entrypoint.into_iter().chain(command.or(of_image.and_then(|built| built.command.as_ref())))
+}
+
+/// The same for a service of Compose.
 pub fn start_words<'s>(service: &'s Service, built: Option<&'s Built>) -> impl Iterator<Item = &'s Words> {
-    let of_image = built.filter(|_| service.entrypoint.is_none());
-    let entrypoint = service.entrypoint.as_ref().or(of_image.and_then(|built| built.entrypoint.as_ref()));
-    let command = service.command.as_ref().or(of_image.and_then(|built| built.command.as_ref()));
-    entrypoint.into_iter().chain(command)
+    start(service.entrypoint.as_ref(), service.command.as_ref(), built)
 }
 
 impl Built {

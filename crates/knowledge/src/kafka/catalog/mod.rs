@@ -271,7 +271,7 @@ pub(crate) mod tests {
     use super::*;
 
     /// What `release` knows about a setting of the server.
-    pub fn server(name: &str, release: &str) -> &'static Def {
+    pub(crate) fn server(name: &str, release: &str) -> &'static Def {
         let index = release_index(release).unwrap_or_else(|| panic!("{release} is not in the catalog"));
         def_at(Scope::Server, name, index).unwrap_or_else(|| panic!("{release} has no {name}"))
     }

@@ -10,7 +10,7 @@ use super::code;
 use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
 use crate::shared::reader::Reader;
-use model::{Client, Model, ServiceRef};
+use model::{Client, Model, ProcessRef};
 use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::Text;
@@ -23,13 +23,13 @@ const MOST: usize = 1000;
 const OTHERS: [&str; 6] = ["test", "target", "build", "bin", "obj", "node_modules"];
 
 /// Adds the addresses to the clients that the services are, or adds new clients. `others`: the names of services that are no known client.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ServiceRef, String)]) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ProcessRef, String)]) {
     let (mut found, mut urls) = (Vec::new(), Vec::new());
     let listed = OnceCell::new();
     let mut files: Option<Vec<String>> = None;
-    for (project, p) in model.projects.entries() {
-        for (service, s) in p.services.iter().enumerate() {
-            let at = ServiceRef { project, service };
+    for (deployment, p) in model.deployments.entries() {
+        for (process, s) in p.processes.iter().enumerate() {
+            let at = ProcessRef { deployment, process };
             let Some(folder) = s.build.as_ref().and_then(|build| build.folder.as_deref()) else { continue };
             if s.template
                 || model.node_of(at).is_some()
@@ -54,14 +54,14 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(Servic
             };
             if !bootstrap.is_empty() {
                 let name = others.iter().find(|(other, _)| *other == at).map(|(_, name)| name.clone());
-                let new = name.map(|name| Client::of_service(name, at, (p, s), Vec::new()));
+                let new = name.map(|name| Client::of_process(name, at, (p, s), Vec::new()));
                 found.push((at, new, bootstrap, asks_default));
             }
         }
     }
     model.built_in_urls = urls;
-    let known: HashMap<ServiceRef, usize> =
-        model.clients.iter().enumerate().rev().filter_map(|(i, client)| Some((client.service?, i))).collect();
+    let known: HashMap<ProcessRef, usize> =
+        model.clients.iter().enumerate().rev().filter_map(|(i, client)| Some((client.process?, i))).collect();
     for (at, new, bootstrap, asks_default) in found {
         match known.get(&at).and_then(|i| model.clients.get_mut(*i)) {
             Some(known) => {
@@ -132,7 +132,7 @@ fn leaves_it_to_spring(reader: &mut Reader<'_>, code: &mut Code<'_>) -> bool {
 fn asked(
     reader: &mut Reader<'_>,
     model: &Model,
-    at: ServiceRef,
+    at: ProcessRef,
     settings: &Settings,
     code: &mut Code<'_>,
 ) -> Vec<(Text, Text)> {

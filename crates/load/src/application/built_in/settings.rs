@@ -8,8 +8,7 @@ use crate::shared::reader::Reader;
 use crate::shared::{binding, dockerfiles, framework};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::{names_servers, without_index};
-use model::{Model, ServiceRef};
-use reading::compose::Service;
+use model::{Model, Process, ProcessRef};
 use reading::container::Mount;
 use reading::source::{Content, Kind, path};
 use reading::text::Text;
@@ -48,9 +47,9 @@ pub(super) struct Settings {
 
 impl Settings {
     /// `None` if the program may get others than those in the file `name` and in its profile.
-    pub(super) fn read(reader: &mut Reader<'_>, service: &Service, name: &str) -> Option<Settings> {
+    pub(super) fn read(reader: &mut Reader<'_>, process: &Process, name: &str) -> Option<Settings> {
         let mut entries = entries(reader, name);
-        let mut variables = (!entries.is_empty()).then(|| variables(reader, service))??;
+        let mut variables = (!entries.is_empty()).then(|| variables(reader, process))??;
         let of_profile = of_profile(reader, name, &variables)?;
         // Without its own addresses, a profile may still have the value of a reference.
         if of_profile.iter().any(|entry| names_servers(entry.key.as_str())) {
@@ -77,12 +76,12 @@ impl Settings {
         // With Spring Cloud, a server may have the settings.
         let has_others = !beside(reader, name, "bootstrap").is_empty()
             || entries.iter().any(brings_others)
-            || has_other_settings(service, &variables);
+            || has_other_settings(process, &variables);
         (!has_others).then_some(Settings { entries, variables })
     }
 
     /// The addresses that lead the service to a broker or to itself, each with its key.
-    pub(super) fn servers(&self, model: &Model, at: ServiceRef) -> Vec<(Text, Text)> {
+    pub(super) fn servers(&self, model: &Model, at: ProcessRef) -> Vec<(Text, Text)> {
         let astray = |value: &Text| {
             let mut all = addresses(value.slice(), false).map(|a| a.to_text()).peekable();
             all.peek().is_some()
@@ -169,9 +168,9 @@ fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
 }
 
 /// The names and values of all variables in the container; `None` if there may be more, or if its program is started with options.
-fn variables(reader: &mut Reader<'_>, service: &Service) -> Option<Vec<(String, String)>> {
-    let (built, _) = dockerfiles::read(reader, service.build.as_ref()?)?;
-    let words = [&service.entrypoint, &service.command, &built.entrypoint, &built.command];
+fn variables(reader: &mut Reader<'_>, process: &Process) -> Option<Vec<(String, String)>> {
+    let (built, _) = dockerfiles::read(reader, process.build.as_ref()?)?;
+    let words = [&process.entrypoint, &process.command, &built.entrypoint, &built.command];
     let mut words = words.into_iter().flatten().flat_map(|words| &words.words).map(Text::as_str);
     let changes =
         |word: &str| ["-D", "--", "profile", "kafka", "config"].iter().any(|part| word.contains(part));
@@ -188,7 +187,7 @@ fn variables(reader: &mut Reader<'_>, service: &Service) -> Option<Vec<(String, 
         None => false,
     };
     if is_other
-        || service.environment_incomplete.is_some()
+        || process.environment_incomplete.is_some()
         || words.any(changes)
         || built.files.iter().any(&mut brings)
     {
@@ -196,7 +195,7 @@ fn variables(reader: &mut Reader<'_>, service: &Service) -> Option<Vec<(String, 
     }
     let text = |text: &Text| text.as_str().to_owned();
     let own =
-        service.environment.iter().map(|v| (text(&v.name), v.value.as_ref().map_or_else(String::new, text)));
+        process.environment.iter().map(|v| (text(&v.name), v.value.as_ref().map_or_else(String::new, text)));
     Some(own.chain(built.variables.iter().map(|(name, value)| (text(name), text(value)))).collect())
 }
 
@@ -279,11 +278,11 @@ fn beside(reader: &Reader<'_>, name: &str, stem: &str) -> Vec<String> {
 }
 
 /// Does a variable or a mounted file bring other settings?
-fn has_other_settings(service: &Service, variables: &[(String, String)]) -> bool {
+fn has_other_settings(process: &Process, variables: &[(String, String)]) -> bool {
     let starts = |name: &str| OVERRIDING.iter().any(|start| name.to_ascii_uppercase().starts_with(start));
     if variables.iter().any(|(name, _)| name != PROFILE && starts(name)) {
         return true;
     }
     let files = ["application", "appsettings", "config", ".properties", ".yml", ".yaml", ".json"];
-    service.mounts.iter().any(|mount| files.iter().any(|part| mount.target.as_str().contains(part)))
+    process.mounts.iter().any(|mount| files.iter().any(|part| mount.target.as_str().contains(part)))
 }

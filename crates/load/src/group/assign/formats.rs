@@ -66,7 +66,7 @@ impl<'m, 'p> Formats<'m, 'p> {
         };
         for node in &model.nodes {
             for file in node.files.iter().map(|f| sources.name(*f)) {
-                if node.service.is_none() {
+                if node.process.is_none() {
                     add(formats.files.entry(file).or_default(), node.at);
                 }
                 if let Some(tail) = telling_tail(file) {
@@ -136,7 +136,7 @@ impl<'m, 'p> Formats<'m, 'p> {
         let is_alone = |n: &NodeRef| {
             let first = around.clusters.first().and_then(|c| self.clusters.get(*c));
             let nodes = first.filter(|_| around.clusters.len() == 1).map_or(0, |c| c.nodes.len());
-            nodes == 1 && self.model.nodes.get(*n).is_some_and(|n| n.service.is_none())
+            nodes == 1 && self.model.nodes.get(*n).is_some_and(|n| n.process.is_none())
         };
         if let ([only], true) = (beside, container.is_none())
             && (!folder.is_empty() || is_alone(only))

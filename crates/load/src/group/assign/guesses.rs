@@ -57,7 +57,7 @@ impl<'m> Guesses<'m> {
         // Brokers on machines of their own are not just for developers, so a wrong name is a fault there.
         let is_named = |host: &str| {
             !address::is_loopback(host)
-                && (!model.claimed(host).is_empty() || nodes().any(|node| node.service.is_none()))
+                && (!model.claimed(host).is_empty() || nodes().any(|node| node.process.is_none()))
         };
         let mut hosts = servers.flat_map(grouping::servers).filter_map(|(host, _)| host);
         !cluster.declared
@@ -95,7 +95,7 @@ impl<'m> Guesses<'m> {
 
 /// A program fills in its port on `localhost`, as a test does for a container.
 fn has_random_port(node: &Node) -> bool {
-    node.service.is_none()
+    node.process.is_none()
         && node.advertised().is_some_and(|(setting, _)| {
             let mut addresses = setting.value.slice().split(b',').filter_map(|entry| entry.rsplit_once(b':'));
             addresses.any(|(host, port)| host.as_str().ends_with("//localhost") && port.has_hole())

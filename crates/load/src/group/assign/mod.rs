@@ -11,8 +11,8 @@ use guesses::Guesses;
 use knowledge::kafka::{address, hosted};
 use model::folders::home;
 use model::{
-    Client, Cluster, ClusterRef, Clusters, Model, Neighbour, Node, NodeRef, ProjectRef, Resolved, Runner,
-    ServiceRef, Table, Through, Topic, cluster_of,
+    Client, Cluster, ClusterRef, Clusters, DeploymentRef, Model, Neighbour, Node, NodeRef, ProcessRef,
+    Resolved, Runner, Table, Through, Topic, cluster_of,
 };
 use reading::hash::HashMap;
 use reading::source::{Files, Sources, path};
@@ -37,7 +37,7 @@ pub(crate) fn assign(
         {
             return None;
         }
-        let named = search.named(values, client.service, &client.folder);
+        let named = search.named(values, client.process, &client.folder);
         // With a setting for each cluster, it belongs to the first one.
         let mut each = client
             .bootstrap
@@ -45,22 +45,22 @@ pub(crate) fn assign(
             .filter(|_| client.bootstrap.len() > 1)
             .map(|(_, value)| std::iter::once(value));
         named
-            .or_else(|| each.find_map(|value| search.named(value, client.service, &client.folder)))
-            .or_else(|| near.only(&client.folder, client.service))
-            .or_else(|| near.meant(&client.folder, client.service, client.bootstrap.iter().map(|(_, v)| v)))
+            .or_else(|| each.find_map(|value| search.named(value, client.process, &client.folder)))
+            .or_else(|| near.only(&client.folder, client.process))
+            .or_else(|| near.meant(&client.folder, client.process, client.bootstrap.iter().map(|(_, v)| v)))
     };
     // Containers of Compose and pods never meet.
-    let is_pod = |at: ServiceRef| model.projects.get(at.project).is_some_and(|p| p.is_manifest);
-    let meets = |cluster: ClusterRef, from: Option<ServiceRef>| {
+    let is_pod = |at: ProcessRef| model.deployments.get(at.deployment).is_some_and(|p| p.is_kubernetes());
+    let meets = |cluster: ClusterRef, from: Option<ProcessRef>| {
         let nodes = clusters.get(cluster).map(|c| c.nodes.as_slice()).unwrap_or_default();
         from.is_none_or(|from| {
-            let mut nodes = nodes.iter().filter_map(|n| model.node(*n)?.service);
+            let mut nodes = nodes.iter().filter_map(|n| model.node(*n)?.process);
             nodes.all(|node| is_pod(node) == is_pod(from))
         })
     };
     let mut guesses = Guesses::new(model, sources, files);
     let mut is_for = |home: ClusterRef,
-                      from: Option<ServiceRef>,
+                      from: Option<ProcessRef>,
                       folder: &str,
                       profile: Option<&str>,
                       servers: &mut dyn Iterator<Item = &Text>| {
@@ -69,7 +69,7 @@ pub(crate) fn assign(
     };
     let home = |c: &Client| {
         let mut servers = c.bootstrap.iter().map(|(_, servers)| servers);
-        client(c).filter(|home| is_for(*home, c.service, &c.folder, c.profile.as_deref(), &mut servers))
+        client(c).filter(|home| is_for(*home, c.process, &c.folder, c.profile.as_deref(), &mut servers))
     };
     let homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
     // MirrorMaker and user interfaces have a setting for each cluster.
@@ -77,16 +77,16 @@ pub(crate) fn assign(
     for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
         let Some(home) = home.filter(|_| client.bootstrap.len() > 1) else { continue };
         for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
-            let named = search.named(std::iter::once(value), client.service, &client.folder);
-            let other = named.filter(|other| *other != home && meets(*other, client.service));
+            let named = search.named(std::iter::once(value), client.process, &client.folder);
+            let other = named.filter(|other| *other != home && meets(*other, client.process));
             visits.extend(other.map(|other| ((i, setting), home, other)));
         }
     }
     let mut neighbour = |neighbour: &Neighbour| {
         let values = neighbour.links().map(|link| &link.servers.value);
-        let named = search.named(values, neighbour.service, &neighbour.folder);
+        let named = search.named(values, neighbour.process, &neighbour.folder);
         let mut links = neighbour.links().map(|link| &link.servers.value).peekable();
-        let extra_hosts = neighbour.service.and_then(|at| model.service(at)).map(|s| &s.extra_hosts);
+        let extra_hosts = neighbour.process.and_then(|at| model.process(at)).map(|s| &s.extra_hosts);
         let is_own_machine = |host: &str| {
             let is_gateway =
                 |(name, to): &(Text, Text)| name.as_str() == host && to.as_str() == "host-gateway";
@@ -94,7 +94,7 @@ pub(crate) fn assign(
         };
         let is_away = |servers: &Text| {
             hosted::is_only_hosted(servers.as_str())
-                || neighbour.service.is_some()
+                || neighbour.process.is_some()
                     && is_elsewhere(model, servers)
                     && !is_own_machine(address::host_of(servers.as_str()))
         };
@@ -104,15 +104,15 @@ pub(crate) fn assign(
         // Its clients have the same name.
         let client = || model.clients.iter().position(|client| client.name == neighbour.name);
         named
-            .or_else(|| near.only(&neighbour.folder, neighbour.service))
+            .or_else(|| near.only(&neighbour.folder, neighbour.process))
             .or_else(|| homes.get(client()?).copied().flatten())
     };
     let home = |n: &Neighbour| {
         let mut servers = n.links().map(|link| &link.servers.value);
-        neighbour(n).filter(|home| is_for(*home, n.service, &n.folder, n.profile.as_deref(), &mut servers))
+        neighbour(n).filter(|home| is_for(*home, n.process, &n.folder, n.profile.as_deref(), &mut servers))
     };
     let neighbours: Vec<Option<ClusterRef>> = model.neighbours.iter().map(home).collect();
-    let mut command = |servers: Option<&Text>, from: Option<ServiceRef>, folder: &str| {
+    let mut command = |servers: Option<&Text>, from: Option<ProcessRef>, folder: &str| {
         let named = search.named(servers.into_iter(), from, folder);
         let is_elsewhere = servers.is_some_and(|servers| is_elsewhere(model, servers));
         named
@@ -123,10 +123,10 @@ pub(crate) fn assign(
     let is_in_docker = |cluster: ClusterRef| {
         let mut nodes =
             clusters.get(cluster).into_iter().flat_map(|c| &c.nodes).filter_map(|n| model.node(*n));
-        nodes.all(|node| node.service.is_some() && !model.is_pod(node))
+        nodes.all(|node| node.process.is_some() && !model.is_pod(node))
     };
     let mut topic = |t: &Topic| {
-        command(t.bootstrap.as_ref(), t.service, &t.folder)
+        command(t.bootstrap.as_ref(), t.process, &t.folder)
             .filter(|home| !t.is_remote || !is_in_docker(*home))
     };
     let topics: Vec<Option<ClusterRef>> = model.topics.iter().map(&mut topic).collect();
@@ -135,10 +135,10 @@ pub(crate) fn assign(
         .iter()
         .map(|t| {
             let folder = match &t.runner {
-                Runner::Container(at) => &model.projects.get(at.project)?.folder,
+                Runner::Container(at) => &model.deployments.get(at.deployment)?.folder,
                 Runner::Script { folder, .. } => folder,
             };
-            command(Some(&t.call.servers), t.service(), folder)
+            command(Some(&t.call.servers), t.process(), folder)
         })
         .collect();
     let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
@@ -215,15 +215,16 @@ fn hand_out(
 fn means<'t>(
     model: &Model,
     brokers: &[&Node],
-    service: Option<ServiceRef>,
+    process: Option<ProcessRef>,
     servers: impl Iterator<Item = &'t Text>,
 ) -> bool {
     let opens = |node: &Node, port: u16| {
-        service.is_none()
+        process.is_none()
             || node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
     };
-    let project = service.and_then(|at| model.projects.get(at.project));
-    let is_free = project.is_none_or(|project| project.is_script || project.is_manifest);
+    let deployment = process.and_then(|at| model.deployments.get(at.deployment));
+    let is_free =
+        deployment.is_none_or(|deployment| deployment.is_docker_run() || deployment.is_kubernetes());
     let mut servers = servers.flat_map(grouping::servers);
     servers.any(|(host, port)| {
         let (Some(host), Some(port)) = (host, port) else { return false };
@@ -231,7 +232,7 @@ fn means<'t>(
         let is_machine = address::is_loopback(&host) || claimed.is_empty() && address::is_ip(&host);
         match brokers {
             [only] if model.is_pod(only) && address::is_loopback(&host) => {
-                service.is_some() && opens(only, port)
+                process.is_some() && opens(only, port)
             }
             [only] if is_machine => is_free && model.is_machine_port(only, port),
             _ => brokers.iter().any(|n| claimed.binary_search(&n.at).is_ok() && opens(n, port)),
@@ -269,16 +270,16 @@ struct Search<'m, 'p> {
     /// Nodes by a port that they open.
     ports: HashMap<u16, Sight<'m>>,
     /// The clusters of the nodes behind the ports of a project's host, as far as someone has asked.
-    published: HashMap<(ProjectRef, u16), Option<ClusterRef>>,
+    published: HashMap<(DeploymentRef, u16), Option<ClusterRef>>,
 }
 
 impl<'m, 'p> Search<'m, 'p> {
     fn new(model: &'m Model, cluster_of: &'p Table<NodeRef, Option<ClusterRef>>) -> Search<'m, 'p> {
         let mut ports: HashMap<u16, Sight<'_>> = HashMap::default();
         // Only clients in files look for nodes on their own host.
-        let asks = model.clients.iter().any(|c| c.service.is_none())
-            || model.topics.iter().any(|t| t.service.is_none())
-            || model.tools.iter().any(|t| t.service().is_none());
+        let asks = model.clients.iter().any(|c| c.process.is_none())
+            || model.topics.iter().any(|t| t.process.is_none())
+            || model.tools.iter().any(|t| t.process().is_none());
         for (node, cluster) in model.nodes.iter().zip(cluster_of).filter(|_| asks) {
             let listeners = node.listeners().map(|(_, l)| l).unwrap_or_default();
             for (port, cluster) in listeners.iter().filter_map(|l| l.port()).zip(std::iter::repeat(*cluster))
@@ -293,7 +294,7 @@ impl<'m, 'p> Search<'m, 'p> {
     fn named<'t>(
         &mut self,
         values: impl Iterator<Item = &'t Text>,
-        from: Option<ServiceRef>,
+        from: Option<ProcessRef>,
         folder: &str,
     ) -> Option<ClusterRef> {
         // The number of folders to go up, and the cluster.
@@ -311,7 +312,7 @@ impl<'m, 'p> Search<'m, 'p> {
                 }
                 // A container that looks for a broker on itself means the one that has this port on the host.
                 Resolved::Own => {
-                    mistaken = mistaken.or_else(|| self.published(from?.project, port?));
+                    mistaken = mistaken.or_else(|| self.published(from?.deployment, port?));
                     None
                 }
                 _ => None,
@@ -326,10 +327,10 @@ impl<'m, 'p> Search<'m, 'p> {
     }
 
     /// The cluster of the first node of a project that has this port on the host.
-    fn published(&mut self, project: ProjectRef, port: u16) -> Option<ClusterRef> {
+    fn published(&mut self, deployment: DeploymentRef, port: u16) -> Option<ClusterRef> {
         let (model, cluster_of) = (self.model, self.cluster_of);
-        *self.published.entry((project, port)).or_insert_with(|| {
-            let mut nodes = model.nodes_of(project);
+        *self.published.entry((deployment, port)).or_insert_with(|| {
+            let mut nodes = model.nodes_of(deployment);
             cluster_of.get(nodes.find(|node| model.is_machine_port(node, port))?.at).copied().flatten()
         })
     }
@@ -338,7 +339,7 @@ impl<'m, 'p> Search<'m, 'p> {
         &mut self,
         host: String,
         port: Option<u16>,
-        from: Option<ServiceRef>,
+        from: Option<ProcessRef>,
         folder: &str,
     ) -> Option<(usize, Option<ClusterRef>)> {
         let anywhere = host.contains(['.', ':']);
@@ -379,7 +380,7 @@ struct Near<'m> {
     model: &'m Model,
     cluster_of: &'m Table<NodeRef, Option<ClusterRef>>,
     by_folder: HashMap<&'m str, Around<'m>>,
-    by_project: HashMap<ProjectRef, Vec<ClusterRef>>,
+    by_project: HashMap<DeploymentRef, Vec<ClusterRef>>,
 }
 
 /// The contents of a folder and those below it.
@@ -406,8 +407,8 @@ impl<'m> Near<'m> {
         };
         for (c, cluster) in clusters.entries() {
             for node in cluster.nodes.iter().filter_map(|n| model.node(*n)) {
-                if let Some(at) = node.service {
-                    add(near.by_project.entry(at.project).or_default(), c);
+                if let Some(at) = node.process {
+                    add(near.by_project.entry(at.deployment).or_default(), c);
                 }
                 // The tests of a repository say nothing about the application.
                 for folder in path::upwards(&node.folder).filter(|_| !model.is_in_workflow(node)) {
@@ -430,7 +431,7 @@ impl<'m> Near<'m> {
     fn meant<'t>(
         &self,
         folder: &str,
-        from: Option<ServiceRef>,
+        from: Option<ProcessRef>,
         servers: impl Iterator<Item = &'t Text>,
     ) -> Option<ClusterRef> {
         let around = self.around(folder)?;
@@ -462,13 +463,16 @@ impl<'m> Near<'m> {
 
     /// The only cluster in the client's project, otherwise in its folder. For a client in a file, and for a container that a script
     /// starts, the whole application counts.
-    fn only(&self, folder: &str, at: Option<ServiceRef>) -> Option<ClusterRef> {
-        if let Some(around) = at.and_then(|at| self.by_project.get(&at.project)) {
+    fn only(&self, folder: &str, at: Option<ProcessRef>) -> Option<ClusterRef> {
+        if let Some(around) = at.and_then(|at| self.by_project.get(&at.deployment)) {
             return one(around);
         }
-        let project = at.and_then(|at| self.model.projects.get(at.project));
-        let home =
-            if project.is_some_and(|p| !p.is_script && !p.is_manifest) { folder } else { home(folder) };
+        let deployment = at.and_then(|at| self.model.deployments.get(at.deployment));
+        let home = if deployment.is_some_and(|p| !p.is_docker_run() && !p.is_kubernetes()) {
+            folder
+        } else {
+            home(folder)
+        };
         let mut up = path::upwards(folder).take_while(|f| f.len() >= home.len());
         one(&up.find_map(|f| self.by_folder.get(f))?.clusters)
     }

@@ -13,8 +13,7 @@ use crate::shared::reader::Reader;
 use knowledge::image::Family;
 use knowledge::kafka::mention::{self, Mention};
 use knowledge::kafka::version::{Named, VersionSet, with_kraft};
-use model::{Clusters, Evidence, Model, Node, NodeRef, Table, Witness};
-use reading::compose::Service;
+use model::{Clusters, Evidence, Model, Node, NodeRef, Process, Table, Witness};
 use reading::source::{Candidate, FileId, Span};
 use reading::text::Text;
 use scripts::Scripts;
@@ -25,26 +24,26 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candi
     tools::weigh(reader, model);
     let scripts = Scripts::read(&reader.sources, model, candidates);
     let unpacked = Unpacked::find(reader.files);
-    let projects = &model.projects;
+    let deployments = &model.deployments;
     for node in &mut model.nodes {
-        let service = node.service.and_then(|at| projects.get(at.project)?.services.get(at.service));
+        let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
         // These are custom version numbers: KRaft was added in 2.8, which no one runs.
         if node.image.early && node.image.family == Family::Unknown && is_kraft(node) {
             (node.versions, node.image.early, node.image.tagged) = (VersionSet::all(), false, false);
         }
         let nearby = || unpacked.around(&node.folder).or_else(|| of_scripts(node, &scripts));
-        if let Some(evidence) = outright(reader, node, service).or_else(|| service.is_none().then(nearby)?) {
+        if let Some(evidence) = outright(reader, node, process).or_else(|| process.is_none().then(nearby)?) {
             node.conclude(evidence);
             if node.is_early() && is_kraft(node) {
                 // The settings are not for this image (KL605), so they are checked against the releases that
                 // they are for.
                 node.versions = with_kraft();
-            } else if node.service.is_none() && node.evidence.iter().all(|e| e.witness == Witness::Path) {
+            } else if node.process.is_none() && node.evidence.iter().all(|e| e.witness == Witness::Path) {
                 settings::choose(node);
             }
             continue;
         }
-        if let Some(image) = reference(node, service).filter(|_| node.versions != VersionSet::all()) {
+        if let Some(image) = reference(node, process).filter(|_| node.versions != VersionSet::all()) {
             node.conclude(of_image(Witness::Image, image, Named::of(node.versions)));
         }
         settings::narrow(node);
@@ -52,19 +51,19 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candi
 }
 
 /// The first piece of evidence that names a node's Kafka release directly.
-fn outright(reader: &Reader<'_>, node: &Node, service: Option<&Service>) -> Option<Evidence> {
+fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<Evidence> {
     if let Some(versions) = reader.kafka_version {
         let (words, named) = ("--kafka-version".to_owned(), Named::of(versions));
         return Some(Evidence { witness: Witness::Option, words, span: None, named });
     }
-    if let Some(image) = reference(node, service).filter(|_| node.image.tagged) {
+    if let Some(image) = reference(node, process).filter(|_| node.image.tagged) {
         let witness = if node.built.is_some() { Witness::Dockerfile } else { Witness::Tag };
         let named = Named { versions: node.versions, early: node.image.early };
         return Some(of_image(witness, image, named));
     }
     let built = node.built.iter().flat_map(|b| &b.releases);
-    let words = service.iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten().flat_map(|w| &w.words);
-    let targets = service.iter().flat_map(|s| &s.mounts).map(|m| &m.target);
+    let words = process.iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten().flat_map(|w| &w.words);
+    let targets = process.iter().flat_map(|s| &s.mounts).map(|m| &m.target);
     let programs = node.starts.iter().map(|start| &start.program);
     built
         .map(|text| (Witness::Dockerfile, text))
@@ -86,8 +85,8 @@ fn of_scripts(node: &Node, scripts: &Scripts) -> Option<Evidence> {
 }
 
 /// The image that a container runs or that its own image is based on.
-fn reference<'t>(node: &'t Node, service: Option<&'t Service>) -> Option<&'t Text> {
-    node.built.as_ref().map(|b| &b.base).or_else(|| service?.image.as_ref())
+fn reference<'t>(node: &'t Node, process: Option<&'t Process>) -> Option<&'t Text> {
+    node.built.as_ref().map(|b| &b.base).or_else(|| process?.image.as_ref())
 }
 
 fn is_kraft(node: &Node) -> bool {

@@ -11,10 +11,10 @@ pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     let mut releases: HashMap<FileId, VersionSet> = HashMap::default();
     for tool in &model.tools {
         let Some(first) = tool.settings.iter().flat_map(|settings| settings.iter()).next() else { continue };
-        let service =
-            tool.service().and_then(|at| model.service(at)).filter(|service| service.build.is_none());
+        let process =
+            tool.process().and_then(|at| model.process(at)).filter(|process| process.build.is_none());
         let image =
-            service.and_then(|service| Some(image::recognise(service.image.as_ref()?, reader.images)));
+            process.and_then(|process| Some(image::recognise(process.image.as_ref()?, reader.images)));
         let known = image.filter(|image| image.family.is_kafka() && image.tagged && !image.early);
         let all = releases.entry(first.name.file()).or_insert(VersionSet::NONE);
         *all = all.or(known.map_or_else(VersionSet::all, |image| image.versions));

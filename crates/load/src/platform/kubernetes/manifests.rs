@@ -15,8 +15,8 @@ use knowledge::image::reference::Reference;
 use knowledge::image::scripts::only_leads_to_entrypoint;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::{certificate, image, neighbour, script};
-use model::{EmptyService, Model, Pod, ServiceRef, gap};
-use reading::compose::{Attachment, Network, Project, Service};
+use model::{Deployment, EmptyService, Model, Platform, Pod, Process, ProcessRef, gap};
+use reading::compose::{Attachment, Network};
 use reading::container::{Gap, Mount, MountKind, MountSource, Variable, Words};
 use reading::hash::{HashMap, HashSet};
 use reading::jinja;
@@ -40,8 +40,8 @@ pub(crate) fn find(
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
     notes: &mut Notes,
-) -> Vec<(ServiceRef, Pod)> {
-    let used = model.files_of_projects();
+) -> Vec<(ProcessRef, Pod)> {
+    let used = model.files_of_deployments();
     let (overlays, none) = (kustomize::overlays(reader, candidates), Overlays::default());
     let mut folders: BTreeMap<&str, Vec<FileId>> = BTreeMap::new();
     for (candidate, file) in candidates.iter().filter(|(c, f)| c.role == Role::Yaml && !used.contains(f)) {
@@ -65,12 +65,14 @@ pub(crate) fn find(
             false => vec![all],
         };
         for manifests in groups.into_iter().flat_map(by_namespace) {
-            let Some((project, found)) = Folder::new(reader, manifests, overlays, &elsewhere).project()
+            let Some((deployment, found)) = Folder::new(reader, manifests, overlays, &elsewhere).deployment()
             else {
                 continue;
             };
-            let project = model.projects.push(project);
-            pods.extend(found.into_iter().map(|(service, pod)| (ServiceRef { project, service }, pod)));
+            let deployment = model.deployments.push(deployment);
+            pods.extend(
+                found.into_iter().map(|(service, pod)| (ProcessRef { deployment, process: service }, pod)),
+            );
         }
         for tree in &trees {
             reader.comments.extend(tree.comments());
@@ -217,7 +219,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         }
     }
 
-    fn project(&self) -> Option<(Project, Vec<(usize, Pod)>)> {
+    fn deployment(&self) -> Option<(Deployment, Vec<(usize, Pod)>)> {
         let mut services = self.detours();
         let hiding: Arc<[_]> = self.services.iter().filter_map(|s| pods::hiding(s.tree, s.root)).collect();
         let empty_services = self.empty_services();
@@ -260,32 +262,32 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             is_overlay: false,
             subnets: Vec::new(),
         };
-        let project = Project {
+        let deployment = Deployment {
             folder: path::parent(self.reader.sources.name(*files.first()?)).to_owned(),
             files,
-            services,
+            processes: services,
             networks: vec![network],
             fragment: true,
-            is_manifest: true,
+            platform: Platform::Kubernetes,
             namespace: self.namespace(),
-            ..Project::default()
+            ..Deployment::default()
         };
-        Some((project, pods))
+        Some((deployment, pods))
     }
 
     /// The init containers that ask Kafka. They end before the others start, so they share no `localhost` with them.
-    fn tools_at_start(&self, manifest: &Manifest<'t>, pod: NodeId) -> Vec<Service> {
+    fn tools_at_start(&self, manifest: &Manifest<'t>, pod: NodeId) -> Vec<Process> {
         let first = manifest.items(pod, &["initContainers"]);
         // A sidecar may answer on `localhost`, and a patch may change the address.
         let has_sidecar = first.iter().any(|one| at(manifest.tree, *one, &["restartPolicy"]).is_some());
         if has_sidecar || !self.overlays.patches.is_empty() {
             return Vec::new();
         }
-        let asks = |service: &Service| {
+        let asks = |service: &Process| {
             service.words().any(|word| word.as_str().contains("--bootstrap-server"))
                 && !service.words().any(|word| word.as_str() == "exec")
         };
-        let alone = |mut tool: Service| {
+        let alone = |mut tool: Process| {
             // Many pods have one with the same name.
             let name = format!("{}/{}", manifest.str(&["metadata", "name"]), tool.name.as_str());
             tool.name = Text::decoded(name, tool.name.span());
@@ -377,14 +379,14 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
     }
 
     /// Services that lead to other ports, or to pods that are not here. Nobody knows what answers there.
-    fn detours(&self) -> Vec<Service> {
+    fn detours(&self) -> Vec<Process> {
         let all = self.services.iter().enumerate();
         let leading_on = all.filter(|(i, service)| !self.keeps_ports(service) || !self.with_pods.contains(i));
         let found = leading_on.filter_map(|(_, service)| {
             let name = service.text(service.root, &["metadata", "name"])?;
             let names = self.known_as(service, name.as_str()).into_iter();
             let aliases = names.map(|alias| Text::decoded(alias, name.span())).collect();
-            let mut detour = Service::named(name, service.tree.file());
+            let mut detour = Process::named(name, service.tree.file());
             detour.template = true;
             detour.networks = vec![Attachment { name: NETWORK.to_owned(), aliases, address: None }];
             Some(detour)
@@ -423,7 +425,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         pod: NodeId,
         container: NodeId,
         is_main: bool,
-    ) -> Option<Service> {
+    ) -> Option<Process> {
         let own = manifest.text(container, &["name"]);
         let whole = manifest.text(manifest.root, &["metadata", "name"]).or_else(|| own.clone())?;
         let name = match own {
@@ -431,7 +433,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             _ if !is_main => return None,
             _ => whole.clone(),
         };
-        let mut service = Service::named(name, manifest.tree.file());
+        let mut service = Process::named(name, manifest.tree.file());
         service.image = manifest.text(container, &["image"]);
         let is_kafka = self.is_kafka(manifest, container);
         let (environment, is_all) = self.environment(manifest, container, is_kafka);
@@ -479,7 +481,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         &self,
         manifest: &Manifest<'_>,
         container: NodeId,
-        service: &Service,
+        service: &Process,
         is_kafka: bool,
         is_all: bool,
     ) -> Option<Gap> {
@@ -651,7 +653,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
 const FILES: &str = "files";
 
 /// Whether the image may find its configuration in a mounted file that is not here.
-fn mounts_files(service: &Service) -> bool {
+fn mounts_files(service: &Process) -> bool {
     const PARTS: [&str; 7] = ["config", "conf", "/etc", "/mnt", "script", "/opt/kafka", "secret"];
     service.mounts.iter().any(|mount| {
         !matches!(mount.source, MountSource::Content(_))

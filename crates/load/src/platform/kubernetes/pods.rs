@@ -6,7 +6,7 @@ use super::{pod_commands, pod_volumes, probes};
 use crate::shared::reader::{Notes, Reader};
 use crate::shared::yaml_fields::{at, items, texts};
 use knowledge::spelling;
-use model::{EmptyService, Hiding, Model, NodeRef, Pod, PodPort, PodService, ServiceRef, StatefulSet};
+use model::{EmptyService, Hiding, Model, NodeRef, Pod, PodPort, PodService, ProcessRef, StatefulSet};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Span, path};
 use reading::text::Text;
@@ -19,13 +19,13 @@ const COMPARED: usize = 256;
 pub(crate) fn place(
     reader: &mut Reader<'_>,
     model: &mut Model,
-    pods: Vec<(ServiceRef, Pod)>,
+    pods: Vec<(ProcessRef, Pod)>,
     notes: &mut Notes,
 ) {
     let mut files = Vec::new();
-    let mut pods: HashMap<ServiceRef, Pod> = pods.into_iter().collect();
+    let mut pods: HashMap<ProcessRef, Pod> = pods.into_iter().collect();
     for node in &model.nodes {
-        let Some(pod) = node.service.and_then(|at| pods.remove(&at)) else { continue };
+        let Some(pod) = node.process.and_then(|at| pods.remove(&at)) else { continue };
         files.push(node.anchor.file);
         // A README may say on which Kubernetes the disks are.
         for folder in path::upwards(&node.folder).filter(|_| pod.disks().next().is_some()) {
@@ -34,7 +34,7 @@ pub(crate) fn place(
         model.pods.push(Pod { node: node.at, ..pod });
     }
     let programs =
-        model.neighbours.iter().filter(|program| program.service.is_some_and(|at| pods.contains_key(&at)));
+        model.neighbours.iter().filter(|program| program.process.is_some_and(|at| pods.contains_key(&at)));
     files.extend(programs.map(|program| program.anchor.file));
     model.program_pods = pods;
     files.sort();

@@ -34,7 +34,7 @@ struct Container {
 
 /// Finds them in the manifests of each folder.
 pub(crate) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    let used = model.files_of_projects();
+    let used = model.files_of_deployments();
     let (mut services, mut containers) = (Vec::new(), Vec::new());
     // By the place of each object's name, which is the anchor of its node.
     let mut namespaces: HashMap<Span, String> = HashMap::default();

@@ -8,8 +8,7 @@ use knowledge::kafka::listener::Listener;
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{address, voter};
 use knowledge::script::Command;
-use model::{Node, Resolved, Stack};
-use reading::compose::Service;
+use model::{Node, Process, Resolved, Stack};
 use reading::container::Port;
 use reading::source::path;
 use reading::text::{Slice, Text};
@@ -26,7 +25,7 @@ pub(in crate::rules) struct Asked<'c> {
 pub(super) fn wrong(
     cx: &Context<'_>,
     node: &Node,
-    service: &Service,
+    process: &Process,
     command: &Command,
 ) -> Option<Diagnostic> {
     if node.stack != Stack::Container || !cx.model.alone_in_stack(node) {
@@ -72,10 +71,10 @@ pub(super) fn wrong(
         return Some(other_address(node, first, &listener));
     }
     let published = |p: &&Port| p.published.is_some_and(|r| r.start <= port && port <= r.end);
-    let published = service.ports.iter().find(published);
+    let published = process.ports.iter().find(published);
     // Other ports than the usual ones of Kafka may be those of another program, such as JMX.
     let is_usual = (9092..=9094).contains(&(port % 10_000)) || port == ZOOKEEPER && node.is_kraft();
-    let may_be_other = service.names_number(port) || !is_usual;
+    let may_be_other = process.names_number(port) || !is_usual;
     if tool(command).is_none() && may_be_other && published.is_none_or(|p| p.target.covers(port)) {
         return None;
     }
@@ -133,7 +132,8 @@ pub(in crate::rules::containers) fn only_on_host<'n>(
             && l.port().is_some()
             && opened.iter().all(|o| o.port().is_some_and(|port| Some(port) != l.port()))
     };
-    let mut all = cx.model.nodes_of(node.service?.project).filter_map(|n| n.advertised()?.1.named(own.name));
+    let mut all =
+        cx.model.nodes_of(node.process?.deployment).filter_map(|n| n.advertised()?.1.named(own.name));
     (is_dead(own) && all.all(is_dead)).then_some(own)
 }
 
@@ -163,9 +163,9 @@ fn controller(node: &Node, command: &Command, asked: &Asked<'_>) -> Option<Diagn
 
 /// A name that no container has, often that of a former service.
 fn unknown_host(cx: &Context<'_>, node: &Node, asked: &[Asked<'_>]) -> Option<Diagnostic> {
-    let project = node.service?.project;
+    let deployment = node.process?.deployment;
     let is_unknown = |a: &Asked<'_>| match cx.model.resolve(node, a.host) {
-        Resolved::Outside(host) => !host.contains(['.', ':']) && cx.model.is_nobodys(project, &host),
+        Resolved::Outside(host) => !host.contains(['.', ':']) && cx.model.is_nobodys(deployment, &host),
         _ => false,
     };
     let first = asked.first().filter(|_| asked.iter().all(is_unknown))?;
@@ -179,8 +179,9 @@ fn unknown_host(cx: &Context<'_>, node: &Node, asked: &[Asked<'_>]) -> Option<Di
 
 /// Another node that does not open the port, or ZooKeeper.
 fn other_container(cx: &Context<'_>, node: &Node, asked: &Asked<'_>) -> Option<Diagnostic> {
-    let at = cx.model.service_at(node.service?.project, asked.host).filter(|at| Some(*at) != node.service)?;
-    let other = cx.model.service(at).filter(|_| cx.model.has_own_container(at) && !cx.model.is_joined(at))?;
+    let at =
+        cx.model.process_at(node.process?.deployment, asked.host).filter(|at| Some(*at) != node.process)?;
+    let other = cx.model.process(at).filter(|_| cx.model.has_own_container(at) && !cx.model.is_joined(at))?;
     let has_no_listener = match cx.model.node_of(at) {
         Some(node) => node.listeners().is_some_and(|(_, all)| {
             !all.incomplete

@@ -7,8 +7,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::Context;
 use crate::rules::containers::memory;
 use knowledge::script::Command;
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 use reading::container::Words;
 use reading::text::Text;
 
@@ -56,9 +55,11 @@ pub(in crate::rules::containers) fn taken(node: &Node, keeps: impl Fn(&str) -> b
 
 /// How to write a check that gives `line` to a shell, in the file of this node.
 fn for_shell(cx: &Context<'_>, node: &Node, line: &str) -> String {
-    match node.service.and_then(|at| cx.model.projects.get(at.project)) {
-        Some(project) if project.is_manifest => format!("[\"sh\", \"-c\", \"{line}\"]"),
-        Some(project) if project.is_script || project.is_workflow => format!("--health-cmd \"{line}\""),
+    match node.process.and_then(|at| cx.model.deployments.get(at.deployment)) {
+        Some(deployment) if deployment.is_kubernetes() => format!("[\"sh\", \"-c\", \"{line}\"]"),
+        Some(deployment) if deployment.is_docker_run() || deployment.is_workflow() => {
+            format!("--health-cmd \"{line}\"")
+        }
         _ => format!("[\"CMD-SHELL\", \"{line}\"]"),
     }
 }
@@ -95,12 +96,12 @@ fn agent_port(options: &str) -> Option<u16> {
 pub(super) fn heap(
     cx: &Context<'_>,
     node: &Node,
-    service: &Service,
+    process: &Process,
     test: &Words,
     command: &Command,
 ) -> Option<Diagnostic> {
     tool(command)?;
-    let limit = service.memory.as_ref()?;
+    let limit = process.memory.as_ref()?;
     let (name, value) = node.variable("KAFKA_HEAP_OPTS")?;
     let heap = memory::heap(value.known()?)?;
     let most = memory::bytes(limit.known()?).filter(|most| *most > 0)?;

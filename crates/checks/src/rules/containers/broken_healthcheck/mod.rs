@@ -18,8 +18,7 @@ use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::{self, Command, Script};
-use model::{Entry, Node, ServiceRef};
-use reading::compose::Service;
+use model::{Entry, Node, Process, ProcessRef};
 use reading::container::{Variable, Words};
 use reading::source::path;
 use reading::text::{HOLE, Text};
@@ -27,15 +26,15 @@ use reading::text::{HOLE, Text};
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(probe::check(cx, node));
-    let Some((at, service)) = node.service.and_then(|at| Some((at, cx.model.service(at)?))) else { return };
-    let built = node.built.as_ref().and_then(|b| b.health_test.as_ref()).filter(|_| !service.health_is_off);
-    let Some(test) = service.health_test.as_ref().or(built) else { return };
+    let Some((at, process)) = node.process.and_then(|at| Some((at, cx.model.process(at)?))) else { return };
+    let built = node.built.as_ref().and_then(|b| b.health_test.as_ref()).filter(|_| !process.health_is_off);
+    let Some(test) = process.health_test.as_ref().or(built) else { return };
     let waiting = waiting(cx, at);
     let script = as_in_image(node).map(|_| read(test));
     let command = script.as_ref().and_then(|script| deciding(test, script));
-    let (mut finding, then) = match fails(cx, service, test, command) {
+    let (mut finding, then) = match fails(cx, process, test, command) {
         Some(finding) => (finding, " and does not start"),
-        None => match may_fail(cx, service, test, command, !waiting.is_empty()) {
+        None => match may_fail(cx, process, test, command, !waiting.is_empty()) {
             Some(finding) => (finding, ""),
             None => return,
         },
@@ -47,17 +46,17 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// A check that fails on every machine. `command` decides its result, and runs in an unchanged image.
-fn fails(cx: &OneNode<'_>, service: &Service, test: &Words, command: Option<&Command>) -> Option<Diagnostic> {
+fn fails(cx: &OneNode<'_>, process: &Process, test: &Words, command: Option<&Command>) -> Option<Diagnostic> {
     let node = cx.node;
-    let contents = contents(service, node);
+    let contents = contents(process, node);
     let in_command = || {
         let (entry, command) = as_in_image(node).zip(command)?;
-        let missing = missing_program(service, (node, contents), &entry.rest, command);
+        let missing = missing_program(process, (node, contents), &entry.rest, command);
         if missing.is_some() || greps_errors(test) {
             return missing;
         }
         inherited::port(cx, node, test, command)
-            .or_else(|| address::wrong(cx, node, service, command))
+            .or_else(|| address::wrong(cx, node, process, command))
             .or_else(|| login::missing(node, command))
     };
     form::fault(&node.name, test)
@@ -67,16 +66,16 @@ fn fails(cx: &OneNode<'_>, service: &Service, test: &Words, command: Option<&Com
                 .filter(|entry| entry.pristine)
                 .and_then(|_| form::dev_tcp(node, test, contents))
         })
-        .or_else(|| missing_in_own_command(service, node, contents, test))
+        .or_else(|| missing_in_own_command(process, node, contents, test))
         .or_else(|| not_on_loopback(node, test))
         .or_else(in_command)
-        .or_else(|| in_script(cx, node, service, test))
+        .or_else(|| in_script(cx, node, process, test))
 }
 
 /// A check that fails if the machine is too slow or its memory runs out.
 fn may_fail(
     cx: &OneNode<'_>,
-    service: &Service,
+    process: &Process,
     test: &Words,
     command: Option<&Command>,
     is_awaited: bool,
@@ -84,10 +83,10 @@ fn may_fail(
     let node = cx.node;
     let in_command = || {
         let command = command.filter(|_| !greps_errors(test))?;
-        inherited::heap(cx, node, service, test, command)
-            .or_else(|| timing::too_short(node, service, command))
+        inherited::heap(cx, node, process, test, command)
+            .or_else(|| timing::too_short(node, process, command))
     };
-    in_command().or_else(|| timing::gives_up(node, service, test).filter(|_| is_awaited))
+    in_command().or_else(|| timing::gives_up(node, process, test).filter(|_| is_awaited))
 }
 
 /// A derived image or a mounted start script may change anything.
@@ -101,16 +100,16 @@ fn greps_errors(test: &Words) -> bool {
 }
 
 /// A check that runs a mounted script with one command.
-fn in_script(cx: &Context<'_>, node: &Node, service: &Service, test: &Words) -> Option<Diagnostic> {
+fn in_script(cx: &Context<'_>, node: &Node, process: &Process, test: &Words) -> Option<Diagnostic> {
     let (file, script) =
-        test.words.last().and_then(|word| Some((word, mounted_script(cx, service, word)?)))?;
-    let entry = node.entry.as_deref().filter(|entry| entry.complete && service.build.is_none())?;
+        test.words.last().and_then(|word| Some((word, mounted_script(cx, process, word)?)))?;
+    let entry = node.entry.as_deref().filter(|entry| entry.complete && process.build.is_none())?;
     let mut others =
-        service.mounts.iter().map(|mount| mount.target.as_str()).filter(|target| *target != file.as_str());
-    let contents = contents(service, node).filter(|_| !others.any(replaces_scripts))?;
+        process.mounts.iter().map(|mount| mount.target.as_str()).filter(|target| *target != file.as_str());
+    let contents = contents(process, node).filter(|_| !others.any(replaces_scripts))?;
     let [only] = script.commands.as_slice() else { return None };
-    missing_program(service, (node, Some(contents)), &entry.rest, only)
-        .or_else(|| address::wrong(cx, node, service, only))
+    missing_program(process, (node, Some(contents)), &entry.rest, only)
+        .or_else(|| address::wrong(cx, node, process, only))
         .or_else(|| login::missing(node, only))
 }
 
@@ -165,12 +164,12 @@ fn only(script: &Script) -> Option<&Command> {
 
 /// A missing program in a container whose own command starts Kafka, as with Strimzi's image.
 fn missing_in_own_command(
-    service: &Service,
+    process: &Process,
     node: &Node,
     contents: Option<&Contents>,
     test: &Words,
 ) -> Option<Diagnostic> {
-    let words = [&service.command, &service.entrypoint];
+    let words = [&process.command, &process.entrypoint];
     let installs =
         |text: &str| ["install", "apk ", "curl ", "wget ", "PATH"].iter().any(|word| text.contains(word));
     let is_plain = node.image.family == Family::FileOnly
@@ -185,7 +184,7 @@ fn missing_in_own_command(
     if !is_one_command(test) || tool(command).is_some() {
         return None;
     }
-    missing_program(service, (node, contents), &service.environment, command)
+    missing_program(process, (node, contents), &process.environment, command)
 }
 
 /// Without KAFKA_LISTENERS, debezium/kafka listens on the container's own address only (`docker-entrypoint.sh`).
@@ -218,23 +217,24 @@ fn not_on_loopback(node: &Node, test: &Words) -> Option<Diagnostic> {
 }
 
 /// The services that start only when `at` is healthy.
-pub(super) fn waiting<'m>(cx: &Context<'m>, at: ServiceRef) -> Vec<(&'m str, &'m Text)> {
-    let (Some(project), Some(service)) = (cx.model.projects.get(at.project), cx.model.service(at)) else {
+pub(super) fn waiting<'m>(cx: &Context<'m>, at: ProcessRef) -> Vec<(&'m str, &'m Text)> {
+    let (Some(deployment), Some(process)) = (cx.model.deployments.get(at.deployment), cx.model.process(at))
+    else {
         return Vec::new();
     };
-    let waits = |s: &'m Service| {
-        let on = s.depends_on.iter().find(|d| d.service.as_str() == service.name.as_str() && d.required)?;
+    let waits = |s: &'m Process| {
+        let on = s.depends_on.iter().find(|d| d.service.as_str() == process.name.as_str() && d.required)?;
         let condition = on.condition.as_ref().filter(|c| c.known() == Some("service_healthy"))?;
         Some((s.name.as_str(), condition))
     };
-    project.services.iter().filter_map(waits).collect()
+    deployment.processes.iter().filter_map(waits).collect()
 }
 
 /// What is known about the inside of the image.
-fn contents(service: &Service, node: &Node) -> Option<&'static Contents> {
+fn contents(process: &Process, node: &Node) -> Option<&'static Contents> {
     let image = match &node.built {
         Some(built) => &built.base,
-        None => service.image.as_ref().filter(|_| service.build.is_none())?,
+        None => process.image.as_ref().filter(|_| process.build.is_none())?,
     };
     contents::of(image.as_str(), node.image.family, node.versions)
 }
@@ -252,14 +252,14 @@ pub(super) fn tool(command: &Command) -> Option<&str> {
 }
 
 fn missing_program(
-    service: &Service,
+    process: &Process,
     (node, contents): (&Node, Option<&Contents>),
     variables: &[Variable],
     command: &Command,
 ) -> Option<Diagnostic> {
     let word = &command.words.first()?.text;
     let program = word.known()?;
-    let mounted = service.mounts.iter().any(|m| path::is_below(program, m.target.as_str()));
+    let mounted = process.mounts.iter().any(|m| path::is_below(program, m.target.as_str()));
     let bare = !program.contains('/');
     let own_path = variables.iter().any(|v| v.name.as_str() == "PATH");
     // A relative path depends on the working directory.
@@ -268,7 +268,7 @@ fn missing_program(
     }
     let named = tool(command).and_then(|name| misnamed(node.image.family, name, program));
     let is_latest =
-        service.image.as_ref().and_then(Text::known).is_some_and(|image| Reference::parse(image).is_latest());
+        process.image.as_ref().and_then(Text::known).is_some_and(|image| Reference::parse(image).is_latest());
     let newest =
         node.versions.newest().filter(|_| is_latest).map(|release| VersionSet::since(release.parts()));
     let (what, help) = match (tool(command), node.image.family) {

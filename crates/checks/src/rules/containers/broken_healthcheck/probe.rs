@@ -10,17 +10,16 @@ use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::address::is_loopback;
 use knowledge::script;
-use model::{Action, Node, Pod, Probe};
-use reading::compose::Service;
+use model::{Action, Node, Pod, Probe, Process};
 use reading::container::Words;
 use reading::text::Text;
 
 pub(super) fn check(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let pod = cx.model.pod(node)?;
-    let service = cx.model.service(node.service?)?;
+    let process = cx.model.process(node.process?)?;
     let fails = pod.probes.iter().find_map(|probe| match &probe.action {
-        Action::Run(words) => command(cx, node, (pod, service), words),
-        Action::Connect(port) => knock(cx, node, (pod, service), port),
+        Action::Run(words) => command(cx, node, (pod, process), words),
+        Action::Connect(port) => knock(cx, node, (pod, process), port),
         Action::Get(port) => http(node, port),
     });
     fails
@@ -54,7 +53,7 @@ fn http(node: &Node, port: &Text) -> Option<Diagnostic> {
 fn command(
     cx: &Context<'_>,
     node: &Node,
-    (pod, service): (&Pod, &Service),
+    (pod, process): (&Pod, &Process),
     probe: &Words,
 ) -> Option<Diagnostic> {
     if let [line] = probe.words.as_slice()
@@ -67,21 +66,21 @@ fn command(
     if let Some(found) = inherited::port(cx, node, probe, first) {
         return Some(found);
     }
-    let is_vendors = service.image.as_ref().is_some_and(|i| Reference::parse(i.as_str()).is_official())
-        && !service.mounts.iter().any(|m| replaces_scripts(m.target.as_str()));
-    let contents = contents(service, node);
+    let is_vendors = process.image.as_ref().is_some_and(|i| Reference::parse(i.as_str()).is_official())
+        && !process.mounts.iter().any(|m| replaces_scripts(m.target.as_str()));
+    let contents = contents(process, node);
     if let Some(found) = form::dev_tcp(node, probe, contents).filter(|_| is_vendors) {
         return Some(with_socket(found));
     }
     let deciding = deciding(probe, &script).filter(|_| is_vendors)?;
-    if let Some(found) = missing_program(service, (node, contents), &service.environment, deciding) {
+    if let Some(found) = missing_program(process, (node, contents), &process.environment, deciding) {
         return Some(if tool(deciding).is_some() { found } else { with_socket(found) });
     }
     // A start script may add listeners and logins.
     (is_one_command(probe) && !pod.may_change(node)).then_some(())?;
-    address::wrong(cx, node, service, deciding)
+    address::wrong(cx, node, process, deciding)
         .or_else(|| login::missing(node, deciding))
-        .or_else(|| inherited::heap(cx, node, service, probe, deciding))
+        .or_else(|| inherited::heap(cx, node, process, probe, deciding))
 }
 
 fn with_socket(finding: Diagnostic) -> Diagnostic {
@@ -120,14 +119,14 @@ fn whole_line(node: &Node, line: &Text) -> Diagnostic {
 }
 
 /// `tcpSocket` with a port at which nothing listens.
-fn knock(cx: &Context<'_>, node: &Node, (pod, service): (&Pod, &Service), port: &Text) -> Option<Diagnostic> {
+fn knock(cx: &Context<'_>, node: &Node, (pod, process): (&Pod, &Process), port: &Text) -> Option<Diagnostic> {
     let number: u16 = port.known()?.trim().parse().ok()?;
     let (setting, listeners) = node.listeners()?;
     let is_unclear = listeners.incomplete || listeners.iter().any(|l| l.port().is_none_or(|p| p == 0));
     // Another program in the pod may listen there, or an exporter of metrics in Kafka itself.
     let is_anothers = !cx.model.alone_in_stack(node)
         || pod.may_change(node)
-        || service.environment.iter().any(|variable| {
+        || process.environment.iter().any(|variable| {
             let name = variable.name.as_str();
             let is_of_java = ["OPTS", "ARGS", "JMX", "JAVA"].iter().any(|part| name.contains(part));
             is_of_java && variable.value.as_ref().is_none_or(|v| v.as_str().contains(port.as_str().trim()))

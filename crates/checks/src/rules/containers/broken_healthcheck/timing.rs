@@ -4,15 +4,14 @@ use super::{read, tool};
 use crate::diagnostic::{Code, Diagnostic};
 use knowledge::image::Family;
 use knowledge::script::Command;
-use model::Node;
-use reading::compose::Service;
+use model::{Node, Process};
 use reading::container::Words;
 use reading::text::Text;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
-pub(super) fn too_short(node: &Node, service: &Service, command: &Command) -> Option<Diagnostic> {
+pub(super) fn too_short(node: &Node, process: &Process, command: &Command) -> Option<Diagnostic> {
     tool(command)?;
-    let timeout = service.health_limits.as_ref()?.timeout.as_ref()?;
+    let timeout = process.health_limits.as_ref()?.timeout.as_ref()?;
     (seconds(timeout.known()?)? <= 2.0).then(|| {
         let message = format!("the health check of {} starts a JVM, for which {} are too short", node.name, timeout.as_str());
         Diagnostic::at(Code::KL609, timeout.slice(), message)
@@ -22,14 +21,14 @@ pub(super) fn too_short(node: &Node, service: &Service, command: &Command) -> Op
 }
 
 /// A check that is over before Kafka can have started. Compose then gives up, too.
-pub(super) fn gives_up(node: &Node, service: &Service, test: &Words) -> Option<Diagnostic> {
+pub(super) fn gives_up(node: &Node, process: &Process, test: &Words) -> Option<Diagnostic> {
     // Kafka in Java needs some 5 seconds on a fast machine.
     const LEAST: f64 = 6.0;
     let seconds = |text: &Option<Text>, default: f64| match text {
         Some(text) => seconds(text.known()?),
         None => Some(default),
     };
-    let limits = service.health_limits.as_ref()?;
+    let limits = process.health_limits.as_ref()?;
     let interval = limits.interval.as_ref()?;
     let retries = limits.retries.as_ref().map_or(Some(3.0), |r| r.known()?.trim().parse().ok())?;
     let between = seconds(&limits.interval, 30.0)?;

@@ -13,17 +13,17 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Diagnostic> {
     const FOR_WEB: [u16; 9] = [80, 3000, 8080, 8081, 8082, 8083, 8088, 9000, 9021];
     let targets =
         |port: &Port| (port.target.start..=port.target.end).any(|target| web.ports.contains(&target));
-    let service = web.service;
-    if !web.neighbour.is_complete || service.ports_incomplete || service.ports.iter().any(targets) {
+    let process = web.process;
+    if !web.neighbour.is_complete || process.ports_incomplete || process.ports.iter().any(targets) {
         return None;
     }
     let old = old_port(web.neighbour);
     let is_for_web = |port: u16| match FOR_WEB.contains(&port) {
         _ if old.is_some_and(|old| old.value.as_str().parse() == Ok(port)) => true,
-        true => !service.names_number(port),
-        false => (8000..9100).contains(&port) && service.ports.len() == 1 && web.lacks(port),
+        true => !process.names_number(port),
+        false => (8000..9100).contains(&port) && process.ports.len() == 1 && web.lacks(port),
     };
-    let port = service.ports.iter().find(|p| is_for_web(p.target.start))?;
+    let port = process.ports.iter().find(|p| is_for_web(p.target.start))?;
     let (own, target) = (web.ports.first()?, port.target.start);
     let message =
         format!("{} listens at port {own}, but its published port leads to {target}", web.neighbour.title());
@@ -78,7 +78,7 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Diagnostic> {
 /// The same, because nothing says otherwise.
 fn by_default(web: &Web<'_>) -> Option<Diagnostic> {
     let (variable, host) = web.neighbour.program.own_host?;
-    let may_be_set = web.service.environment.iter().any(|v| v.name.as_str().ends_with("_HOST"));
+    let may_be_set = web.process.environment.iter().any(|v| v.name.as_str().ends_with("_HOST"));
     (web.neighbour.is_complete && !may_be_set).then(|| {
         let message = format!("{} listens on {host} only, because {variable} is not set", web.neighbour.title());
         Diagnostic::new(Code::KL820, web.neighbour.anchor, message)
@@ -90,7 +90,7 @@ fn by_default(web: &Web<'_>) -> Option<Diagnostic> {
 
 /// KL609: its health check asks a port that it does not have. AKHQ and others have a second port for that.
 pub(super) fn never_healthy(web: &Web<'_>) -> Option<Diagnostic> {
-    let test = web.service.health_test.as_ref().filter(|_| web.neighbour.program.parser == Parser::Java)?;
+    let test = web.process.health_test.as_ref().filter(|_| web.neighbour.program.parser == Parser::Java)?;
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let (host, port) = url.known()?.rsplit_once(':')?;
     let own = web.ports.first()?;
@@ -99,7 +99,7 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Diagnostic> {
     let help =
         format!("The container never becomes healthy. The check runs inside of it, so ask {host}:{own}.");
     let is_wrong =
-        (address::is_loopback(host) || web.service.is_called(host)) && web.lacks(port.parse().ok()?);
+        (address::is_loopback(host) || web.process.is_called(host)) && web.lacks(port.parse().ok()?);
     is_wrong.then(|| {
         Diagnostic::at(Code::KL609, url, message).label("nothing listens there").help(help).key("healthcheck")
     })
@@ -107,7 +107,7 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Diagnostic> {
 
 /// KL609: it listens on the address of its container alone, but its health check asks `localhost`.
 pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Diagnostic> {
-    let (test, setting) = (web.service.health_test.as_ref()?, web.neighbour.get("listeners")?);
+    let (test, setting) = (web.process.health_test.as_ref()?, web.neighbour.get("listeners")?);
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let [(_, own)] = urls(&setting.value).try_into().ok()?;
     let ((asked, port), (host, own_port)) = (url.known()?.rsplit_once(':')?, own.known()?.rsplit_once(':')?);
@@ -115,7 +115,7 @@ pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Diagnostic> {
         test.words.iter().any(|word| word.as_str().replace("|| exit 1", "").contains(['|', ';']));
     (address::is_loopback(asked)
         && port == own_port
-        && web.service.is_called(host)
+        && web.process.is_called(host)
         && !address::is_loopback(host)
         && !has_fallback)
         .then(|| {

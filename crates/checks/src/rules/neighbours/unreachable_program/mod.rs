@@ -15,8 +15,7 @@ use knowledge::neighbour::library::is_line;
 use knowledge::neighbour::login::is_on;
 use knowledge::spelling::is_near;
 use listening::{deaf, never_healthy, never_ready, not_on_loopback, published_elsewhere};
-use model::{Connector, Neighbour, Node, ServiceRef};
-use reading::compose::Service;
+use model::{Connector, Neighbour, Node, Process, ProcessRef};
 use reading::container::Variable;
 use reading::hash::{HashMap, HashSet};
 use reading::text::{Slice, Text};
@@ -80,8 +79,8 @@ const ELSEWHERE: [&str; 6] = ["prod", "staging", "local", "k8s", "kubernetes", "
 /// A program with a web interface.
 struct Web<'m> {
     neighbour: &'m Neighbour,
-    at: ServiceRef,
-    service: &'m Service,
+    at: ProcessRef,
+    process: &'m Process,
     ports: Vec<u16>,
 }
 
@@ -89,7 +88,7 @@ impl Web<'_> {
     /// Does the name of a host suggest this program?
     fn is_like(&self, host: &str) -> bool {
         let program = self.neighbour.program.name.to_lowercase();
-        is_near(self.service.name.as_str(), host)
+        is_near(self.process.name.as_str(), host)
             || ["registry", "connect", "ksql"]
                 .iter()
                 .any(|word| host.contains(word) && program.contains(word))
@@ -104,15 +103,15 @@ impl Web<'_> {
 
     /// Can nothing in its container have this port: no variable names it, and there is no file or command that could?
     fn lacks(&self, port: u16) -> bool {
-        let service = self.service;
+        let process = self.process;
         self.neighbour.is_complete
-            && service.build.is_none()
-            && service.mounts.iter().map(|mount| mount.target.as_str()).all(has_no_settings)
-            && !service.has_command()
+            && process.build.is_none()
+            && process.mounts.iter().map(|mount| mount.target.as_str()).all(has_no_settings)
+            && !process.has_command()
             && !self.ports.contains(&port)
             && port != JOLOKIA
             && !OF_ISTIO.contains(&port)
-            && !service.names_number(port)
+            && !process.names_number(port)
     }
 }
 
@@ -131,21 +130,21 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }));
     out.extend(all.iter().filter_map(|web| services::leads_elsewhere(cx, web)));
     out.extend(cx.model.neighbours.iter().filter_map(listening::only_https));
-    let mut tools: HashMap<ServiceRef, Vec<&Text>> = HashMap::default();
-    for (at, url) in cx.model.tools.iter().filter_map(|tool| tool.service().zip(tool.call.registry.as_ref()))
+    let mut tools: HashMap<ProcessRef, Vec<&Text>> = HashMap::default();
+    for (at, url) in cx.model.tools.iter().filter_map(|tool| tool.process().zip(tool.call.registry.as_ref()))
     {
         tools.entry(at).or_default().push(url);
     }
-    let mut sent: HashMap<ServiceRef, Vec<(&str, &Text)>> = HashMap::default();
+    let mut sent: HashMap<ProcessRef, Vec<(&str, &Text)>> = HashMap::default();
     for (at, name, url) in sent_urls(cx) {
         sent.entry(at).or_default().push((name, url));
     }
-    for here in all.chunk_by(|a, b| a.at.project == b.at.project) {
-        let Some(project) = here.first().map(|web| web.at.project) else { continue };
-        let Some(p) = cx.model.projects.get(project) else { continue };
+    for here in all.chunk_by(|a, b| a.at.deployment == b.at.deployment) {
+        let Some(deployment) = here.first().map(|web| web.at.deployment) else { continue };
+        let Some(p) = cx.model.deployments.get(deployment) else { continue };
         let here: Vec<&Web<'_>> = here.iter().collect();
-        for (service, s) in p.services.iter().enumerate() {
-            let at = ServiceRef { project, service };
+        for (process, s) in p.processes.iter().enumerate() {
+            let at = ProcessRef { deployment, process };
             if s.template || !cx.model.has_own_container(at) || is_in_browser(s) {
                 continue;
             }
@@ -160,7 +159,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             for (name, (scheme, url)) in asked(cx, at, s).into_iter().chain(sent).filter(is_new) {
                 out.extend(astray(cx, &here, at, name, url).or_else(|| {
                     other_scheme(&here, s, scheme, url)
-                        .or_else(|| without_port(&here, s, scheme, url).filter(|_| !p.is_manifest))
+                        .or_else(|| without_port(&here, s, scheme, url).filter(|_| !p.is_kubernetes()))
                         .map(|found| found.key(name))
                 }));
             }
@@ -169,7 +168,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The URLs that a container asks, although they are not in its own settings: those of a worker's connectors, and those in its scripts or its image.
-fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ServiceRef, &'m str, &'m Text)> {
+fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str, &'m Text)> {
     let is_as_sent = |connector: &&Connector| {
         let mut parts = cx.sources.name(connector.class.file()).rsplitn(5, ['/', '.', '-', '_']).take(4);
         !parts.any(|part| ELSEWHERE.contains(&part))
@@ -199,17 +198,17 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ServiceRef, &'m str
 }
 
 /// A console tool that runs in this container, and asks Schema Registry at `url`.
-fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ServiceRef, url: &Text) -> Option<Diagnostic> {
+fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, url: &Text) -> Option<Diagnostic> {
     let is_default = cx.sources.text(url.span()).contains("-console-");
     // The addresses in its own command are looked at anyway.
-    let is_seen = !is_default && cx.model.service(at)?.words().any(|word| word.span().contains(url.span()));
+    let is_seen = !is_default && cx.model.process(at)?.words().any(|word| word.span().contains(url.span()));
     let (_, address) = urls(url).into_iter().next().filter(|_| !is_seen)?;
     let finding = astray(cx, here, at, REGISTRY_URL, address)?;
     if !is_default {
         return Some(finding);
     }
     let registry = here.iter().find(|web| web.neighbour.program.name.ends_with("Schema Registry"))?;
-    let (name, port) = (registry.service.name.as_str(), registry.ports.first()?);
+    let (name, port) = (registry.process.name.as_str(), registry.ports.first()?);
     let scheme = registry.scheme();
     let help =
         format!("The tool gets `Connection refused`. Add --property {REGISTRY_URL}={scheme}://{name}:{port}");
@@ -217,7 +216,7 @@ fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ServiceRef, url: &Text) -> 
 }
 
 fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
-    let at = neighbour.service.filter(|at| cx.model.has_own_container(*at))?;
+    let at = neighbour.process.filter(|at| cx.model.has_own_container(*at))?;
     let set = port_setting(neighbour);
     let mut ports: Vec<u16> = match set {
         Some(setting) => {
@@ -235,7 +234,7 @@ fn web<'m>(cx: &WholeRun<'m>, neighbour: &'m Neighbour) -> Option<Web<'m>> {
     {
         ports.extend(neighbour.program.web_port);
     }
-    Some(Web { neighbour, at, service: cx.model.service(at)?, ports })
+    Some(Web { neighbour, at, process: cx.model.process(at)?, ports })
         .filter(|_| neighbour.program.web_port.is_some())
 }
 
@@ -253,26 +252,26 @@ fn port_setting(neighbour: &Neighbour) -> Option<&Setting> {
         .or_else(|| neighbour.get("port"))
 }
 
-fn is_in_browser(service: &Service) -> bool {
-    let name = service.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+fn is_in_browser(process: &Process) -> bool {
+    let name = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
     PAGES.iter().find(|(page, _)| *page == name).is_some_and(|(_, by_default)| {
-        let proxy = service.environment.iter().find(|v| v.name.as_str() == "PROXY");
+        let proxy = process.environment.iter().find(|v| v.name.as_str() == "PROXY");
         !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_on))
     })
 }
 
 /// The URLs that a service may ask, each with the name of its setting: in variables, its command, and the files of a known program.
-fn asked<'m>(cx: &WholeRun<'m>, at: ServiceRef, service: &'m Service) -> Vec<(&'m str, Url<'m>)> {
+fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'m str, Url<'m>)> {
     // Several services often share an env file, and a database, say, reads nothing of it that is for Kafka.
-    let image = service.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
-    let is_bystander = service.build.is_none()
+    let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    let is_bystander = process.build.is_none()
         && (cx.model.node_of(at).is_some() || SERVERS.iter().any(|server| image.starts_with(server)));
     // Only Confluent Server asks the registry.
     let is_plain = |node: &Node| node.image_known && node.image.family != Family::ConfluentServer;
     // Kafka's own converters need no registry.
     let is_for_plain_converter = |name: &str| {
         let converter = name.strip_suffix("_SCHEMA_REGISTRY_URL").filter(|name| name.ends_with("_CONVERTER"));
-        let class = service
+        let class = process
             .environment
             .iter()
             .find(|v| Some(v.name.as_str()) == converter)
@@ -284,15 +283,18 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ServiceRef, service: &'m Service) -> Vec<(&'
             || is_for_plain_converter(name)
     };
     let variables =
-        service.environment.iter().filter(|v| (!is_bystander || !v.from_file) && !is_unread(v.name.as_str()));
+        process.environment.iter().filter(|v| (!is_bystander || !v.from_file) && !is_unread(v.name.as_str()));
     // If another service needs another value, the one in the file is for the host.
     let is_for_host = |v: &Variable| {
-        let overrides = |s: &Service| {
+        let overrides = |s: &Process| {
             s.environment.iter().any(|own| !own.from_file && own.name.as_str() == v.name.as_str())
         };
-        let project =
-            cx.model.projects.get(at.project).filter(|_| v.from_file && cx.model.neighbour_of(at).is_none());
-        project.is_some_and(|p| p.services.iter().any(overrides) && p.shares(v))
+        let deployment = cx
+            .model
+            .deployments
+            .get(at.deployment)
+            .filter(|_| v.from_file && cx.model.neighbour_of(at).is_none());
+        deployment.is_some_and(|p| p.processes.iter().any(overrides) && p.shares(v))
     };
     let has_url = |v: &&Variable| {
         v.value.as_ref().is_some_and(|value| value.as_str().contains("://")) && !is_for_host(v)
@@ -302,7 +304,7 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ServiceRef, service: &'m Service) -> Vec<(&'
     let files = neighbours.flat_map(|n| n.settings.iter()).filter(|s| s.origin == Origin::File);
     // The program fills in `${NAME:-default}` from its variables.
     let files = files.filter(|s| !s.value.as_str().contains("${")).map(|s| (s.name.as_str(), &s.value));
-    let words = service.words();
+    let words = process.words();
     let counts = |name: &str| {
         let name = name.to_ascii_uppercase();
         !NOT_ASKED.iter().any(|part| name.contains(part))

@@ -7,8 +7,7 @@ use knowledge::kafka::address;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
 use knowledge::spelling::is_slip;
-use model::{Neighbour, Resolved, ServiceRef};
-use reading::compose::Service;
+use model::{Neighbour, Process, ProcessRef, Resolved};
 use reading::text::Slice;
 
 /// A request, with the programs that it may be for.
@@ -16,8 +15,8 @@ struct Request<'r> {
     cx: &'r WholeRun<'r>,
     here: &'r [&'r Web<'r>],
     /// Who asks.
-    at: ServiceRef,
-    caller: &'r Service,
+    at: ProcessRef,
+    caller: &'r Process,
     /// The setting that has the URL.
     name: &'r str,
     url: Slice<'r>,
@@ -29,18 +28,18 @@ struct Request<'r> {
 pub(super) fn astray(
     cx: &WholeRun<'_>,
     here: &[&Web<'_>],
-    at: ServiceRef,
+    at: ProcessRef,
     name: &str,
     url: Slice<'_>,
 ) -> Option<Diagnostic> {
     let (host, port) = url.known()?.rsplit_once(':')?;
-    let (caller, port) = (cx.model.service(at)?, port.parse().ok()?);
+    let (caller, port) = (cx.model.process(at)?, port.parse().ok()?);
     let request = Request { cx, here, at, caller, name, url, host, port };
     let found = if address::is_loopback(host) {
         request.for_moved_port().or_else(|| request.for_own_container())
     } else {
         services::astray(cx, here, caller.name.as_str(), url, (host, port)).or_else(|| {
-            match here.iter().find(|web| web.service.is_called(host)) {
+            match here.iter().find(|web| web.process.is_called(host)) {
                 Some(web) => request.for_wrong_port(web),
                 None => request.for_unknown_name(),
             }
@@ -94,8 +93,8 @@ impl Request<'_> {
             return None;
         }
         // On the host, the port may be that of another service, which is then meant, unless the name says otherwise.
-        let services = &self.cx.model.projects.get(at.project)?.services;
-        let is_free = !services.iter().any(|s| s.ports.iter().any(|p| p.publishes(port)));
+        let processes = &self.cx.model.deployments.get(at.deployment)?.processes;
+        let is_free = !processes.iter().any(|s| s.ports.iter().any(|p| p.publishes(port)));
         let is_named = |web: &Web<'_>| web.is_like(&self.name.to_ascii_lowercase());
         let fits = |web: &Web<'_>| {
             web.ports.contains(&port) && (is_free || is_named(web)) || self.published(web).is_some()
@@ -121,17 +120,17 @@ impl Request<'_> {
         // With a number, it may be one more of that kind.
         let is_numbered = host.ends_with(|c: char| matches!(c, '1'..='9'));
         let web = self.here.iter().find(|web| {
-            let name = web.service.name.as_str();
+            let name = web.process.name.as_str();
             bare(name) == bare(host) || is_meant(web) && (!is_numbered || is_slip(name, host))
         })?;
-        let is_unknown = matches!(cx.model.resolve_from(Some(at), host), Resolved::Outside(name) if cx.model.is_nobodys(at.project, &name));
+        let is_unknown = matches!(cx.model.resolve_from(Some(at), host), Resolved::Outside(name) if cx.model.is_nobodys(at.deployment, &name));
         let right = *web.ports.first().filter(|_| is_unknown)?;
         let message = format!(
             "{} asks `{}`, but {} is called {}",
             self.caller.name.as_str(),
             self.url.as_str(),
             web.neighbour.program.name,
-            web.service.name.as_str()
+            web.process.name.as_str()
         );
         Some(
             self.finding(web, message, "It cannot resolve the name.", right)
@@ -163,13 +162,13 @@ impl Request<'_> {
 
     /// The port of the program that is published as the one that is asked.
     fn published(&self, web: &Web<'_>) -> Option<u16> {
-        let mut ports = web.service.ports.iter().filter(|p| p.publishes(self.port));
+        let mut ports = web.process.ports.iter().filter(|p| p.publishes(self.port));
         ports.find_map(|p| p.target_of(self.port)).filter(|target| web.ports.contains(target))
     }
 
     /// `right`: the port to use instead.
     fn finding(&self, web: &Web<'_>, message: String, help: &str, right: u16) -> Diagnostic {
-        let (to, right) = services::address(self.cx, web).unwrap_or((web.service.name.as_str(), right));
+        let (to, right) = services::address(self.cx, web).unwrap_or((web.process.name.as_str(), right));
         Diagnostic::at(Code::KL820, self.url, message)
             .related(web.neighbour.anchor, "this program")
             .help(format!("{help} Use {}://{to}:{right}.", web.scheme()))
@@ -179,12 +178,12 @@ impl Request<'_> {
 /// `https://` for a listener without TLS, or the other way round.
 pub(super) fn other_scheme(
     here: &[&Web<'_>],
-    caller: &Service,
+    caller: &Process,
     scheme: &str,
     url: Slice<'_>,
 ) -> Option<Diagnostic> {
     let (host, port) = url.known()?.rsplit_once(':')?;
-    let neighbour = here.iter().find(|web| web.service.is_called(host))?.neighbour;
+    let neighbour = here.iter().find(|web| web.process.is_called(host))?.neighbour;
     let setting = neighbour.get("listeners");
     let right = match setting {
         Some(setting) => {
@@ -213,14 +212,14 @@ pub(super) fn other_scheme(
 /// `http://registry` means port 80. An application may add the port from another variable.
 pub(super) fn without_port(
     here: &[&Web<'_>],
-    caller: &Service,
+    caller: &Process,
     scheme: &str,
     host: Slice<'_>,
 ) -> Option<Diagnostic> {
     let port = if scheme == "http://" { 80 } else { 443 };
-    let web = here.iter().find(|web| web.service.is_called(host.as_str()) && web.lacks(port))?;
+    let web = here.iter().find(|web| web.process.is_called(host.as_str()) && web.lacks(port))?;
     let is_known =
-        here.iter().any(|other| other.at != web.at && other.service.name.span() == caller.name.span());
+        here.iter().any(|other| other.at != web.at && other.process.name.span() == caller.name.span());
     let right = web.ports.first().filter(|_| is_known)?;
     let message = format!(
         "{} asks {} at port {port}, but it listens at {right}",

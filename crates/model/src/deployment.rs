@@ -1,0 +1,262 @@
+//! What runs where, in the same form for every platform.
+
+use knowledge::image::dockerfile::{self, Built};
+use reading::compose::{Attachment, Build, Dependency, HealthLimits, Network, Problem, Volume};
+use reading::container::{Gap, Mount, Port, Variable, Words};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{FileId, Span};
+use reading::text::Text;
+
+/// Who starts the processes of a deployment.
+#[derive(Debug, Default)]
+pub enum Platform {
+    /// `docker compose`, or Swarm.
+    Compose,
+    /// Kubernetes.
+    Kubernetes,
+    /// A script or a unit with `docker run`.
+    DockerRun,
+    /// A job of a CI workflow.
+    Workflow,
+    /// A task of Ansible.
+    Ansible,
+    /// Anyone: only the Dockerfile is known.
+    Dockerfile,
+    /// Scripts, units or people start programs on a machine, without containers.
+    #[default]
+    Host,
+}
+
+/// What one command applies: a Compose project, a folder of manifests, the containers of a script or of a job.
+#[derive(Debug, Default)]
+pub struct Deployment {
+    /// Who starts it.
+    pub platform: Platform,
+    /// Its name on the platform, if that is known.
+    pub name: Option<String>,
+    /// Relative paths start here.
+    pub folder: String,
+    /// The folder where it is started, if that is a different one. Several folders may start the same files.
+    pub home: Option<String>,
+    /// The files that define it, in the order in which they are read.
+    pub files: Vec<FileId>,
+    /// The files with the variables that were filled into them.
+    pub env_files: Vec<FileId>,
+    /// What runs.
+    pub processes: Vec<Process>,
+    /// The networks that it declares.
+    pub networks: Vec<Network>,
+    /// The volumes that it declares.
+    pub volumes: Vec<Volume>,
+    /// It may refer to things that other deployments define.
+    pub fragment: bool,
+    /// Its namespace, if that is certain and decides which names it knows.
+    pub namespace: Option<String>,
+    /// Problems in the files themselves.
+    pub problems: Vec<Problem>,
+}
+
+/// What runs in one container. Unknown parts are holes.
+#[derive(Debug)]
+pub struct Process {
+    /// Its key, where it is first defined.
+    pub name: Text,
+    /// The file of that key.
+    pub file: FileId,
+    /// `image`.
+    pub image: Option<Text>,
+    /// `build`.
+    pub build: Option<Box<Build>>,
+    /// The container's environment: `env_file`s, then `environment`; each name once, in order of first appearance.
+    pub environment: Vec<Variable>,
+    /// Why the environment may have more variables than those listed: an env file that could not be read, or an
+    /// unknown name.
+    pub environment_incomplete: Option<Gap>,
+    /// `ports`, in order.
+    pub ports: Vec<Port>,
+    /// True if a port entry could not be parsed because part of it is unknown.
+    pub ports_incomplete: bool,
+    /// The place of the `ports` key.
+    pub ports_key: Option<Span>,
+    /// `network_mode`.
+    pub network_mode: Option<Text>,
+    /// The networks that the service uses (`default` if it names none and has no `network_mode`).
+    pub networks: Vec<Attachment>,
+    /// `hostname`.
+    pub hostname: Option<Text>,
+    /// `container_name`.
+    pub container_name: Option<Text>,
+    /// `extra_hosts`: name and address.
+    pub extra_hosts: Vec<(Text, Text)>,
+    /// `links`: service and the alias under which this service sees it.
+    pub links: Vec<(Text, Option<Text>)>,
+    /// `volumes` and `configs`, in order.
+    pub mounts: Vec<Mount>,
+    /// `command`, as words; `None` if the image's own command is used.
+    pub command: Option<Words>,
+    /// `entrypoint`, likewise.
+    pub entrypoint: Option<Words>,
+    /// `profiles`.
+    pub profiles: Vec<Text>,
+    /// `deploy.replicas` or `scale`.
+    pub replicas: Option<Text>,
+    /// `depends_on`, in order.
+    pub depends_on: Vec<Dependency>,
+    /// `healthcheck.test`, with its `CMD` or `CMD-SHELL` if it is a list; `None` if there is none or it is
+    /// disabled.
+    pub health_test: Option<Words>,
+    /// The rest of `healthcheck`.
+    pub health_limits: Option<Box<HealthLimits>>,
+    /// Its health check is disabled, even one of the image.
+    pub health_is_off: bool,
+    /// `restart`, otherwise `deploy.restart_policy.condition`.
+    pub restart: Option<Text>,
+    /// `user`.
+    pub user: Option<Text>,
+    /// `read_only`: the container can only write to its mounts.
+    pub read_only: Option<Text>,
+    /// `deploy.resources.limits.memory`, otherwise `mem_limit`.
+    pub memory: Option<Text>,
+    /// It has `pre_start` steps, which may prepare its volumes.
+    pub is_prepared: bool,
+    /// The place of a setting in `deploy` that only Swarm uses.
+    pub swarm: Option<Span>,
+    /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
+    /// similar.
+    pub needs: Vec<Text>,
+    /// Other services extend it, and it is never started itself.
+    pub template: bool,
+}
+
+impl Deployment {
+    /// Does Kubernetes run it?
+    #[must_use]
+    pub fn is_kubernetes(&self) -> bool {
+        matches!(self.platform, Platform::Kubernetes)
+    }
+
+    /// Does a job of a CI workflow run it?
+    #[must_use]
+    pub fn is_workflow(&self) -> bool {
+        matches!(self.platform, Platform::Workflow)
+    }
+
+    /// Is each container started on its own, as with `docker run`?
+    #[must_use]
+    pub fn is_docker_run(&self) -> bool {
+        matches!(self.platform, Platform::DockerRun | Platform::Ansible | Platform::Dockerfile)
+    }
+
+    /// Is the variable from an env file that several services get? Each of them may need only a part of it.
+    #[must_use]
+    pub fn shares(&self, variable: &Variable) -> bool {
+        let file = variable.name.span().file;
+        let gets = |s: &&Process| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
+        variable.from_file && self.processes.iter().filter(gets).nth(1).is_some()
+    }
+
+    /// The services of `names` and all that they cannot start without.
+    #[must_use]
+    pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
+        let services: HashMap<&str, &Process> = self.processes.iter().map(|s| (s.name.as_str(), s)).collect();
+        let mut all: HashSet<&str> = names.collect();
+        let mut open: Vec<&str> = all.iter().copied().collect();
+        while let Some(name) = open.pop() {
+            if let Some(service) = services.get(name) {
+                let depends_on = service.depends_on.iter().map(|d| &d.service);
+                let links = service.links.iter().map(|l| &l.0);
+                let shared = service.network_mode.iter().filter_map(|m| m.as_str().strip_prefix("service:"));
+                let others = depends_on.chain(links).chain(&service.needs).map(Text::as_str).chain(shared);
+                open.extend(others.filter(|other| all.insert(other)));
+            }
+        }
+        all
+    }
+
+    /// The name of this project's network `key` on the Docker host, which other projects can use; `None` if it
+    /// is unknown.
+    #[must_use]
+    pub fn network_name(&self, key: &str) -> Option<String> {
+        let declared = self.networks.iter().find(|n| n.name.as_str() == key);
+        match declared.and_then(|n| n.fixed_name.as_ref()) {
+            Some(name) => name.known().map(str::to_owned),
+            None => Some([self.name.as_ref()?, "_", key].concat()),
+        }
+    }
+}
+
+impl Process {
+    /// Does it set a command or an entrypoint?
+    #[must_use]
+    pub fn has_command(&self) -> bool {
+        self.command.is_some() || self.entrypoint.is_some()
+    }
+
+    /// A service of which only the name is known.
+    #[must_use]
+    pub fn named(name: Text, file: FileId) -> Process {
+        Process {
+            name,
+            file,
+            image: None,
+            build: None,
+            environment: Vec::new(),
+            environment_incomplete: None,
+            ports: Vec::new(),
+            ports_incomplete: false,
+            ports_key: None,
+            network_mode: None,
+            networks: Vec::new(),
+            hostname: None,
+            container_name: None,
+            extra_hosts: Vec::new(),
+            links: Vec::new(),
+            mounts: Vec::new(),
+            command: None,
+            entrypoint: None,
+            profiles: Vec::new(),
+            replicas: None,
+            depends_on: Vec::new(),
+            health_test: None,
+            health_limits: None,
+            health_is_off: false,
+            restart: None,
+            user: None,
+            read_only: None,
+            memory: None,
+            is_prepared: false,
+            swarm: None,
+            needs: Vec::new(),
+            template: false,
+        }
+    }
+
+    /// The words of its entrypoint and its command.
+    pub fn words(&self) -> impl Iterator<Item = &Text> {
+        [&self.entrypoint, &self.command].into_iter().flatten().flat_map(|words| &words.words)
+    }
+
+    /// The entrypoint and the command with which it starts, those of its image included.
+    pub fn start_words<'p>(&'p self, built: Option<&'p Built>) -> impl Iterator<Item = &'p Words> {
+        dockerfile::start(self.entrypoint.as_ref(), self.command.as_ref(), built)
+    }
+
+    /// Do other containers know it by this name, on any of its networks?
+    #[must_use]
+    pub fn is_called(&self, host: &str) -> bool {
+        self.names().any(|name| name.eq_ignore_ascii_case(host))
+    }
+
+    /// The names by which other containers find it.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        let aliases = self.networks.iter().flat_map(|network| &network.aliases);
+        aliases.chain([&self.name]).chain(&self.container_name).chain(&self.hostname).map(Text::as_str)
+    }
+
+    /// Is this number in the value of one of its variables?
+    #[must_use]
+    pub fn names_number(&self, number: u16) -> bool {
+        let values = self.environment.iter().filter_map(|v| v.value.as_ref());
+        values.flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit())).any(|n| n.parse() == Ok(number))
+    }
+}
