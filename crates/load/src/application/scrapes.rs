@@ -24,7 +24,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(Proces
         }
         let mut addresses = in_files(reader, process, &listed);
         // With this label, Prometheus passes targets on to another program, such as the blackbox exporter.
-        addresses.retain(|(_, address)| !reader.mentions(address.file(), &["__param_target"]));
+        addresses.retain(|(_, address)| !reader.says(address.file(), &["__param_target"]));
         let addresses = addresses.into_iter();
         found.extend(addresses.map(|(_, address)| Scrape { process: *at, address, is_http }));
     }

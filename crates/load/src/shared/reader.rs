@@ -12,6 +12,7 @@ use knowledge::script::DropIns;
 use memchr::memmem;
 use model::file_note::FileNote;
 use model::{Model, Unread};
+use reading::comments;
 use reading::compose::Problem;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
@@ -26,6 +27,8 @@ pub(crate) struct Reader<'a> {
     parsed: HashMap<FileId, Arc<Properties>>,
     /// Several modules look for different things in one file.
     trees: RefCell<HashMap<FileId, Rc<Tree>>>,
+    /// The same for the files without their comments.
+    codes: RefCell<HashMap<FileId, Text>>,
     /// Property files that a container mounts, which are not separate nodes.
     pub(crate) mounted: HashSet<FileId>,
     /// Scripts that a container runs.
@@ -54,6 +57,7 @@ impl<'a> Reader<'a> {
             sources: Sources::default(),
             parsed: HashMap::default(),
             trees: RefCell::default(),
+            codes: RefCell::default(),
             mounted: HashSet::default(),
             in_containers: HashSet::default(),
             drop_ins: DropIns::default(),
@@ -68,7 +72,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Does the text of a file contain any of these words?
+    /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.
     pub(crate) fn mentions(&self, file: FileId, words: &[&str]) -> bool {
         match self.sources.file(file).content() {
             Content::Text(text) | Content::Utf16(text, _) => words.iter().any(|word| text.contains(word)),
@@ -99,6 +103,22 @@ impl<'a> Reader<'a> {
             Rc::new(yaml::parse(file, &content, source.may_address_us()))
         };
         Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
+    }
+
+    /// The text of a file, with blanks in place of its comments. Empty if it is not text.
+    pub(crate) fn code(&self, file: FileId) -> Text {
+        let source = self.sources.file(file);
+        let blank = || {
+            let text = std::str::from_utf8(source.bytes()).unwrap_or_default();
+            let place = Span::new(file, 0..text.len());
+            Text::literal(comments::blank(source.name(), text), place, Encoding::default())
+        };
+        self.codes.borrow_mut().entry(file).or_insert_with(blank).clone()
+    }
+
+    /// Does a file contain any of these words outside of its comments?
+    pub(crate) fn says(&self, file: FileId, words: &[&str]) -> bool {
+        words.iter().any(|word| self.mentions(file, &[word]) && self.code(file).as_str().contains(word))
     }
 
     /// All of the file at `name`, if it is text.
