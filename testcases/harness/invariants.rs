@@ -38,7 +38,7 @@ pub(super) fn trials() -> Vec<Trial> {
         }),
         trial("invariants::no path of a machine", machine_paths),
         trial("invariants::every YAML file that we ship parses", shipped_yaml),
-        trial("invariants::modules only use those before them", rooms),
+        trial("invariants::stages of loading only use those before them", order_of_stages),
     ]
 }
 
@@ -52,12 +52,12 @@ const PACKAGES: [&str; 7] = [
     "",
 ];
 
-/// The source files of all packages, by path below `src/`, without comments and unit tests.
-fn sources() -> Vec<(String, Vec<(usize, String)>)> {
-    let folders = PACKAGES.map(|package| case::root().join(package).join("src"));
+/// The source files of a package, by path below `src/`, without comments and unit tests.
+fn sources_of(package: &str) -> Vec<(String, Vec<(usize, String)>)> {
+    let folder = case::root().join(package).join("src");
     let mut out = Vec::new();
-    for (folder, path) in folders.iter().flat_map(|f| case::files_below(f).into_iter().map(move |p| (f, p))) {
-        let name = path.strip_prefix(folder).unwrap().to_string_lossy().replace('\\', "/");
+    for path in case::files_below(&folder) {
+        let name = path.strip_prefix(&folder).unwrap().to_string_lossy().replace('\\', "/");
         if !name.ends_with(".rs") || name.ends_with("tests.rs") {
             continue;
         }
@@ -68,14 +68,14 @@ fn sources() -> Vec<(String, Vec<(usize, String)>)> {
         let lines = text[..end].lines().enumerate().map(|(i, l)| (i + 1, code(l))).collect();
         out.push((name, lines));
     }
-    assert!(out.len() > 30, "the sources were not found");
+    assert!(!out.is_empty(), "the sources of {package} were not found");
     out
 }
 
 /// None of `words` occurs in a source file, except in those whose path starts with one of `homes`.
 fn only(words: &[&str], homes: &[&str], complaints: &mut Complaints) {
     let mut at_home = false;
-    for (name, lines) in sources() {
+    for (name, lines) in PACKAGES.into_iter().flat_map(sources_of) {
         let home = homes.iter().any(|h| name.starts_with(h));
         for (number, line) in lines {
             for word in words.iter().filter(|w| line.contains(**w)) {
@@ -88,36 +88,25 @@ fn only(words: &[&str], homes: &[&str], complaints: &mut Complaints) {
     complaints.check(at_home, || format!("none of {words:?} stands in {homes:?}"));
 }
 
-/// The modules in order of the data flow; those on the same level may use each other. All modules may use
-/// `text`, `report`, `settings` and `diagnostic`, which are in `ANYWHERE`.
-const ROOMS: [&[&str]; 9] = [
-    &["source"],
-    &["yaml", "properties", "dotenv", "script"],
-    &["kafka"],
-    &["compose"],
-    &["image", "neighbour"],
-    &["cluster"],
-    &["connections"],
-    &["rules"],
-    &["output", "fix"],
-];
-const ANYWHERE: [&str; 5] = ["source", "text", "settings", "diagnostic", "report"];
-
-fn rooms(complaints: &mut Complaints) {
-    let level = |room: &str| ROOMS.iter().position(|rooms| rooms.contains(&room));
+/// Each module of loading only uses those above it in `lib.rs`.
+fn order_of_stages(complaints: &mut Complaints) {
+    let lib = fs::read_to_string(case::root().join("crates/load/src/lib.rs")).unwrap();
+    let order: Vec<&str> =
+        lib.lines().filter_map(|line| line.strip_prefix("mod ")?.strip_suffix(';')).collect();
+    let module = |path: &str| {
+        let name = path.trim_start().split(|c: char| !c.is_alphanumeric() && c != '_').next();
+        order.iter().position(|module| Some(*module) == name)
+    };
     let mut looked = 0;
-    for (name, lines) in sources() {
-        let room = name.split(['/', '.']).next().unwrap_or("");
-        let Some(own) = level(room) else { continue };
+    for (name, lines) in sources_of("crates/load") {
+        let Some(own) = module(&name) else { continue };
         for (number, line) in lines {
-            for (_, rest) in line.match_indices("crate::").map(|(i, m)| (i, &line[i + m.len()..])) {
-                let other = rest.split(|c: char| !c.is_alphanumeric() && c != '_').next().unwrap_or("");
-                looked += 1;
-                let right = level(other).is_some_and(|l| l > own) || other == "cli";
-                complaints.check(!right || ANYWHERE.contains(&other), || {
-                    format!("src/{name}:{number}: {room} must not know {other}: {}", line.trim())
-                });
-            }
+            let Some((_, used)) = line.split_once("crate::") else { continue };
+            looked += 1;
+            let is_above = |path: &str| module(path).is_none_or(|other| other <= own);
+            let in_order =
+                used.strip_prefix('{').map_or(is_above(used), |list| list.split(',').all(is_above));
+            complaints.check(in_order, || format!("{name}:{number} uses a later stage: {}", line.trim()));
         }
     }
     complaints.check(looked > 50, || format!("only {looked} uses were found"));

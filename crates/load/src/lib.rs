@@ -1,16 +1,22 @@
-//! From files to the model. [`load`] runs the stages. Each folder may only use those above it in this list.
+//! From files to the model. [`load`] runs the stages, in the order of this list. Each module may only use those above it.
 
 mod options;
 
 mod shared;
 
-mod platform;
+mod discover;
 
-mod application;
+mod platform;
 
 mod container;
 
 mod host;
+
+mod release;
+
+mod application;
+
+mod absent;
 
 mod unread;
 

@@ -19,3 +19,10 @@ pub struct Options<'s> {
     /// All nodes belong to one cluster, and no node is missing.
     pub one_cluster: bool,
 }
+
+impl Options<'_> {
+    /// The releases of a node about which the files say nothing.
+    pub(crate) fn versions(&self) -> VersionSet {
+        self.kafka_version.unwrap_or_else(VersionSet::all)
+    }
+}

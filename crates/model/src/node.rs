@@ -18,7 +18,7 @@ use knowledge::kafka::role::Roles;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::voter::{ReadVoters, Voters};
-use knowledge::kafka::{address, list};
+use knowledge::kafka::{address, list, provider};
 use knowledge::script::{Certificate, Doubt, Format, ServerStart};
 use reading::container::{Gap, Variable};
 use reading::source::{FileId, Span};
@@ -231,7 +231,7 @@ impl Eq for Node {}
 
 impl Node {
     /// Commands may have changed its file before the start: the settings that they concern are unknown, and there may be more.
-    pub fn blur(&mut self, doubt: &Doubt<'_>) {
+    pub fn mark_edited_unknown(&mut self, doubt: &Doubt<'_>) {
         let Some((span, why)) = doubt.reason() else { return };
         let own = || self.settings.iter().filter(|s| matches!(s.origin, Origin::File | Origin::Image));
         let concerned = doubt.concerns(&Vec::from_iter(own().map(|s| (s.key(), s.value.as_str()))));
@@ -243,6 +243,16 @@ impl Node {
         }
         self.incomplete.get_or_insert(Gap { span, why });
         self.known = Known::default();
+    }
+
+    /// A config provider fills in `${file:…}` when Kafka starts, so these parts of its settings are unknown.
+    pub fn mark_provided_unknown(&mut self) {
+        let Some(settings) = provider::with_holes(&self.settings) else { return };
+        let is_changed = |own: &&Setting| {
+            settings.get(own.key()).is_some_and(|new| new.value.as_str() != own.value.as_str())
+        };
+        self.provided = self.settings.iter().filter(is_changed).cloned().collect();
+        self.replace_settings(settings);
     }
 
     /// Gives it other settings.

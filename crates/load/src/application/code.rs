@@ -10,8 +10,9 @@ use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::code_comments;
 use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
+use crate::shared::code_files::{is_code, is_own};
 use crate::shared::program::Inside;
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::{dockerfiles, standalone};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
@@ -23,24 +24,6 @@ use reading::container::{Mount, MountSource, Words};
 use reading::hash::HashSet;
 use reading::source::{Content, Kind, Span, path};
 use reading::text::{Encoding, Text};
-
-/// How the names of files with code end.
-const CODE: [&str; 12] =
-    [".py", ".js", ".mjs", ".cjs", ".ts", ".go", ".java", ".kt", ".cs", ".rb", ".php", ".rs"];
-
-/// Folders with the code of others, or of tests.
-const OTHERS: [&str; 10] = [
-    "test",
-    "tests",
-    "__tests__",
-    "node_modules",
-    "vendor",
-    "venv",
-    "site-packages",
-    "dist",
-    "examples",
-    "target",
-];
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
 const MANY: usize = 64;
@@ -142,7 +125,7 @@ fn source(mount: &Mount) -> Option<&str> {
 }
 
 /// Adds a client for each file with code that runs on the host and asks for a broker on `localhost`.
-pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model) {
     let is_broker = |node: &&Node| node.is_broker() && node.process.is_some();
     if !model.nodes.iter().any(|node| is_broker(&node)) {
         return;
@@ -155,7 +138,8 @@ pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model, names: &Names)
         contexts.chain(processes().flat_map(|s| &s.mounts).filter_map(source)).collect();
     let mut files = reader.files.listed(&is_code);
     files.retain(|file| {
-        !path::upwards(file).any(|folder| inside.contains(folder)) && is_own(file, names.top(model, file))
+        !path::upwards(file).any(|folder| inside.contains(folder))
+            && is_own(file, reader.names.top(model, file))
     });
     for name in about_kafka(reader, files) {
         let Some(text) = read(reader, &name).filter(|text| speaks_of_kafka(text.as_str())) else { continue };
@@ -177,12 +161,14 @@ pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model, names: &Names)
         };
         let asked =
             addresses_in(&name, &text).find(|a| is_published(a) && !is_set_by_spring(model, &name, &text, a));
-        let Some(asked) = asked.filter(|_| !has_own_image(reader, &name, names.top(model, &name))) else {
+        let Some(asked) = asked.filter(|_| !has_own_image(reader, &name, reader.names.top(model, &name)))
+        else {
             continue;
         };
         let key = Text::decoded(path::file_name(&name), asked.span());
         let inside = Inside { bootstrap: vec![(key, asked)], parts: Vec::new() };
-        let client = standalone::program(text.file(), names.below_root(&name), path::parent(&name), inside);
+        let client =
+            standalone::program(text.file(), reader.names.below_root(&name), path::parent(&name), inside);
         model.clients.push(Client { versions: VersionSet::NONE, ..client });
     }
 }
@@ -212,7 +198,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Text> {
         .iter()
         .find_map(|sign| Some((content.find(sign)?, sign.len())));
     let span = sign.map(|(start, length)| Span::new(file, start..start + length));
-    reader.unread.extend(span.map(|span| Unread { span, form: Form::LargeSource(LARGEST) }));
+    reader.log.unread.extend(span.map(|span| Unread { span, form: Form::LargeSource(LARGEST) }));
     None
 }
 
@@ -239,21 +225,12 @@ fn search(reader: &mut Reader<'_>, name: &str) -> bool {
     if count == MOST_SEARCHED {
         // A finding needs a file to point at, but not its text.
         let span = Span::new(reader.sources.add(name, Vec::new()), 0..0);
-        reader.unread.push(Unread { span, form: Form::ManySources(MOST_SEARCHED) });
+        reader.log.unread.push(Unread { span, form: Form::ManySources(MOST_SEARCHED) });
     }
     let speaks = count < MOST_SEARCHED
         && reader.files.read(name).is_ok_and(|bytes| speaks_of_kafka(&String::from_utf8_lossy(&bytes)));
     reader.searched.insert(name.to_owned(), speaks);
     speaks
-}
-
-/// Does the file belong to the program in `folder`, and not to its tests or libraries? The folders above may have any name.
-pub(crate) fn is_own(file: &str, folder: &str) -> bool {
-    !file.strip_prefix(folder).unwrap_or(file).split('/').any(|part| OTHERS.contains(&part))
-}
-
-pub(crate) fn is_code(name: &str) -> bool {
-    CODE.iter().any(|end| name.ends_with(end))
 }
 
 /// Is another service built from the same folder, or does it mount one that this service mounts?

@@ -2,8 +2,8 @@
 //! runs them, so such an address holds in its container.
 
 use crate::shared::program::Inside;
-use crate::shared::reader::{Names, Reader};
-use crate::shared::{framework, leftovers, standalone};
+use crate::shared::reader::Reader;
+use crate::shared::{framework, standalone};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::connect;
 use model::folders::home;
@@ -21,7 +21,7 @@ const LARGEST: usize = 64 * 1024;
 const MOST: usize = 500;
 
 /// Finds the connectors in each application with a worker.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let workers = model.neighbours.iter().filter(|n| connect::is_worker(n.program));
     // With several workers, it is unknown which of them runs a connector.
     let mut homes: HashMap<&str, Option<ProcessRef>> = HashMap::default();
@@ -58,7 +58,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
         if name.ends_with(".json") {
             model.connector_files.push(file);
         }
-        let Some(worker) = worker.filter(|_| !leftovers::is_archived(names.below_root(name))) else {
+        let Some(worker) = worker.filter(|_| !is_archived(reader.names.below_root(name))) else {
             model.connectors.extend(connectors(file, text, None));
             continue;
         };
@@ -92,7 +92,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
             with_whole_paths(&mut bootstrap, &yaml::parse(file, content, false));
         }
         let inside = Inside { bootstrap, parts: Vec::new() };
-        let client = standalone::program(file, names.below_root(name), path::parent(name), inside);
+        let client = standalone::program(file, reader.names.below_root(name), path::parent(name), inside);
         model.clients.push(Client { process: Some(worker), versions: VersionSet::NONE, ..client });
     }
 }
@@ -154,4 +154,10 @@ fn values(file: FileId, text: &str, end: &'static str) -> impl Iterator<Item = (
         let at = text.len() - value.len();
         part(key, before.len()).zip(part(at, at + value.find(['"', '\\', '\n'])?))
     })
+}
+
+/// Is the file in a folder for what is no longer used?
+fn is_archived(file: &str) -> bool {
+    const WORDS: [&str; 5] = ["archive", "archived", "backup", "deprecated", "old"];
+    path::parent(file).split('/').any(|folder| WORDS.contains(&folder))
 }

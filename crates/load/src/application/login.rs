@@ -5,7 +5,8 @@ use super::code;
 use super::code_settings::{self, CodeSettings};
 use super::mounted_settings::{is_settings, producer_limit};
 use super::property_sources::ContainerLogins;
-use crate::shared::reader::{Names, Reader};
+use crate::shared::code_files;
+use crate::shared::reader::Reader;
 use knowledge::kafka::listener::PROTOCOLS;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use model::{Client, ClientKind, Model, Node};
@@ -53,7 +54,7 @@ const OF_PARTS: [(ClientKind, &[&str]); 2] = [
 
 /// Fills in [`Client::login`] and [`Client::is_whole`] of applications, and the settings of their clients that are in the code. The files
 /// are only searched for other logins if a listener of a broker wants more than PLAINTEXT.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let is_secured = |protocol: &str| protocol.contains("SSL") || protocol.contains("SASL");
     let wants_more = model.nodes.iter().any(|node| {
         node.is_broker()
@@ -66,8 +67,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
         not_theirs: not_theirs(model),
         files: None,
         without_settings: HashSet::default(),
+        root: reader.names.root,
         reader,
-        root: &names.root,
     };
     let in_containers = wants_more.then(|| ContainerLogins::of(model));
     let mut found = Vec::new();
@@ -191,7 +192,7 @@ impl Look<'_, '_> {
                 let mut files: Vec<String> = folders
                     .iter()
                     .flat_map(|folder| self.below(folder, usize::MAX))
-                    .filter(|f| code::is_code(f))
+                    .filter(|f| code_files::is_code(f))
                     .collect();
                 files.sort();
                 files.dedup();
@@ -237,7 +238,7 @@ impl Look<'_, '_> {
                 client.files.iter().copied().filter(is_read).chain(own.iter().copied()).collect();
             let top = self.top(&client.folder);
             let is_application =
-                client.files.iter().all(|file| !code::is_code(self.reader.sources.name(*file)));
+                client.files.iter().all(|file| !code_files::is_code(self.reader.sources.name(*file)));
             return is_application && in_containers.cover(&client.folder) || self.speaks_below(&top, &own);
         };
         let Some(process) = model.process(at) else { return true };
@@ -308,13 +309,17 @@ impl Look<'_, '_> {
 
     fn below(&mut self, folder: &str, most: usize) -> Vec<String> {
         let counts = |name: &str| {
-            code::is_code(name)
+            code_files::is_code(name)
                 || is_settings(name)
                 || name.ends_with(".sh")
                 || name.starts_with("Dockerfile")
         };
         let files = self.files.get_or_insert_with(|| self.reader.files.listed(&counts));
-        path::all_below(files, folder).filter(|file| code::is_own(file, folder)).take(most).cloned().collect()
+        path::all_below(files, folder)
+            .filter(|file| code_files::is_own(file, folder))
+            .take(most)
+            .cloned()
+            .collect()
     }
 
     fn speaks_in(&mut self, name: &str) -> bool {

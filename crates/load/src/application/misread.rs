@@ -3,8 +3,8 @@
 use super::code;
 use super::mounted_settings::is_settings;
 use super::script_tools::leaves_folder;
-use crate::shared::dockerfiles;
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
+use crate::shared::{code_files, dockerfiles};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
 use knowledge::script::{self, Command};
@@ -114,7 +114,7 @@ fn of_kcat_in_script(reader: &mut Reader<'_>, file: FileId) -> Vec<ForeignSettin
     found
 }
 
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let processes =
         model.deployments.iter().flat_map(|deployment| &deployment.processes).filter(|s| s.has_command());
     model.foreign_settings = processes.flat_map(|process| of_kcat_in_container(reader, process)).collect();
@@ -126,9 +126,10 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
     if !model.nodes.iter().any(Node::is_broker) && model.clients.iter().all(|c| c.settings.is_empty()) {
         return;
     }
-    let mut files =
-        reader.files.listed(&|name| code::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
-    files.retain(|file| code::is_own(file, names.top(model, file)));
+    let mut files = reader
+        .files
+        .listed(&|name| code_files::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
+    files.retain(|file| code_files::is_own(file, reader.names.top(model, file)));
     for name in code::about_kafka(reader, files.iter().collect()) {
         let Some(text) = code::read(reader, name) else { continue };
         let found = library::misplaced(text.as_str())

@@ -1,26 +1,53 @@
 //! The programs that connect to Kafka: their settings, their files and their code.
 
-pub(crate) mod broker_addresses;
-pub(crate) mod built_in;
-pub(crate) mod code;
-pub(crate) mod code_comments;
-pub(crate) mod code_settings;
-pub(crate) mod connectors;
-pub(crate) mod defaults;
-pub(crate) mod exec;
-pub(crate) mod inline_programs;
-pub(crate) mod libraries;
-pub(crate) mod login;
-pub(crate) mod mentions;
-pub(crate) mod misread;
-pub(crate) mod mounted_settings;
-pub(crate) mod on_host;
-pub(crate) mod own_container;
-pub(crate) mod program_files;
-pub(crate) mod property_sources;
-pub(crate) mod proxies;
-pub(crate) mod reporters;
-pub(crate) mod scrapes;
-pub(crate) mod script_tools;
-pub(crate) mod spring_code;
-pub(crate) mod spring_topics;
+mod broker_addresses;
+mod built_in;
+mod code;
+mod code_comments;
+mod code_settings;
+mod connectors;
+mod defaults;
+mod exec;
+mod inline_programs;
+mod libraries;
+mod login;
+mod mentions;
+mod misread;
+mod mounted_settings;
+mod on_host;
+mod own_container;
+mod program_files;
+mod property_sources;
+mod proxies;
+mod reporters;
+mod scrapes;
+mod script_programs;
+mod script_tools;
+mod spring_code;
+mod spring_topics;
+
+use crate::shared::reader::Reader;
+pub(crate) use inline_programs::find as find_inline;
+use model::{Model, ProcessRef};
+
+/// Adds the programs that connect to the nodes. `unknown`: the containers that are neither a node nor a known client, with their names.
+pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, unknown: Vec<(ProcessRef, String)>) {
+    mentions::find(reader, model, unknown);
+    program_files::find(reader, model);
+    program_files::open_for_checks(reader);
+    own_container::find(reader, model);
+    exec::find(reader, model);
+    defaults::apply(reader, model);
+    on_host::find(reader, model);
+    script_tools::find(reader, model);
+    script_programs::find(reader, model);
+    code::on_host(reader, model);
+    connectors::find(reader, model);
+    libraries::find(reader, model);
+    property_sources::find(reader, model);
+    login::find(reader, model);
+    misread::find(reader, model);
+    spring_topics::find(reader, model);
+    spring_code::find(reader, model);
+    reporters::find(model);
+}

@@ -6,7 +6,7 @@
 use super::mentions::is_only_for_brokers;
 use crate::shared::addresses::is_local;
 use crate::shared::program::{Entry, Inside};
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::{framework, standalone};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::variables::names_servers;
@@ -41,7 +41,7 @@ const OVER_DEFAULT: [&str; 3] = ["custom-environment-variables", "development", 
 const LARGEST: usize = 64 * 1024;
 
 /// Adds a client for each of these files that names a broker.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     if !model.nodes.iter().any(|node| node.is_broker() && node.process.is_some()) {
         return;
     }
@@ -72,7 +72,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
         }
         let bootstrap = bootstrap.into_iter().map(|entry| (entry.key, entry.value)).collect();
         let inside = Inside { bootstrap, parts: Vec::new() };
-        let client = standalone::program(file, names.below_root(&name), path::parent(&name), inside);
+        let client = standalone::program(file, reader.names.below_root(&name), path::parent(&name), inside);
         model.clients.push(Client { versions: VersionSet::NONE, ..client });
     }
 }

@@ -1,74 +1,24 @@
-//! The configuration files of programs beside the brokers, in the format of each program. Those that no container mounts belong to a program that
-//! runs elsewhere: `filebeat.yml`, `fluent-bit.conf`, a pipeline of Logstash.
+//! Configuration files that no container mounts. They belong to a program that runs elsewhere: `filebeat.yml`, `fluent-bit.conf`, a pipeline
+//! of Logstash.
 
-use crate::shared::program::{self, Entry, Inside, in_file, title};
-use crate::shared::reader::{Names, Notes, Reader};
-use crate::shared::{framework, standalone};
+use crate::shared::program::{self, Inside, title};
+use crate::shared::reader::Reader;
+use crate::shared::settings_files::{is_yaml, read};
+use crate::shared::standalone;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{address, voter};
 use knowledge::neighbour as programs;
 use model::{Client, Model, Neighbour};
 use reading::hash::HashSet;
-use reading::source::{Content, FileId, Span, path};
-use reading::text::{Encoding, Text};
-use reading::{fluent_bit, logstash, toml, yaml};
+use reading::source::{Content, FileId, path};
+use reading::text::Text;
 
 /// Larger files are data.
 const LARGEST: usize = 128 * 1024;
 
 /// How many files are read that may be for anything.
 const MOST: usize = 200;
-
-/// Is the file in YAML, by its name?
-pub(crate) fn is_yaml(name: &str) -> bool {
-    !name.ends_with(".toml") && !name.ends_with(".conf")
-}
-
-/// The settings in the file `name`; `None` if it is not there.
-pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Vec<Setting>> {
-    let file = reader.open(name).ok()?;
-    let source = reader.sources.file(file);
-    let Content::Text(text) = source.content() else { return None };
-    if !is_yaml(name) {
-        return Some(in_text(&Text::literal(&**text, Span::new(file, 0..text.len()), Encoding::default())));
-    }
-    let entries = framework::settings(&reader.yaml(file));
-    Some(entries.into_iter().map(|entry| in_file(entry.key, entry.value, true)).collect())
-}
-
-/// The settings in the content of the file `name`, which is not a file of its own.
-pub(crate) fn in_content(name: &str, text: &Text) -> Vec<Setting> {
-    if is_yaml(name) { in_yaml(text) } else { in_text(text) }
-}
-
-/// The settings in a text in YAML, such as a whole file in a variable; none if a part of it is unknown.
-pub(crate) fn in_yaml(text: &Text) -> Vec<Setting> {
-    let Some(known) = text.known() else { return Vec::new() };
-    let tree = yaml::parse(text.file(), &Content::Text(known.into()), false);
-    // The tree counts from the start of the text.
-    let at = |span: Span| text.slice().range(span.start as usize..span.end as usize).span();
-    let placed = |own: &Text| Text::decoded(own.as_str(), at(own.span()));
-    let setting = |entry: Entry| in_file(placed(&entry.key), placed(&entry.value), true);
-    framework::settings(&tree).into_iter().map(setting).collect()
-}
-
-/// The settings in a text that is not YAML.
-fn in_text(text: &Text) -> Vec<Setting> {
-    let folded = |(key, value)| in_file(key, value, true);
-    if logstash::is_it(text.as_str()) {
-        // Its settings are Kafka's, with underscores.
-        let dotted = |(key, value): (Text, Text)| {
-            let own = key.as_str().replace('_', ".").into();
-            Setting { mapped: Some(own), ..in_file(key, value, false) }
-        };
-        return logstash::settings(text.slice()).into_iter().map(dotted).collect();
-    }
-    if fluent_bit::is_it(text.as_str()) {
-        return fluent_bit::settings(text.slice()).into_iter().map(folded).collect();
-    }
-    toml::settings(text.slice()).into_iter().map(folded).collect()
-}
 
 /// Opens the files that only checks read: those of JAAS, and of proxies.
 pub(crate) fn open_for_checks(reader: &mut Reader<'_>) {
@@ -83,7 +33,7 @@ pub(crate) fn open_for_checks(reader: &mut Reader<'_>) {
 }
 
 /// Adds the programs whose files no container mounts, if they lead to a broker that is here, or if no broker is.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names, notes: &mut Notes) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let has_brokers = model.nodes.iter().any(|node| node.is_broker());
     let mut known: HashSet<FileId> = model.files_of_deployments();
     known.extend(model.clients.iter().flat_map(|client| client.files.iter().copied()));
@@ -101,7 +51,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names, no
         let Some(found) = is_candidate.then(|| read(reader, &name)).flatten() else { continue };
         let keys: Vec<&str> = found.iter().map(Setting::key).collect();
         let Some(program) = programs::of_servers(&name, &keys) else { continue };
-        let (shown, folder) = (names.of_file(&name), path::parent(&name));
+        let (shown, folder) = (reader.names.of_file(&name), path::parent(&name));
         let mut neighbour = program::of_file(program, file, &shown, folder, Vec::new());
         found.into_iter().for_each(|setting| neighbour.settings.set(setting));
         let Some(first) = neighbour.links().next() else { continue };
@@ -110,7 +60,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names, no
         if bootstrap.is_empty() {
             continue;
         }
-        notes.add(&name, true, title(program));
+        reader.log.note(&name, true, title(program));
         let client = standalone::program(file, &shown, folder, Inside { bootstrap, parts: Vec::new() });
         model.clients.push(Client { versions: VersionSet::NONE, ..client });
         model.neighbours.push(neighbour);

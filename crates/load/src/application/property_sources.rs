@@ -2,9 +2,10 @@
 //! If one of these speaks of a login, the file alone does not show how the application connects.
 
 use super::code;
+use crate::shared::code_files;
+use crate::shared::program::is_for_login;
 use crate::shared::reader::Reader;
 use knowledge::neighbour::Parser;
-use knowledge::neighbour::variables::bare;
 use model::{Model, Neighbour, Process, ProcessRef};
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
@@ -44,7 +45,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
             .any(|s| s.key().contains(".jaas.") && !s.key().ends_with("sasl.jaas.config"));
         let mut in_code = || {
             let (top, _) = file.folder.split_once("src/main/resources")?;
-            let all = sources.get_or_insert_with(|| reader.files.listed(&code::is_code));
+            let all = sources.get_or_insert_with(|| reader.files.listed(&code_files::is_code));
             let main = format!("{top}src/main");
             let mut texts =
                 path::all_below(all, &main).take(MOST).filter_map(|name| code::read(reader, name));
@@ -109,10 +110,4 @@ fn gives_login(process: &Process) -> bool {
     let mut texts = options.filter_map(|v| v.value.as_ref()).chain(process.words()).map(Text::as_str);
     process.environment.iter().any(|v| is_for_login(v.name.as_str()))
         || texts.any(|text| (text.contains("-D") || text.contains("spring")) && is_for_login(text))
-}
-
-/// Does this key, variable or option set a part of a login?
-pub(crate) fn is_for_login(name: &str) -> bool {
-    let name = bare(name);
-    ["securityprotocol", "sasl", "jaas"].iter().any(|part| name.contains(part))
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::shared::addresses::is_local;
 use crate::shared::program::Inside;
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::{standalone, tool_settings};
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::VersionSet;
@@ -38,7 +38,7 @@ const EXPECTING_FAILURE: [&str; 11] = [
     "should not work",
 ];
 
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let mut scripts = model.all_scripts.clone();
     scripts.retain(|file| reader.mentions(*file, &SIGNS));
     let in_containers = LazyCell::new(|| in_containers(model));
@@ -60,7 +60,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, names: &Names) {
         let source = reader.sources.file(file);
         let Content::Text(text) = source.content().clone() else { continue };
         let path = source.name().to_owned();
-        let (name, folder) = (names.below_root(&path), path::parent(&path));
+        let (name, folder) = (reader.names.below_root(&path), path::parent(&path));
         let script = script::parse_file(file, &path, text.as_bytes());
         let (calls, stays) = (script.calls(), !script.commands.iter().any(leaves_folder));
         let starts_containers = text.lines().any(starts_compose);

@@ -3,6 +3,7 @@
 use super::container::{Container, below};
 use super::files::config_file;
 use super::program;
+use crate::shared::dockerfiles::{build, provides};
 use crate::shared::reader::Reader;
 use crate::shared::{edited, standalone};
 use knowledge::image::Family;
@@ -10,11 +11,11 @@ use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::version::VersionSet;
-use knowledge::script::{self, Command, Disk, Doubt, Edit, Format, Original, Script, ServerStart};
+use knowledge::script::{self, Command, Disk, Doubt, Edit, Format, Script, ServerStart};
 use model::{Node, gap};
 use reading::container::{Mount, MountSource};
 use reading::properties::Properties;
-use reading::source::{Span, path};
+use reading::source::path;
 use reading::text::Text;
 
 /// Gives the node the settings of that file, and returns the command that starts it. `None` if the file is unknown, or simply mounted.
@@ -69,7 +70,7 @@ pub(super) fn follow(
     }
     let file = disk.read(config.as_str(), &mut original)?;
     let parsed = edited::parse(&file.text)?;
-    reader.comments.extend(&parsed.comments);
+    reader.log.comments.extend(&parsed.comments);
     // A custom image may change the file in other ways, too.
     let value = if node.image.family == Family::Unknown { placeholder::unknown } else { Text::clone };
     edited::apply(node, &parsed, config.span(), value);
@@ -94,9 +95,9 @@ pub(super) fn approximate(reader: &mut Reader<'_>, node: &mut Node, container: &
         && let Some(parsed) = edited::parse(text).filter(|parsed| !parsed.properties.is_empty())
         && container.mount_at(name).is_none()
     {
-        reader.comments.extend(&parsed.comments);
+        reader.log.comments.extend(&parsed.comments);
         node.replace_settings(standalone::settings(&parsed, Text::clone));
-        return node.blur(&Doubt::after(&own, at, |_| false));
+        return node.mark_edited_unknown(&Doubt::after(&own, at, |_| false));
     }
     let of_build: Vec<Edit> = container.built.iter().flat_map(Built::edits).collect();
     // The file may be created from another one.
@@ -114,10 +115,13 @@ pub(super) fn approximate(reader: &mut Reader<'_>, node: &mut Node, container: &
         (node.settings, node.incomplete) = (file.settings, file.incomplete);
         let is_fixed = mount.read_only && origin == name;
         let edits = of_build.iter().filter(|edit| edit.follows(mount.target.span())).chain(&own);
-        node.blur(&Doubt::about_path(origin, edits.filter(|edit| edit.is_evident || !is_fixed)));
+        node.mark_edited_unknown(&Doubt::about_path(
+            origin,
+            edits.filter(|edit| edit.is_evident || !is_fixed),
+        ));
     } else if let Some(sample) = strimzis_sample(node, container, path) {
         edited::apply(node, &sample, path.span(), Text::clone);
-        node.blur(&Doubt::about_path(name, &own));
+        node.mark_edited_unknown(&Doubt::about_path(name, &own));
     } else {
         node.incomplete = Some(gap(path.span(), format!("{name} is inside the image")));
     }
@@ -144,25 +148,6 @@ fn before_start(script: &Script) -> Option<&[Command]> {
         false => script.commands.iter().rposition(is_passed_on).filter(|end| *end > start)?,
     };
     script.commands.get(..end)
-}
-
-/// Runs the commands of a Dockerfile, and goes to its working directory.
-pub(crate) fn build(disk: &mut Disk, built: &Built, original: &mut Original<'_>) {
-    let is_copied_after = |path: &str, run: Span| {
-        built.files.iter().any(|copy| provides(copy, path) && copy.target.span().start > run.end)
-    };
-    for run in &built.runs {
-        disk.enter(&run.folder);
-        let script = run.script();
-        let ends = 1..=script.commands.len();
-        ends.filter_map(|end| script.commands.get(..end)).for_each(|commands| disk.run(commands, original));
-        disk.forget(|path| is_copied_after(path, run.text.span()));
-    }
-    disk.enter(&built.folder);
-}
-
-fn provides(mount: &Mount, path: &str) -> bool {
-    path::is_below(path, mount.target.as_str().trim_end_matches('/'))
 }
 
 /// `COPY config/* /opt/kafka/config/`
@@ -193,5 +178,5 @@ fn with_sample(reader: &Reader<'_>, node: &Node, container: &Container<'_>) -> O
         return Some(node.versions);
     }
     let unpacked = edited::unpacked(container.built.as_ref()?.releases.iter().map(Text::as_str))?;
-    Some(reader.kafka_version.unwrap_or(unpacked))
+    Some(reader.options.kafka_version.unwrap_or(unpacked))
 }

@@ -1,10 +1,9 @@
 //! Property files in a container that come from outside: mounted, or copied by its Dockerfile.
 
 use super::container::{Container, below};
-use super::setting;
-use crate::host::templates;
 use crate::shared::owner::{self, Owner};
 use crate::shared::reader::Reader;
+use crate::shared::template;
 use knowledge::image::{ConfigFile, Environment, Family, variable};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
@@ -40,7 +39,7 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                 }
                 Err(reason) => {
                     if reason == ReadError::Directory {
-                        reader.problems.push(Problem::Unreadable {
+                        reader.log.problems.push(Problem::Unreadable {
                             asked: Some(written.span()),
                             path: source.clone(),
                             reason: reason.clone(),
@@ -53,12 +52,12 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
         }
         MountSource::Content(text) => {
             let (parsed, has_all_keys) = match jinja::has_tags(text.as_str()) {
-                true => templates::certain(text, Syntax::Jinja),
+                true => template::certain(text, Syntax::Jinja),
                 false => (properties::parse_text(text.slice()), true),
             };
             file.incomplete = (!has_all_keys)
                 .then(|| gap(mount.target.span(), "it is a template that another program fills in"));
-            reader.comments.extend(&parsed.comments);
+            reader.log.comments.extend(&parsed.comments);
             file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
             for property in &parsed.properties {
                 file.settings.set(setting(property.key.clone(), property.value.clone(), Origin::File));
@@ -198,4 +197,8 @@ pub(super) fn text_at(reader: &mut Reader<'_>, container: &Container<'_>, path: 
         MountSource::Content(text) => text.clone(),
         _ => return None,
     })
+}
+
+pub(super) fn setting(key: Text, value: Text, origin: Origin) -> Setting {
+    Setting { name: key, mapped: None, value, origin, overrides: Vec::new() }
 }

@@ -4,8 +4,9 @@ use super::arguments;
 use super::container::Container;
 use super::files::text_at;
 use super::run::Program as Purpose;
-use crate::application::{program_files, property_sources};
+use crate::shared::program::{is_for_login, options};
 use crate::shared::reader::Reader;
+use crate::shared::settings_files;
 use knowledge::image::Environment;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
@@ -48,7 +49,10 @@ pub(super) fn neighbour(
     for variable in environment.iter() {
         let inside =
             variable.value.as_ref().filter(|_| program.file_variables.contains(&variable.name.as_str()));
-        inside.iter().flat_map(|text| program_files::in_yaml(text)).for_each(|setting| settings.set(setting));
+        inside
+            .iter()
+            .flat_map(|text| settings_files::in_yaml(text))
+            .for_each(|setting| settings.set(setting));
         let (Some(key), Some(value)) = (program.key(variable.name.as_str()), &variable.value) else {
             continue;
         };
@@ -79,8 +83,7 @@ pub(super) fn neighbour(
         || environment.iter().any(|v| v.name.as_str() == "SPRING_APPLICATION_JSON");
     burrow::follow_profiles(&mut settings);
     // Spring also reads variables with dots in their names.
-    let is_dotted =
-        |v: &Variable| v.name.as_str().contains('.') && property_sources::is_for_login(v.name.as_str());
+    let is_dotted = |v: &Variable| v.name.as_str().contains('.') && is_for_login(v.name.as_str());
     let has_other_login = environment.iter().any(|v| is_dotted(v) && program.key(v.name.as_str()).is_none())
         || settings.iter().any(|s| program.is_packed(s.key()) && s.value.slice().is_all_hole());
     let login_file = login_file(program, environment, &settings).map(str::to_owned);
@@ -188,8 +191,8 @@ fn files(
         }
         let source = match &mount.source {
             MountSource::Bind(_, Some(source)) => source,
-            MountSource::Content(text) if !program_files::is_yaml(target) || text.known().is_some() => {
-                let found = program_files::in_content(target, text);
+            MountSource::Content(text) if !settings_files::is_yaml(target) || text.known().is_some() => {
+                let found = settings_files::in_content(target, text);
                 found.into_iter().for_each(|setting| settings.set(setting));
                 continue;
             }
@@ -207,7 +210,7 @@ fn files(
                 paths.flat_map(|path| matching(reader, path)).collect()
             }
         };
-        let read = sources.iter().filter_map(|source| program_files::read(reader, source));
+        let read = sources.iter().filter_map(|source| settings_files::read(reader, source));
         let read = read.map(|found| found.into_iter().for_each(|setting| settings.set(setting))).count();
         has_others |= read == 0;
     }
@@ -238,30 +241,4 @@ fn matching(reader: &Reader<'_>, path: String) -> Vec<String> {
     let mut found = reader.files.listed(&|name| name.ends_with(end));
     found.retain(|file| path::parent(file) == folder);
     found
-}
-
-/// Adds the options of a command: `--key=value`, `--key value`, and `--key` for a switch.
-pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
-    let mut words = words.iter().peekable();
-    while let Some(word) = words.next() {
-        let Some(option) = word.as_str().strip_prefix("--").filter(|option| !option.is_empty()) else {
-            continue;
-        };
-        let start = word.as_str().len() - option.len();
-        let whole = word.slice().range(start..word.as_str().len());
-        let (key, value) = match whole.split_once(b'=') {
-            Some((key, value)) => (key, value.to_text()),
-            None => match words.next_if(|next| !next.as_str().starts_with('-')) {
-                Some(next) => (whole, next.clone()),
-                None => (whole, Text::decoded("true", word.span())),
-            },
-        };
-        settings.set(Setting {
-            name: Text::decoded(format!("--{}", key.as_str()), key.span()),
-            mapped: Some(key.as_str().to_lowercase().into()),
-            value,
-            origin: Origin::Override,
-            overrides: Vec::new(),
-        });
-    }
 }

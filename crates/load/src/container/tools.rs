@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use super::Read;
 use super::container::Container;
 use super::files::text_at;
 use crate::shared::addresses::is_local;
@@ -10,22 +9,23 @@ use crate::shared::reader::Reader;
 use crate::shared::tool_settings;
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::script::{self, Call};
-use model::{ProcessRef, Runner, Tool};
+use model::{Node, ProcessRef, Runner, Tool, Topic};
 use reading::hash::HashMap;
 
-/// `calls`: those in the command of the container. `read`: what else it is.
+/// `calls`: those in the command of the container. `node`, `topics`: what it runs and creates.
 pub(super) fn of(
     reader: &mut Reader<'_>,
     container: &Container<'_>,
     at: ProcessRef,
-    read: &Read,
+    node: Option<&Node>,
+    topics: &[Topic],
     mut calls: Vec<Call>,
 ) -> Vec<Tool> {
     let process = container.process;
     let mut checks = Vec::new();
-    if let Some(node) = &read.node {
+    if let Some(node) = node {
         // A node that runs other tools mostly looks whether it has started, or what the other nodes do.
-        calls.retain(|call| read.topics.iter().any(|topic| topic.span == call.span));
+        calls.retain(|call| topics.iter().any(|topic| topic.span == call.span));
         let test = process.health_test.as_ref().filter(|test| {
             node.entry.is_some() && test.words.iter().any(|word| word.as_str().contains("config"))
         });
@@ -40,7 +40,7 @@ pub(super) fn of(
         .filter(|test| test.words.iter().any(|word| word.as_str().contains("kafka")))
     {
         // An unknown image may have a broker of its own.
-        let is_for_others = |call: &Call| read.neighbour.is_some() || !is_local(&call.servers);
+        let is_for_others = |call: &Call| !is_local(&call.servers);
         calls.extend(script::parse_health_test(&test.words).calls().into_iter().filter(is_for_others));
     }
     let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();

@@ -19,7 +19,7 @@ use model::{Cluster, Clusters, Model, Node, NodeRef, Table};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, path};
 
-/// Groups the nodes of `model` into clusters. [`crate::stages`] then adds the clients and topics.
+/// Groups the nodes of `model` into clusters.
 pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, root_name: &str) -> Clusters {
     let mut clusters = Vec::new();
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();

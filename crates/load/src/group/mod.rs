@@ -1,10 +1,23 @@
-//! Which nodes form a cluster, what belongs to it, and which releases it runs.
+//! Which nodes form a cluster, and what belongs to it.
 
-pub(crate) mod assign;
-pub(crate) mod claim;
-pub(crate) mod evidence;
-pub(crate) mod grouping;
-pub(crate) mod members;
-pub(crate) mod migrations;
-pub(crate) mod scopes;
-pub(crate) mod strays;
+mod assign;
+mod claim;
+mod grouping;
+mod members;
+mod migrations;
+mod scopes;
+mod strays;
+
+use crate::shared::commands::ScriptFile;
+use crate::shared::reader::Reader;
+use model::{Clusters, Model};
+use reading::source::path;
+
+/// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
+pub(crate) fn clusters(reader: &Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) -> Clusters {
+    let root_name = path::file_name(reader.names.root);
+    let root_name = if matches!(root_name, "" | "." | "..") { "cluster" } else { root_name };
+    let mut clusters = grouping::group(model, &reader.sources, &reader.options, root_name);
+    assign::assign(model, &mut clusters, reader.files, &reader.sources, scripts);
+    clusters
+}

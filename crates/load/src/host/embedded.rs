@@ -4,11 +4,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{starts, templates};
+use super::starts;
 use crate::shared::owner::{self, Owner};
-use crate::shared::reader::{Names, Notes, Reader};
-use crate::shared::standalone;
-use knowledge::kafka::version::VersionSet;
+use crate::shared::reader::Reader;
+use crate::shared::{standalone, template};
 use knowledge::script::{self, Doubt, Edit, HereDocument, Reach, Script, Shell};
 use model::{Document, DocumentKind, Model, NodeRef, gap};
 use reading::container::Gap;
@@ -22,13 +21,7 @@ use reading::yaml::{Kind, NodeId, Tree};
 const SIGNS: [&str; 3] = ["process.roles", "controller.quorum.voters", "controller.listener.names"];
 
 /// Adds the nodes that scripts and YAML files contain.
-pub(crate) fn find(
-    reader: &mut Reader<'_>,
-    model: &mut Model,
-    candidates: &[(Candidate, FileId)],
-    names: &Names,
-    notes: &mut Notes,
-) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let used = model.files_of_deployments();
     let mut read = None;
     for (candidate, file) in candidates.iter().filter(|(_, file)| !used.contains(file)) {
@@ -64,7 +57,7 @@ pub(crate) fn find(
                 continue;
             }
             let (parsed, has_all_keys) = match jinja::is_for_terraform(&candidate.path) {
-                true => templates::certain(&text, Syntax::Terraform),
+                true => template::certain(&text, Syntax::Terraform),
                 false => (properties::parse_text(text.slice()), true),
             };
             if !matches!(owner::of("", &parsed), Some(Owner::Server)) {
@@ -90,10 +83,10 @@ pub(crate) fn find(
             }
             found += 1;
             let name = reader.sources.name(*file);
-            let shown = names.of_file(name);
+            let shown = reader.names.of_file(name);
             let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
             let shown = if found == 1 { shown.to_owned() } else { format!("{shown}-{found}") };
-            let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+            let versions = reader.options.versions();
             let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
             let before =
                 is_appended.then(|| gap(node.anchor, "these lines are added to a file that may have others"));
@@ -102,7 +95,7 @@ pub(crate) fn find(
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
             match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
                 Some((at, origin)) => {
-                    node.blur(&Doubt::after(&edits, at, writes_server));
+                    node.mark_edited_unknown(&Doubt::after(&edits, at, writes_server));
                     let is_it = |file: &Text| script::may_be_same(file.as_str(), origin.file.as_str());
                     starts::change(
                         &mut node,
@@ -110,7 +103,7 @@ pub(crate) fn find(
                     );
                 }
                 // Its path is unknown.
-                None => node.blur(&Doubt::about_path(
+                None => node.mark_edited_unknown(&Doubt::about_path(
                     "*.properties",
                     edits.iter().filter(|edit| may_change_server(edit)),
                 )),
@@ -121,13 +114,13 @@ pub(crate) fn find(
                 node.incomplete = node.incomplete.take().or(open);
                 node.is_written_by_script = true;
             }
-            reader.comments.extend(&parsed.comments);
+            reader.log.comments.extend(&parsed.comments);
             let node = Some(model.add(node));
             let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
             model.documents.push(Document { file: *file, properties, kind, node, client: None });
         }
         if found > 0 {
-            notes.add(&candidate.path, true, "server properties inside");
+            reader.log.note(&candidate.path, true, "server properties inside");
         }
     }
 }

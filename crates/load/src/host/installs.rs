@@ -2,7 +2,7 @@
 
 use super::starts;
 use crate::shared::owner::{self, Owner};
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::{commands, edited, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::KafkaSettings;
@@ -29,7 +29,7 @@ struct Config {
 }
 
 /// Adds the nodes of a script. False if any of their files is unknown, or if all are just as they are written somewhere.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, names: &Names) -> bool {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> bool {
     let script = Shell { repeats: true, ..Shell::default() }.words(text.slice());
     let (file, formats) = (text.file(), script.formats());
     let first = script.server_starts().into_iter().filter_map(|start| start.config);
@@ -38,9 +38,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
         return false;
     };
     let name = reader.sources.name(file).to_owned();
-    let (folder, shown) = (path::parent(&name), names.of_file(&name));
+    let (folder, shown) = (path::parent(&name), reader.names.of_file(&name));
     let lines = text.as_str().lines().filter(|line| !line.trim_start().starts_with('#'));
-    let versions = edited::unpacked(lines).map(|unpacked| reader.kafka_version.unwrap_or(unpacked));
+    let versions = edited::unpacked(lines).map(|unpacked| reader.options.kafka_version.unwrap_or(unpacked));
     let mut original = |path: &str| {
         // `$(dirname "$0")/server.properties`
         let beside = path.strip_prefix(HOLE).map_or(Some(path), |rest| rest.strip_prefix('/'));
@@ -51,6 +51,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
     };
     let Some(configs) = configs(&script, formats, &mut original) else {
         reader
+            .log
             .problems
             .extend(versions.and_then(|versions| lost_sample(&script, versions)).map(Problem::NotSeen));
         return false;
@@ -78,7 +79,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text, name
     for (i, (config, parsed)) in configs.into_iter().zip(parsed).enumerate() {
         let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
         let shown = if i == 0 { shown.to_owned() } else { format!("{shown}-{}", i + 1) };
-        let all = reader.kafka_version.unwrap_or_else(VersionSet::all);
+        let all = reader.options.versions();
         let mut node = standalone::node(file, &shown, folder, &parsed, all, false);
         edited::apply(&mut node, &parsed, sample, placeholder::unknown);
         starts::change(&mut node, &Vec::from_iter(&config.start));

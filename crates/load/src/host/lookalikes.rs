@@ -2,7 +2,7 @@
 //! template, or a real file under another name. Skipping them silently would make a cluster look smaller than
 //! it is.
 
-use crate::shared::reader::{Notes, Reader};
+use crate::shared::reader::Reader;
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::properties;
@@ -19,7 +19,7 @@ const MARKS: [&str; 6] = [
 ];
 
 /// Records each such file; a real one is also reported as unseen input.
-pub(crate) fn look(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], notes: &mut Notes) {
+pub(crate) fn look(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) {
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Lookalike) {
         let found = properties::parse_file(*file, reader.sources.file(*file).content());
         let marks = MARKS.iter().filter(|mark| found.properties.iter().any(|p| p.key.as_str() == **mark));
@@ -28,15 +28,19 @@ pub(crate) fn look(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], 
         }
         let name = path::file_name(&candidate.path);
         if is_copy(name) {
-            notes.add(&candidate.path, false, "a copy or template of a Kafka server's settings, by its name");
+            reader.log.note(
+                &candidate.path,
+                false,
+                "a copy or template of a Kafka server's settings, by its name",
+            );
             continue;
         }
         let why = "this file has the settings of a Kafka server, but its name does not end in .properties; to check it too, name it on \
                    the command line"
             .to_owned();
-        notes.add(&candidate.path, false, why.clone());
+        reader.log.note(&candidate.path, false, why.clone());
         let span = Span { file: *file, start: 0, end: 0 };
-        reader.problems.push(Problem::NotSeen(Gap { span, why }));
+        reader.log.problems.push(Problem::NotSeen(Gap { span, why }));
     }
 }
 

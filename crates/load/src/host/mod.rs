@@ -1,14 +1,52 @@
 //! Nodes and programs that run without a container: property files, scripts and units.
 
-pub(crate) mod absent;
-pub(crate) mod embedded;
-pub(crate) mod host_mounts;
-pub(crate) mod installs;
-pub(crate) mod line_ends;
-pub(crate) mod lookalikes;
-pub(crate) mod other_commands;
-pub(crate) mod property_files;
-pub(crate) mod script_programs;
-pub(crate) mod scripts;
-pub(crate) mod starts;
-pub(crate) mod templates;
+mod copied;
+mod embedded;
+mod host_mounts;
+mod installs;
+mod line_ends;
+mod lookalikes;
+mod other_commands;
+mod property_files;
+mod scripts;
+mod spring_boot;
+mod starts;
+mod templates;
+
+use crate::shared::commands::ScriptFile;
+use crate::shared::reader::Reader;
+use knowledge::script::Created;
+use model::Model;
+use reading::source::{Candidate, FileId};
+
+/// What scripts leave for later stages.
+pub(crate) struct Scripts {
+    /// Their commands for Kafka.
+    pub(crate) commands: Vec<ScriptFile>,
+    /// The files that they create.
+    pub(crate) created: Created,
+}
+
+/// Adds what runs on hosts. `other_files`: those of the `files` that are not for Compose. `formats`: the format commands of containers.
+pub(crate) fn read(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    files: &[(Candidate, FileId)],
+    other_files: &[(Candidate, FileId)],
+    formats: Vec<ScriptFile>,
+) -> Scripts {
+    // A finished file counts before the template, script or other file that it may have been made from.
+    property_files::property_files(reader, model, files);
+    property_files::find_unformatted(reader.files, model);
+    lookalikes::look(reader, files);
+    templates::find(reader, model, files);
+    let (commands, created) = scripts::scripts(reader, model, other_files, formats);
+    other_commands::find(reader, model, files);
+    embedded::find(reader, model, files);
+    // With all of these nodes there: where and how they are started.
+    scripts::prove_hosts(model, &commands);
+    copied::find(reader, &mut model.nodes);
+    starts::apply(reader, model, &commands);
+    model.windows_scripts = line_ends::scripts(reader.files, &reader.sources, files);
+    Scripts { commands, created }
+}

@@ -6,15 +6,14 @@ use std::hash::Hash;
 use std::sync::Arc;
 
 use super::host_mounts::HostMounts;
-use crate::application::libraries;
+use super::spring_boot;
 use crate::shared::framework::{self, Application};
 use crate::shared::owner::{self, Owner};
 use crate::shared::program::{self, Inside};
-use crate::shared::reader::{Names, Notes, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::{Parser, SPRING, application, connect};
 use model::folders::is_for_tests;
 use model::{
@@ -26,13 +25,7 @@ use reading::source::{self, Candidate, FileId, Files, Role, path};
 use reading::text::Text;
 
 /// Reads every property file and adds to the model what it configures.
-pub(crate) fn property_files(
-    reader: &mut Reader<'_>,
-    model: &mut Model,
-    candidates: &[(Candidate, FileId)],
-    names: &Names,
-    notes: &mut Notes,
-) {
+pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let mut metas = Vec::new();
     let mut applications = Vec::new();
     // Files that containers mount provide the settings of their nodes.
@@ -60,7 +53,7 @@ pub(crate) fn property_files(
             && !candidate.named
             && !candidates.iter().any(starts_it)
         {
-            true => notes.add(&candidate.path, false, "in a container whose image does not read it"),
+            true => reader.log.note(&candidate.path, false, "in a container whose image does not read it"),
             false => read.push((*file, false)),
         }
     }
@@ -81,22 +74,22 @@ pub(crate) fn property_files(
             other => other,
         };
         let Some(owner) = owner else {
-            notes.add(&name, false, "no settings of a Kafka server or client");
+            reader.log.note(&name, false, "no settings of a Kafka server or client");
             continue;
         };
-        let shown = names.of_file(&name);
+        let shown = reader.names.of_file(&name);
         let folder = path::parent(&name).to_owned();
         let mut node = by_file.get(&file).copied().flatten();
         let mut client = None;
         let (what, kind) = match owner {
             Owner::Server => {
                 if !is_mounted {
-                    let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+                    let versions = reader.options.versions();
                     // A build or a test fills in the placeholders of its resources.
-                    let place = names.below_root(&name);
+                    let place = reader.names.below_root(&name);
                     let is_alone = is_alone && !place.contains("/resources/") && !is_for_tests(place);
                     let mut made = standalone::node(file, &shown, &folder, &parsed, versions, is_alone);
-                    if on_hosts.may_have(names.below_root(&name)) {
+                    if on_hosts.may_have(reader.names.below_root(&name)) {
                         let why = "a container may get it from its host, and add settings from variables";
                         made.incomplete.get_or_insert_with(|| gap(made.anchor, why));
                     }
@@ -123,7 +116,11 @@ pub(crate) fn property_files(
                     model.neighbours.push(program::of_file(program, file, &shown, &folder, entries));
                 }
                 let Some(inside) = Inside::new(program, &program::entries(&parsed)) else {
-                    notes.add(&name, false, format!("{}, without Kafka's clients", program::title(program)));
+                    reader.log.note(
+                        &name,
+                        false,
+                        format!("{}, without Kafka's clients", program::title(program)),
+                    );
                     continue;
                 };
                 client = Some(standalone::program(file, &shown, &folder, inside));
@@ -131,7 +128,7 @@ pub(crate) fn property_files(
                 (program::title(program), is_java.then_some(DocumentKind::Client(ClientKind::Service)))
             }
             Owner::Template => {
-                notes.add(&name, false, "a template: another program decides which of its lines count");
+                reader.log.note(&name, false, "a template: another program decides which of its lines count");
                 continue;
             }
             Owner::Directory => {
@@ -139,7 +136,7 @@ pub(crate) fn property_files(
                 ("meta.properties of a formatted directory".to_owned(), Some(DocumentKind::Meta))
             }
         };
-        notes.add(&name, true, what);
+        reader.log.note(&name, true, what);
         let client = client.map(|client| add_client(reader, model, client));
         model.documents.extend(kind.map(|kind| Document {
             file,
@@ -152,7 +149,7 @@ pub(crate) fn property_files(
     framework::read_yaml(reader, model, candidates, &mut applications);
     // The note of a profile with clients replaces this one.
     for Application { file, program, .. } in &applications {
-        notes.add(
+        reader.log.note(
             reader.sources.name(*file),
             false,
             format!("{}, without Kafka's clients", program::title(program)),
@@ -162,17 +159,17 @@ pub(crate) fn property_files(
         applications.iter().zip(framework::clients(&applications, &reader.sources))
     {
         let name = reader.sources.name(application.file).to_owned();
-        let (shown, folder) = (application.name(&reader.sources, names), path::parent(&name));
+        let (shown, folder) = (application.name(&reader.sources, reader.names), path::parent(&name));
         if !application.program.connections.is_empty() {
             let entries = application.entries.clone();
             let program = program::of_file(application.program, application.file, &shown, folder, entries);
             model.neighbours.push(Neighbour { profile: profile.clone(), ..program });
         }
         let Some(inside) = inside else { continue };
-        notes.add(&name, true, program::title(application.program));
+        reader.log.note(&name, true, program::title(application.program));
         let client = standalone::program(application.file, &shown, folder, inside);
         let has_settings = application.program.name == SPRING && !client.parts.is_empty();
-        let of_build = has_settings.then(|| libraries::of_spring_boot(reader, &client.folder)).flatten();
+        let of_build = has_settings.then(|| spring_boot::client_versions(reader, &client.folder)).flatten();
         add_client(
             reader,
             model,
@@ -233,7 +230,7 @@ fn find_login(files: &dyn Files, client: &mut Client) {
 
 /// Adds a client to the model, and returns its index.
 fn add_client(reader: &Reader<'_>, model: &mut Model, client: Client) -> usize {
-    let versions = reader.kafka_version.unwrap_or(client.versions);
+    let versions = reader.options.kafka_version.unwrap_or(client.versions);
     model.clients.push(Client { versions, ..client });
     model.clients.len() - 1
 }

@@ -4,7 +4,7 @@ use super::installs;
 use crate::platform::ansible;
 use crate::shared::cloud_init;
 use crate::shared::commands::{Commands, ScriptFile};
-use crate::shared::reader::{Names, Notes, Reader};
+use crate::shared::reader::Reader;
 use knowledge::script::{self, Created, Shell};
 use model::{Model, Stack, Topic};
 use reading::source::{Candidate, FileId, Role, path};
@@ -15,10 +15,9 @@ pub(crate) fn scripts(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    names: &Names,
-    notes: &mut Notes,
+    formats: Vec<ScriptFile>,
 ) -> (Vec<ScriptFile>, Created) {
-    let mut out = std::mem::take(&mut reader.formats);
+    let mut out = formats;
     let mut created = Created::default();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
         let content = reader.sources.file(*file).content().clone();
@@ -51,7 +50,7 @@ pub(crate) fn scripts(
         };
         script.possible_edits = possible;
         let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
-        notes.add(&candidate.path, speaks, what);
+        reader.log.note(&candidate.path, speaks, what);
         if !speaks {
             out.extend((!script.possible_edits.is_empty()).then_some(ScriptFile { folder, script }));
             continue;
@@ -60,7 +59,7 @@ pub(crate) fn scripts(
         model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
         model.comments.extend(parsed.comments.iter().copied());
         if script::is_shell_script(&candidate.path) && !reader.in_containers.contains(file) {
-            follow(reader, model, &script::text_of(*file, content.bytes()), &mut script, names);
+            follow(reader, model, &script::text_of(*file, content.bytes()), &mut script);
         }
         out.push(ScriptFile { folder, script });
     }
@@ -72,9 +71,9 @@ pub(crate) fn scripts(
         });
         if let Some((lines, script)) = lines.zip(script.as_mut())
             && !reader.mentions(*file, &["write_files"])
-            && follow(reader, model, &lines, script, names)
+            && follow(reader, model, &lines, script)
         {
-            notes.add(&candidate.path, true, "commands for Kafka");
+            reader.log.note(&candidate.path, true, "commands for Kafka");
         }
         let edits = ansible::edits(reader, *file);
         if !edits.is_empty() {
@@ -87,33 +86,12 @@ pub(crate) fn scripts(
     (out, created)
 }
 
-/// Opens the files in `NAME.service.d` beside each unit.
-pub(crate) fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)], notes: &mut Notes) {
-    if !candidates.iter().any(|(candidate, _)| candidate.path.ends_with(".service")) {
-        return;
-    }
-    for name in reader.files.listed(&|name| name.ends_with(".conf")) {
-        if let Some(unit) = script::unit_of_drop_in(&name).and_then(|unit| reader.sources.find(unit))
-            && let Ok(file) = reader.open(&name)
-        {
-            reader.drop_ins.entry(unit).or_default().push(file);
-            notes.add(&name, true, "a part of a systemd unit");
-        }
-    }
-}
-
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.
-fn follow(
-    reader: &mut Reader<'_>,
-    model: &mut Model,
-    text: &Text,
-    script: &mut Commands,
-    names: &Names,
-) -> bool {
+fn follow(reader: &mut Reader<'_>, model: &mut Model, text: &Text, script: &mut Commands) -> bool {
     let may_install = (!script.starts.is_empty() || !script.formats.is_empty())
         && (script.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"))
             || text.as_str().contains(".tgz"));
-    let installs = may_install && installs::find(reader, model, text, names);
+    let installs = may_install && installs::find(reader, model, text);
     if installs {
         (script.starts, script.formats, script.possible_edits) = Default::default();
     }

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::shared::commands::ScriptFile;
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::{Origin, Setting};
@@ -15,7 +15,7 @@ use reading::source::{Sources, path};
 use reading::text::{HOLE, Holes as _, Text};
 
 /// Applies the commands in `scripts` to the nodes of property files.
-pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[ScriptFile], names: &Names) {
+pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) {
     let mut by_node: BTreeMap<NodeRef, Vec<&ServerStart>> = BTreeMap::new();
     let files = Files::new(&model.nodes, &reader.sources);
     for script in scripts {
@@ -62,7 +62,7 @@ pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
             };
             let parsed = reader.parse(file);
             let place = reader.sources.name(file);
-            let shown = names.below_root(place);
+            let shown = reader.names.below_root(place);
             let id = starts.first().and_then(|s| s.id()).map_or("", |id| id.as_str().trim());
             let name = format!("{} (node.id={id})", shown.strip_suffix(".properties").unwrap_or(shown));
             let mut node = standalone::node(file, &name, path::parent(place), &parsed, versions, true);
@@ -131,7 +131,7 @@ fn edit(
             !is_made && !is_other_node
         };
         if let Some(node) = nodes.get_mut(at) {
-            node.blur(&Doubt::about(is_it, edits.iter().filter(counts)));
+            node.mark_edited_unknown(&Doubt::about(is_it, edits.iter().filter(counts)));
         }
     }
 }

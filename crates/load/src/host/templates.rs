@@ -3,28 +3,20 @@
 use std::sync::Arc;
 
 use crate::shared::owner::{self, Owner};
-use crate::shared::reader::{Names, Notes, Reader};
-use crate::shared::standalone;
+use crate::shared::reader::Reader;
+use crate::shared::{standalone, template};
 use knowledge::kafka::setting::Origin;
-use knowledge::kafka::version::VersionSet;
 use model::{Document, DocumentKind, Model, Node, gap};
 use reading::hash::HashSet;
 use reading::jinja::{self, Syntax};
-use reading::properties::{self, Properties};
-use reading::source::{Candidate, FileId, Role, Span, path};
-use reading::text::Text;
+use reading::properties::Properties;
+use reading::source::{Candidate, FileId, Role, path};
 
 /// Signs of a task that may add settings to the result of a template.
 const EDITS: [&str; 5] = ["lineinfile", "blockinfile", "ini_file", "assemble:", "--override"];
 
 /// Adds a node for each template. If a finished file may have been made from it, it only counts if the user names it.
-pub(crate) fn find(
-    reader: &mut Reader<'_>,
-    model: &mut Model,
-    candidates: &[(Candidate, FileId)],
-    names: &Names,
-    notes: &mut Notes,
-) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let is_wanted =
         |c: &Candidate| matches!(c.role, Role::Lookalike | Role::Properties) && jinja::is_template(&c.path);
     let templates: Vec<_> = candidates.iter().filter(|(candidate, _)| is_wanted(candidate)).collect();
@@ -42,7 +34,7 @@ pub(crate) fn find(
     let finished = model.nodes.len();
     for (candidate, file) in templates.into_iter().filter(|(_, file)| !read.contains(file)) {
         let Some(text) = reader.text(&candidate.path) else { continue };
-        let (parsed, has_all_keys) = certain(&text, Syntax::Jinja);
+        let (parsed, has_all_keys) = template::certain(&text, Syntax::Jinja);
         if !matches!(owner::of("", &parsed), Some(Owner::Server)) {
             continue;
         }
@@ -50,8 +42,8 @@ pub(crate) fn find(
         if with_files.any(|node| may_be_made_from(node, &parsed) || shares_voters(node, &parsed)) {
             continue;
         }
-        let name = names.below_root(&candidate.path);
-        let versions = reader.kafka_version.unwrap_or_else(VersionSet::all);
+        let name = reader.names.below_root(&candidate.path);
+        let versions = reader.options.versions();
         let mut node = standalone::node(*file, name, path::parent(&candidate.path), &parsed, versions, false);
         // Ansible looks in a role first, so one with the same name elsewhere may never be used.
         let is_shadowed = !is_in_role(&candidate.path) && in_roles.contains(path::file_name(&candidate.path));
@@ -68,7 +60,7 @@ pub(crate) fn find(
         });
         // For its comments.
         reader.parse(*file);
-        notes.add(&candidate.path, true, "a template of server properties");
+        reader.log.note(&candidate.path, true, "a template of server properties");
     }
 }
 
@@ -97,27 +89,4 @@ fn shares_voters(node: &Node, template: &Properties) -> bool {
 
 fn is_in_role(file: &str) -> bool {
     file.split('/').any(|folder| folder == "roles")
-}
-
-/// The properties that every host gets, and whether there are no others. One that a condition may set again is unknown.
-pub(crate) fn certain(template: &Text, syntax: Syntax) -> (Properties, bool) {
-    let rendered = jinja::render(template.slice(), syntax);
-    let again = rendered.uncertain.iter().flat_map(|part| properties::parse_text(*part).properties);
-    let again: HashSet<String> = again.map(|property| property.key.as_str().to_owned()).collect();
-    let mut parsed = properties::parse_text(rendered.text.slice());
-    let has_all_keys = !["{%", "%{"].iter().any(|statement| template.as_str().contains(statement))
-        && rendered.blocks.is_empty()
-        && parsed.properties.iter().all(|p| p.key.known().is_some());
-    parsed.properties.retain(|property| property.key.known().is_some());
-    // A block may add entries to a list.
-    let has_block = |value: Span| {
-        let next = rendered.blocks.partition_point(|block| block.start < value.start);
-        rendered.blocks.get(next).is_some_and(|block| value.contains(*block))
-    };
-    for property in
-        parsed.properties.iter_mut().filter(|p| again.contains(p.key.as_str()) || has_block(p.value.span()))
-    {
-        property.value = Text::hole(property.value.span());
-    }
-    (parsed, has_all_keys)
 }

@@ -2,7 +2,7 @@
 //! Tasks that change a property file are read like `sed`.
 
 use super::{docker, docker_run};
-use crate::shared::reader::{Notes, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::yaml_fields::at;
 use knowledge::script::{DockerRun, Edit};
 use model::{Deployment, Platform};
@@ -16,11 +16,7 @@ const STARTING: [&str; 2] = ["docker_container", "podman_container"];
 const EDITING: [&str; 4] = ["lineinfile", "blockinfile", "replace", "ini_file"];
 
 /// A project for each task, because the inventory decides which containers share a host.
-pub(crate) fn deployments(
-    reader: &mut Reader<'_>,
-    candidates: &[(Candidate, FileId)],
-    notes: &mut Notes,
-) -> Vec<Deployment> {
+pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut out = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let source = reader.sources.file(*file);
@@ -36,8 +32,8 @@ pub(crate) fn deployments(
         // Other tasks may create its folders.
         found.iter_mut().flat_map(|p| &mut p.services).for_each(|service| service.is_prepared = true);
         if !found.is_empty() {
-            notes.add(&candidate.path, true, "containers of Ansible");
-            reader.comments.extend(tree.comments());
+            reader.log.note(&candidate.path, true, "containers of Ansible");
+            reader.log.comments.extend(tree.comments());
             out.extend(found.into_iter().map(|project| docker::deployment(Platform::Ansible, project)));
         }
     }

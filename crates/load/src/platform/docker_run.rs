@@ -3,7 +3,7 @@
 
 use super::{docker, workflows};
 use crate::shared::cloud_init;
-use crate::shared::reader::{Notes, Reader};
+use crate::shared::reader::Reader;
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
 use knowledge::script::{self, Command, DockerRun, Script, Shell};
 use knowledge::{image, neighbour};
@@ -20,11 +20,7 @@ const DEFAULT: &str = "bridge";
 
 const WORKFLOWS: &str = ".github/workflows/";
 
-pub(crate) fn deployments(
-    reader: &mut Reader<'_>,
-    candidates: &[(Candidate, FileId)],
-    notes: &mut Notes,
-) -> Vec<Deployment> {
+pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut deployments = Vec::new();
     for (candidate, file) in candidates {
         for script in scripts(reader, candidate, *file) {
@@ -44,7 +40,7 @@ pub(crate) fn deployments(
                 if candidate.role == Role::Script
                     && run.env_files.iter().all(|file| is_untouched(&script, file))
                 {
-                    read_env_files(reader, folder, run, notes);
+                    read_env_files(reader, folder, run);
                 }
                 pass_on(&script, run);
             }
@@ -57,8 +53,8 @@ pub(crate) fn deployments(
                 project.services.iter_mut().for_each(|service| of_quadlet(reader, &candidate.path, service));
             }
             if candidate.role == Role::Yaml {
-                notes.add(&candidate.path, true, "commands for Kafka");
-                reader.comments.extend(reader.yaml(*file).comments());
+                reader.log.note(&candidate.path, true, "commands for Kafka");
+                reader.log.comments.extend(reader.yaml(*file).comments());
             }
             deployments.push(docker::deployment(Platform::DockerRun, project));
         }
@@ -169,7 +165,7 @@ fn is_untouched(script: &Script, file: &Text) -> bool {
 }
 
 /// Adds the variables of `--env-file`, if all of these files are here. Docker takes each line as it is, and `--env` overrides it.
-fn read_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun, notes: &mut Notes) {
+fn read_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun) {
     let files: Option<Vec<Text>> =
         run.env_files.iter().map(|name| reader.text(&path::join(folder, name.known()?))).collect();
     let Some(files) = files.filter(|files| !files.is_empty()) else { return };
@@ -182,10 +178,10 @@ fn read_env_files(reader: &mut Reader<'_>, folder: &str, run: &mut DockerRun, no
     });
     let (comments, lines): (Vec<_>, Vec<_>) =
         lines.filter(|line| !line.is_empty()).partition(|line| line.as_str().starts_with('#'));
-    reader.comments.extend(comments.into_iter().map(Slice::span));
+    reader.log.comments.extend(comments.into_iter().map(Slice::span));
     files
         .iter()
-        .for_each(|file| notes.add(reader.sources.name(file.file()), true, "variables for docker run"));
+        .for_each(|file| reader.log.note(reader.sources.name(file.file()), true, "variables for docker run"));
     let mut all: Vec<Text> = lines.into_iter().map(Slice::to_text).chain(run.env.drain(..)).collect();
     let mut seen = HashSet::default();
     all.reverse();
@@ -206,7 +202,7 @@ pub(crate) fn project(
         r.env.iter().any(|v| v.as_str().split('=').next().is_some_and(names_servers))
             || r.command.iter().any(|word| is_servers_option(word.as_str()))
             || r.image.as_ref().is_some_and(|image| {
-                image::recognise(image, reader.images).family.is_kafka()
+                image::recognise(image, reader.options.images).family.is_kafka()
                     || neighbour::of_image(image.as_str()).is_some()
             })
     };

@@ -3,8 +3,7 @@
 
 use super::docker;
 use crate::shared::dockerfiles;
-use crate::shared::reader::{Notes, Reader};
-use knowledge::image::dockerfile;
+use crate::shared::reader::Reader;
 use knowledge::script;
 use model::{Deployment, Model, Platform, gap};
 use reading::compose::{Build, Project, Service};
@@ -16,19 +15,9 @@ use reading::text::Text;
 /// A Dockerfile without any of these configures no server.
 const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.properties"];
 
-/// `Dockerfile.dev` and the like are variants of another one.
-pub(crate) fn is_dockerfile(name: &str) -> bool {
-    dockerfile::variant(name).is_some_and(|variant| matches!(variant, "" | "kafka"))
-}
-
 /// `named`: those that the user has named.
-pub(crate) fn deployments(
-    reader: &mut Reader<'_>,
-    model: &Model,
-    named: &[String],
-    notes: &mut Notes,
-) -> Vec<Deployment> {
-    let mut files = reader.files.listed(&is_dockerfile);
+pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[String]) -> Vec<Deployment> {
+    let mut files = reader.files.listed(&dockerfiles::is_dockerfile);
     files.extend(named.iter().cloned());
     files.sort();
     files.dedup();
@@ -47,7 +36,7 @@ pub(crate) fn deployments(
             || path::upwards(folder).any(|above| with_nodes.contains(above))
     };
     for name in named {
-        notes.add(name, false, "no image that runs Kafka on its own");
+        reader.log.note(name, false, "no image that runs Kafka on its own");
     }
     files.retain(|name| !built.contains(path::parent(name)) && !is_near_node(path::parent(name)));
     let project = |name: &String| {
@@ -56,7 +45,7 @@ pub(crate) fn deployments(
             .filter(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))?;
         (named.contains(name) || !reader.files.is_ignored(name)).then_some(())?;
         let project = project(reader, name, &text)?;
-        notes.add(name, true, "an image for Kafka");
+        reader.log.note(name, true, "an image for Kafka");
         Some(docker::deployment(Platform::Dockerfile, project))
     };
     files.iter().filter_map(project).collect()

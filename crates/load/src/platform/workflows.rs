@@ -2,7 +2,7 @@
 
 use super::docker_run::add_options;
 use super::{docker, gitlab};
-use crate::shared::reader::{Notes, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::references::without_references;
 use crate::shared::yaml_fields::{at, items};
 use knowledge::neighbour::variables::names_servers;
@@ -17,11 +17,7 @@ use reading::yaml::{NodeId, Tree};
 /// The network of the services of a job.
 const NETWORK: &str = "job";
 
-pub(crate) fn deployments(
-    reader: &mut Reader<'_>,
-    candidates: &[(Candidate, FileId)],
-    notes: &mut Notes,
-) -> Vec<Deployment> {
+pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut out = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let is_gitlab = candidate.path.ends_with(".gitlab-ci.yml");
@@ -37,8 +33,8 @@ pub(crate) fn deployments(
         let workflow = Workflow { reader, tree: &tree, file: *file, path: &candidate.path };
         let found = if is_gitlab { workflow.of_gitlab() } else { workflow.of_github(*root) };
         if !found.is_empty() {
-            notes.add(&candidate.path, true, "services of a workflow");
-            reader.comments.extend(tree.comments());
+            reader.log.note(&candidate.path, true, "services of a workflow");
+            reader.log.comments.extend(tree.comments());
             out.extend(found.into_iter().map(|project| docker::deployment(Platform::Workflow, project)));
         }
     }
@@ -149,7 +145,7 @@ impl Workflow<'_, '_> {
     }
 
     fn is_kafka(&self, service: &Service) -> bool {
-        let recognise = |image| image::recognise(image, self.reader.images);
+        let recognise = |image| image::recognise(image, self.reader.options.images);
         service.image.as_ref().is_some_and(|image| recognise(image).family.is_kafka())
     }
 

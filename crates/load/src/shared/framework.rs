@@ -8,8 +8,9 @@ use std::collections::BTreeMap;
 
 use super::addresses::is_local;
 use super::binding;
+use super::names::Names;
 use super::program::{self, Entry, Inside};
-use super::reader::{Names, Reader};
+use super::reader::Reader;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{self, Parser, Program, application};
 use model::Model;
@@ -76,7 +77,7 @@ impl Application {
     }
 
     /// Its name, for display.
-    pub(crate) fn name(&self, sources: &Sources, names: &Names) -> String {
+    pub(crate) fn name(&self, sources: &Sources, names: Names<'_>) -> String {
         let file = names.of_file(sources.name(self.file));
         self.profile.as_ref().map_or_else(|| file.clone(), |profile| format!("{file}:{profile}"))
     }
@@ -118,7 +119,7 @@ pub(crate) fn read_yaml(
         }
         let tree = reader.yaml(*file);
         if let Some(found) = Application::of_yaml(&tree) {
-            reader.comments.extend(tree.comments());
+            reader.log.comments.extend(tree.comments());
             applications.extend(found);
         }
     }

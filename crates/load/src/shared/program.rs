@@ -4,7 +4,7 @@
 use knowledge::kafka::catalog::Scope;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::clients::{ClientSetting, Clients};
-use knowledge::neighbour::variables::names_servers;
+use knowledge::neighbour::variables::{bare, names_servers};
 use knowledge::neighbour::{self, Program, application};
 use model::{ClientKind, Neighbour};
 use reading::properties::{Properties, Property};
@@ -145,4 +145,36 @@ pub(crate) fn of_file(
 pub(crate) fn in_file(key: Text, value: Text, is_folded: bool) -> Setting {
     let folded = is_folded.then(|| key.as_str().to_lowercase().into());
     Setting { name: key, mapped: folded, value, origin: Origin::File, overrides: Vec::new() }
+}
+
+/// Does this key, variable or option set a part of a login?
+pub(crate) fn is_for_login(name: &str) -> bool {
+    let name = bare(name);
+    ["securityprotocol", "sasl", "jaas"].iter().any(|part| name.contains(part))
+}
+
+/// Adds the options of a command: `--key=value`, `--key value`, and `--key` for a switch.
+pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
+    let mut words = words.iter().peekable();
+    while let Some(word) = words.next() {
+        let Some(option) = word.as_str().strip_prefix("--").filter(|option| !option.is_empty()) else {
+            continue;
+        };
+        let start = word.as_str().len() - option.len();
+        let whole = word.slice().range(start..word.as_str().len());
+        let (key, value) = match whole.split_once(b'=') {
+            Some((key, value)) => (key, value.to_text()),
+            None => match words.next_if(|next| !next.as_str().starts_with('-')) {
+                Some(next) => (whole, next.clone()),
+                None => (whole, Text::decoded("true", word.span())),
+            },
+        };
+        settings.set(Setting {
+            name: Text::decoded(format!("--{}", key.as_str()), key.span()),
+            mapped: Some(key.as_str().to_lowercase().into()),
+            value,
+            origin: Origin::Override,
+            overrides: Vec::new(),
+        });
+    }
 }

@@ -1,29 +1,29 @@
-//! Reads files for this module, each of them once, and records how they were used.
+//! Opens and parses files, each of them once.
 
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::sync::Arc;
 
-use super::commands::ScriptFile;
+use super::log::Log;
+use super::names::Names;
 use crate::options::Options;
-use knowledge::image::Family;
-use knowledge::kafka::version::VersionSet;
 use knowledge::script::DropIns;
 use memchr::memmem;
-use model::file_note::FileNote;
-use model::{Model, Unread};
 use reading::comments;
-use reading::compose::Problem;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
-use reading::source::{Content, FileId, Files, ReadError, Sources, Span, path};
+use reading::source::{Content, FileId, Files, ReadError, Sources, Span};
 use reading::text::{Encoding, Text};
 use reading::yaml::{self, Tree};
 
-/// Reads files, each of them once.
+/// The files of a run, and what the user has said about them.
 pub(crate) struct Reader<'a> {
     pub(crate) files: &'a dyn Files,
+    pub(crate) options: Options<'a>,
+    pub(crate) names: Names<'a>,
+    /// The files that were opened so far.
     pub(crate) sources: Sources,
+    pub(crate) log: Log,
     parsed: HashMap<FileId, Arc<Properties>>,
     /// Several modules look for different things in one file.
     trees: RefCell<HashMap<FileId, Rc<Tree>>>,
@@ -34,40 +34,27 @@ pub(crate) struct Reader<'a> {
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
     pub(crate) drop_ins: DropIns,
-    pub(crate) kafka_version: Option<VersionSet>,
-    /// `[images]`.
-    pub(crate) images: &'a [(String, Family)],
-    pub(crate) problems: Vec<Problem>,
-    /// What a reader had to leave out.
-    pub(crate) unread: Vec<Unread>,
     /// The source files that were searched, and whether each speaks of Kafka.
     pub(crate) searched: HashMap<String, bool>,
-    /// Comments in property files with instructions for kraftlint.
-    pub(crate) comments: Vec<Span>,
-    /// Format commands of containers that do not run a server themselves.
-    pub(crate) formats: Vec<ScriptFile>,
     /// The `server.properties` of the container that is being read, if it is a part of another file.
     pub(crate) inline: Option<Properties>,
 }
 
 impl<'a> Reader<'a> {
-    pub(crate) fn new(files: &'a dyn Files, options: &'a Options<'_>) -> Reader<'a> {
+    pub(crate) fn new(files: &'a dyn Files, options: Options<'a>, names: Names<'a>) -> Reader<'a> {
         Reader {
             files,
+            options,
+            names,
             sources: Sources::default(),
+            log: Log::default(),
             parsed: HashMap::default(),
             trees: RefCell::default(),
             codes: RefCell::default(),
             mounted: HashSet::default(),
             in_containers: HashSet::default(),
             drop_ins: DropIns::default(),
-            kafka_version: options.kafka_version,
-            images: options.images,
-            problems: Vec::new(),
-            unread: Vec::new(),
             searched: HashMap::default(),
-            comments: Vec::new(),
-            formats: Vec::new(),
             inline: None,
         }
     }
@@ -150,71 +137,9 @@ impl<'a> Reader<'a> {
         let source = self.sources.file(file);
         let parsed = Arc::new(properties::parse_file(file, source.content()));
         if source.may_address_us() {
-            self.comments.extend(&parsed.comments);
+            self.log.comments.extend(&parsed.comments);
         }
         self.parsed.insert(file, Arc::clone(&parsed));
         parsed
-    }
-}
-
-/// How each file was used; a later note replaces an earlier one.
-#[derive(Default)]
-pub(crate) struct Notes(Vec<FileNote>);
-
-impl Notes {
-    pub(crate) fn add(&mut self, path: &str, used: bool, what: impl Into<String>) {
-        self.0.push(FileNote { path: path.to_owned(), used, what: what.into() });
-    }
-
-    /// The notes, sorted by path.
-    pub(crate) fn finish(mut self) -> Vec<FileNote> {
-        self.0.reverse();
-        self.0.sort_by(|a, b| a.path.cmp(&b.path));
-        self.0.dedup_by(|later, first| later.path == first.path);
-        self.0
-    }
-}
-
-pub(crate) fn unreadable(reader: &mut Reader<'_>, notes: &mut Notes, name: String, reason: ReadError) {
-    notes.add(&name, false, format!("not read: {reason}"));
-    // A folder may have any name; if a file is expected there, whatever refers to it reports that.
-    if reason == ReadError::Directory {
-        return;
-    }
-    // A finding needs a file to point at, even if only the name is known.
-    reader.sources.add(&name, Vec::new());
-    reader.problems.push(Problem::Unreadable { asked: None, path: name, reason });
-}
-
-/// Names of nodes and clients: the path below the root that the user gave or, for several roots, below the
-/// folder that contains them all.
-pub(crate) struct Names {
-    pub(crate) root: String,
-}
-
-impl Names {
-    pub(crate) fn new(roots: &[String]) -> Names {
-        let roots: Vec<String> = roots.iter().map(|r| path::normalise(r)).collect();
-        Names { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("").to_owned() }
-    }
-
-    /// The folder of the setup that a file is in, but none above the root.
-    pub(crate) fn top<'n>(&'n self, model: &Model, file: &'n str) -> &'n str {
-        std::cmp::max_by_key(model.setup(file), self.root.as_str(), |folder| folder.len())
-    }
-
-    /// The name of what a file configures: its path without the extension.
-    pub(crate) fn of_file(&self, name: &str) -> String {
-        let shown = self.below_root(name);
-        let extensions = [".properties", ".yml", ".yaml"];
-        extensions.iter().find_map(|e| shown.strip_suffix(e)).unwrap_or(shown).to_owned()
-    }
-
-    pub(crate) fn below_root<'n>(&self, name: &'n str) -> &'n str {
-        if self.root == name {
-            return path::file_name(name);
-        }
-        let rest = name.strip_prefix(self.root.as_str());
-        rest.and_then(|rest| rest.strip_prefix('/')).filter(|_| !self.root.is_empty()).unwrap_or(name)
     }
 }

@@ -13,7 +13,7 @@ use reading::text::Text;
 /// The settings in the `text` of such a file, if all of its keys are known.
 pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {
     let parsed = (!text.as_str().contains("{%")).then(|| properties::parse_text(text.slice()))?;
-    reader.comments.extend(&parsed.comments);
+    reader.log.comments.extend(&parsed.comments);
     let is_known = parsed.properties.iter().all(|property| property.key.known().is_some());
     let settings = standalone::settings(&parsed, placeholder::unknown);
     (is_known && !settings.is_empty()).then(|| Arc::new(settings))

@@ -10,7 +10,7 @@ mod signs;
 
 use std::cell::LazyCell;
 
-use crate::options::Options;
+use crate::shared::code_files;
 use crate::shared::reader::Reader;
 use model::file_note::FileNote;
 use model::{Form, Model, Unread};
@@ -32,8 +32,8 @@ pub(crate) fn find(
     model: &Model,
     candidates: &[(Candidate, FileId)],
     notes: &[FileNote],
-    options: &Options<'_>,
 ) -> Vec<Unread> {
+    let options = reader.options;
     let note = |name: &str| notes.get(notes.binary_search_by(|note| note.path.as_str().cmp(name)).ok()?);
     let is_used = |name: &str| note(name).is_some_and(|note| note.used);
     let of_nodes = LazyCell::new(|| files_of_nodes(model));
@@ -60,7 +60,7 @@ pub(crate) fn find(
 
     let charts = helm::Charts::find(reader, candidates);
     let mut found = kubernetes::find(reader, model, candidates, &charts);
-    found.append(&mut reader.unread);
+    found.append(&mut reader.log.unread);
     found.extend(helm::releases_and_values(reader, candidates, &others));
     found.extend(inventories::find(reader, candidates, &others));
     for file in others.iter().filter(|file| !reader.in_containers.contains(file)) {
@@ -85,7 +85,7 @@ pub(crate) fn find(
     // The first sign in a file is the most telling one.
     let told =
         |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };
-    let mut seen: HashSet<FileId> = reader.problems.iter().filter_map(told).collect();
+    let mut seen: HashSet<FileId> = reader.log.problems.iter().filter_map(told).collect();
     found.retain(|one| seen.insert(one.span.file));
     found
 }
@@ -126,7 +126,7 @@ fn open_where(
 ) -> Vec<FileId> {
     let files = reader.files;
     let is_candidate = |name: &str| matches!(extension(name), "yml" | "yaml" | "properties" | "sh");
-    let mut names = files.listed(&|name| !is_candidate(name) && !crate::application::code::is_code(name));
+    let mut names = files.listed(&|name| !is_candidate(name) && !code_files::is_code(name));
     names.retain(|name| {
         wanted(name)
             && files.read(name).is_ok_and(|bytes| counts(name, Content::from(bytes).bytes()))

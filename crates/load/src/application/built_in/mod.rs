@@ -9,6 +9,7 @@ use super::broker_addresses::{leads_to_broker, looks_at_itself};
 use super::code;
 use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
+use crate::shared::code_files;
 use crate::shared::reader::Reader;
 use model::{Client, Model, ProcessRef};
 use reading::hash::HashMap;
@@ -99,7 +100,7 @@ impl Code<'_> {
             // A start script may pass settings on.
             let is_code = |name: &str| [".java", ".kt", ".cs", ".sh"].iter().any(|end| name.ends_with(end));
             let all = self.all.get_or_init(|| reader.files.listed(&is_code));
-            let own = path::all_below(all, self.folder).filter(|file| code::is_own(file, self.folder));
+            let own = path::all_below(all, self.folder).filter(|file| code_files::is_own(file, self.folder));
             own.take(MOST).filter_map(|file| code::read(reader, file)).collect()
         })
     }

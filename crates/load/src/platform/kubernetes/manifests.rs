@@ -8,7 +8,7 @@ use super::config_maps::{self, ConfigMaps};
 use super::kustomize::{self, Overlays};
 use super::pods;
 use super::selectors::Selectors;
-use crate::shared::reader::{Notes, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::references::{self, without_references};
 use crate::shared::yaml_fields::{at, items, objects, syntax_error, texts, words};
 use knowledge::image::reference::Reference;
@@ -39,7 +39,6 @@ pub(crate) fn find(
     reader: &mut Reader<'_>,
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
-    notes: &mut Notes,
 ) -> Vec<(ProcessRef, Pod)> {
     let used = model.files_of_deployments();
     let (overlays, none) = (kustomize::overlays(reader, candidates), Overlays::default());
@@ -47,7 +46,7 @@ pub(crate) fn find(
     for (candidate, file) in candidates.iter().filter(|(c, f)| c.role == Role::Yaml && !used.contains(f)) {
         if reader.mentions(*file, &["apiVersion"]) {
             folders.entry(path::parent(&candidate.path)).or_default().push(*file);
-            notes.add(&candidate.path, false, "Kubernetes manifests without a node");
+            reader.log.note(&candidate.path, false, "Kubernetes manifests without a node");
         }
     }
     let elsewhere = ConfigMaps::new(reader, candidates, folders.values().flatten().copied());
@@ -75,7 +74,7 @@ pub(crate) fn find(
             );
         }
         for tree in &trees {
-            reader.comments.extend(tree.comments());
+            reader.log.comments.extend(tree.comments());
         }
     }
     pods
@@ -350,7 +349,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
 
     fn is_kafka(&self, manifest: &Manifest<'_>, container: NodeId) -> bool {
         let image = manifest.text(container, &["image"]);
-        image.is_some_and(|image| image::recognise(&image, self.reader.images).family.is_kafka())
+        image.is_some_and(|image| image::recognise(&image, self.reader.options.images).family.is_kafka())
     }
 
     /// Does each port of a Service lead to the same port of the pods?

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::{pod_commands, pod_volumes, probes};
-use crate::shared::reader::{Notes, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::yaml_fields::{at, items, texts};
 use knowledge::spelling;
 use model::{EmptyService, Hiding, Model, NodeRef, Pod, PodPort, PodService, ProcessRef, StatefulSet};
@@ -16,12 +16,7 @@ use reading::yaml::{NodeId, Tree};
 const COMPARED: usize = 256;
 
 /// Adds the pods of the services that are nodes.
-pub(crate) fn place(
-    reader: &mut Reader<'_>,
-    model: &mut Model,
-    pods: Vec<(ProcessRef, Pod)>,
-    notes: &mut Notes,
-) {
+pub(crate) fn place(reader: &mut Reader<'_>, model: &mut Model, pods: Vec<(ProcessRef, Pod)>) {
     let mut files = Vec::new();
     let mut pods: HashMap<ProcessRef, Pod> = pods.into_iter().collect();
     for node in &model.nodes {
@@ -40,7 +35,7 @@ pub(crate) fn place(
     files.sort();
     files.dedup();
     for file in files {
-        notes.add(reader.sources.name(file), true, "Kubernetes manifests");
+        reader.log.note(reader.sources.name(file), true, "Kubernetes manifests");
     }
 }
 

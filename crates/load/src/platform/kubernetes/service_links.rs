@@ -144,7 +144,7 @@ fn refusing(reader: &Reader<'_>, tree: &Tree, root: NodeId) -> Vec<(Text, Vec<(S
         let is_set = |name: &str| {
             own.iter().any(|v| at(tree, *v, &["name"]).and_then(|node| tree.str(node)) == Some(name))
         };
-        let of_kafka = image::recognise(&image, reader.images).family.refused_variables().iter();
+        let of_kafka = image::recognise(&image, reader.options.images).family.refused_variables().iter();
         let of_others = neighbour::of_image(image.as_str()).into_iter().flat_map(|program| {
             let always = program.refusals.iter().filter(|refusal| refusal.values.is_empty());
             always.map(|refusal| program.variable(refusal.key))

@@ -1,7 +1,7 @@
 //! Clusters that the operator Strimzi runs: the resource `Kafka`, and its node pools, topics and users, in Kubernetes manifests.
 
 use super::{kustomize, strimzi_connect};
-use crate::shared::reader::{Names, Notes, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use crate::shared::yaml_fields::{at, items, objects};
 use knowledge::kafka::setting::{Origin, Setting};
@@ -14,13 +14,7 @@ use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
 
-pub(crate) fn find(
-    reader: &mut Reader<'_>,
-    model: &mut Model,
-    candidates: &[(Candidate, FileId)],
-    names: &Names,
-    notes: &mut Notes,
-) {
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         if !reader.mentions(*file, &["kafka.strimzi.io/"]) {
             continue;
@@ -40,17 +34,17 @@ pub(crate) fn find(
                 "KafkaConnector" => model.operated_connectors.extend(strimzi_connect::connector(&tree, root)),
                 "KafkaMirrorMaker2" => model.operated_mirrors.push(strimzi_connect::mirror(&tree, root)),
                 "Kafka" => {
-                    let shown = path::parent(&names.of_file(reader.sources.name(*file))).to_owned();
+                    let shown = path::parent(&reader.names.of_file(reader.sources.name(*file))).to_owned();
                     let found = cluster(reader, model, &tree, root, (&folder, &shown));
                     if found.is_some() {
-                        notes.add(&candidate.path, true, "a cluster of Strimzi");
+                        reader.log.note(&candidate.path, true, "a cluster of Strimzi");
                     }
                     model.operated.extend(found);
                 }
                 _ => {}
             }
         }
-        reader.comments.extend(tree.comments());
+        reader.log.comments.extend(tree.comments());
     }
     if !model.operated.is_empty() {
         let overlays = kustomize::overlays(reader, candidates);
@@ -107,7 +101,7 @@ fn cluster(
     config.iter_mut().for_each(|(_, value)| *value = jinja::with_holes(value));
     let release = text(&["spec", "kafka", "version"]).map(|version| VersionSet::parse(version.as_str()));
     let release = release.filter(|versions| !versions.is_empty()).unwrap_or_else(VersionSet::all);
-    let versions = reader.kafka_version.unwrap_or(release);
+    let versions = reader.options.kafka_version.unwrap_or(release);
     let shown = path::join(shown, name.as_str());
     let mut node = standalone::node(tree.file(), &shown, folder, &Properties::default(), versions, false);
     for (key, value) in config.iter().filter(|(key, _)| !is_dropped(key.as_str(), versions)) {

@@ -2,21 +2,20 @@
 //! No one runs both, so a copy is not a second node. They are recognised by the names that file managers,
 //! browsers and people give them.
 
-use super::reader::{Names, Notes};
+use crate::shared::reader::Reader;
 use reading::hash::HashSet;
 use reading::source::{Candidate, FileId, Role, path};
 
 /// Removes copies from `candidates`, unless the user named them. The same for files that came with the sources of other projects.
-pub(crate) fn set_aside(
+pub(super) fn set_aside(
+    reader: &mut Reader<'_>,
     candidates: &mut Vec<(Candidate, FileId)>,
     named: &HashSet<FileId>,
-    names: &Names,
-    notes: &mut Notes,
 ) {
     candidates.retain(|(candidate, file)| {
-        let whose =
-            foreign(names.below_root(&candidate.path)).filter(|_| !candidate.named && !named.contains(file));
-        whose.inspect(|whose| notes.add(&candidate.path, false, *whose)).is_none()
+        let whose = foreign(reader.names.below_root(&candidate.path))
+            .filter(|_| !candidate.named && !named.contains(file));
+        whose.inspect(|whose| reader.log.note(&candidate.path, false, *whose)).is_none()
     });
     let original = |(candidate, file): &(Candidate, FileId)| {
         let (folder, name) = (path::parent(&candidate.path), path::file_name(&candidate.path));
@@ -37,7 +36,11 @@ pub(crate) fn set_aside(
     candidates.retain(|found| {
         let original = original(found).filter(|original| all.contains(original));
         if let Some(original) = &original {
-            notes.add(&found.0.path, false, format!("a copy of {}, by its name", path::file_name(original)));
+            reader.log.note(
+                &found.0.path,
+                false,
+                format!("a copy of {}, by its name", path::file_name(original)),
+            );
         }
         original.is_none()
     });
@@ -59,12 +62,6 @@ fn is_vendored(file: &str) -> bool {
     let folders = || path::parent(file).split('/');
     file.contains("vendor/")
         && folders().zip(folders().skip(1)).any(|(one, next)| one == "vendor" && next.contains('.'))
-}
-
-/// Is the file in a folder for what is no longer used?
-pub(crate) fn is_archived(file: &str) -> bool {
-    const WORDS: [&str; 5] = ["archive", "archived", "backup", "deprecated", "old"];
-    path::parent(file).split('/').any(|folder| WORDS.contains(&folder))
 }
 
 /// `server` for `example.server` and `server-sample`.

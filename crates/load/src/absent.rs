@@ -1,6 +1,6 @@
 //! Files that are referred to but missing: is there a sign that they are missing on purpose?
 
-use crate::application::code;
+use crate::shared::code_files;
 use crate::shared::reader::Reader;
 use knowledge::image::Family;
 use knowledge::image::scripts::start_scripts;
@@ -12,8 +12,16 @@ use reading::container::{Mount, MountKind, MountSource};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Files, Glob, Kind, path};
 
+/// Records which of the files and folders that the model refers to are missing. Scripts have `created` some of them.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, created: &Created) {
+    model.absent = referred_to(reader.files, model, created);
+    model.absent_folders = folders(reader.files, model);
+    open_readmes(reader, model);
+    model.mounted_files = mounted(reader.files, model);
+}
+
 /// Checks the surroundings of every missing file that the projects and the nodes' mounts refer to.
-pub(crate) fn find(files: &dyn Files, model: &Model, created: &Created) -> HashMap<String, Absent> {
+fn referred_to(files: &dyn Files, model: &Model, created: &Created) -> HashMap<String, Absent> {
     let mut looker = Looker { files, created, folders: HashMap::default() };
     let mut absent = HashMap::default();
     for deployment in &model.deployments {
@@ -57,7 +65,7 @@ fn seen_from(files: &dyn Files, deployment: &str, missing: &str) -> Option<(Stri
 }
 
 /// A README may say how to start Compose, or how to prepare a host folder that is not there yet.
-pub(crate) fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
+fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
     let mut folders: Vec<&String> =
         model.absent.values().filter_map(|a| Some(&a.seen_from.as_ref()?.0)).collect();
     folders.sort();
@@ -113,14 +121,14 @@ fn moved<'m>(files: &dyn Files, model: &'m Model) -> Vec<(&'m str, String)> {
         let mut named = files.listed(&|name| name == path::file_name(source));
         // Each program has one.
         named.retain(|file| path::file_name(file) != "entrypoint.sh");
-        named.retain(|file| code::is_own(file, path::common(file, source)));
+        named.retain(|file| code_files::is_own(file, path::common(file, source)));
         <[String; 1]>::try_from(named).ok().map(|[other]| other)
     };
     missing.into_iter().filter_map(|source| Some((source, elsewhere(source)?))).collect()
 }
 
 /// The host folders that the nodes mount and that are not among the files. Docker creates them.
-pub(crate) fn folders(files: &dyn Files, model: &Model) -> HashSet<String> {
+fn folders(files: &dyn Files, model: &Model) -> HashSet<String> {
     let processes = model.nodes.iter().filter_map(|n| model.process(n.process?));
     let sources = processes.flat_map(|s| &s.mounts).filter_map(|mount| Some((mount, mount.beside()?)));
     let sources =
@@ -129,7 +137,7 @@ pub(crate) fn folders(files: &dyn Files, model: &Model) -> HashSet<String> {
 }
 
 /// The files in the host folders that nodes and other programs mount, if one of their variables names a Java agent or a key store.
-pub(crate) fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
+fn mounted(files: &dyn Files, model: &Model) -> Vec<String> {
     const NAMING: [&str; 4] = ["KAFKA_OPTS", "EXTRA_ARGS", "KAFKA_JMX_OPTS", "KAFKA_SSL_KEYSTORE_FILENAME"];
     // Bitnami's scripts look for certificates by fixed names.
     let has_names =

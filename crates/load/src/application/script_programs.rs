@@ -1,9 +1,8 @@
 //! Programs beside the brokers that a script or a systemd unit starts with options, outside of containers: `kafka_exporter --kafka.server=…`.
 
-use crate::application::script_tools;
-use crate::container;
+use super::script_tools;
 use crate::shared::program::{self, Inside};
-use crate::shared::reader::{Names, Reader};
+use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour as programs;
@@ -12,7 +11,7 @@ use model::{Client, Model};
 use reading::source::{FileId, path};
 use reading::text::Text;
 
-pub(crate) fn find(reader: &Reader<'_>, model: &mut Model, names: &Names) {
+pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
     let may_start = |file: &FileId| reader.mentions(*file, &["--kafka.server"]);
     let files: Vec<FileId> = model.all_scripts.iter().copied().filter(may_start).collect();
     if files.is_empty() {
@@ -26,10 +25,10 @@ pub(crate) fn find(reader: &Reader<'_>, model: &mut Model, names: &Names) {
         let script = script::parse_file(file, source.name(), source.bytes());
         let mut started = script.commands.iter().filter_map(|command| Some((program(command)?, command)));
         let (Some((program, command)), None) = (started.next(), started.next()) else { continue };
-        let (name, folder) = (names.below_root(source.name()), path::parent(source.name()));
+        let (name, folder) = (reader.names.below_root(source.name()), path::parent(source.name()));
         let mut found = program::of_file(program, file, name, folder, Vec::new());
         let words: Vec<Text> = command.words.iter().map(|word| word.text.clone()).collect();
-        container::options(&words, &mut found.settings);
+        program::options(&words, &mut found.settings);
         // `$OPTIONS` and `@file` may be any of them.
         found.is_complete = !words.iter().any(|word| {
             word.slice().is_all_hole() || word.as_str().starts_with("{{") || word.as_str().starts_with('@')

@@ -13,8 +13,8 @@ pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
         let Some(first) = tool.settings.iter().flat_map(|settings| settings.iter()).next() else { continue };
         let process =
             tool.process().and_then(|at| model.process(at)).filter(|process| process.build.is_none());
-        let image =
-            process.and_then(|process| Some(image::recognise(process.image.as_ref()?, reader.images)));
+        let image = process
+            .and_then(|process| Some(image::recognise(process.image.as_ref()?, reader.options.images)));
         let known = image.filter(|image| image.family.is_kafka() && image.tagged && !image.early);
         let all = releases.entry(first.name.file()).or_insert(VersionSet::NONE);
         *all = all.or(known.map_or_else(VersionSet::all, |image| image.versions));

@@ -1,0 +1,220 @@
+//! The node that a container runs, with the settings that its command or its image gives Kafka.
+
+use super::container::Container;
+use super::edits;
+use super::files::{config_file, config_mount, server_mount, setting, stays_empty};
+use super::run::{Program, Run};
+use crate::shared::commands;
+use crate::shared::reader::Reader;
+use knowledge::image::{self, Environment, Image, MissingId, variable};
+use knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use knowledge::kafka::setting::{KafkaSettings, Origin};
+use knowledge::script::Doubt;
+use model::{Deployment, Entry, Known, Node, Process, ProcessRef, Stack, gap};
+use reading::source::FileId;
+use reading::text::Text;
+
+#[expect(clippy::too_many_arguments, reason = "one call, each part of the service read once")]
+pub(super) fn node(
+    reader: &mut Reader<'_>,
+    deployment: &Deployment,
+    at: ProcessRef,
+    container: &Container<'_>,
+    environment: &Environment<'_>,
+    image: Image,
+    run: &Run,
+    name: &str,
+) -> Option<Node> {
+    let process = container.process;
+    let mut node = Node {
+        at: Default::default(),
+        name: name.to_owned(),
+        anchor: process.name.span(),
+        files: files_of(deployment, container),
+        folder: deployment.folder.clone(),
+        image,
+        unknown_image: None,
+        image_known: true,
+        versions: image.versions,
+        evidence: Vec::new(),
+        process: Some(at),
+        settings: KafkaSettings::default(),
+        incomplete: None,
+        // Few nodes have more.
+        cluster_ids: Vec::with_capacity(1),
+        provided: Vec::new(),
+        formats: Vec::new(),
+        starts: Vec::new(),
+        sample: None,
+        formatted_dirs: None,
+        is_written_by_script: false,
+        missing_id: MissingId::Unknown,
+        metas: Vec::new(),
+        unformatted: Vec::new(),
+        entry: None,
+        for_scripts: Vec::new(),
+        jaas: None,
+        certificate: None,
+        built: None,
+        stack: stack(process, at, deployment),
+        known: Known::default(),
+    };
+    let found = if run.program == Program::Server {
+        by_hand(reader, &mut node, container, run)
+    } else if container.is_foreign(run) {
+        foreign(reader, &mut node, container, environment)
+    } else {
+        by_entrypoint(reader, deployment, &mut node, container, environment, run)
+    };
+    if !found {
+        return None;
+    }
+    if process.image.is_none() && process.build.is_none() {
+        node.incomplete.get_or_insert_with(|| {
+            gap(process.name.span(), "it has no image, so it only adds to a service in another file")
+        });
+    }
+    // Pods are meant to differ, and their ids are worked out for each of them.
+    node.is_written_by_script =
+        run.program == Program::Server && !run.script.edits.is_empty() && !deployment.is_kubernetes();
+    node.settings.shrink();
+    for format in &run.script.formats {
+        node.cluster_ids.extend(commands::cluster_id(format));
+        node.formats.push(format.clone());
+    }
+    Some(node)
+}
+
+fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
+    let Some(mode) = &process.network_mode else { return Stack::Container };
+    match mode.known().map(str::trim) {
+        Some("host") => Stack::HostOfProject(at.deployment),
+        Some("none" | "bridge") => Stack::Container,
+        Some(other) => match other.strip_prefix("service:") {
+            Some(name) => match deployment.processes.iter().position(|s| s.name.as_str() == name) {
+                Some(process) => Stack::Of(ProcessRef { deployment: at.deployment, process }),
+                None => Stack::Unknown,
+            },
+            None => Stack::Unknown,
+        },
+        None => Stack::Unknown,
+    }
+}
+
+/// The command starts the server directly, so it only reads the file and the overrides.
+fn by_hand(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, run: &Run) -> bool {
+    node.for_scripts = container.for_scripts(run);
+    let followed = edits::follow(reader, node, container);
+    let Some(start) = followed.as_ref().or(run.script.starts.last()) else { return false };
+    match &start.config {
+        _ if followed.is_some() => {}
+        Some(path) => edits::approximate(reader, node, container, path),
+        None => {
+            node.incomplete =
+                Some(gap(start.span, "the start command does not say which configuration file it uses"))
+        }
+    }
+    for (key, value) in &start.overrides {
+        node.settings.set(setting(key.clone(), value.clone(), Origin::Override));
+    }
+    true
+}
+
+/// A custom image with an unknown start script, so it is unclear what it does with the variables.
+fn foreign(
+    reader: &mut Reader<'_>,
+    node: &mut Node,
+    container: &Container<'_>,
+    environment: &Environment<'_>,
+) -> bool {
+    let mount = server_mount(reader, container);
+    let found = mount.is_some() || environment.iter().any(|v| variable::names_server(v.name.as_str()));
+    if let Some((mount, path)) = mount {
+        let file = config_file(reader, node, mount, &path);
+        (node.settings, node.incomplete) = (file.settings, file.incomplete);
+    }
+    let place = container.words.first().map_or(node.anchor, Text::span);
+    node.incomplete
+        .get_or_insert_with(|| gap(place, "its own start script may change what the variables do"));
+    found
+}
+
+/// The image's entrypoint creates the settings.
+fn by_entrypoint(
+    reader: &mut Reader<'_>,
+    deployment: &Deployment,
+    node: &mut Node,
+    container: &Container<'_>,
+    environment: &Environment<'_>,
+    run: &Run,
+) -> bool {
+    let process = container.process;
+    let family = node.image.family;
+    let first = process.command.as_ref().and_then(|c| c.words.first());
+    let serves = first.and_then(|word| family.serves(word.as_str()));
+    if serves == Some(false) {
+        return false;
+    }
+    let is_standard = run.program == Program::Standard || serves == Some(true);
+    let speaks = || environment.iter().any(|v| variable::names_server(v.name.as_str()));
+    // An unknown script in an image with all of Kafka's tools: there must be more evidence for a server.
+    if !is_standard && !speaks() && server_mount(reader, container).is_none() {
+        return false;
+    }
+    let mut mount = config_mount(container, family, environment)
+        .filter(|(mount, _)| !stays_empty(deployment, container, mount));
+    let place = mount.as_ref().map(|(mount, _)| mount.target.span());
+    let names = environment.iter().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
+    if mount.is_none() && variable::style(family, names).is_none() {
+        mount = server_mount(reader, container);
+        if mount.is_none() {
+            return false;
+        }
+    }
+    let doubt = mount.as_ref().map(|(_, path)| Doubt::about_path(path, &run.script.edits));
+    let file = mount.map(|(mount, path)| config_file(reader, node, mount, &path));
+    let started = image::start(image::Container {
+        family,
+        versions: node.versions,
+        anchor: node.anchor,
+        environment,
+        more_variables: process.environment_incomplete.as_ref().or(run.more_variables.as_ref()),
+        file,
+        overrides: &run.overrides,
+    });
+    if !started.is_server {
+        return false;
+    }
+    node.settings = started.settings;
+    node.incomplete = started.incomplete;
+    doubt.iter().for_each(|doubt| node.mark_edited_unknown(doubt));
+    node.cluster_ids.extend(started.cluster_id.map(|id| match (&id.value, run.script.random_id) {
+        (IdValue::Unknown, Some(span)) => ClusterId { value: IdValue::Random, span, ..id },
+        _ => id,
+    }));
+    node.missing_id = started.missing_id;
+    if !is_standard {
+        let span = process.command.as_ref().or(process.entrypoint.as_ref()).map_or(node.anchor, |w| w.span);
+        node.incomplete.get_or_insert_with(|| gap(span, "its command may override the environment"));
+    }
+    if container.is_undisturbed() || run.is_harmless {
+        node.entry = Some(Box::new(Entry {
+            rest: started.unused,
+            file: place,
+            complete: run.assigned.is_empty() && process.environment_incomplete.is_none(),
+            pristine: container.is_pristine(),
+        }));
+    }
+    true
+}
+
+fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
+    let process = container.process;
+    let mut files = vec![process.file];
+    files.extend(container.dockerfile);
+    files.extend(
+        deployment.files.iter().copied().filter(|f| *f != process.file && !deployment.is_kubernetes()),
+    );
+    files.truncate(4);
+    files
+}

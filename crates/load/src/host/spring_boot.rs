@@ -1,0 +1,42 @@
+//! The release of Kafka's client that comes with Spring Boot.
+
+use crate::shared::reader::Reader;
+use knowledge::kafka::version::VersionSet;
+use knowledge::neighbour::library;
+use reading::source::path;
+
+/// Releases of Spring Boot, and those of Kafka's client in them (`kafka.version` in spring-boot-dependencies).
+const CLIENTS_OF_BOOT: [((u32, u32), (u32, u32)); 9] = [
+    ((2, 6), (3, 0)),
+    ((2, 7), (3, 1)),
+    ((3, 0), (3, 3)),
+    ((3, 1), (3, 4)),
+    ((3, 2), (3, 6)),
+    ((3, 3), (3, 7)),
+    ((3, 4), (3, 8)),
+    ((3, 5), (3, 9)),
+    ((4, 0), (4, 1)),
+];
+
+const BUILD_FILES: [&str; 3] = ["pom.xml", "build.gradle", "build.gradle.kts"];
+
+/// The releases of Kafka's client that Spring Boot chooses for the application with settings in `folder`.
+pub(super) fn client_versions(reader: &mut Reader<'_>, folder: &str) -> Option<VersionSet> {
+    for (above, name) in path::upwards(folder).flat_map(|above| BUILD_FILES.map(|name| (above, name))) {
+        let Some(text) = reader.text(&path::child(above, name)) else { continue };
+        if ["kafka-clients", "kafka.version"].iter().any(|own| text.as_str().contains(own)) {
+            return None;
+        }
+        let mut found = library::find(name, text.as_str());
+        if let Some((_, release, is_exact)) = found.find(|(facts, ..)| facts.name == library::SPRING_BOOT) {
+            let mut numbers = text.as_str().get(release).filter(|_| is_exact)?.split('.').map(str::parse);
+            let boot = (numbers.next()?.ok()?, numbers.next()?.ok()?);
+            return Some(match CLIENTS_OF_BOOT.iter().find(|(own, _)| *own == boot) {
+                Some((_, (major, minor))) => VersionSet::minor(*major, *minor),
+                None if boot.0 < 4 => VersionSet::before((4, 0, 0)),
+                None => VersionSet::since((4, 1, 0)),
+            });
+        }
+    }
+    None
+}

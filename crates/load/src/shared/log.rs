@@ -1,0 +1,33 @@
+//! What loading has to say about the files themselves. Every stage adds to it.
+
+use model::Unread;
+use model::file_note::FileNote;
+use reading::compose::Problem;
+use reading::source::Span;
+
+#[derive(Default)]
+pub(crate) struct Log {
+    notes: Vec<FileNote>,
+    /// Problems in files that do not belong to a deployment.
+    pub(crate) problems: Vec<Problem>,
+    /// What a stage had to leave out.
+    pub(crate) unread: Vec<Unread>,
+    /// Comments that may have instructions for kraftlint.
+    pub(crate) comments: Vec<Span>,
+}
+
+impl Log {
+    /// Records how a file was used. A later note replaces an earlier one.
+    pub(crate) fn note(&mut self, path: &str, used: bool, what: impl Into<String>) {
+        self.notes.push(FileNote { path: path.to_owned(), used, what: what.into() });
+    }
+
+    /// The last note on each file, sorted by path.
+    pub(crate) fn take_notes(&mut self) -> Vec<FileNote> {
+        let mut notes = std::mem::take(&mut self.notes);
+        notes.reverse();
+        notes.sort_by(|a, b| a.path.cmp(&b.path));
+        notes.dedup_by(|later, first| later.path == first.path);
+        notes
+    }
+}

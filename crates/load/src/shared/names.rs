@@ -1,0 +1,37 @@
+//! The names of nodes and clients: their paths below the root.
+
+use model::Model;
+use reading::source::path;
+
+#[derive(Clone, Copy)]
+pub(crate) struct Names<'a> {
+    /// The root that the user gave or, for several roots, the folder that contains them all.
+    pub(crate) root: &'a str,
+}
+
+impl<'a> Names<'a> {
+    /// `roots` are normalised.
+    pub(crate) fn new(roots: &'a [String]) -> Names<'a> {
+        Names { root: roots.iter().map(String::as_str).reduce(path::common).unwrap_or("") }
+    }
+
+    /// The folder of the setup that a file is in, but none above the root.
+    pub(crate) fn top(self, model: &Model, file: &'a str) -> &'a str {
+        std::cmp::max_by_key(model.setup(file), self.root, |folder| folder.len())
+    }
+
+    /// The name of what a file configures: its path without the extension.
+    pub(crate) fn of_file(self, name: &str) -> String {
+        let shown = self.below_root(name);
+        let extensions = [".properties", ".yml", ".yaml"];
+        extensions.iter().find_map(|e| shown.strip_suffix(e)).unwrap_or(shown).to_owned()
+    }
+
+    pub(crate) fn below_root(self, name: &str) -> &str {
+        if self.root == name {
+            return path::file_name(name);
+        }
+        let rest = name.strip_prefix(self.root);
+        rest.and_then(|rest| rest.strip_prefix('/')).filter(|_| !self.root.is_empty()).unwrap_or(name)
+    }
+}
