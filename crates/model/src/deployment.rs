@@ -1,10 +1,13 @@
 //! What runs where, in the same form for every platform.
 
+use std::sync::Arc;
+
+use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use knowledge::image::dockerfile::{self, Built};
-use reading::compose::{Attachment, Build, Dependency, HealthLimits, Network, Problem, Volume};
-use reading::container::{Gap, Mount, Port, Variable, Words};
+use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
+use reading::container::{Gap, Mount, Variable, Words};
 use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Span};
+use reading::source::FileId;
 use reading::text::Text;
 
 /// Who starts the processes of a deployment.
@@ -42,8 +45,10 @@ pub struct Deployment {
     pub files: Vec<FileId>,
     /// The files with the variables that were filled into them.
     pub env_files: Vec<FileId>,
-    /// What runs.
+    /// What runs. Each process leads to its instance, and that to its workload.
     pub processes: Vec<Process>,
+    /// The names behind which it is unknown what answers. All others are with their instances.
+    pub other_endpoints: Vec<Endpoint>,
     /// The networks that it declares.
     pub networks: Vec<Network>,
     /// The volumes that it declares.
@@ -59,8 +64,12 @@ pub struct Deployment {
 /// What runs in one container. Unknown parts are holes.
 #[derive(Debug)]
 pub struct Process {
-    /// Its key, where it is first defined.
+    /// Its name, where it is first defined.
     pub name: Text,
+    /// Where it runs.
+    pub instance: Arc<Instance>,
+    /// When it runs there.
+    pub phase: Phase,
     /// The file of that key.
     pub file: FileId,
     /// `image`.
@@ -72,34 +81,12 @@ pub struct Process {
     /// Why the environment may have more variables than those listed: an env file that could not be read, or an
     /// unknown name.
     pub environment_incomplete: Option<Gap>,
-    /// `ports`, in order.
-    pub ports: Vec<Port>,
-    /// True if a port entry could not be parsed because part of it is unknown.
-    pub ports_incomplete: bool,
-    /// The place of the `ports` key.
-    pub ports_key: Option<Span>,
-    /// `network_mode`.
-    pub network_mode: Option<Text>,
-    /// The networks that the service uses (`default` if it names none and has no `network_mode`).
-    pub networks: Vec<Attachment>,
-    /// `hostname`.
-    pub hostname: Option<Text>,
-    /// `container_name`.
-    pub container_name: Option<Text>,
-    /// `extra_hosts`: name and address.
-    pub extra_hosts: Vec<(Text, Text)>,
-    /// `links`: service and the alias under which this service sees it.
-    pub links: Vec<(Text, Option<Text>)>,
     /// `volumes` and `configs`, in order.
     pub mounts: Vec<Mount>,
     /// `command`, as words; `None` if the image's own command is used.
     pub command: Option<Words>,
     /// `entrypoint`, likewise.
     pub entrypoint: Option<Words>,
-    /// `profiles`.
-    pub profiles: Vec<Text>,
-    /// `deploy.replicas` or `scale`.
-    pub replicas: Option<Text>,
     /// `depends_on`, in order.
     pub depends_on: Vec<Dependency>,
     /// `healthcheck.test`, with its `CMD` or `CMD-SHELL` if it is a list; `None` if there is none or it is
@@ -119,13 +106,20 @@ pub struct Process {
     pub memory: Option<Text>,
     /// It has `pre_start` steps, which may prepare its volumes.
     pub is_prepared: bool,
-    /// The place of a setting in `deploy` that only Swarm uses.
-    pub swarm: Option<Span>,
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
-    /// Other services extend it, and it is never started itself.
-    pub template: bool,
+}
+
+/// When a process runs in its instance.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Phase {
+    /// It ends before the others start, so it shares no `localhost` with them.
+    Init,
+    /// It is the one that the endpoints of the instance lead to.
+    Main,
+    /// It runs beside that one.
+    Sidecar,
 }
 
 impl Deployment {
@@ -164,8 +158,8 @@ impl Deployment {
         while let Some(name) = open.pop() {
             if let Some(service) = services.get(name) {
                 let depends_on = service.depends_on.iter().map(|d| &d.service);
-                let links = service.links.iter().map(|l| &l.0);
-                let shared = service.network_mode.iter().filter_map(|m| m.as_str().strip_prefix("service:"));
+                let links = service.instance.links.iter().map(|l| &l.0);
+                let shared = service.joined();
                 let others = depends_on.chain(links).chain(&service.needs).map(Text::as_str).chain(shared);
                 open.extend(others.filter(|other| all.insert(other)));
             }
@@ -192,30 +186,21 @@ impl Process {
         self.command.is_some() || self.entrypoint.is_some()
     }
 
-    /// A service of which only the name is known.
+    /// A process of which only the name is known.
     #[must_use]
-    pub fn named(name: Text, file: FileId) -> Process {
+    pub fn named(name: Text, file: FileId, instance: Arc<Instance>, phase: Phase) -> Process {
         Process {
             name,
+            instance,
+            phase,
             file,
             image: None,
             build: None,
             environment: Vec::new(),
             environment_incomplete: None,
-            ports: Vec::new(),
-            ports_incomplete: false,
-            ports_key: None,
-            network_mode: None,
-            networks: Vec::new(),
-            hostname: None,
-            container_name: None,
-            extra_hosts: Vec::new(),
-            links: Vec::new(),
             mounts: Vec::new(),
             command: None,
             entrypoint: None,
-            profiles: Vec::new(),
-            replicas: None,
             depends_on: Vec::new(),
             health_test: None,
             health_limits: None,
@@ -225,9 +210,7 @@ impl Process {
             read_only: None,
             memory: None,
             is_prepared: false,
-            swarm: None,
             needs: Vec::new(),
-            template: false,
         }
     }
 
@@ -249,8 +232,47 @@ impl Process {
 
     /// The names by which other containers find it.
     pub fn names(&self) -> impl Iterator<Item = &str> {
-        let aliases = self.networks.iter().flat_map(|network| &network.aliases);
-        aliases.chain([&self.name]).chain(&self.container_name).chain(&self.hostname).map(Text::as_str)
+        self.endpoints()
+            .iter()
+            .filter(|endpoint| endpoint.kind != EndpointKind::Address)
+            .map(|endpoint| endpoint.host.as_str())
+    }
+
+    /// The endpoints that lead to it.
+    #[must_use]
+    pub fn endpoints(&self) -> &[Endpoint] {
+        if self.phase == Phase::Main { &self.instance.endpoints } else { &[] }
+    }
+
+    /// What the user wrote once for all of its copies.
+    #[must_use]
+    pub fn workload(&self) -> &Workload {
+        &self.instance.workload
+    }
+
+    /// Whose addresses and ports it has.
+    #[must_use]
+    pub fn networking(&self) -> &Networking {
+        match &self.instance.networking {
+            Networking::Own if self.phase == Phase::Sidecar => &Networking::Sidecar,
+            networking => networking,
+        }
+    }
+
+    /// Does it have addresses of its own, on the networks of its instance?
+    #[must_use]
+    pub fn has_own_addresses(&self) -> bool {
+        matches!(self.networking(), Networking::Own)
+    }
+
+    /// The name of the process in its deployment whose addresses it has, if that is another one.
+    #[must_use]
+    pub fn joined(&self) -> Option<&str> {
+        match self.networking() {
+            Networking::Of(name) => Some(name),
+            Networking::Sidecar => Some(self.instance.name.as_str()),
+            _ => None,
+        }
     }
 
     /// Is this number in the value of one of its variables?

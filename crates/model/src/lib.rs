@@ -14,6 +14,7 @@ pub mod effective;
 mod entry;
 pub mod file_note;
 pub mod folders;
+mod instance;
 mod jaas_file;
 mod kubernetes;
 mod login;
@@ -38,8 +39,9 @@ pub use application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMak
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
 pub use connector::{Connector, OldSetting};
 pub use copies::names_host;
-pub use deployment::{Deployment, Platform, Process};
+pub use deployment::{Deployment, Phase, Platform, Process};
 pub use entry::Entry;
+pub use instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use jaas_file::JaasFile;
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
 pub use kubernetes::pod::{

@@ -14,7 +14,7 @@ impl Model {
         let deployment =
             node.process.and_then(|at| self.deployments.get(at.deployment)).filter(|p| p.is_workflow());
         deployment
-            .is_some_and(|p| p.processes.iter().any(|s| s.name.as_str() == STEPS && s.network_mode.is_none()))
+            .is_some_and(|p| p.processes.iter().any(|s| s.name.as_str() == STEPS && s.has_own_addresses()))
     }
 }
 

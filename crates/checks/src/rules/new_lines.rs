@@ -36,7 +36,7 @@ pub(super) fn variable(cx: &Context<'_>, node: &Node, name: &str, value: &str) -
 /// Publishes `target` of the container as `published`.
 pub(super) fn port(cx: &Context<'_>, process: &Process, published: u16, target: u16) -> Option<Edit> {
     let text = format!("{published}:{target}");
-    let Some(last) = process.ports.last() else { return first_port(cx, process, &text) };
+    let Some(last) = process.instance.ports.last() else { return first_port(cx, process, &text) };
     let place = last.text.place();
     let file = cx.sources.file(place.file);
     if last.long.is_some() {

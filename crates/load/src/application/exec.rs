@@ -48,7 +48,7 @@ fn containers(model: &Model) -> HashMap<(&str, &str), Option<ProcessRef>> {
     for (deployment, p) in model.deployments.entries().filter(|(_, p)| !p.fragment) {
         for (process, s) in p.processes.iter().enumerate() {
             let at = ProcessRef { deployment, process };
-            for name in std::iter::once(&s.name).chain(&s.container_name) {
+            for name in std::iter::once(&s.name).chain(s.instance.container_name()) {
                 let known = found.entry((p.folder.as_str(), name.as_str())).or_insert(Some(at));
                 known.take_if(|known| *known != at);
             }

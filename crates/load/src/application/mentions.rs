@@ -260,7 +260,7 @@ fn is_for_dependency(model: &Model, at: ProcessRef, key: &Text, address: &Text) 
         model.process_named(at.deployment, name).and_then(|at| model.node_of(at)).is_some_and(Node::is_broker)
     };
     looks_at_itself(model, at, address)
-        && process.ports.iter().all(|p| !p.target.covers(port))
+        && process.instance.ports.iter().all(|p| !p.target.covers(port))
         && process.depends_on.iter().any(|on| is_broker(on.service.as_str()))
         && process.environment.iter().any(is_it)
 }

@@ -15,7 +15,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     for neighbour in model.neighbours.iter().filter(|n| n.links().any(|link| is_local(&link.servers.value))) {
         let Some(at) = neighbour.process.or_else(|| started_with(reader, model, neighbour)) else { continue };
         let is_alone = model.has_own_container(at) && model.node_of(at).is_none() && !model.is_joined(at);
-        let Some(process) = model.process(at).filter(|process| is_alone && !process.template) else {
+        let Some(process) = model.process(at).filter(|process| is_alone && !process.workload().is_template)
+        else {
             continue;
         };
         let counts = |value: &Text| is_local(value) && !neighbour.ignores(value, process);

@@ -61,9 +61,6 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
         let folder = path::parent(place);
         for (s, process) in deployment.processes.iter().enumerate() {
             let at = ProcessRef { deployment: p, process: s };
-            if deployment.is_kubernetes() && process.template {
-                continue;
-            }
             let plain = path::join(folder, process.name.as_str());
             let count = taken.entry(plain.clone()).or_insert(0);
             *count += 1;
@@ -96,7 +93,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
                 neighbour.has_other_files |= !complete;
             }
             model.unseen.extend(unseen.into_iter().filter(|_| read.node.is_some()));
-            if read.node.is_none() && read.client.is_none() && !process.template {
+            if read.node.is_none() && read.client.is_none() && !process.workload().is_template {
                 found.unknown.push((at, name));
             }
             let node = read.node.map(|node| model.add(node));
@@ -180,7 +177,7 @@ fn waits_for(deployment: &Deployment, client: &Client, nodes: &[Node]) -> bool {
         nodes.iter().filter_map(|n| process(n.process?)).map(|s| s.name.as_str()).collect();
     let Some(own) = client.process.and_then(process) else { return false };
     own.depends_on.iter().any(|d| nodes.contains(&d.service.as_str()))
-        || own.links.iter().any(|(name, _)| nodes.contains(&name.as_str()))
+        || own.instance.links.iter().any(|(name, _)| nodes.contains(&name.as_str()))
 }
 
 /// Removes clients whose only sign is an address in an env file that they share. An image of the user's own may still need it, unless

@@ -10,7 +10,7 @@ use knowledge::image::{self, Environment, Image, MissingId, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::kafka::setting::{KafkaSettings, Origin};
 use knowledge::script::Doubt;
-use model::{Deployment, Entry, Known, Node, Process, ProcessRef, Stack, gap};
+use model::{Deployment, Entry, Known, Networking, Node, Process, ProcessRef, Stack, gap};
 use reading::source::FileId;
 use reading::text::Text;
 
@@ -86,18 +86,13 @@ pub(super) fn node(
 }
 
 fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
-    let Some(mode) = &process.network_mode else { return Stack::Container };
-    match mode.known().map(str::trim) {
-        Some("host") => Stack::HostOfProject(at.deployment),
-        Some("none" | "bridge") => Stack::Container,
-        Some(other) => match other.strip_prefix("service:") {
-            Some(name) => match deployment.processes.iter().position(|s| s.name.as_str() == name) {
-                Some(process) => Stack::Of(ProcessRef { deployment: at.deployment, process }),
-                None => Stack::Unknown,
-            },
-            None => Stack::Unknown,
-        },
-        None => Stack::Unknown,
+    match process.networking() {
+        Networking::Own | Networking::Bridge(_) | Networking::Isolated(_) => Stack::Container,
+        Networking::Host(_) => Stack::HostOfProject(at.deployment),
+        _ => process
+            .joined()
+            .and_then(|name| deployment.processes.iter().position(|other| other.name.as_str() == name))
+            .map_or(Stack::Unknown, |process| Stack::Of(ProcessRef { process, ..at })),
     }
 }
 

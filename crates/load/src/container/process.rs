@@ -49,7 +49,7 @@ pub(super) fn read(
     name: &str,
     environment: &[Variable],
 ) -> Read {
-    let Some(process) = deployment.processes.get(at.process).filter(|s| !s.template) else {
+    let Some(process) = deployment.processes.get(at.process).filter(|s| !s.workload().is_template) else {
         return Read::default();
     };
     let container = Container::new(reader, process);

@@ -284,7 +284,7 @@ impl<'m> Reader<'m> {
                 }
             }
             let process = node.process.and_then(|at| self.model.process(at));
-            for range in process.into_iter().flat_map(|s| &s.ports).filter_map(|p| p.published) {
+            for range in process.into_iter().flat_map(|s| &s.instance.ports).filter_map(|p| p.published) {
                 if range.count() <= asked.len() {
                     (range.start..=range.end).for_each(&mut add);
                 } else {

@@ -1,8 +1,11 @@
 //! Containers of Docker as a deployment. Compose has a word for each option of `docker run`, so all platforms that start such containers
 //! describe them as services.
 
-use model::{Deployment, Platform, Process};
-use reading::compose::{Project, Service};
+use std::sync::Arc;
+
+use model::{Deployment, Endpoint, EndpointKind, Instance, Networking, Phase, Platform, Process, Workload};
+use reading::compose::{Attachment, Project, Service};
+use reading::text::Text;
 
 pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
     let Project { name, folder, home, files, env_files, services, networks, volumes, fragment, problems } =
@@ -19,33 +22,58 @@ pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
         networks,
         volumes,
         fragment,
+        other_endpoints: Vec::new(),
         namespace: None,
         problems,
     }
 }
 
 fn process(service: Service) -> Process {
+    let workload = Workload {
+        name: service.name.clone(),
+        count: service.replicas,
+        profiles: service.profiles,
+        swarm: service.swarm,
+        is_template: service.template,
+    };
+    let (mut networks, mut endpoints) = (Vec::new(), Vec::new());
+    for Attachment { name, aliases, address } in service.networks {
+        let on_it = |kind, host| Endpoint { host, kind, network: Some(name.clone()) };
+        endpoints.extend(aliases.into_iter().map(|alias| on_it(EndpointKind::Alias, alias)));
+        endpoints.extend(address.map(|address| on_it(EndpointKind::Address, address)));
+        networks.push(name);
+    }
+    let names = [
+        (EndpointKind::Workload, Some(service.name.clone())),
+        (EndpointKind::Container, service.container_name),
+        (EndpointKind::Hostname, service.hostname),
+    ];
+    endpoints.extend(
+        names.into_iter().filter_map(|(kind, host)| Some(Endpoint { host: host?, kind, network: None })),
+    );
+    let instance = Instance {
+        networking: service.network_mode.map_or(Networking::Own, networking),
+        networks,
+        endpoints,
+        ports: service.ports,
+        ports_incomplete: service.ports_incomplete,
+        ports_key: service.ports_key,
+        extra_hosts: service.extra_hosts,
+        links: service.links,
+        ..Instance::of(workload)
+    };
     Process {
+        instance: Arc::new(instance),
+        phase: Phase::Main,
         name: service.name,
         file: service.file,
         image: service.image,
         build: service.build,
         environment: service.environment,
         environment_incomplete: service.environment_incomplete,
-        ports: service.ports,
-        ports_incomplete: service.ports_incomplete,
-        ports_key: service.ports_key,
-        network_mode: service.network_mode,
-        networks: service.networks,
-        hostname: service.hostname,
-        container_name: service.container_name,
-        extra_hosts: service.extra_hosts,
-        links: service.links,
         mounts: service.mounts,
         command: service.command,
         entrypoint: service.entrypoint,
-        profiles: service.profiles,
-        replicas: service.replicas,
         depends_on: service.depends_on,
         health_test: service.health_test,
         health_limits: service.health_limits,
@@ -55,8 +83,18 @@ fn process(service: Service) -> Process {
         read_only: service.read_only,
         memory: service.memory,
         is_prepared: service.is_prepared,
-        swarm: service.swarm,
         needs: service.needs,
-        template: service.template,
+    }
+}
+
+fn networking(mode: Text) -> Networking {
+    let Some(written) = mode.known().map(str::trim) else { return Networking::Unknown };
+    match written.split_once(':').unwrap_or((written, "")) {
+        ("host", "") => Networking::Host(mode),
+        ("bridge", "") => Networking::Bridge(mode),
+        ("none", "") => Networking::Isolated(mode),
+        ("service", name) => Networking::Of(name.to_owned()),
+        ("container", name) => Networking::Container(name.to_owned()),
+        _ => Networking::Other,
     }
 }

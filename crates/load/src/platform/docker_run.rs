@@ -1,9 +1,10 @@
 //! Containers that scripts start with `docker run`. Each script with one for Kafka, or for a program beside it, is read like a Compose
 //! project, whose services are the containers.
 
-use super::{docker, workflows};
+use super::docker;
 use crate::shared::cloud_init;
 use crate::shared::reader::Reader;
+use crate::shared::yaml_fields::{at, items};
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
 use knowledge::script::{self, Command, DockerRun, Script, Shell};
 use knowledge::{image, neighbour};
@@ -14,6 +15,7 @@ use reading::container::{MountSource, Variable, Words};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Candidate, FileId, Kind, Role, path};
 use reading::text::{HOLE, Slice, Text};
+use reading::yaml::Tree;
 
 /// The network of containers that name none.
 const DEFAULT: &str = "bridge";
@@ -73,7 +75,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Scri
             return vec![script::parse_source(&reader.sources, file, &reader.drop_ins)];
         }
         Role::Script => vec![vec![script::text_of(file, bytes)]],
-        Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => workflows::steps(&reader.yaml(file)),
+        Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => steps(&reader.yaml(file)),
         Role::Yaml => {
             cloud_init::commands(&reader.sources, file, " run ").map(|text| vec![text]).into_iter().collect()
         }
@@ -95,6 +97,34 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Scri
         ..Script::default()
     };
     texts.iter().map(join).collect()
+}
+
+/// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.
+fn steps(tree: &Tree) -> Vec<Vec<Text>> {
+    let jobs = tree
+        .documents()
+        .iter()
+        .filter_map(|root| at(tree, *root, &["jobs"]))
+        .flat_map(|jobs| tree.entries(jobs));
+    let mut all = Vec::new();
+    for job in jobs {
+        let mut together = Vec::new();
+        for step in items(tree, at(tree, job.value, &["steps"])) {
+            let Some(run) = at(tree, step, &["run"]).and_then(|run| tree.text(run)) else { continue };
+            if ["docker rm", "docker stop", "docker kill"]
+                .iter()
+                .any(|command| run.as_str().contains(command))
+            {
+                all.push(std::mem::take(&mut together));
+            }
+            match at(tree, step, &["if"]) {
+                Some(_) => all.push(vec![run]),
+                None => together.push(run),
+            }
+        }
+        all.push(together);
+    }
+    all
 }
 
 /// `-e NAME` passes on the value that the script has exported, if it does so once.

@@ -1,7 +1,7 @@
 //! The services of the jobs in a GitLab pipeline, with the variables that each job gives them. Where the job itself runs depends on the
 //! runner, so it is not read.
 
-use super::workflows::{network, variable};
+use super::job::{network, variable};
 use crate::shared::references::{with_variables, without_references};
 use crate::shared::yaml_fields::{at, items, words};
 use knowledge::neighbour::variables::names_servers;

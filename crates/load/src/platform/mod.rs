@@ -4,6 +4,7 @@ pub(crate) mod ansible;
 mod docker;
 mod docker_run;
 mod gitlab;
+mod job;
 pub(crate) mod kubernetes;
 mod lone_dockerfiles;
 mod workflows;

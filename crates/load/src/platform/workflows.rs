@@ -1,6 +1,7 @@
 //! Service containers in the workflows of GitHub and GitLab. Each job with one for Kafka is read like a Compose project.
 
 use super::docker_run::add_options;
+use super::job::{NETWORK, network, variable};
 use super::{docker, gitlab};
 use crate::shared::reader::Reader;
 use crate::shared::references::without_references;
@@ -8,14 +9,11 @@ use crate::shared::yaml_fields::{at, items};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::{image, script};
 use model::{Deployment, Platform, STEPS};
-use reading::compose::{self, Attachment, Network, Project, Service};
+use reading::compose::{self, Network, Project, Service};
 use reading::container::Variable;
 use reading::source::{Candidate, Content, FileId, Role, path};
 use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
-
-/// The network of the services of a job.
-const NETWORK: &str = "job";
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut out = Vec::new();
@@ -25,7 +23,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
             || path::parent(&candidate.path) == "workflows";
         let source = reader.sources.file(*file);
         let Content::Text(text) = source.content() else { continue };
-        if !(is_gitlab || is_github) || !text.contains("services:") || !text.contains("kafka") {
+        if !(is_gitlab || is_github) || !text.contains("services:") {
             continue;
         }
         let tree = reader.yaml(*file);
@@ -91,7 +89,7 @@ impl Workflow<'_, '_> {
                 }
             }
             // A step that starts a container on the job's network asks there.
-            let joins = [".network }}", ".network}}"].iter().any(|part| self.tree.source().contains(part));
+            let joins = self.steps_say(job.value, &[".network }}", ".network}}"]);
             if container.is_none()
                 && !joins
                 && !steps.environment.iter().any(|v| names_servers(v.name.as_str()))
@@ -99,12 +97,27 @@ impl Workflow<'_, '_> {
                 steps.environment.extend(services.iter().find(|s| self.is_kafka(s)).and_then(published));
             }
             // The steps may know the names of the services after all.
-            if !self.tree.source().contains("/etc/hosts") {
+            if !self.steps_say(job.value, &["/etc/hosts"]) {
                 services.push(steps);
             }
             self.project(name.as_str(), services)
         });
         found.collect()
+    }
+
+    /// Does the script of a step, or a value that it gives to an action, have one of these words?
+    fn steps_say(&self, job: NodeId, words: &[&str]) -> bool {
+        items(self.tree, at(self.tree, job, &["steps"])).into_iter().any(|step| {
+            let given = ["with", "env"].into_iter().filter_map(|key| at(self.tree, step, &[key]));
+            let values = given.flat_map(|all| self.tree.entries(all)).map(|entry| entry.value);
+            let lines = values
+                .chain(at(self.tree, step, &["run"]))
+                .filter_map(|value| self.tree.str(value))
+                .flat_map(str::lines);
+            lines
+                .filter(|line| !line.trim_start().starts_with('#'))
+                .any(|line| words.iter().any(|word| line.contains(word)))
+        })
     }
 
     fn github_service(&self, name: Text, value: NodeId) -> Option<Service> {
@@ -178,40 +191,4 @@ fn published(kafka: &Service) -> Option<Variable> {
     let place = kafka.ports_key?;
     let address = Text::decoded(format!("localhost:{number}"), port.text.span());
     Some(variable(Text::decoded("KAFKA_BOOTSTRAP_SERVERS", place), address))
-}
-
-pub(crate) fn variable(name: Text, value: Text) -> Variable {
-    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
-}
-
-pub(crate) fn network() -> Vec<Attachment> {
-    vec![Attachment { name: NETWORK.to_owned(), aliases: Vec::new(), address: None }]
-}
-
-/// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.
-pub(crate) fn steps(tree: &Tree) -> Vec<Vec<Text>> {
-    let jobs = tree
-        .documents()
-        .iter()
-        .filter_map(|root| at(tree, *root, &["jobs"]))
-        .flat_map(|jobs| tree.entries(jobs));
-    let mut all = Vec::new();
-    for job in jobs {
-        let mut together = Vec::new();
-        for step in items(tree, at(tree, job.value, &["steps"])) {
-            let Some(run) = at(tree, step, &["run"]).and_then(|run| tree.text(run)) else { continue };
-            if ["docker rm", "docker stop", "docker kill"]
-                .iter()
-                .any(|command| run.as_str().contains(command))
-            {
-                all.push(std::mem::take(&mut together));
-            }
-            match at(tree, step, &["if"]) {
-                Some(_) => all.push(vec![run]),
-                None => together.push(run),
-            }
-        }
-        all.push(together);
-    }
-    all
 }

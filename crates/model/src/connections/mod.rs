@@ -142,9 +142,9 @@ impl<'m> Connection<'m> {
             .client
             .and_then(|client| model.process(client.process?))
             .filter(|_| self.place == Place::Host);
-        if process
-            .is_some_and(|s| s.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host()))
-        {
+        if process.is_some_and(|s| {
+            s.instance.extra_hosts.iter().any(|(name, _)| Some(name.as_str()) == advertised.host())
+        }) {
             return Onward::There;
         }
         onward::follow(model, self.place, broker, advertised)

@@ -65,9 +65,9 @@ fn from_container(model: &Model, at: ProcessRef, node: &Node, host: &str, port: 
 fn is_out_of_reach(model: &Model, at: ProcessRef, node: &Node, host: &str) -> bool {
     !host.contains('.')
         && model.out_of_reach(at, host) == Some(node)
-        && model
-            .process(at)
-            .is_some_and(|process| process.file == node.anchor.file && process.extra_hosts.is_empty())
+        && model.process(at).is_some_and(|process| {
+            process.file == node.anchor.file && process.instance.extra_hosts.is_empty()
+        })
 }
 
 /// Is it the host of a voter, in a list with others that are not in the project either? Then these are the names of machines.

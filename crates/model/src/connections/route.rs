@@ -2,7 +2,7 @@
 
 use super::Place;
 use super::onward::is_name_of_container;
-use crate::{Client, Cluster, Model, Node, ProcessRef, Resolved, Stack, Through};
+use crate::{Client, Cluster, Model, Networking, Node, ProcessRef, Resolved, Stack, Through};
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter::Server;
 use knowledge::kafka::{address, hosted, placeholder};
@@ -126,8 +126,8 @@ impl<'m> Search<'m> {
     ) -> (Route<'m>, Place) {
         let model = self.model;
         if from
-            .and_then(|at| model.process(at)?.network_mode.as_ref())
-            .is_some_and(|mode| mode.known().is_none())
+            .and_then(|at| model.process(at))
+            .is_some_and(|from| matches!(from.networking(), Networking::Unknown))
         {
             return (Route::Unknown, place);
         }
@@ -205,7 +205,7 @@ impl<'m> Search<'m> {
     fn off_host(&self, from: ProcessRef, host: &str) -> Option<&'m Node> {
         let model = self.model;
         let node = model.node_of(
-            (model.is_on_host(from) && model.process(from)?.extra_hosts.is_empty())
+            (model.is_on_host(from) && model.process(from)?.instance.extra_hosts.is_empty())
                 .then(|| model.process_at(from.deployment, host))??,
         )?;
         matches!(model.through(node, self.port), Through::No).then_some(node)
@@ -257,7 +257,7 @@ impl<'m> Search<'m> {
                     .processes
                     .iter()
                     .enumerate()
-                    .any(|(i, s)| i != own && s.ports.iter().any(|p| p.publishes(port)))
+                    .any(|(i, s)| i != own && s.instance.ports.iter().any(|p| p.publishes(port)))
             })
         };
         let mut mounts =

@@ -159,7 +159,7 @@ fn add_container<'m>(program: &mut Program<'m>, deployment: &Deployment, process
             program.entries.push(entry(&variable.name, value, None));
         }
     }
-    let ports: Vec<String> = process.ports.iter().filter_map(published).collect();
+    let ports: Vec<String> = process.instance.ports.iter().filter_map(published).collect();
     if !ports.is_empty() {
         program.entries.push(fact("ports", process.name.span(), Read::As(ports.join(",").into())));
     }

@@ -1,6 +1,8 @@
 //! Which nodes run on one host, or in one network stack.
 
 use crate::copies;
+use crate::deployment::Process;
+use crate::instance::Networking;
 use crate::node::Node;
 use crate::stack::Stack;
 use crate::table::ProcessRef;
@@ -27,7 +29,7 @@ impl Model {
             // The file that includes this one declares it.
             None => deployment.fragment && name != "default",
         };
-        process.networks.iter().any(|n| shared(&n.name))
+        process.instance.networks.iter().any(|name| shared(name))
     }
 
     /// Does this container have its own network stack, without any other service in it?
@@ -39,14 +41,14 @@ impl Model {
     /// How many containers or pods run the node; `None` if that is unknown.
     #[must_use]
     pub fn copies(&self, node: &Node) -> Option<u32> {
-        let replicas = node.process.and_then(|at| self.process(at)?.replicas.as_ref());
+        let replicas = node.process.and_then(|at| self.process(at)?.workload().count.as_ref());
         replicas.map_or(Some(1), |replicas| replicas.known()?.trim().parse().ok())
     }
 
     /// Does the service have a container with its own addresses?
     #[must_use]
     pub fn has_own_container(&self, at: ProcessRef) -> bool {
-        self.process(at).is_some_and(|s| s.network_mode.is_none())
+        self.process(at).is_some_and(|s| s.has_own_addresses())
     }
 
     /// May another container, such as a tunnel to a broker, be behind the service's `localhost`?
@@ -55,7 +57,7 @@ impl Model {
         let Some((names, process)) = self.places.deployments.get(at.deployment).zip(self.process(at)) else {
             return true;
         };
-        let container = process.container_name.as_ref().map_or("", |n| n.as_str());
+        let container = process.instance.container_name().map_or("", |n| n.as_str());
         names.joined_unknown
             || names.joined.contains(process.name.as_str())
             || names.joined.contains(container)
@@ -64,16 +66,14 @@ impl Model {
     /// The service whose addresses this one has: itself, unless it has `network_mode: service:NAME`.
     #[must_use]
     pub fn stack_owner(&self, at: ProcessRef) -> ProcessRef {
-        let mode = self.process(at).and_then(|process| process.network_mode.as_ref()?.known());
-        let name = mode.and_then(|mode| mode.trim().strip_prefix("service:"));
+        let name = self.process(at).and_then(Process::joined);
         name.and_then(|name| self.process_named(at.deployment, name)).unwrap_or(at)
     }
 
     /// Does the service use the network of its host?
     #[must_use]
     pub fn is_on_host(&self, at: ProcessRef) -> bool {
-        let mode = self.process(at).and_then(|s| s.network_mode.as_ref());
-        mode.is_some_and(|mode| mode.known().map(str::trim) == Some("host"))
+        self.process(at).is_some_and(|process| matches!(process.networking(), Networking::Host(_)))
     }
 
     /// Can two nodes run on one host and share its ports? Containers cannot; nodes that use the ports of some
@@ -116,8 +116,7 @@ impl Model {
             return true;
         }
         let (Some(x), Some(y)) = (self.process(x), self.process(y)) else { return true };
-        let (x, y) = (&x.profiles, &y.profiles);
-        x.is_empty() || y.is_empty() || x.iter().any(|p| y.iter().any(|q| p.as_str() == q.as_str()))
+        x.workload().runs_with(y.workload())
     }
 
     /// Do two nodes share a network stack? `Some` if that is known.

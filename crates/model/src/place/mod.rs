@@ -8,13 +8,13 @@ mod ports;
 
 use crate::client::{Runner, Tool};
 use crate::deployment::Process;
+use crate::instance::{Endpoint, Networking};
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::table::{DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::tables::Model;
 use addresses::claims;
 use knowledge::kafka::address;
-use names::dns_names;
 use reading::hash::{HashMap, HashSet};
 
 pub use names::Resolved;
@@ -28,9 +28,17 @@ const FEW: u16 = 64;
 struct Called {
     /// In lower case.
     name: Box<str>,
-    process: usize,
+    /// `None` if it is unknown what answers.
+    process: Option<usize>,
     /// The only network on which it has that name; `None` if it has the name on all of its networks.
     on: Option<Box<str>>,
+}
+
+impl Called {
+    fn new(endpoint: &Endpoint, process: Option<usize>) -> Option<Called> {
+        let name = address::lower(endpoint.host.known()?).into();
+        Some(Called { name, process, on: endpoint.network.as_deref().map(Box::from) })
+    }
 }
 
 /// The names of a project's services.
@@ -40,8 +48,10 @@ struct Names {
     nodes: Vec<Option<NodeRef>>,
     /// For each service, its place in [`Model::neighbours`], if it is one.
     neighbours: Vec<Option<usize>>,
-    /// The names of the services, sorted.
+    /// The names of the endpoints, sorted.
     processes: Vec<Called>,
+    /// The places of the processes, sorted by their own names.
+    by_name: Vec<usize>,
     /// The networks that other projects use too: their keys here, sorted, and their indexes.
     shared: Vec<(Box<str>, u32)>,
     /// Services (or containers) whose network stack another service uses.
@@ -78,7 +88,7 @@ pub struct Places {
     deployments: Table<DeploymentRef, Names>,
     claims: HashMap<String, Vec<NodeRef>>,
     /// For each network that several projects use, the services with each name, ordered by the folder of their project.
-    networks: HashMap<u32, HashMap<Box<str>, Vec<ProcessRef>>>,
+    networks: HashMap<u32, HashMap<Box<str>, Vec<(DeploymentRef, Option<usize>)>>>,
 }
 
 impl Places {
@@ -92,13 +102,17 @@ impl Places {
             let mut names =
                 Names { nodes: vec![None; count], neighbours: vec![None; count], ..Names::default() };
             for (s, process) in deployment.processes.iter().enumerate() {
-                let mode = process.network_mode.as_ref().map_or("", |m| m.as_str().trim());
-                let joined = mode.strip_prefix("service:").or_else(|| mode.strip_prefix("container:"));
-                names.joined.extend(joined.map(str::to_owned));
-                names.joined_unknown |= process.network_mode.as_ref().is_some_and(|m| m.known().is_none());
-                names.hosts.extend(process.extra_hosts.iter().map(|(host, _)| host.as_str().to_lowercase()));
-                names.published_incomplete |= process.ports_incomplete;
-                for port in &process.ports {
+                names.joined.extend(process.joined().map(str::to_owned));
+                match process.networking() {
+                    Networking::Container(name) => _ = names.joined.insert(name.clone()),
+                    Networking::Unknown => names.joined_unknown = true,
+                    _ => {}
+                }
+                names.hosts.extend(
+                    process.instance.extra_hosts.iter().map(|(host, _)| host.as_str().to_lowercase()),
+                );
+                names.published_incomplete |= process.instance.ports_incomplete;
+                for port in &process.instance.ports {
                     match port.published {
                         Some(range) if range.end - range.start <= FEW => {
                             names.published.extend(range.start..=range.end)
@@ -107,12 +121,13 @@ impl Places {
                         None => names.published_incomplete |= port.published_unknown,
                     }
                 }
-                names.processes.extend(dns_names(process).map(|(name, on)| Called {
-                    name: name.into(),
-                    process: s,
-                    on: on.map(Box::from),
-                }));
+                names.processes.extend(process.endpoints().iter().filter_map(|to| Called::new(to, Some(s))));
             }
+            names.processes.extend(deployment.other_endpoints.iter().filter_map(|to| Called::new(to, None)));
+            names.by_name = (0..count).collect();
+            names
+                .by_name
+                .sort_by_key(|at| deployment.processes.get(*at).map(|process| process.name.as_str()));
             names.processes.sort_unstable();
             names.processes.dedup();
             names.published.sort_unstable();
@@ -155,9 +170,10 @@ impl Model {
     /// The service with this name in its project.
     #[must_use]
     pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {
-        let named = self.places.deployments.get(deployment)?.called(&address::lower(name));
-        let mut named = named.iter().map(|c| ProcessRef { deployment, process: c.process });
-        named.find(|at| self.process(*at).is_some_and(|s| s.name.as_str() == name))
+        let by_name = &self.places.deployments.get(deployment)?.by_name;
+        let name_of = |process: usize| Some(self.process(ProcessRef { deployment, process })?.name.as_str());
+        let process = *by_name.get(by_name.partition_point(|at| name_of(*at) < Some(name)))?;
+        (name_of(process) == Some(name)).then_some(ProcessRef { deployment, process })
     }
 
     /// The only service of a project that other containers know by this name.
@@ -168,7 +184,7 @@ impl Model {
         others
             .iter()
             .all(|other| other.process == first.process)
-            .then_some(ProcessRef { deployment, process: first.process })
+            .then_some(ProcessRef { deployment, process: first.process? })
     }
 
     /// The name of whoever runs a tool.

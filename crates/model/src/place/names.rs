@@ -52,7 +52,8 @@ impl Model {
         let host = address::lower(host);
         let Some(at) = from else { return Resolved::Outside(host) };
         let Some(process) = self.process(at) else { return Resolved::Outside(host) };
-        let extra = process.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(&host));
+        let extra =
+            process.instance.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(&host));
         if let Some((_, to)) = extra {
             let to = to.as_str().trim().to_lowercase();
             if to.has_hole() || to == "host-gateway" {
@@ -70,27 +71,29 @@ impl Model {
             }
             return Resolved::Outside(to.into());
         }
-        let link = process.links.iter().find(|(target, alias)| {
+        let link = process.instance.links.iter().find(|(target, alias)| {
             let seen = alias.as_ref().unwrap_or(target);
             seen.as_str().eq_ignore_ascii_case(&host)
         });
         let linked = link.map(|(target, _)| target.as_str().to_lowercase());
-        let own_host = process.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host));
+        let own_host = process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host));
         if own_host {
             return self.node_of(at).map_or(Resolved::Own, Resolved::Node);
         }
-        if process.network_mode.is_none() {
+        if process.has_own_addresses() {
             // A full name may end with a dot.
             let wanted = linked.as_deref().unwrap_or(host.strip_suffix('.').unwrap_or(&host));
             let names = self.places.deployments.get(at.deployment);
             let found = names.map(|names| names.called(wanted)).unwrap_or_default();
             let mut reachable = found.iter().filter(|c| {
-                let other = self.process(ProcessRef { deployment: at.deployment, process: c.process });
-                c.process == at.process || other.is_some_and(|o| meets(process, o, c.on.as_deref()))
+                c.process.is_none_or(|other| {
+                    let is_met = |other| meets(process, other, c.on.as_deref());
+                    other == at.process
+                        || self.process(ProcessRef { process: other, ..at }).is_some_and(is_met)
+                })
             });
             if let Some(called) = reachable.next() {
-                let to = ProcessRef { deployment: at.deployment, process: called.process };
-                return self.node_of(to).map_or(Resolved::OtherService, Resolved::Node);
+                return self.behind(at.deployment, called.process);
             }
             if let Some(found) = self.in_other_deployment(at, wanted) {
                 return found;
@@ -100,6 +103,12 @@ impl Model {
             }
         }
         Resolved::Outside(host)
+    }
+
+    /// What answers behind an endpoint.
+    pub(super) fn behind(&self, deployment: DeploymentRef, process: Option<usize>) -> Resolved<'_, 'static> {
+        let node = process.and_then(|process| self.node_of(ProcessRef { deployment, process }));
+        node.map_or(Resolved::OtherService, Resolved::Node)
     }
 
     /// Does the voter `host` only name containers of other setups? A list with several containers of the node's own project cannot mean those
@@ -135,13 +144,12 @@ impl Model {
         let own = self.process(from)?;
         let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
         if called.is_empty()
-            || own.network_mode.is_some()
+            || !own.has_own_addresses()
             || !matches!(self.resolve_from(Some(from), host), Resolved::Outside(_))
         {
             return None;
         }
-        let mut others =
-            called.iter().map(|c| ProcessRef { deployment: from.deployment, process: c.process });
+        let mut others = called.iter().filter_map(|c| Some(ProcessRef { process: c.process?, ..from }));
         others.find_map(|at| {
             self.node_of(at).filter(|node| self.has_own_container(at) || node.stack == Stack::Container)
         })
@@ -155,7 +163,7 @@ impl Model {
             && self.has_own_container(from)
             && !self.joins_other_deployments(from)
             && self.process(from).is_some_and(|s| {
-                !s.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))
+                !s.instance.extra_hosts.iter().any(|(name, _)| name.as_str().eq_ignore_ascii_case(host))
             })
             && matches!(self.resolve_from(Some(from), host), Resolved::Outside(name) if self.is_nobodys(from.deployment, &name))
     }
@@ -205,7 +213,7 @@ impl Model {
         };
         let is_of_stack = |name: &str| {
             ends_with_service(name, &['_'])
-                && (self.deploys_stack || deployment.processes.iter().any(|s| s.swarm.is_some()))
+                && (self.deploys_stack || deployment.processes.iter().any(|s| s.workload().swarm.is_some()))
         };
         let is_network = |name: &str| {
             let is_it = |key: &str| match deployment.network_name(key) {
@@ -229,17 +237,6 @@ impl Model {
 
 /// Do two services share a network? If `on` is given, it must be that one.
 fn meets(a: &Process, b: &Process, on: Option<&str>) -> bool {
-    let mut shared = a.networks.iter().filter(|n| b.networks.iter().any(|m| n.name == m.name));
-    shared.any(|n| on.is_none_or(|on| n.name == on))
-}
-
-/// The names of a service, each with the only network on which it has it; `None` for all of its networks.
-pub(super) fn dns_names(process: &Process) -> impl Iterator<Item = (Cow<'_, str>, Option<&str>)> {
-    let texts = std::iter::once(&process.name).chain(&process.container_name).chain(&process.hostname);
-    let scoped = process
-        .networks
-        .iter()
-        .flat_map(|n| n.aliases.iter().chain(&n.address).map(|name| (name, Some(n.name.as_str()))));
-    let all = texts.map(|name| (name, None)).chain(scoped);
-    all.filter_map(|(name, on)| Some((address::lower(name.known()?), on)))
+    let mut shared = a.instance.networks.iter().filter(|n| b.instance.networks.contains(n));
+    shared.any(|n| on.is_none_or(|on| n == on))
 }

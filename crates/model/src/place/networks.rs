@@ -28,10 +28,13 @@ impl Places {
         for ((p, deployment), names) in deployments.entries().zip(&mut self.deployments) {
             names.shared.retain(|(_, index)| users.get(*index as usize).is_some_and(|(count, _)| *count > 1));
             for Called { name, process, on } in names.processes.iter().filter(|_| !names.shared.is_empty()) {
-                let at = ProcessRef { deployment: p, process: *process };
-                let networks = deployment.processes.get(*process).into_iter().flat_map(|s| &s.networks);
-                let networks = networks.filter(|n| on.as_deref().is_none_or(|on| on == n.name));
-                for index in networks.filter_map(|n| names.shared(&n.name)) {
+                let at = (p, *process);
+                let networks = match process.and_then(|process| deployment.processes.get(process)) {
+                    Some(process) => process.instance.networks.iter().map(String::as_str).collect(),
+                    None => Vec::from_iter(deployment.networks.iter().map(|network| network.name.as_str())),
+                };
+                let networks = networks.into_iter().filter(|key| on.as_deref().is_none_or(|on| on == *key));
+                for index in networks.filter_map(|key| names.shared(key)) {
                     let network = self.networks.entry(index).or_default();
                     match network.get_mut(name) {
                         Some(called) if called.last() == Some(&at) => {}
@@ -42,7 +45,7 @@ impl Places {
             }
         }
         for called in self.networks.values_mut().flat_map(HashMap::values_mut) {
-            called.sort_by(|a, b| by_folder(folder_of(deployments, *a), folder_of(deployments, *b)));
+            called.sort_by(|a, b| by_folder(folder_of(deployments, a.0), folder_of(deployments, b.0)));
         }
     }
 }
@@ -51,17 +54,17 @@ impl Model {
     /// What `name` refers to on networks that the service shares with other projects: the nearest service with that name.
     pub(super) fn in_other_deployment(&self, at: ProcessRef, name: &str) -> Option<Resolved<'_, 'static>> {
         let names = self.places.deployments.get(at.deployment).filter(|n| !n.shared.is_empty())?;
-        let folder = |process: &ProcessRef| folder_of(&self.deployments, *process);
-        self.process(at)?.networks.iter().find_map(|network| {
-            let called = self.places.networks.get(&names.shared(&network.name)?)?.get(name)?;
-            path::upwards(folder(&at)).find_map(|above| {
+        let folder = |(deployment, _): &(DeploymentRef, _)| folder_of(&self.deployments, *deployment);
+        self.process(at)?.instance.networks.iter().find_map(|network| {
+            let called = self.places.networks.get(&names.shared(network)?)?.get(name)?;
+            path::upwards(folder_of(&self.deployments, at.deployment)).find_map(|above| {
                 let first = called.partition_point(|other| by_folder(folder(other), above).is_lt());
                 let mut below = called
                     .iter()
                     .skip(first)
                     .take_while(|other| path::upwards(folder(other)).any(|f| f == above));
                 Some(match (below.next()?, below.next()) {
-                    (only, None) => self.node_of(*only).map_or(Resolved::OtherService, Resolved::Node),
+                    ((deployment, process), None) => self.behind(*deployment, *process),
                     _ => Resolved::Unknown,
                 })
             })
@@ -69,14 +72,14 @@ impl Model {
     }
 }
 
-fn folder_of(deployments: &Table<DeploymentRef, Deployment>, at: ProcessRef) -> &str {
-    deployments.get(at.deployment).map_or("", |deployment| &deployment.folder)
+fn folder_of(deployments: &Table<DeploymentRef, Deployment>, at: DeploymentRef) -> &str {
+    deployments.get(at).map_or("", |deployment| &deployment.folder)
 }
 
 /// The networks that services of a project use, by their keys, sorted.
 fn keys(deployment: &Deployment) -> Vec<&str> {
-    let processes = deployment.processes.iter().filter(|s| s.network_mode.is_none());
-    let mut keys: Vec<&str> = processes.flat_map(|s| &s.networks).map(|n| n.name.as_str()).collect();
+    let processes = deployment.processes.iter().filter(|s| s.has_own_addresses());
+    let mut keys: Vec<&str> = processes.flat_map(|s| &s.instance.networks).map(String::as_str).collect();
     keys.sort_unstable();
     keys.dedup();
     keys

@@ -42,7 +42,7 @@ impl Model {
         if self.maps_ports(at) == Some(false) {
             return Through::Unknown;
         }
-        let tcp = || process.ports.iter().filter(|p| p.protocol == "tcp");
+        let tcp = || process.instance.ports.iter().filter(|p| p.protocol == "tcp");
         let entry =
             tcp().find(|p| p.publishes(port) && !is_local(p)).or_else(|| tcp().find(|p| p.publishes(port)));
         match entry {
@@ -51,7 +51,9 @@ impl Model {
                 Through::Unknown
             }
             Some(p) => p.target_of(port).map_or(Through::Unknown, |target| Through::To(p, target)),
-            None if process.ports_incomplete || process.ports.iter().any(|p| p.published_unknown) => {
+            None if process.instance.ports_incomplete
+                || process.instance.ports.iter().any(|p| p.published_unknown) =>
+            {
                 Through::Unknown
             }
             None => Through::No,
@@ -72,17 +74,17 @@ impl Model {
     #[must_use]
     pub fn maps_ports(&self, at: ProcessRef) -> Option<bool> {
         let (deployment, process) = (self.deployments.get(at.deployment)?, self.process(at)?);
-        if process.networks.is_empty() {
+        if process.instance.networks.is_empty() {
             return Some(true);
         }
         let mut out = Some(false);
-        for attachment in &process.networks {
-            let network = deployment.networks.iter().find(|n| n.name.as_str() == attachment.name);
+        for key in &process.instance.networks {
+            let network = deployment.networks.iter().find(|n| n.name.as_str() == key);
             match network.map_or(Some(true), |n| n.maps_ports) {
                 Some(true) => return Some(true),
                 Some(false) => {}
                 // Its fixed address may be on the hosts' own network.
-                None if attachment.address.is_some() => {}
+                None if process.instance.address_on(key).is_some() => {}
                 None => out = None,
             }
         }

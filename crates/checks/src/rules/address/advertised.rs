@@ -112,7 +112,7 @@ impl<'m> Look<'_, 'm> {
     ) -> Option<Diagnostic> {
         let process = self.cx.model.process(node.process?)?;
         // An explicit host name may resolve outside; a container's id never does.
-        if node.stack != Stack::Container || process.hostname.is_some() {
+        if node.stack != Stack::Container || process.instance.hostname().is_some() {
             return None;
         }
         if self.cx.model.is_beside_job(node) {
@@ -120,7 +120,7 @@ impl<'m> Look<'_, 'm> {
         }
         // Clients outside cannot know a random host port.
         let is_known = |p: &&Port| p.published_unknown || p.published.is_some_and(|r| r.end != 0);
-        let mut ports = process.ports.iter().filter(is_known);
+        let mut ports = process.instance.ports.iter().filter(is_known);
         let port = ports.find(|p| p.protocol == "tcp" && p.target.covers(own))?;
         let message = format!("{} advertises its container id to programs outside", node.title());
         let has_peers = || self.cx.nodes(self.cx.cluster).filter(|node| node.is_broker()).nth(1).is_some();
@@ -203,7 +203,7 @@ impl<'m> Look<'_, 'm> {
         if node.stack != Stack::Container {
             return None;
         }
-        let published = process.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
+        let published = process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own));
         // A name without dots may mean anything.
         let is_machine = to_machine || address::is_ip(host) || host.contains('.');
         let (what, entry) = match self.cx.model.through(node, port) {
@@ -270,7 +270,7 @@ impl<'m> Look<'_, 'm> {
             ),
             None => format!("{} advertises {}, but {what}", node.title(), advertised.listener.entry.as_str()),
         };
-        let mut finding = match (peer, entry, process.ports_key) {
+        let mut finding = match (peer, entry, process.instance.ports_key) {
             (Some(_), Some(p), _) => Diagnostic::at(code, p.text.slice(), message)
                 .label("other hosts cannot reach the listener through this"),
             (Some(_), None, Some(key)) => {
@@ -284,7 +284,7 @@ impl<'m> Look<'_, 'm> {
                     Diagnostic::at(code, advertised.listener.entry, message).label("clients are sent here");
                 if let Some(p) = entry {
                     finding = finding.related_text(&p.text, "what is published");
-                } else if let Some(key) = process.ports_key {
+                } else if let Some(key) = process.instance.ports_key {
                     finding = finding.related(key, format!("no entry publishes {port}"));
                 }
                 finding
@@ -305,7 +305,7 @@ impl<'m> Look<'_, 'm> {
                     .nth(1)
                     .is_some()
             };
-            !process.ports.iter().any(|p| p.publishes(port))
+            !process.instance.ports.iter().any(|p| p.publishes(port))
                 && (self.cx.model.may_publish(at.deployment, port) || port == own && others())
         };
         let publish = match published
@@ -346,7 +346,7 @@ impl<'m> Look<'_, 'm> {
     fn is_behind_proxy(&self, node: &Node, port: u16) -> bool {
         let deployment = node.process.and_then(|at| self.cx.model.deployments.get(at.deployment));
         deployment.into_iter().flat_map(|deployment| &deployment.processes).any(|process| {
-            process.ports.iter().any(|p| p.publishes(port))
+            process.instance.ports.iter().any(|p| p.publishes(port))
                 && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
         })
     }
@@ -366,9 +366,10 @@ impl<'m> Look<'_, 'm> {
         outer: &AdvertisedListener<'m>,
         port: u16,
     ) -> Option<Diagnostic> {
-        let process = self.cx.model.process(node.process?).filter(|process| !process.ports_incomplete)?;
+        let process =
+            self.cx.model.process(node.process?).filter(|process| !process.instance.ports_incomplete)?;
         let listeners = node.advertised_listeners();
-        let entry = |own: u16| process.ports.iter().find(|entry| entry.target.covers(own));
+        let entry = |own: u16| process.instance.ports.iter().find(|entry| entry.target.covers(own));
         let mut published = listeners.iter().filter_map(|a| Some((a.listener, entry(a.opened.port()?)?)));
         let (inner, entry) = published.next().filter(|_| published.next().is_none())?;
         inner.host().filter(|host| process.is_called(host))?;
@@ -521,7 +522,7 @@ impl<'m> Look<'_, 'm> {
             format!("{} advertises the host {host}, but nothing in its project has this name", node.title());
         let mut finding = Diagnostic::at(Code::KL227, advertised.listener.host, message)
             .related(self.cx.model.process(node.process?)?.name.span(), "its own name");
-        if let Some(name) = &self.cx.model.process(node.process?)?.container_name {
+        if let Some(name) = self.cx.model.process(node.process?)?.instance.container_name() {
             finding = finding.related_text(name, "and this");
         }
         Some(match peer {

@@ -41,7 +41,7 @@ fn judge(
     let first: &Listener<'_> = listeners.first()?;
     let target = first.port()?;
     let mapped = node.process.and_then(|at| cx.model.maps_ports(at)) != Some(false);
-    if process.ports_incomplete || !mapped || !peers_elsewhere(cx, deployments, homes, node) {
+    if process.instance.ports_incomplete || !mapped || !peers_elsewhere(cx, deployments, homes, node) {
         return None;
     }
     // The address that other nodes use for this one, from its own voter list.
@@ -57,7 +57,7 @@ fn judge(
         return None;
     }
     let wanted = entry.and_then(|v| v.port()).unwrap_or(target);
-    let tcp = || process.ports.iter().filter(|p| p.protocol == "tcp");
+    let tcp = || process.instance.ports.iter().filter(|p| p.protocol == "tcp");
     // If the voters' port leads to another listener, KL117 reports it.
     if tcp().any(|p| p.publishes(wanted)) {
         let right = tcp().find(|p| p.publishes(wanted))?;
@@ -93,7 +93,7 @@ fn judge(
             node.title()
         ),
     };
-    let mut finding = match (other, process.ports_key) {
+    let mut finding = match (other, process.instance.ports_key) {
         (Some(p), _) => Diagnostic::at(Code::KL240, p.text.slice(), message).label(
             match p.published.filter(|r| r.end != 0) {
                 _ if is_local(p) => "only this host can connect to it".to_owned(),

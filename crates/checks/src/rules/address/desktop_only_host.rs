@@ -79,7 +79,7 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     let (value, port) = asked?;
     cx.nodes(cx.cluster).find_map(|node| {
         let process = cx.model.process(node.process?)?;
-        let published = process.ports.iter().filter(|p| p.publishes(port));
+        let published = process.instance.ports.iter().filter(|p| p.publishes(port));
         let all: Vec<&Port> = published.collect();
         let [entry] = all.as_slice() else { return None };
         entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
@@ -103,7 +103,7 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
 fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Option<Diagnostic> {
     let start = memmem::find(value.as_str().as_bytes(), HOST.as_bytes())?;
     let process = cx.model.process(at)?;
-    if process.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
+    if process.instance.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
         return None;
     }
     let entry = match cx.model.deployments.get(at.deployment)?.is_docker_run() {

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::rules::{Context, OneCluster, OneDeployment, Sink};
 use knowledge::kafka::address;
-use model::{ClusterRef, Node, Process};
+use model::{ClusterRef, Networking, Node, Process};
 use reading::container::Port;
 use reading::text::Slice;
 
@@ -87,25 +87,25 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut ports: Ports<'_> = BTreeMap::new();
     for (at, process) in cx.processes() {
         let node = cx.model.node_of(at);
-        let replicas = process.replicas.as_ref().map(|r| r.known().map(str::trim));
-        if process.template || replicas.is_some_and(|r| r.is_none_or(|r| r == "0")) {
+        let replicas = process.workload().count.as_ref().map(|r| r.known().map(str::trim));
+        if process.workload().is_template || replicas.is_some_and(|r| r.is_none_or(|r| r == "0")) {
             continue;
         }
         let is_ours = node.is_some() || cx.model.neighbour_of(at).is_some() && !cx.deployment.fragment;
         let who = Who { node, process: Some(process), name: process.name.as_str(), is_ours };
-        match process.network_mode.as_ref().map(|m| m.known().map(str::trim)) {
-            None | Some(Some("bridge")) => {
+        match process.networking() {
+            Networking::Own | Networking::Bridge(_) => {
                 let leads = cx.model.maps_ports(at);
                 if leads == Some(false) {
                     continue;
                 }
                 // Swarm may put each service on another machine, which then has the port to itself.
-                let is_apart = |port: &&Port| process.swarm.is_some() && is_in_host_mode(port);
-                for port in process.ports.iter().filter(|port| !is_apart(port)) {
+                let is_apart = |port: &&Port| process.workload().swarm.is_some() && is_in_host_mode(port);
+                for port in process.instance.ports.iter().filter(|port| !is_apart(port)) {
                     publishes(&mut ports, port, who, leads.is_none());
                 }
             }
-            Some(Some("host")) => {
+            Networking::Host(_) => {
                 if let Some(node) = node {
                     listens(&mut ports, node, who);
                 }
@@ -149,7 +149,9 @@ fn listens<'m>(ports: &mut Ports<'m>, node: &'m Node, who: Who<'m>) {
 /// Do they run at the same time? `None` when that depends on a profile that only one of them needs.
 fn together(a: Who<'_>, b: Who<'_>) -> Option<bool> {
     let (Some(x), Some(y)) = (a.process, b.process) else { return Some(true) };
-    let names = |s: &Process| -> Vec<String> { s.profiles.iter().map(|p| p.as_str().to_owned()).collect() };
+    let names = |s: &Process| -> Vec<String> {
+        s.workload().profiles.iter().map(|p| p.as_str().to_owned()).collect()
+    };
     let (x, y) = (names(x), names(y));
     match (x.is_empty(), y.is_empty()) {
         (true, true) => Some(true),
@@ -265,7 +267,7 @@ fn clash(
 
 /// All containers of a service publish the same fixed port. A swarm handles that, Compose does not.
 fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Diagnostic> {
-    let replicas = claim.who.process?.replicas.as_ref()?;
+    let replicas = claim.who.process?.workload().count.as_ref()?;
     let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
     let node = claim.who.node?;
     let mut finding = Diagnostic::at(

@@ -102,5 +102,5 @@ fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<
 fn published<'m>(cx: &Context<'m>, node: &Node, listener: &Listener<'_>) -> Option<&'m Port> {
     let at: ProcessRef = node.process.filter(|_| node.stack == Stack::Container)?;
     let port = listener.port()?;
-    cx.model.process(at)?.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(port))
+    cx.model.process(at)?.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(port))
 }

@@ -78,7 +78,8 @@ fn sign_of_use(
             return is_remote.then(|| (advertised.opened.entry.span(), "open to other machines".to_owned()));
         }
         let (process, own) = (cx.model.process(node.process?)?, advertised.opened.port()?);
-        let port = process.ports.iter().find(|port| port.protocol == "tcp" && port.target.covers(own))?;
+        let port =
+            process.instance.ports.iter().find(|port| port.protocol == "tcp" && port.target.covers(own))?;
         Some((port.text.span(), "published for clients".to_owned()))
     })
 }

@@ -50,8 +50,10 @@ fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: boo
         .filter(|_| is_together && node.stack == Stack::Container)
         .and_then(|at| cx.model.process(at));
     let own = process.into_iter().flat_map(|process| {
-        let aliases = process.networks.iter().flat_map(|network| &network.aliases);
-        aliases.chain(&process.container_name).chain((!cx.model.is_pod(node)).then_some(&process.name))
+        let aliases = process.instance.aliases();
+        aliases
+            .chain(process.instance.container_name())
+            .chain((!cx.model.is_pod(node)).then_some(&process.name))
     });
     let right = own.map(|name| name.as_str()).chain(["localhost"]).find(|name| is_slip(host, name))?;
     let is_free = node.process.is_none_or(|at| cx.model.is_nobodys(at.deployment, host));

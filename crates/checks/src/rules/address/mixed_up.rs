@@ -55,7 +55,7 @@ pub(super) fn other_node(
         && !cx.model.is_pod(node);
     // Several services may have this name, and the host may have it, too.
     let process = cx.model.process(node.process?)?;
-    let has_alias = process.networks.iter().any(|network| !network.aliases.is_empty());
+    let has_alias = process.instance.aliases().next().is_some();
     if !is_apart
         || has_alias
         || is_for_host(cx, node, port, own)

@@ -21,7 +21,7 @@ pub(super) fn judge<'m>(
         return None;
     }
     let published =
-        cx.process_of(node)?.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own))?;
+        cx.process_of(node)?.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(own))?;
     let port = published.published.filter(|range| range.start == range.end && range.start != 0)?.start;
     let message = format!(
         "programs on the host reach {} at port {port}, and are then sent to {}:{}, which only containers reach",

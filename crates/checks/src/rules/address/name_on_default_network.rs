@@ -4,25 +4,29 @@
 
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::{OneCluster, OneNode, Sink};
+use model::Networking;
 use model::connections::Place;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node) else { return };
-    let is_mode = process.network_mode.as_ref().is_some_and(|mode| mode.known() == Some("bridge"));
+    let is_mode = matches!(process.networking(), Networking::Bridge(_));
     // How `docker run` without --network is read.
-    let is_run = process.network_mode.is_none()
-        && process.networks.iter().all(|n| n.name == "bridge")
-        && !process.networks.is_empty();
+    let is_run = process.has_own_addresses()
+        && process.instance.networks.iter().all(|n| n == "bridge")
+        && !process.instance.networks.is_empty();
     let is_script = cx.sources.name(process.file).ends_with(".sh");
-    if !(is_mode || is_run && is_script) || !process.extra_hosts.is_empty() || !process.links.is_empty() {
+    if !(is_mode || is_run && is_script)
+        || !process.instance.extra_hosts.is_empty()
+        || !process.instance.links.is_empty()
+    {
         return;
     }
     let Some((setting, voters)) = node.voters() else { return };
-    let names = [Some(&process.name), process.container_name.as_ref()];
+    let names = [Some(&process.name), process.instance.container_name()];
     let is_own = |host: &str| names.iter().flatten().any(|name| name.as_str().eq_ignore_ascii_case(host));
     let is_host =
-        |host: &str| process.hostname.as_ref().is_some_and(|h| h.as_str().eq_ignore_ascii_case(host));
+        |host: &str| process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(host));
     let Some(voter) =
         voters.iter().find(|v| v.address.host.known().is_some_and(|h| is_own(h) && !is_host(h)))
     else {
@@ -63,7 +67,8 @@ pub(in crate::rules) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some((own, broker)) = cx.model.process(at).zip(cx.process_of(answer.node)) else { continue };
         let name = broker.name.as_str();
         let is_by_name = connection.asked.as_str().rsplit_once(':').is_some_and(|(host, _)| host == name);
-        let is_default = own.networks.iter().all(|n| n.name == "bridge") && own.extra_hosts.is_empty();
+        let is_default =
+            own.instance.networks.iter().all(|n| n == "bridge") && own.instance.extra_hosts.is_empty();
         if !is_by_name
             || !is_default
             || own.file != broker.file

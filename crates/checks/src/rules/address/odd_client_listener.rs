@@ -159,9 +159,9 @@ fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>>
     let process = node.process.filter(|_| node.stack == Stack::Container).and_then(|at| cx.model.process(at));
     let who = match process {
         _ if address::stays_on_machine(host) => "the local machine",
-        Some(process) if host.is_empty() && process.hostname.is_none() => "containers",
+        Some(process) if host.is_empty() && process.instance.hostname().is_none() => "containers",
         Some(process) => {
-            let host = if host.is_empty() { process.hostname.as_ref()?.known()? } else { host };
+            let host = if host.is_empty() { process.instance.hostname()?.known()? } else { host };
             if !host.contains('.') && process.is_called(host) { "containers" } else { MACHINES }
         }
         None => MACHINES,

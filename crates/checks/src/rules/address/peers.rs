@@ -47,6 +47,6 @@ impl<'m> Peers<'m> {
 
 /// False for a service that is scaled to zero.
 pub(super) fn runs(cx: &Context<'_>, node: &Node) -> bool {
-    let replicas = node.process.and_then(|at| cx.model.process(at)).and_then(|s| s.replicas.as_ref());
+    let replicas = node.process.and_then(|at| cx.model.process(at)).and_then(|s| s.workload().count.as_ref());
     replicas.is_none_or(|r| r.known().is_none_or(|r| r.trim() != "0"))
 }

@@ -47,8 +47,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// The names that Services give to the pods of a node.
 fn names<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = &'m str> + use<'m> {
-    let networks = cx.process_of(node).into_iter().flat_map(|service| &service.networks);
-    networks.flat_map(|network| &network.aliases).map(|alias| alias.as_str())
+    cx.process_of(node).into_iter().flat_map(|process| process.instance.aliases()).map(|alias| alias.as_str())
 }
 
 /// If `host` has the name of one of the node's Services, but another namespace: that part of it, and the right one.

@@ -4,22 +4,20 @@
 
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneNode, Sink};
-use model::{Node, Stack};
+use model::{Networking, Node};
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node: &Node = cx.node;
     let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { return };
-    let Some(mode) = process.network_mode.as_ref().filter(|_| matches!(node.stack, Stack::HostOfProject(_)))
-    else {
-        return;
-    };
+    let Networking::Host(mode) = process.networking() else { return };
     let Some((_, listeners)) = node.listeners().filter(|(_, all)| !all.incomplete) else { return };
     let is_other = |port: u16| !listeners.iter().any(|l| l.port() == Some(port));
     let moved = process
+        .instance
         .ports
         .iter()
         .find(|p| p.published.is_some_and(|r| r.start != p.target.start && is_other(r.start)));
-    let Some(port) = moved.or_else(|| process.ports.first()) else { return };
+    let Some(port) = moved.or_else(|| process.instance.ports.first()) else { return };
     let finding = Diagnostic::at(
         Code::KL260,
         port.text.slice(),

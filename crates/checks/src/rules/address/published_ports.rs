@@ -19,7 +19,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         }
         // Compose turns a range into one entry per port.
-        for entry in process.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
+        for entry in process.instance.ports.chunk_by(|a, b| a.text.span() == b.text.span()) {
             let idle = idle(cx, node, process, entry);
             let found = idle.or_else(|| if meet { overexposed(node, entry) } else { None });
             out.extend(found.map(|f| f.node(&node.name).key("ports")));

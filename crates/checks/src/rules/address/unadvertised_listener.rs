@@ -65,7 +65,8 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
     for listener in node.broker_listeners().unwrap_or_default() {
         let Some(setting) = lacking(node, &listener) else { continue };
         let Some(number) = listener.port() else { continue };
-        let published = process.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(number));
+        let published =
+            process.instance.ports.iter().find(|p| p.protocol == "tcp" && p.target.covers(number));
         let published =
             published.map(|p| (&p.text, format!("localhost:{}", p.published.map_or(number, |p| p.start))));
         let by_service = || {

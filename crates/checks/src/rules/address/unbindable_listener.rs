@@ -9,6 +9,7 @@ use knowledge::kafka::listener::Listener;
 use model::{Deployment, Node, Process, Resolved, Stack};
 use reading::compose::Network;
 use reading::hash::HashMap;
+use reading::text::Holes as _;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -27,7 +28,8 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let extra = process.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host));
+        let extra =
+            process.instance.extra_hosts.iter().find(|(name, _)| name.as_str().eq_ignore_ascii_case(host));
         let found = match (host.parse::<Ipv4Addr>(), extra) {
             (Ok(address), _) => lacks(deployment, process, address)
                 .then(|| finding(node, &listener, "the container does not have this address")),
@@ -111,13 +113,10 @@ pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Is `host` a name of the container, maybe with its domain or network after it?
 fn is_own_name(process: &Process, host: &str) -> bool {
-    let aliases = process.networks.iter().flat_map(|n| &n.aliases);
-    let mut names =
-        [&process.name].into_iter().chain(&process.hostname).chain(&process.container_name).chain(aliases);
     let first = host.split('.').next().unwrap_or(host);
-    names.any(|name| {
-        name.known().is_none_or(|n| n.eq_ignore_ascii_case(host) || n.eq_ignore_ascii_case(first))
-    })
+    process
+        .names()
+        .any(|name| name.has_hole() || name.eq_ignore_ascii_case(host) || name.eq_ignore_ascii_case(first))
 }
 
 pub(super) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Diagnostic {
@@ -140,20 +139,24 @@ pub(super) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str)
 /// Are all networks of the service those that Compose creates for this project, where it has no other names?
 fn is_private(deployment: &Deployment, process: &Process) -> bool {
     let declared = |name: &str| deployment.networks.iter().find(|n| n.name.as_str() == name);
-    process.networks.iter().all(|a| declared(&a.name).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
+    process
+        .instance
+        .networks
+        .iter()
+        .all(|key| declared(key).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
         && !process.mounts.iter().any(|m| m.target.as_str() == "/etc/hosts")
 }
 
 /// Is it certain that the container does not have this address?
 fn lacks(deployment: &Deployment, process: &Process, address: Ipv4Addr) -> bool {
-    process.networks.iter().all(|attachment| {
-        if let Some(own) = &attachment.address {
+    process.instance.networks.iter().all(|key| {
+        if let Some(own) = process.instance.address_on(key) {
             return own
                 .known()
                 .and_then(|own| own.trim().parse().ok())
                 .is_some_and(|own: Ipv4Addr| own != address);
         }
-        let declared = deployment.networks.iter().find(|n| n.name.as_str() == attachment.name);
+        let declared = deployment.networks.iter().find(|n| n.name.as_str() == key);
         declared.map_or_else(|| !is_dynamic(address), |network| is_outside(network, address))
     })
 }

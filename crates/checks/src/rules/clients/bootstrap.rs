@@ -5,7 +5,7 @@ use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::neighbour::variables::names_servers;
 use model::connections::{Answer, Connection, Onward, Place, Route};
-use model::{Client, Node, ProcessRef, Resolved, Stack};
+use model::{Client, Networking, Node, ProcessRef, Resolved, Stack};
 use reading::hash::{HashMap, HashSet};
 use reading::text::Slice;
 
@@ -198,7 +198,10 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
         listener that is published and advertises localhost.";
     // `bridge` or `none`: it has a container of its own.
     let own = node.process.filter(|_| node.stack == Stack::Container && connection.place != Place::Host);
-    let mode = own.and_then(|at| cx.model.process(at)?.network_mode.as_ref());
+    let mode = own.and_then(|at| match cx.model.process(at)?.networking() {
+        Networking::Bridge(mode) | Networking::Isolated(mode) => Some(mode),
+        _ => None,
+    });
     let (why, help) = match connection.place {
         Place::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
         Place::Container(at) => match cx.model.missing_namespace(at, node, "") {

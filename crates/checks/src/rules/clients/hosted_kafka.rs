@@ -18,12 +18,12 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
-    let process = hosted::service(connection.asked.as_str())?;
+    let service = hosted::service(connection.asked.as_str())?;
     let own = connection.credentials(cx.model, cx.cluster);
     let finding = match own.protocol.known()?.to_uppercase().as_str() {
-        speaks @ ("PLAINTEXT" | "SASL_PLAINTEXT") => without_tls(connection, process, &own, speaks),
-        "SSL" => without_login(connection, process, &own),
-        "SASL_SSL" => other_mechanism(connection, process, &own),
+        speaks @ ("PLAINTEXT" | "SASL_PLAINTEXT") => without_tls(connection, service, &own, speaks),
+        "SSL" => without_login(connection, service, &own),
+        "SASL_SSL" => other_mechanism(connection, service, &own),
         _ => None,
     };
     Some(finding?.key(connection.key).severity(Severity::Warning))
@@ -36,12 +36,12 @@ fn trusts_defaults(connection: &Connection<'_>, own: &Credentials<'_>) -> bool {
 
 fn without_tls(
     connection: &Connection<'_>,
-    process: &Service,
+    service: &Service,
     own: &Credentials<'_>,
     speaks: &str,
 ) -> Option<Diagnostic> {
     let name = connection.caller;
-    let message = format!("{name} speaks {speaks} to {}, which only accepts TLS at this port", process.name);
+    let message = format!("{name} speaks {speaks} to {}, which only accepts TLS at this port", service.name);
     let finding = match &own.protocol {
         Used::Set(by) => Diagnostic::at(Code::KL803, by.setting.place(), message)
             .label("decides the client's protocol")
@@ -56,20 +56,20 @@ fn without_tls(
 
 fn without_login(
     connection: &Connection<'_>,
-    process: &Service,
+    service: &Service,
     own: &Credentials<'_>,
 ) -> Option<Diagnostic> {
     let Used::Set(by) = &own.protocol else { return None };
-    let usual = process
+    let usual = service
         .mechanisms
         .first()
-        .filter(|_| !process.takes_certificates && trusts_defaults(connection, own))?;
+        .filter(|_| !service.takes_certificates && trusts_defaults(connection, own))?;
     let name = connection.caller;
-    let message = format!("{name} does not log in to {}, which demands SASL at this port", process.name);
+    let message = format!("{name} does not log in to {}, which demands SASL at this port", service.name);
     let finding = Diagnostic::at(Code::KL803, by.setting.place(), message)
         .label("TLS without SASL")
         .related_value(connection.asked, "needs a login");
-    let or_else = process
+    let or_else = service
         .sibling(|other| other.takes_certificates)
         .map_or_else(String::new, |ports| format!(" For a login with a certificate, use {ports}."));
     Some(finding.help(format!(
@@ -79,25 +79,25 @@ fn without_login(
 
 fn other_mechanism(
     connection: &Connection<'_>,
-    process: &Service,
+    service: &Service,
     own: &Credentials<'_>,
 ) -> Option<Diagnostic> {
     // Programs have names of their own for the others.
     const COMMON: [&str; 3] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"];
     let uses = own.mechanism.known()?.to_uppercase();
-    if !COMMON.contains(&uses.as_str()) || process.mechanisms.contains(&uses.as_str()) {
+    if !COMMON.contains(&uses.as_str()) || service.mechanisms.contains(&uses.as_str()) {
         return None;
     }
-    let has = match process.mechanisms {
+    let has = match service.mechanisms {
         [] => "has no SASL".to_owned(),
         all => format!("only accepts {}", join_names(all)),
     };
-    let advice = match process.sibling(|other| other.mechanisms.contains(&"SCRAM-SHA-512")) {
+    let advice = match service.sibling(|other| other.mechanisms.contains(&"SCRAM-SHA-512")) {
         Some(ports) => format!("For a user and a password, use SCRAM-SHA-512 and {ports}."),
-        None => format!("Set the mechanism to {}.", process.mechanisms.join(" or ")),
+        None => format!("Set the mechanism to {}.", service.mechanisms.join(" or ")),
     };
     let message =
-        format!("{} logs in to {} with {uses}, but this port {has}", connection.caller, process.name);
+        format!("{} logs in to {} with {uses}, but this port {has}", connection.caller, service.name);
     let finding = match &own.mechanism {
         Used::Set(by) => Diagnostic::at(Code::KL803, by.setting.place(), message)
             .label("decides the client's mechanism")

@@ -11,7 +11,7 @@ const FEW: usize = 16;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_optional = |node: &Node| {
-        node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| !s.profiles.is_empty())
+        node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| !s.workload().profiles.is_empty())
     };
     let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_optional(node)).count();
     if brokers < 2 {

@@ -13,7 +13,11 @@ use reading::source::{Span, path};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    let processes = cx.deployment.processes.iter().filter(|s| !cx.deployment.is_docker_run() && !s.template);
+    let processes = cx
+        .deployment
+        .processes
+        .iter()
+        .filter(|s| !cx.deployment.is_docker_run() && !s.workload().is_template);
     out.extend(processes.filter_map(|process| judge(cx, process)));
 }
 

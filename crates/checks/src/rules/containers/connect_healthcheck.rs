@@ -11,9 +11,9 @@ use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|_| !cx.deployment.fragment) {
-        let Some(host) = rest_host(process).filter(|_| process.network_mode.is_none()) else { continue };
+        let Some(host) = rest_host(process).filter(|_| process.has_own_addresses()) else { continue };
         out.extend(without_port(cx, at, process, host).or_else(|| with_tls(cx, at, process)));
-        let known = host.known().filter(|h| process.hostname.as_ref().is_none_or(|own| own.as_str() != *h));
+        let known = host.known().filter(|h| process.instance.hostname().is_none_or(|own| own.as_str() != *h));
         let other =
             known.and_then(|host| cx.model.process_at(cx.at, host)).and_then(|at| cx.model.process(at));
         let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };

@@ -182,15 +182,15 @@ fn one_by_one(cx: &WholeRun<'_>, pod: &Pod) -> Option<Diagnostic> {
 
 /// A sign that the service is deployed with `docker stack deploy`.
 fn swarm(deployment: &Deployment, service: &Process) -> Option<Span> {
-    let is_on = |name: &Text| service.networks.iter().any(|n| n.name == name.as_str());
+    let is_on = |name: &Text| service.instance.networks.iter().any(|n| n == name.as_str());
     let overlay = deployment.networks.iter().find(|n| n.is_overlay && is_on(&n.name));
-    service.swarm.or(overlay.map(|n| n.name.span()))
+    service.workload().swarm.or(overlay.map(|n| n.name.span()))
 }
 
 /// Does `host` only exist in Swarm's DNS? A container always knows its own host name.
 fn is_hidden(service: &Process, host: &str) -> bool {
     service.name.as_str() == host
-        && service.hostname.as_ref().is_none_or(|h| h.known().is_some_and(|h| h != host))
+        && service.instance.hostname().is_none_or(|h| h.known().is_some_and(|h| h != host))
 }
 
 /// A controller with a health check, whose voters are found by the name of the service.

@@ -28,7 +28,7 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
 
 /// All containers of a service get the same environment.
 fn scaled(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
-    let replicas = cx.model.process(node.process?)?.replicas.as_ref()?;
+    let replicas = cx.model.process(node.process?)?.workload().count.as_ref()?;
     let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
     let id = node.id()?;
     let setting = node.id_setting()?;

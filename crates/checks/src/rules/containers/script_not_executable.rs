@@ -18,7 +18,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     let mut found = Vec::new();
     for (deployment, p) in cx.model.deployments.entries() {
-        for (process, s) in p.processes.iter().enumerate().filter(|(_, s)| !s.template && s.build.is_none()) {
+        for (process, s) in
+            p.processes.iter().enumerate().filter(|(_, s)| !s.workload().is_template && s.build.is_none())
+        {
             let is_kafka = |image| image::recognise(image, &cx.settings.images).family.is_kafka();
             if s.image.as_ref().is_some_and(is_kafka)
                 || cx.model.neighbour_of(ProcessRef { deployment, process }).is_some()

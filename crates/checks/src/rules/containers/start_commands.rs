@@ -156,15 +156,17 @@ impl<'m> Start<'m> {
     /// KL637: Compose refuses a service that needs another one whose profile is off.
     fn needs_profile(&self) -> Option<Diagnostic> {
         let processes = self.deployment.processes.iter();
-        let (process, on, other) =
-            processes.filter(|s| s.profiles.is_empty() && !s.template).find_map(|process| {
+        let (process, on, other) = processes
+            .filter(|s| s.workload().profiles.is_empty() && !s.workload().is_template)
+            .find_map(|process| {
                 process.depends_on.iter().filter(|d| d.required).find_map(|on| {
-                    let named =
-                        |s: &&Process| s.name.as_str() == on.service.as_str() && !s.profiles.is_empty();
+                    let named = |s: &&Process| {
+                        s.name.as_str() == on.service.as_str() && !s.workload().profiles.is_empty()
+                    };
                     Some((process, on, self.deployment.processes.iter().find(named)?))
                 })
             })?;
-        let profile = other.profiles.first()?;
+        let profile = other.workload().profiles.first()?;
         let message = format!(
             "{} depends on {}, which this command does not start",
             process.name.as_str(),
@@ -187,17 +189,20 @@ impl<'m> Start<'m> {
     fn lacks_voters(&self, cx: &Context<'m>) -> Option<Diagnostic> {
         let controllers: Vec<(&Node, &Process)> =
             self.nodes(cx).filter(|(node, _)| node.is_controller()).collect();
-        let (first, _) = controllers.iter().find(|(_, process)| process.profiles.is_empty())?;
+        let (first, _) = controllers.iter().find(|(_, process)| process.workload().profiles.is_empty())?;
         let (_, voters) = first.voters()?;
         let own = cx.cluster_of(first);
         let listed = |node: &&Node| {
             cx.cluster_of(node) == own && voters.iter().any(|v| v.id.is_some() && v.id == node.id())
         };
-        let off: Vec<(&Node, &Process)> =
-            controllers.iter().filter(|(n, s)| !s.profiles.is_empty() && listed(n)).copied().collect();
+        let off: Vec<(&Node, &Process)> = controllers
+            .iter()
+            .filter(|(n, s)| !s.workload().profiles.is_empty() && listed(n))
+            .copied()
+            .collect();
         let (total, started) = (voters.len(), voters.len().saturating_sub(off.len()));
         let (_, process) = off.first().filter(|_| started * 2 <= total)?;
-        let profile = process.profiles.first()?;
+        let profile = process.workload().profiles.first()?;
         let names: Vec<&str> = off.iter().map(|(node, _)| node.name.as_str()).collect();
         let message = format!(
             "{} of {total} voters are never started, because the profile of {} is switched off",
@@ -221,7 +226,7 @@ impl<'m> Start<'m> {
         let Some(command) = self.place().filter(|_| self.nodes(cx).next().is_some()) else {
             return Vec::new();
         };
-        let processes = || self.deployment.processes.iter().filter(|s| !s.template);
+        let processes = || self.deployment.processes.iter().filter(|s| !s.workload().is_template);
         let mut out = Vec::new();
         let condition = processes().flat_map(|s| &s.depends_on).find_map(|on| on.condition.as_ref());
         if let Some(condition) = condition {
@@ -255,10 +260,10 @@ impl<'m> Start<'m> {
     /// Swarm ignores `container_name`, so only the name of the service leads to it.
     fn unknown_container(&self, cx: &Context<'m>) -> Option<Diagnostic> {
         self.nodes(cx).find_map(|(node, process)| {
-            let name = process.container_name.as_ref()?;
+            let name = process.instance.container_name()?;
             let host = name.known().filter(|name| *name != process.name.as_str())?;
-            let is_hostname = process.hostname.as_ref().is_some_and(|own| own.as_str() == host);
-            let is_alias = process.networks.iter().flat_map(|n| &n.aliases).any(|a| a.as_str() == host);
+            let is_hostname = process.instance.hostname().is_some_and(|own| own.as_str() == host);
+            let is_alias = process.instance.aliases().any(|a| a.as_str() == host);
             let (_, advertised) = node.advertised().filter(|_| !is_hostname && !is_alias)?;
             let listener = advertised.iter().find(|l| l.host.known() == Some(host))?;
             let message =

@@ -91,7 +91,7 @@ fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
         let process = node.process.and_then(|at| cx.model.process(at));
         process.is_some_and(|s| {
             s.name.as_str() == name
-                || s.container_name.as_ref().is_some_and(|n| n.as_str() == name)
+                || s.instance.container_name().is_some_and(|n| n.as_str() == name)
                 || cx.model.is_pod(node) && is_pod_of(name, s.name.as_str())
         })
     };

@@ -17,7 +17,7 @@ use reading::source::path;
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.template);
+    let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);
     out.extend(processes.filter_map(|process| judge(cx, process).or_else(|| waits_without_nc(cx, process))));
 }
 

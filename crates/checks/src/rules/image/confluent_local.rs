@@ -26,7 +26,7 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let is_used = cx.model.deployments.get(node.process?.deployment)?.processes.iter().any(|process| {
         let others = process.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
         let texts = others.filter_map(|v| v.value.as_ref()).chain(process.words());
-        texts.chain(process.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
+        texts.chain(process.instance.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
     });
     Some(
         Diagnostic::at(Code::KL602, name.slice(), message)
@@ -69,7 +69,7 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         l.port() == Some(29092) && (address::is_wildcard(host) || address::is_loopback(host))
     });
     // Otherwise, nobody seems to use the proxy.
-    let is_used = cx.process_of(node).is_some_and(|s| s.ports.iter().any(|p| p.target.covers(8082)));
+    let is_used = cx.process_of(node).is_some_and(|s| s.instance.ports.iter().any(|p| p.target.covers(8082)));
     if !is_known || !is_used || answers || node.variable(NAME).is_some() {
         return None;
     }

@@ -9,8 +9,9 @@ use knowledge::image::variable;
 use model::Process;
 
 pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    let plain =
-        |s: &&Process| !cx.deployment.fragment && !s.template && s.build.is_none() && !s.has_command();
+    let plain = |s: &&Process| {
+        !cx.deployment.fragment && !s.workload().is_template && s.build.is_none() && !s.has_command()
+    };
     out.extend(cx.deployment.processes.iter().filter(plain).filter_map(judge));
 }
 

@@ -50,9 +50,7 @@ pub(super) fn run_together(cx: &Context<'_>, a: &Neighbour, b: &Neighbour) -> bo
     if x.deployment != y.deployment {
         return a.folder != b.folder || one.name.as_str() != other.name.as_str();
     }
-    one.profiles.is_empty()
-        || other.profiles.is_empty()
-        || one.profiles.iter().any(|p| other.profiles.iter().any(|q| p.as_str() == q.as_str()))
+    one.workload().runs_with(other.workload())
 }
 
 /// The value of a key with a default; `None` if it is unknown.

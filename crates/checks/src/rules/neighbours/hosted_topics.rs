@@ -12,8 +12,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
-    let process = hosted::service(servers(neighbour)?.split(',').next()?)?;
-    let allowed = process.replicas?;
+    let service = hosted::service(servers(neighbour)?.split(',').next()?)?;
+    let allowed = service.replicas?;
     let topics = neighbour.program.topics.iter();
     let mut refused: Vec<_> = topics
         .filter_map(|topic| Some((topic, factor(cx, neighbour, topic).filter(|(own, _)| *own != allowed)?)))
@@ -27,7 +27,7 @@ fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
         "{} creates topics with {}, but {} only allows {allowed}",
         neighbour.title(),
         count(usize::try_from(*own).ok()?, "replica"),
-        process.name
+        service.name
     );
     let finding = match setting {
         Some(setting) => {

@@ -33,7 +33,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// The service, if it always runs MirrorMaker. With `--clusters`, each node may serve a cluster of its own.
 fn always_running<'m>(cx: &WholeRun<'m>, at: ProcessRef) -> Option<&'m Process> {
-    let process = cx.model.process(at).filter(|process| process.profiles.is_empty())?;
+    let process = cx.model.process(at).filter(|process| process.workload().profiles.is_empty())?;
     let says = |part: &str| process.words().any(|word| word.as_str().contains(part));
     (says("connect-mirror-maker") && !says("--clusters")).then_some(process)
 }
@@ -54,7 +54,7 @@ fn flows(mirror: &Neighbour) -> Option<Vec<(&str, &str)>> {
 
 fn judge(nodes: &[(&Neighbour, &Process)]) -> Option<Diagnostic> {
     let copies = |process: &Process| {
-        process.replicas.as_ref().and_then(|n| n.known()?.trim().parse().ok()).unwrap_or(1)
+        process.workload().count.as_ref().and_then(|n| n.known()?.trim().parse().ok()).unwrap_or(1)
     };
     let count = nodes.iter().map(|(_, process)| copies(process)).fold(0, u32::saturating_add);
     let (first, _) = nodes.first().filter(|_| count > 1)?;

@@ -69,8 +69,8 @@ fn ends_for_good(process: &Process) -> bool {
     let restarts =
         process.restart.as_ref().is_some_and(|restart| !matches!(restart.known(), Some("no" | "none")));
     !restarts
-        && process.swarm.is_none()
-        && process.profiles.is_empty()
+        && process.workload().swarm.is_none()
+        && process.workload().profiles.is_empty()
         && !process.depends_on.iter().any(waits)
         && !words
             .into_iter()

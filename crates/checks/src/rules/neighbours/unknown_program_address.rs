@@ -36,7 +36,7 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     let group = neighbour.program.group.as_ref()?;
     let process = cx.model.process(neighbour.process?).filter(|process| !process.has_command())?;
     // Swarm may give each its own group: `{{.Task.Slot}}`.
-    let replicas = process.replicas.as_ref().filter(|_| {
+    let replicas = process.workload().count.as_ref().filter(|_| {
         neighbour.get(group.id.0).is_none_or(|id| id.value.known().is_some_and(|id| !id.contains("{{")))
     })?;
     let count = replicas.known()?.trim().parse::<u32>().ok().filter(|count| *count > 1)?;

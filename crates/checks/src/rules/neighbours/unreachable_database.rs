@@ -42,7 +42,7 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
             let databases: Vec<&Process> =
                 processes.iter().filter(|process| asked.kind.is_in(process)).collect();
             let published =
-                databases.iter().find(|database| database.ports.iter().any(|p| p.publishes(port)));
+                databases.iter().find(|database| database.instance.ports.iter().any(|p| p.publishes(port)));
             let only = databases.first().filter(|_| databases.len() == 1);
             let database = published.filter(|_| address::is_loopback(host)).or(only)?;
             other_host(cx, worker, &asked, database).filter(|_| address::is_loopback(host) || !exists(host))
@@ -96,8 +96,11 @@ fn other_host(
 /// The port under which the host knows the database.
 fn port_of_host(asked: &Asked<'_>, port: u16, database: &Process) -> Option<Diagnostic> {
     let (own, name) = (asked.kind.port, database.name.as_str());
-    let published = database.ports.iter().find(|p| p.target_of(port) == Some(own))?;
-    if port == own || !asked.kind.is_in(database) || database.ports.iter().any(|p| p.target.covers(port)) {
+    let published = database.instance.ports.iter().find(|p| p.target_of(port) == Some(own))?;
+    if port == own
+        || !asked.kind.is_in(database)
+        || database.instance.ports.iter().any(|p| p.target.covers(port))
+    {
         return None;
     }
     let message = format!("this connector asks {name} at port {port}, which is its port on the host only");

@@ -11,7 +11,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         // A Dockerfile or a script may set it.
         let is_whole = |s: &&Process| {
-            s.environment_incomplete.is_none() && s.build.is_none() && s.entrypoint.is_none() && !s.template
+            s.environment_incomplete.is_none()
+                && s.build.is_none()
+                && s.entrypoint.is_none()
+                && !s.workload().is_template
         };
         if let Some(process) = process.filter(is_whole) {
             out.extend(unset(cx, neighbour, process));

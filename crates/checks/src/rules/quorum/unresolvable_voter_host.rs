@@ -8,7 +8,7 @@ use crate::rules::address::projects::in_one_project;
 use crate::rules::voter_lists::{Listed, leads_to};
 use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::kafka::voter::Voter;
-use model::{Cluster, Node, Resolved, Stack, Through};
+use model::{Cluster, EndpointKind, Node, Resolved, Stack, Through};
 
 /// The entries with the same host, each with the list it is in.
 type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
@@ -53,13 +53,13 @@ fn by_luck(
     // Docker's own range. A machine may have such an address, too, but then the port is published.
     let is_dockers = first == 172 && (17..32).contains(&second);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
-        || process.networks.iter().any(|n| n.address.is_some());
+        || process.instance.names(EndpointKind::Address).next().is_some();
     let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
     if !is_dockers
         || is_fixed
         || is_published
         || owner.stack != Stack::Container
-        || process.network_mode.is_some()
+        || !process.has_own_addresses()
     {
         return None;
     }
@@ -180,7 +180,7 @@ fn finding(
             }
         ))
         .key("controller.quorum.voters");
-    for name in process.container_name.iter().chain(&process.hostname) {
+    for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {
         finding = finding.related_text(name, "another name of this service");
     }
     for (l, v) in entries {

@@ -131,7 +131,8 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let published = node.process.and_then(|at| cx.model.process(at));
     let reached = own.port()? == port
         || published.is_some_and(|s| {
-            s.ports_incomplete || s.ports.iter().any(|p| p.published_unknown || p.publishes(port))
+            s.instance.ports_incomplete
+                || s.instance.ports.iter().any(|p| p.published_unknown || p.publishes(port))
         });
     if reached {
         return None;

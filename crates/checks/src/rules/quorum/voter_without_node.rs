@@ -127,7 +127,7 @@ impl Controllers {
         let nodes: Vec<&Node> =
             cx.nodes(cluster).filter(|n| n.roles().is_none_or(|r| r.controller)).collect();
         let is_replicated = |node: &&Node| {
-            let replicas = node.process.and_then(|at| cx.model.process(at)?.replicas.as_ref());
+            let replicas = node.process.and_then(|at| cx.model.process(at)?.workload().count.as_ref());
             let is_template =
                 node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
             node.id().is_none()

@@ -112,7 +112,8 @@ fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str,
         .label("file not found")
         .help(format!("Compose rejects the whole project, so no service starts. {advice}"));
     let asks = asking(deployment, span);
-    let switched = env_file && asks.clone().next().is_some() && asks.clone().all(|s| !s.profiles.is_empty());
+    let switched =
+        env_file && asks.clone().next().is_some() && asks.clone().all(|s| !s.workload().profiles.is_empty());
     if switched {
         finding = finding
             .severity(Severity::Info)

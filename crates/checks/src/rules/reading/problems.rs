@@ -84,7 +84,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let needed = deployment.needed_by(ours.iter().copied());
             let stops_nodes = |name: &str| {
                 let service = cx.model.process_named(p, name).and_then(|at| cx.model.process(at));
-                !nodes.is_empty() && service.is_some_and(|service| service.profiles.is_empty())
+                !nodes.is_empty() && service.is_some_and(|service| service.workload().profiles.is_empty())
             };
             out.extend(
                 lacking.iter().filter_map(|(message, asked)| {

@@ -16,7 +16,9 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
 
 pub(in crate::rules) fn in_containers(cx: &OneDeployment<'_>, out: &mut Sink) {
     // The commands of a script are in that script.
-    for (_, process) in cx.processes().filter(|(_, s)| !s.template && !cx.deployment.is_docker_run()) {
+    for (_, process) in
+        cx.processes().filter(|(_, s)| !s.workload().is_template && !cx.deployment.is_docker_run())
+    {
         if process.words().any(|word| word.as_str().contains("kafka-server-start")) {
             let words: Vec<Text> = process.words().cloned().collect();
             out.extend(script::parse_argv(&words).server_starts().iter().filter_map(judge));

@@ -5,8 +5,8 @@ use crate::rules::{Sink, WholeRun};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in cx.model.stray_templates.iter().filter_map(|at| cx.model.process(*at)) {
-        if !process.profiles.is_empty()
-            || process.replicas.as_ref().is_some_and(|count| count.as_str() == "0")
+        if !process.workload().profiles.is_empty()
+            || process.workload().count.as_ref().is_some_and(|count| count.as_str() == "0")
         {
             continue;
         }

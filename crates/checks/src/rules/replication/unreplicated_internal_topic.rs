@@ -24,8 +24,11 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let copies = |node: &&Node| u64::from(cx.model.copies(node).unwrap_or(1));
     let all: u64 = brokers.iter().map(copies).sum();
     // Without a profile, fewer brokers may run, and then the factor is right.
-    let always: u64 =
-        brokers.iter().filter(|n| cx.process_of(n).is_none_or(|s| s.profiles.is_empty())).map(copies).sum();
+    let always: u64 = brokers
+        .iter()
+        .filter(|n| cx.process_of(n).is_none_or(|s| s.workload().profiles.is_empty()))
+        .map(copies)
+        .sum();
     if all < 3 || matches!(always, 1 | 2) {
         return;
     }

@@ -50,10 +50,10 @@ pub(super) fn is_reachable(cx: &OneNode<'_>, listener: &Listener<'_>) -> bool {
     let Some(at) = cx.node.process else { return true };
     let Some(process) = cx.model.process(at) else { return false };
     if !cx.model.has_own_container(at) {
-        return process.network_mode.as_ref().is_some_and(|mode| mode.as_str() == "host");
+        return cx.model.is_on_host(at);
     }
     let leads_here = |port: u16| {
-        process.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_local(p))
+        process.instance.ports.iter().any(|p| p.protocol == "tcp" && p.target.covers(port) && !is_local(p))
     };
     listener.port().is_some_and(leads_here)
 }

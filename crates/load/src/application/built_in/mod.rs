@@ -32,7 +32,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(Proces
         for (process, s) in p.processes.iter().enumerate() {
             let at = ProcessRef { deployment, process };
             let Some(folder) = s.build.as_ref().and_then(|build| build.folder.as_deref()) else { continue };
-            if s.template
+            if s.workload().is_template
                 || model.node_of(at).is_some()
                 || !model.has_own_container(at)
                 || passes_on(reader, s)

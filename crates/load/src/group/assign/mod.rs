@@ -86,7 +86,7 @@ pub(crate) fn assign(
         let values = neighbour.links().map(|link| &link.servers.value);
         let named = search.named(values, neighbour.process, &neighbour.folder);
         let mut links = neighbour.links().map(|link| &link.servers.value).peekable();
-        let extra_hosts = neighbour.process.and_then(|at| model.process(at)).map(|s| &s.extra_hosts);
+        let extra_hosts = neighbour.process.and_then(|at| model.process(at)).map(|s| &s.instance.extra_hosts);
         let is_own_machine = |host: &str| {
             let is_gateway =
                 |(name, to): &(Text, Text)| name.as_str() == host && to.as_str() == "host-gateway";

@@ -15,8 +15,11 @@ use knowledge::image::reference::Reference;
 use knowledge::image::scripts::only_leads_to_entrypoint;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::{certificate, image, neighbour, script};
-use model::{Deployment, EmptyService, Model, Platform, Pod, Process, ProcessRef, gap};
-use reading::compose::{Attachment, Network};
+use model::{
+    Deployment, EmptyService, Endpoint, EndpointKind, Instance, Model, Networking, Phase, Platform, Pod,
+    Process, ProcessRef, Workload, gap,
+};
+use reading::compose::Network;
 use reading::container::{Gap, Mount, MountKind, MountSource, Variable, Words};
 use reading::hash::{HashMap, HashSet};
 use reading::jinja;
@@ -219,7 +222,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
     }
 
     fn deployment(&self) -> Option<(Deployment, Vec<(usize, Pod)>)> {
-        let mut services = self.detours();
+        let mut services = Vec::new();
         let hiding: Arc<[_]> = self.services.iter().filter_map(|s| pods::hiding(s.tree, s.root)).collect();
         let empty_services = self.empty_services();
         let (mut pods, mut files) = (Vec::new(), Vec::new());
@@ -231,8 +234,15 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             sidecars.retain(|one| at(manifest.tree, *one, &["restartPolicy"]).is_some());
             let containers = [manifest.items(pod, &["containers"]), sidecars].concat();
             let main = containers.iter().position(|c| self.is_kafka(manifest, *c)).unwrap_or(0);
+            let Some(instance) = containers.get(main).and_then(|main| self.instance(manifest, pod, *main))
+            else {
+                continue;
+            };
             for (i, container) in containers.iter().enumerate() {
-                let Some(service) = self.service(manifest, pod, *container, i == main) else { continue };
+                let phase = if i == main { Phase::Main } else { Phase::Sidecar };
+                let Some(service) = self.service(manifest, pod, *container, &instance, phase) else {
+                    continue;
+                };
                 if i == main {
                     let pod = pods::pod(manifest.tree, manifest.root, pod, *container);
                     let pod = self.with_others(
@@ -246,10 +256,10 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             }
             let is_job = manifest.str(&["kind"]).ends_with("Job");
             if is_job || !containers.iter().any(|container| self.is_kafka(manifest, *container)) {
-                services.extend(self.tools_at_start(manifest, pod));
+                services.extend(self.tools_at_start(manifest, pod, &instance));
             }
         }
-        let first = services.iter().find(|s| !s.template)?.name.span();
+        let first = services.first()?.name.span();
         files.dedup();
         let name = Text::decoded(NETWORK, first);
         let network = Network {
@@ -265,6 +275,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             folder: path::parent(self.reader.sources.name(*files.first()?)).to_owned(),
             files,
             processes: services,
+            other_endpoints: self.detours(),
             networks: vec![network],
             fragment: true,
             platform: Platform::Kubernetes,
@@ -275,7 +286,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
     }
 
     /// The init containers that ask Kafka. They end before the others start, so they share no `localhost` with them.
-    fn tools_at_start(&self, manifest: &Manifest<'t>, pod: NodeId) -> Vec<Process> {
+    fn tools_at_start(&self, manifest: &Manifest<'t>, pod: NodeId, instance: &Arc<Instance>) -> Vec<Process> {
         let first = manifest.items(pod, &["initContainers"]);
         // A sidecar may answer on `localhost`, and a patch may change the address.
         let has_sidecar = first.iter().any(|one| at(manifest.tree, *one, &["restartPolicy"]).is_some());
@@ -290,16 +301,11 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
             // Many pods have one with the same name.
             let name = format!("{}/{}", manifest.str(&["metadata", "name"]), tool.name.as_str());
             tool.name = Text::decoded(name, tool.name.span());
-            if tool.network_mode.as_ref().is_some_and(|mode| mode.as_str() != "host") {
-                tool.network_mode = None;
-                tool.networks =
-                    vec![Attachment { name: NETWORK.to_owned(), aliases: Vec::new(), address: None }];
-            }
             tool
         };
         first
             .into_iter()
-            .filter_map(|one| self.service(manifest, pod, one, false))
+            .filter_map(|one| self.service(manifest, pod, one, instance, Phase::Init))
             .filter(asks)
             .map(alone)
             .collect()
@@ -378,19 +384,15 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
     }
 
     /// Services that lead to other ports, or to pods that are not here. Nobody knows what answers there.
-    fn detours(&self) -> Vec<Process> {
+    fn detours(&self) -> Vec<Endpoint> {
         let all = self.services.iter().enumerate();
         let leading_on = all.filter(|(i, service)| !self.keeps_ports(service) || !self.with_pods.contains(i));
         let found = leading_on.filter_map(|(_, service)| {
             let name = service.text(service.root, &["metadata", "name"])?;
             let names = self.known_as(service, name.as_str()).into_iter();
-            let aliases = names.map(|alias| Text::decoded(alias, name.span())).collect();
-            let mut detour = Process::named(name, service.tree.file());
-            detour.template = true;
-            detour.networks = vec![Attachment { name: NETWORK.to_owned(), aliases, address: None }];
-            Some(detour)
+            Some(names.map(move |alias| endpoint(EndpointKind::Alias, Text::decoded(alias, name.span()))))
         });
-        found.collect()
+        found.flatten().collect()
     }
 
     /// The names of a Service, or of a pod behind it, in its own namespace and from others.
@@ -418,21 +420,43 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         names
     }
 
+    fn instance(&self, manifest: &Manifest<'t>, pod: NodeId, main: NodeId) -> Option<Arc<Instance>> {
+        let name =
+            manifest.text(manifest.root, &["metadata", "name"]).or_else(|| manifest.text(main, &["name"]))?;
+        let may_scale = self.overlays.patches.iter().any(|patch| patch.may_scale(name.as_str()))
+            || self.is_kafka(manifest, main) && self.scaled.contains(name.as_str());
+        let count = if may_scale {
+            Some(Text::hole(name.span()))
+        } else {
+            manifest.text(manifest.root, &["spec", "replicas"])
+        };
+        // A Service decides which ports others see.
+        let mut instance =
+            Instance { ports_incomplete: true, ..Instance::of(Workload::new(name.clone(), count)) };
+        if manifest.text(pod, &["hostNetwork"]).is_some_and(|n| n.as_str() == "true") {
+            instance.networking = Networking::Host(Text::decoded("host", name.span()));
+        } else {
+            instance.networks.push(NETWORK.to_owned());
+            let aliases = self.names(manifest).into_iter().map(|alias| Text::decoded(alias, name.span()));
+            instance.endpoints.extend(aliases.map(|alias| endpoint(EndpointKind::Alias, alias)));
+        }
+        instance.endpoints.push(endpoint(EndpointKind::Workload, name));
+        Some(Arc::new(instance))
+    }
+
     fn service(
         &self,
         manifest: &Manifest<'t>,
         pod: NodeId,
         container: NodeId,
-        is_main: bool,
+        instance: &Arc<Instance>,
+        phase: Phase,
     ) -> Option<Process> {
-        let own = manifest.text(container, &["name"]);
-        let whole = manifest.text(manifest.root, &["metadata", "name"]).or_else(|| own.clone())?;
-        let name = match own {
-            Some(own) if !is_main && own.as_str() != whole.as_str() => own,
-            _ if !is_main => return None,
-            _ => whole.clone(),
+        let name = match phase {
+            Phase::Main => instance.name.clone(),
+            _ => manifest.text(container, &["name"]).filter(|own| own.as_str() != instance.name.as_str())?,
         };
-        let mut service = Process::named(name, manifest.tree.file());
+        let mut service = Process::named(name, manifest.tree.file(), Arc::clone(instance), phase);
         service.image = manifest.text(container, &["image"]);
         let is_kafka = self.is_kafka(manifest, container);
         let (environment, is_all) = self.environment(manifest, container, is_kafka);
@@ -440,12 +464,6 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         service.mounts = self.mounts(manifest, pod, container);
         service.entrypoint = manifest.words(container, "command");
         service.command = manifest.words(container, "args");
-        service.replicas = manifest.text(manifest.root, &["spec", "replicas"]);
-        if self.overlays.patches.iter().any(|patch| patch.may_scale(whole.as_str()))
-            || is_kafka && self.scaled.contains(whole.as_str())
-        {
-            service.replicas = Some(Text::hole(whole.span()));
-        }
         // The script may give each pod another value.
         let parts = [&service.entrypoint, &service.command].into_iter().flatten();
         let script: String = parts.flat_map(|w| &w.words).map(Text::as_str).collect::<Vec<_>>().join(" ");
@@ -459,19 +477,7 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         service.user = pods::user(manifest.tree, pod, container);
         service.read_only = manifest.text(container, &["securityContext", "readOnlyRootFilesystem"]);
         service.is_prepared = at(manifest.tree, pod, &["initContainers"]).is_some();
-        // A Service decides which ports others see.
-        service.ports_incomplete = true;
         service.environment_incomplete = self.unseen(manifest, container, &service, is_kafka, is_all);
-        if manifest.text(pod, &["hostNetwork"]).is_some_and(|n| n.as_str() == "true") {
-            service.network_mode = Some(Text::decoded("host", whole.span()));
-        } else if is_main {
-            let names = self.names(manifest).into_iter();
-            let aliases = names.map(|name| Text::decoded(name, whole.span())).collect();
-            service.networks = vec![Attachment { name: NETWORK.to_owned(), aliases, address: None }];
-        } else {
-            // All containers of a pod have the same `localhost`.
-            service.network_mode = Some(Text::decoded(format!("service:{}", whole.as_str()), whole.span()));
-        }
         Some(service)
     }
 
@@ -646,6 +652,10 @@ impl<'f, 'r, 't> Folder<'f, 'r, 't> {
         };
         Some(items.into_iter().filter_map(file).collect())
     }
+}
+
+fn endpoint(kind: EndpointKind, host: Text) -> Endpoint {
+    Endpoint { host, kind, network: None }
 }
 
 /// Volumes with files from elsewhere, such as a Secret.

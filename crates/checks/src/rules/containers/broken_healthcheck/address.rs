@@ -71,7 +71,7 @@ pub(super) fn wrong(
         return Some(other_address(node, first, &listener));
     }
     let published = |p: &&Port| p.published.is_some_and(|r| r.start <= port && port <= r.end);
-    let published = process.ports.iter().find(published);
+    let published = process.instance.ports.iter().find(published);
     // Other ports than the usual ones of Kafka may be those of another program, such as JMX.
     let is_usual = (9092..=9094).contains(&(port % 10_000)) || port == ZOOKEEPER && node.is_kraft();
     let may_be_other = process.names_number(port) || !is_usual;

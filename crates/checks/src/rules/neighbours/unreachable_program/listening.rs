@@ -14,16 +14,19 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Diagnostic> {
     let targets =
         |port: &Port| (port.target.start..=port.target.end).any(|target| web.ports.contains(&target));
     let process = web.process;
-    if !web.neighbour.is_complete || process.ports_incomplete || process.ports.iter().any(targets) {
+    if !web.neighbour.is_complete
+        || process.instance.ports_incomplete
+        || process.instance.ports.iter().any(targets)
+    {
         return None;
     }
     let old = old_port(web.neighbour);
     let is_for_web = |port: u16| match FOR_WEB.contains(&port) {
         _ if old.is_some_and(|old| old.value.as_str().parse() == Ok(port)) => true,
         true => !process.names_number(port),
-        false => (8000..9100).contains(&port) && process.ports.len() == 1 && web.lacks(port),
+        false => (8000..9100).contains(&port) && process.instance.ports.len() == 1 && web.lacks(port),
     };
-    let port = process.ports.iter().find(|p| is_for_web(p.target.start))?;
+    let port = process.instance.ports.iter().find(|p| is_for_web(p.target.start))?;
     let (own, target) = (web.ports.first()?, port.target.start);
     let message =
         format!("{} listens at port {own}, but its published port leads to {target}", web.neighbour.title());

@@ -145,7 +145,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let here: Vec<&Web<'_>> = here.iter().collect();
         for (process, s) in p.processes.iter().enumerate() {
             let at = ProcessRef { deployment, process };
-            if s.template || !cx.model.has_own_container(at) || is_in_browser(s) {
+            if s.workload().is_template || !cx.model.has_own_container(at) || is_in_browser(s) {
                 continue;
             }
             out.extend(tools.get(&at).into_iter().flatten().find_map(|url| of_tool(cx, &here, at, url)));

@@ -87,14 +87,14 @@ impl Request<'_> {
     fn meant_by_port(&self) -> Option<&Web<'_>> {
         let Self { at, port, .. } = *self;
         // The caller may have such a program itself.
-        if self.caller.ports.iter().any(|p| p.target.covers(port))
+        if self.caller.instance.ports.iter().any(|p| p.target.covers(port))
             || self.here.iter().any(|web| web.at == at && web.ports.contains(&port))
         {
             return None;
         }
         // On the host, the port may be that of another service, which is then meant, unless the name says otherwise.
         let processes = &self.cx.model.deployments.get(at.deployment)?.processes;
-        let is_free = !processes.iter().any(|s| s.ports.iter().any(|p| p.publishes(port)));
+        let is_free = !processes.iter().any(|s| s.instance.ports.iter().any(|p| p.publishes(port)));
         let is_named = |web: &Web<'_>| web.is_like(&self.name.to_ascii_lowercase());
         let fits = |web: &Web<'_>| {
             web.ports.contains(&port) && (is_free || is_named(web)) || self.published(web).is_some()
@@ -162,7 +162,7 @@ impl Request<'_> {
 
     /// The port of the program that is published as the one that is asked.
     fn published(&self, web: &Web<'_>) -> Option<u16> {
-        let mut ports = web.process.ports.iter().filter(|p| p.publishes(self.port));
+        let mut ports = web.process.instance.ports.iter().filter(|p| p.publishes(self.port));
         ports.find_map(|p| p.target_of(self.port)).filter(|target| web.ports.contains(target))
     }
 

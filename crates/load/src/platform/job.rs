@@ -1,0 +1,16 @@
+//! What the jobs of GitHub and GitLab have in common.
+
+use reading::compose::Attachment;
+use reading::container::Variable;
+use reading::text::Text;
+
+/// The network of the services of a job.
+pub(super) const NETWORK: &str = "job";
+
+pub(super) fn network() -> Vec<Attachment> {
+    vec![Attachment { name: NETWORK.to_owned(), aliases: Vec::new(), address: None }]
+}
+
+pub(super) fn variable(name: Text, value: Text) -> Variable {
+    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+}
