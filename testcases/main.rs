@@ -3,7 +3,7 @@
 //!
 //! `cargo test --test testcases -- pages::KL101` runs some of them. `INSTA_UPDATE=always` accepts the current
 //! snapshots, `UPDATE_DOCS=1` rewrites the examples in the README and the guides, `KRAFTLINT_CORPUS=DIR` adds
-//! the corpus.
+//! the corpus. Only failures and a line for each group are printed; `--format pretty` names every test.
 
 // Here, a test fails by panicking.
 #![allow(
@@ -17,8 +17,50 @@
 mod harness;
 
 use std::process::ExitCode;
+use std::time::Instant;
+
+use libtest_mimic::{Arguments, Trial};
 
 fn main() -> ExitCode {
-    let arguments = libtest_mimic::Arguments::from_args();
-    libtest_mimic::run(&arguments, harness::trials()).exit_code()
+    let arguments = Arguments::from_args();
+    if arguments.list || arguments.format.is_some() || arguments.logfile.is_some() {
+        return libtest_mimic::run(&arguments, harness::trials()).exit_code();
+    }
+    let log = format!("{}/testcases-{}.log", env!("CARGO_TARGET_TMPDIR"), std::process::id());
+    let arguments = Arguments { logfile: Some(log.clone()), ..arguments };
+    let (mut passed, mut failed, mut ignored) = (0, 0, 0);
+    for (group, trials) in groups(&arguments) {
+        let start = Instant::now();
+        let result = libtest_mimic::run(&arguments, trials);
+        let printed = std::fs::read_to_string(&log).unwrap();
+        std::fs::remove_file(&log).unwrap();
+        if let Some((_, failures)) = printed.split_once("\nfailures:\n") {
+            println!("{}", failures.rsplit_once("\ntest result:").map_or(failures, |(failures, _)| failures));
+        }
+        let verdict = if result.has_failed() { "FAILED" } else { "ok" };
+        println!(
+            "{group:<16} {:>5} of {:>5} {verdict} {:>6.1} s",
+            result.num_passed,
+            result.num_passed + result.num_failed,
+            start.elapsed().as_secs_f32()
+        );
+        (passed, failed, ignored) =
+            (passed + result.num_passed, failed + result.num_failed, ignored + result.num_ignored);
+    }
+    let verdict = if failed == 0 { "ok" } else { "FAILED" };
+    println!("\ntest result: {verdict}. {passed} passed; {failed} failed; {ignored} ignored");
+    if failed == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE }
+}
+
+/// The chosen tests, by the first part of their names.
+fn groups(arguments: &Arguments) -> Vec<(String, Vec<Trial>)> {
+    let mut groups: Vec<(String, Vec<Trial>)> = Vec::new();
+    for trial in harness::trials().into_iter().filter(|trial| !arguments.is_filtered_out(trial)) {
+        let name = trial.name().split("::").next().unwrap_or_default().to_owned();
+        match groups.iter_mut().find(|(known, _)| *known == name) {
+            Some((_, trials)) => trials.push(trial),
+            None => groups.push((name, vec![trial])),
+        }
+    }
+    groups
 }

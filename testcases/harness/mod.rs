@@ -37,6 +37,7 @@ mod subject;
 mod tolerance;
 mod transformations;
 mod unread;
+mod unrelated;
 mod verdicts;
 mod view;
 mod writing;
@@ -63,6 +64,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(invariants::trials());
     let subjects = subject::all(&cases, &pages);
     trials.extend(order::trials(&subjects));
+    trials.extend(unrelated::trials(&subjects));
     trials.extend(fixes::trials(&subjects));
     trials.extend(schemas::trials(&subjects));
     trials.extend(formats::trials());
