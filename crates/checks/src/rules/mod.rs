@@ -27,6 +27,7 @@ mod new_lines;
 mod numbers;
 mod outside;
 mod passed_secrets;
+mod platform;
 mod quorum;
 mod reading;
 mod refusal;
@@ -35,7 +36,6 @@ mod report;
 mod routes;
 mod samples;
 mod security;
-mod service_names;
 mod sizes;
 mod startup;
 mod storage;
@@ -61,7 +61,7 @@ use model::{Loaded, Model};
 pub(crate) type Sink = Vec<Diagnostic>;
 
 /// The table of checks, a part for each theme.
-const CHECKS: [&[Check]; 14] = [
+const CHECKS: [&[Check]; 16] = [
     reading::CHECKS,
     quorum::CHECKS,
     identity::CHECKS,
@@ -76,6 +76,8 @@ const CHECKS: [&[Check]; 14] = [
     containers::CHECKS,
     clients::CHECKS,
     neighbours::CHECKS,
+    platform::kubernetes::CHECKS,
+    platform::kubernetes::strimzi::CHECKS,
 ];
 
 /// These run after all others, when it is known which comments were used.

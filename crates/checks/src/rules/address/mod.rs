@@ -1,7 +1,6 @@
 //! Ports and addresses between nodes.
 
 mod advertised;
-mod blocked_by_network_policy;
 mod controller_port_not_exposed;
 mod desktop_only_host;
 mod duplicate_advertised_endpoint;
@@ -16,16 +15,13 @@ mod moved_port;
 mod name_on_default_network;
 mod odd_client_listener;
 pub(super) mod peers;
-pub(super) mod pod_names;
 mod ports_on_host_network;
 pub(super) mod projects;
 mod publish_fix;
 mod published_ports;
 mod sent_astray;
-mod service_port;
-mod service_without_pods;
 mod unadvertised_listener;
-mod unbindable_listener;
+pub(super) mod unbindable_listener;
 
 use super::check::*;
 
@@ -36,7 +32,6 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_advertised_endpoint::check, &[KL225]),
     cluster(loopback_advertised_controller::check, &[KL229]),
     cluster(controller_port_not_exposed::check, &[KL240]),
-    run(service_port::check, &[KL226]),
     deployment(host_port_clash::check, &[KL242]),
     cluster(host_port_clash::on_machines, &[KL242]),
     cluster(published_ports::check, &[KL243, KL244]),
@@ -49,9 +44,5 @@ pub(super) const CHECKS: &[Check] = &[
     cluster_or_clients(desktop_only_host::check, &[KL248]),
     node(name_on_default_network::check, &[KL249]),
     cluster(name_on_default_network::of_clients, &[KL249]),
-    node(service_port::of_node, &[KL226, KL227, KL240, KL246]),
-    run(service_without_pods::check, &[KL250]),
-    cluster_or_clients(pod_names::check, &[KL119, KL226, KL227, KL801]),
-    cluster(blocked_by_network_policy::check, &[KL251]),
     node(ports_on_host_network::check, &[KL260]),
 ];

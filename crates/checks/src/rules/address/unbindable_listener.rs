@@ -119,7 +119,7 @@ fn is_own_name(process: &Process, host: &str) -> bool {
         .any(|name| name.has_hole() || name.eq_ignore_ascii_case(host) || name.eq_ignore_ascii_case(first))
 }
 
-pub(super) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Diagnostic {
+pub(in crate::rules) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Diagnostic {
     let (name, host, port) = (listener.name, listener.host.as_str(), listener.port_text.as_str());
     let message = format!(
         "{} cannot open {name} on {host}, because its container does not have this address",

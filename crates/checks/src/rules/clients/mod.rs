@@ -13,7 +13,6 @@ mod scram_login;
 mod single_bootstrap_server;
 mod store_passwords;
 mod store_with_scheme;
-mod strimzi;
 mod unsafe_producer;
 mod unsupported_group_protocol;
 mod waits_for_nobody;
@@ -27,8 +26,6 @@ pub(super) const CHECKS: &[Check] = &[
     deployment(waits_for_nobody::check, &[KL801]),
     cluster(protocol_mismatch::check, &[KL803, KL807]),
     cluster_or_clients(hosted_kafka::check, &[KL803]),
-    run(strimzi::check, &[KL801, KL803]),
-    cluster_or_clients(strimzi::of_pods, &[KL803]),
     cluster_or_clients(constructor::check, &[KL505, KL804]),
     cluster(unsafe_producer::check, &[KL805]),
     cluster(client_exceeds_broker_limit::check, &[KL806]),

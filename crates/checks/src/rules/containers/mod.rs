@@ -5,7 +5,6 @@ pub(super) mod broken_healthcheck;
 mod class_not_in_image;
 mod command_without_shell;
 mod connect_healthcheck;
-mod connector_without_worker;
 mod coordinator_buffers;
 pub(super) mod copied_scripts;
 mod dependency_deadlock;
@@ -14,7 +13,6 @@ mod format_at_each_start;
 mod health_command;
 mod heap_too_small;
 mod invalid_java_option;
-mod invalid_strimzi_listener;
 mod java_too_old;
 mod job_starts_again;
 pub(in crate::rules) mod jvm;
@@ -33,7 +31,6 @@ mod removed_tool_option;
 mod replicated_identity;
 mod script_not_executable;
 mod start_commands;
-pub(super) mod strimzi;
 mod tool_in_container;
 mod tool_not_in_image;
 mod unread_config_file;
@@ -42,7 +39,6 @@ mod volume_for_a_file;
 mod wrong_user;
 
 use super::check::*;
-pub(super) use strimzi::may_be_patched;
 
 pub(super) const CHECKS: &[Check] = &[
     run(missing_script::check, &[KL617]),
@@ -78,13 +74,10 @@ pub(super) const CHECKS: &[Check] = &[
     run(tool_in_container::in_start_script, &[KL628]),
     node(read_only_config_folder::check, &[KL629]),
     node(read_only_config_folder::in_pod, &[KL629]),
-    run(connector_without_worker::check, &[KL633]),
     node(wrong_user::check, &[KL636]),
     run(start_commands::check, &[KL608, KL637, KL638]),
-    run(strimzi::check, &[KL303, KL310, KL311, KL631, KL632, KL721, KL812]),
     run(option_behind_image::check, &[KL639]),
     node(base_image_without_bash::check, &[KL640]),
     run(job_starts_again::check, &[KL641]),
     run(download_not_from_archive::check, &[KL642]),
-    run(invalid_strimzi_listener::check, &[KL643]),
 ];

@@ -12,7 +12,6 @@ mod node_settings;
 mod overwritten_variable;
 mod reference;
 mod refused_variable;
-mod service_link;
 mod without_variables;
 mod wrong_variable_prefix;
 
@@ -30,6 +29,5 @@ pub(super) const CHECKS: &[Check] = &[
     node(refused_variable::check, &[KL612]),
     node(bitnami::check, &[KL602, KL603, KL612]),
     node(confluent_local::check, &[KL602, KL612, KL801]),
-    run(service_link::check, &[KL612]),
     deployment(without_variables::check, &[KL602]),
 ];

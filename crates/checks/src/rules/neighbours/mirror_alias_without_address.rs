@@ -1,32 +1,15 @@
 //! KL874: MirrorMaker has the name of a cluster in its list or in a flow, but no address for it.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::containers::strimzi::may_be_patched;
+use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun, join_names};
 use knowledge::kafka::list;
 use knowledge::neighbour::mirror_maker;
-use model::{Neighbour, OperatedMirror};
+use model::Neighbour;
 use reading::text::Slice;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mirrors = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
     out.extend(mirrors.filter_map(without_address));
-    out.extend(cx.model.operated_mirrors.iter().filter_map(of_strimzi).filter(|_| !may_be_patched(cx)));
-}
-
-/// Strimzi refuses a resource that uses an alias which is not in its list.
-fn of_strimzi(mirror: &OperatedMirror) -> Option<Diagnostic> {
-    let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
-    let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
-    // Flux or envsubst fill these in.
-    all.iter().chain([&unknown.as_str()]).all(|alias| !alias.contains('$')).then_some(())?;
-    let message = format!("this KafkaMirrorMaker2 has no cluster with the alias {}", unknown.as_str());
-    let finding =
-        Diagnostic::at(Code::KL874, unknown.slice(), message).label("not in spec.clusters").help(format!(
-            "Strimzi does not start MirrorMaker. Use an alias from spec.clusters, which has {}.",
-            join_names(&all)
-        ));
-    Some(finding.severity(Severity::Error).key("alias"))
 }
 
 fn without_address(mirror: &Neighbour) -> Option<Diagnostic> {

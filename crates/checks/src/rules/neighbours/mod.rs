@@ -43,7 +43,6 @@ mod renamed_program_variable;
 mod scheme_in_bootstrap_servers;
 mod setting_of_another_client;
 mod shared_program_group;
-mod shared_strimzi_group;
 mod spring_listeners;
 mod spring_topics;
 mod topic_not_created;
@@ -102,7 +101,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(plugins_of_kafka::check, &[KL826]),
     cluster(program_starts_too_early::check, &[KL827]),
     cluster(topic_not_created::check, &[KL828]),
-    run(shared_strimzi_group::check, &[KL813]),
     run(variable_not_read::check, &[KL829]),
     run(setting_of_another_client::check, &[KL830]),
     run(topics_created_elsewhere::check, &[KL831]),

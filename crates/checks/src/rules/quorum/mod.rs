@@ -12,8 +12,6 @@ mod initial_controllers;
 mod loopback_voter;
 mod migration;
 mod mixed_quorum_modes;
-mod pod_name_as_id;
-mod pods;
 mod separate_quorums;
 mod split_cluster;
 mod unformatted_storage;
@@ -34,8 +32,6 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(initial_controllers::check, &[KL117]),
     cluster(voter_without_node::check, &[KL118]),
     cluster(unresolvable_voter_host::check, &[KL119]),
-    node(pod_name_as_id::check, &[KL505]),
-    cluster(pods::check, &[KL114, KL115, KL119]),
     cluster(loopback_voter::check, &[KL120]),
     cluster(voter_count::check, &[KL121, KL141]),
     cluster(mixed_quorum_modes::check, &[KL122]),

@@ -5,7 +5,6 @@ mod crlf_script;
 mod invalid_properties;
 mod invisible;
 mod known_keys;
-mod missing_key;
 mod missing_reference;
 mod partly_seen;
 mod problems;
@@ -14,7 +13,6 @@ mod properties;
 mod setting_as_java_property;
 mod setting_not_passed;
 mod shell_signs;
-mod shell_variable_in_manifest;
 mod start_arguments;
 mod template_among_services;
 mod unread;
@@ -29,7 +27,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(program_yaml::check, &[KL002]),
     run(invisible::check, &[KL004]),
     run(unset_variable::hyphens, &[KL008]),
-    deployment(missing_key::check, &[KL009]),
     run(missing_reference::check, &[KL009]),
     node(values::of_node, &[KL011, KL013, KL014, KL015]),
     file(values::in_file, &[KL013]),
@@ -40,7 +37,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(start_arguments::in_scripts, &[KL017]),
     deployment(start_arguments::in_containers, &[KL017]),
     run(setting_not_passed::check, &[KL018]),
-    run(shell_variable_in_manifest::check, &[KL019]),
     node(setting_as_java_property::check, &[KL020]),
     run(setting_as_java_property::in_scripts, &[KL020]),
     run(template_among_services::check, &[KL021]),

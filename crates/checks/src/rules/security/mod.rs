@@ -23,7 +23,6 @@ mod scram_between_controllers;
 mod scram_too_early;
 mod scram_user_not_created;
 pub(super) mod scram_users;
-mod strimzi_users;
 mod unknown_sasl_mechanism;
 mod user_without_rights;
 
@@ -50,7 +49,6 @@ pub(super) const CHECKS: &[Check] = &[
     node(listener_without_users::check, &[KL717]),
     node(unknown_sasl_mechanism::check, &[KL718]),
     cluster(user_without_rights::check, &[KL719]),
-    run(strimzi_users::check, &[KL705, KL719]),
     node(open_super_user::check, &[KL720]),
     cluster(acls_without_authorizer::check, &[KL721]),
     cluster(certificate_for_another_name::check, &[KL730]),

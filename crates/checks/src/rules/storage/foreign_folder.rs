@@ -3,9 +3,9 @@
 //! Source: `LogManager.loadLogs` and `UnifiedLog.parseTopicPartitionName` (3.0 … 4.4), which only brokers call.
 
 use super::dirs::{Dir, dirs};
-use super::disks::{is_local_folder, severity_on};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{is_at_or_below, mount};
+use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::{Context, OneNode, Sink, WholeRun};
 use knowledge::script::Command;
 use model::{Node, PodVolume};

@@ -3,7 +3,6 @@
 mod advice;
 mod anonymous_data_volume;
 pub(super) mod dirs;
-mod disks;
 mod foreign_folder;
 mod harmful_value;
 mod incomplete_tiered_storage;

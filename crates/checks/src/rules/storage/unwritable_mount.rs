@@ -6,11 +6,11 @@
 use std::fmt::Display;
 
 use super::dirs::{Dir, dirs};
-use super::disks::{is_local_folder, severity_on};
 use super::keeper::image_volume;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::mounted_scripts::mounted_script;
 use crate::rules::mounts::is_at_or_below;
+use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::{Context, OneDeployment, OneNode, Sink, WholeRun};
 use knowledge::image::{self, contents};
 use knowledge::script;

@@ -3,7 +3,7 @@
 use super::Web;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::Context;
-use crate::rules::service_names::may_exist;
+use crate::rules::platform::kubernetes::service_names::may_exist;
 use model::PodService;
 use reading::text::Slice;
 

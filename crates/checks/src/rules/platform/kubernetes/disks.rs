@@ -5,12 +5,12 @@ use crate::rules::Context;
 use model::PodVolume;
 
 /// Does this storage class, by its name, provide folders of the machine or of a file server? Everybody may write to them.
-pub(super) fn is_local_folder(class: &str) -> bool {
+pub(in crate::rules) fn is_local_folder(class: &str) -> bool {
     ["local-path", "hostpath", "host-path", "nfs"].iter().any(|kind| class.contains(kind))
 }
 
 /// How likely a fault of a new disk is. On a developer's machine, the default class of Kubernetes provides folders instead.
-pub(super) fn severity_on(cx: &Context<'_>, disk: &PodVolume) -> Severity {
+pub(in crate::rules) fn severity_on(cx: &Context<'_>, disk: &PodVolume) -> Severity {
     const LOCAL: [&str; 11] = [
         "imagePullPolicy: Never",
         "minikube",

@@ -2,8 +2,8 @@
 //!
 //! Source: Strimzi's documentation, "Configuring Kafka Connect for multiple instances".
 
+use super::clusters::may_be_patched;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::containers::may_be_patched;
 use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::placeholder;
 use model::OperatedWorker;

@@ -2,8 +2,8 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 
+use super::service_names::may_exist;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::service_names::may_exist;
 use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::kubernetes::POD_LABELS;

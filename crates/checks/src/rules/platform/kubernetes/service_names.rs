@@ -1,9 +1,9 @@
 //! The names that Services in Kubernetes may have.
 
-use super::Context;
+use crate::rules::Context;
 
 /// Is there a Service with this name, or a sign that something else makes one?
-pub(super) fn may_exist(cx: &Context<'_>, name: &str) -> bool {
+pub(in crate::rules) fn may_exist(cx: &Context<'_>, name: &str) -> bool {
     const SIGNS: [&str; 7] = [
         "namePrefix",
         "nameSuffix",

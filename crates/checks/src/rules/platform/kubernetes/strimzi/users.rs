@@ -2,8 +2,8 @@
 //!
 //! Source: Strimzi's documentation, "Authorization": it applies to all listeners.
 
+use super::clusters::may_be_patched;
 use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::containers::may_be_patched;
 use crate::rules::{Sink, WholeRun};
 use model::{Operated, OperatedListener};
 use reading::text::Text;

@@ -2,7 +2,7 @@
 //!
 //! Source: strimzi-kafka-operator `AbstractConnectOperator`.
 
-use super::strimzi::may_be_patched;
+use super::clusters::may_be_patched;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use model::OperatedWorker;

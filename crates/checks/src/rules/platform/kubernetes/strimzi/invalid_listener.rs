@@ -2,7 +2,7 @@
 //!
 //! Source: strimzi-kafka-operator `ListenersValidator.java`.
 
-use super::strimzi::may_be_patched;
+use super::clusters::may_be_patched;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun, join_names};
 use knowledge::neighbour::variables::bare;

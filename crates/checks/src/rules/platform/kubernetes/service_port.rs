@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::address::unbindable_listener;
 use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::kafka::address;
 use model::{AdvertisedListener, Node, ServicePort};
@@ -93,7 +94,7 @@ pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     for listener in node.listeners().iter().flat_map(|(_, all)| all.iter()) {
         if let Some(way) = ways_to(listener.host.as_str()).first() {
             let finding =
-                super::unbindable_listener::finding(node, &listener, "the name of a Service, not of the pod");
+                unbindable_listener::finding(node, &listener, "the name of a Service, not of the pod");
             out.push(
                 finding.severity(Severity::Warning).related_text(&way.service, "has an address of its own"),
             );

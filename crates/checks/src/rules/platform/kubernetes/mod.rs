@@ -1,0 +1,29 @@
+//! Pods, and the Services, ConfigMaps and policies around them.
+
+mod blocked_by_network_policy;
+pub(in crate::rules) mod disks;
+mod missing_key;
+mod pod_name_as_id;
+mod pod_names;
+mod service_link;
+pub(in crate::rules) mod service_names;
+mod service_port;
+mod service_without_pods;
+mod shell_variable;
+pub(in crate::rules) mod strimzi;
+mod voters;
+
+use crate::rules::check::*;
+
+pub(in crate::rules) const CHECKS: &[Check] = &[
+    deployment(missing_key::check, &[KL009]),
+    run(shell_variable::check, &[KL019]),
+    node(pod_name_as_id::check, &[KL505]),
+    cluster(voters::check, &[KL114, KL115, KL119]),
+    run(service_port::check, &[KL226]),
+    node(service_port::of_node, &[KL226, KL227, KL240, KL246]),
+    run(service_without_pods::check, &[KL250]),
+    cluster_or_clients(pod_names::check, &[KL119, KL226, KL227, KL801]),
+    cluster(blocked_by_network_policy::check, &[KL251]),
+    run(service_link::check, &[KL612]),
+];

@@ -1,0 +1,24 @@
+//! KL874: a `KafkaMirrorMaker2` that uses the alias of a cluster which is not in its list.
+
+use super::clusters::may_be_patched;
+use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::{Sink, WholeRun, join_names};
+use model::OperatedMirror;
+
+pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.operated_mirrors.iter().filter_map(finding).filter(|_| !may_be_patched(cx)));
+}
+
+fn finding(mirror: &OperatedMirror) -> Option<Diagnostic> {
+    let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
+    let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
+    // Flux or envsubst fill these in.
+    all.iter().chain([&unknown.as_str()]).all(|alias| !alias.contains('$')).then_some(())?;
+    let message = format!("this KafkaMirrorMaker2 has no cluster with the alias {}", unknown.as_str());
+    let finding =
+        Diagnostic::at(Code::KL874, unknown.slice(), message).label("not in spec.clusters").help(format!(
+            "Strimzi does not start MirrorMaker. Use an alias from spec.clusters, which has {}.",
+            join_names(&all)
+        ));
+    Some(finding.severity(Severity::Error).key("alias"))
+}
