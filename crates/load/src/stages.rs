@@ -47,7 +47,6 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let clusters = group::clusters(&reader, &mut model, &scripts.commands);
     release::share(&mut model.nodes, &clusters);
 
-    (model.drop_ins, model.problems, model.comments) =
-        (reader.drop_ins, reader.log.problems, reader.log.comments);
+    (model.problems, model.comments) = (reader.log.problems, reader.log.comments);
     Loaded { sources: reader.sources, notes, model, clusters }
 }

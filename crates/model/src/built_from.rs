@@ -41,7 +41,7 @@ impl BuiltFrom {
 impl Model {
     /// Is this client a tool or an application that a script runs? Such a script is only a client if it runs on the host.
     pub fn is_script(&self, client: &Client) -> bool {
-        client.process.is_none() && self.all_scripts.contains(&client.anchor.file)
+        client.process.is_none() && self.scripts.get(client.anchor.file).is_some()
     }
 
     /// Does Compose build an image from this folder, or run one with its name? Jib and Spring Boot build `shop/auth-service:1` from

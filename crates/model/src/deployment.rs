@@ -1,9 +1,10 @@
 //! What runs where, in the same form for every platform.
 
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use knowledge::image::dockerfile::{self, Built};
+use knowledge::script::{self, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
 use reading::container::{Gap, Mount, Variable, Words};
 use reading::hash::{HashMap, HashSet};
@@ -109,6 +110,16 @@ pub struct Process {
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
+    /// Its commands, once someone has asked for them.
+    pub parsed: Parsed,
+}
+
+/// The commands of a [`Process`]. Most are never asked for, so each is parsed on its first use.
+#[derive(Debug, Default)]
+pub struct Parsed {
+    own: OnceLock<Box<Script>>,
+    with_image: OnceLock<Box<Script>>,
+    health: OnceLock<Box<Script>>,
 }
 
 /// When a process runs in its instance.
@@ -211,6 +222,7 @@ impl Process {
             memory: None,
             is_prepared: false,
             needs: Vec::new(),
+            parsed: Parsed::default(),
         }
     }
 
@@ -222,6 +234,23 @@ impl Process {
     /// The entrypoint and the command with which it starts, those of its image included.
     pub fn start_words<'p>(&'p self, built: Option<&'p Built>) -> impl Iterator<Item = &'p Words> {
         dockerfile::start(self.entrypoint.as_ref(), self.command.as_ref(), built)
+    }
+
+    /// The commands in [`Process::words`].
+    pub fn script(&self) -> &Script {
+        self.parsed.own.get_or_init(|| script::parse_argv(&Vec::from_iter(self.words().cloned())).into())
+    }
+
+    /// The commands in [`Process::start_words`]. `built` must be its own image.
+    pub fn start_script(&self, built: &Built) -> &Script {
+        let words = self.start_words(Some(built)).flat_map(|words| &words.words);
+        self.parsed.with_image.get_or_init(|| script::parse_argv(&Vec::from_iter(words.cloned())).into())
+    }
+
+    /// The commands of its health check.
+    pub fn health_script(&self) -> Option<&Script> {
+        let test = self.health_test.as_ref()?;
+        Some(self.parsed.health.get_or_init(|| script::parse_health_test(&test.words).into()))
     }
 
     /// Do other containers know it by this name, on any of its networks?

@@ -25,6 +25,7 @@ mod place;
 mod probe;
 mod release;
 mod saved;
+mod scripts;
 mod stack;
 mod strimzi;
 mod table;
@@ -39,7 +40,7 @@ pub use application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMak
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
 pub use connector::{Connector, OldSetting};
 pub use copies::names_host;
-pub use deployment::{Deployment, Phase, Platform, Process};
+pub use deployment::{Deployment, Parsed, Phase, Platform, Process};
 pub use entry::Entry;
 pub use instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use jaas_file::JaasFile;
@@ -56,6 +57,7 @@ pub use node::{AdvertisedListener, InterBroker, Known, Lookup, Meta, Node};
 pub use place::{Places, Resolved, Through, is_local};
 pub use probe::{Action, Probe};
 pub use saved::{Saved, Unseen};
+pub use scripts::{ScriptFile, Scripts};
 pub use stack::Stack;
 pub use strimzi::{
     Managed, Operated, OperatedClient, OperatedConnector, OperatedListener, OperatedMirror, OperatedWorker,

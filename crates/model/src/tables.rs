@@ -15,7 +15,8 @@ use crate::kubernetes::service::{ServiceLink, ServicePort};
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::place::Places;
-use crate::saved::{Saved, Unseen};
+use crate::saved::Unseen;
+use crate::scripts::Scripts;
 use crate::strimzi::{
     Managed, Operated, OperatedClient, OperatedConnector, OperatedMirror, OperatedWorker, Pool,
 };
@@ -23,7 +24,7 @@ use crate::table::{ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::Unread;
 use knowledge::image::dockerfile::Built;
 use knowledge::kafka::cluster_id::ClusterId;
-use knowledge::script::{Certificate, Format, Request, ScramUser};
+use knowledge::script::{Format, Request, ScramUser};
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::hash::{HashMap, HashSet};
@@ -143,20 +144,8 @@ pub struct Model {
     pub unseen: Vec<Unseen>,
     /// The `--volume` options of the `docker run` in whose container a node with a property file runs.
     pub run_volumes: HashMap<NodeRef, Vec<Text>>,
-    /// The certificates that scripts make.
-    pub certificates: Vec<Certificate>,
-    /// Scripts and systemd units with commands for Kafka.
-    pub scripts: Vec<FileId>,
-    /// All scripts, also those without such commands.
-    pub all_scripts: Vec<FileId>,
-    /// The files that are read as parts of systemd units.
-    pub drop_ins: knowledge::script::DropIns,
-    /// Those of them that nobody may execute.
-    pub not_executable: HashSet<FileId>,
-    /// A script deploys to Docker Swarm.
-    pub deploys_stack: bool,
-    /// Shell scripts saved with Windows line ends or encodings.
-    pub windows_scripts: Vec<(FileId, Saved)>,
+    /// Shell scripts, systemd units and makefiles.
+    pub scripts: Scripts,
     /// Comments that may be for kraftlint, from all kinds of files.
     pub comments: Vec<Span>,
 }

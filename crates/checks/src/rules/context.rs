@@ -12,7 +12,6 @@ use super::links;
 use super::voter_lists::{self, Listed};
 use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
-use knowledge::script::{self, Script};
 use memchr::memmem;
 use model::connections::{self, Connection};
 use model::file_note::FileNote;
@@ -70,17 +69,6 @@ impl<'m> Context<'m> {
         self.process_of(node)?.image.as_ref()
     }
 
-    /// The commands of a script, systemd unit or makefile.
-    pub(crate) fn script(&self, file: FileId) -> Script {
-        script::parse_source(self.sources, file, &self.model.drop_ins)
-    }
-
-    /// May a drop-in file have changed one of these settings of a unit?
-    pub(super) fn has_drop_in_with(&self, unit: FileId, keys: &[&str]) -> bool {
-        let mut files = self.model.drop_ins.get(&unit).into_iter().flatten();
-        files.any(|file| script::unit_sets(*file, self.sources.file(*file).bytes(), keys))
-    }
-
     /// The node that a script or systemd unit starts with its file.
     pub(crate) fn started_by(&self, file: FileId) -> Option<&'m Node> {
         self.model.nodes.iter().find(|n| n.starts.iter().any(|s| s.span.file == file))
@@ -128,7 +116,7 @@ impl<'m> Context<'m> {
     /// Does a script other than `file` contain the word? It may change that file before it is used.
     pub(super) fn is_in_other_script(&self, file: FileId, word: &str) -> bool {
         self.is_mentioned_with(file, &[word])
-            && self.model.all_scripts.iter().any(|script| *script != file && self.file_says(*script, word))
+            && self.model.scripts.files().any(|script| script != file && self.file_says(script, word))
     }
 
     /// Does this file contain the word?

@@ -35,7 +35,7 @@ pub(super) fn silence(found: &mut Sink, model: &Model, sources: &Sources) {
 /// The placeholders that scripts replace, by the name of the file.
 fn replaced<'s>(model: &Model, sources: &'s Sources) -> HashMap<&'s str, Vec<&'s str>> {
     let mut replaced: HashMap<&str, Vec<&str>> = HashMap::default();
-    let texts = model.all_scripts.iter().filter_map(|file| match sources.file(*file).content() {
+    let texts = model.scripts.files().filter_map(|file| match sources.file(file).content() {
         Content::Text(text) if text.contains("sed -i") => Some(text.as_str()),
         _ => None,
     });

@@ -8,7 +8,6 @@ use super::voter_lists::leads_to;
 use crate::diagnostic::mask;
 use crate::report;
 use knowledge::kafka::voter;
-use knowledge::script;
 use model::connections::{self, Connection};
 use model::{Cluster, ClusterRef, Clusters, Model, Node, NodeRef, Resolved, Table, Through, cluster_of};
 use reading::hash::{HashMap, HashSet};
@@ -128,9 +127,8 @@ impl<'m> Routes<'m> {
     }
 
     fn health_check(&self, cluster: &'m Cluster, node: &'m Node) -> Vec<report::Connection> {
-        let test = node.process.and_then(|at| self.model.process(at)?.health_test.as_ref());
-        let script = test.map(|test| script::parse_health_test(&test.words)).unwrap_or_default();
-        let asked = script.commands.iter().filter_map(health::asked).flatten();
+        let test = node.process.and_then(|at| self.model.process(at)?.health_script());
+        let asked = test.iter().flat_map(|script| &script.commands).filter_map(health::asked).flatten();
         let connection = |asked: health::Asked<'_>| report::Connection {
             asked: format!("{}:{}", asked.host, asked.port),
             purpose: Some("health check"),

@@ -39,7 +39,7 @@ pub(super) fn withdraw(report: &mut Report, model: &Model) {
 /// The names that scripts use, each with every folder that has such a script in it or below it.
 fn used_by_scripts<'s>(model: &Model, sources: &'s Sources) -> HashSet<(&'s str, &'s [u8])> {
     let mut all = HashSet::default();
-    for script in model.all_scripts.iter().map(|file| sources.file(*file)) {
+    for script in model.scripts.files().map(|file| sources.file(file)) {
         for name in used(script.bytes()) {
             all.extend(folders_above(script.name()).map(|folder| (folder, name)));
         }

@@ -3,7 +3,6 @@
 use super::script_tools::expects_failure;
 use crate::shared::addresses::is_local;
 use crate::shared::reader::Reader;
-use knowledge::script;
 use memchr::memmem;
 use model::{Model, ProcessRef, Runner, Tool};
 use reading::hash::HashMap;
@@ -11,11 +10,11 @@ use reading::source::path;
 
 pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
     let mut calls = Vec::new();
-    for file in &model.all_scripts {
-        let source = reader.sources.file(*file);
+    for script in model.scripts.iter() {
+        let source = reader.sources.file(script.file);
         let has = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
         if has("docker") && has("--bootstrap") {
-            let mut found = script::parse_file(*file, source.name(), source.bytes()).calls_in_containers();
+            let mut found = script.calls_in_containers();
             if expects_failure(&String::from_utf8_lossy(source.bytes())) {
                 found.iter_mut().for_each(|(_, call)| call.is_plain = false);
             }

@@ -173,7 +173,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(Proc
 
 /// Does its command only prepare files for another container?
 fn only_prepares(process: &Process) -> bool {
-    let script = script::parse_argv(&process.words().cloned().collect::<Vec<_>>());
+    let script = process.script();
     let mut programs =
         script.commands.iter().filter(|c| !c.delegates).filter_map(|c| c.words.first()).peekable();
     programs.peek().is_some()

@@ -7,7 +7,7 @@ use crate::shared::reader::Reader;
 use crate::shared::{code_files, dockerfiles};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
-use knowledge::script::{self, Command};
+use knowledge::script::Command;
 use model::{Client, ForeignSetting, Misnamed, Model, Node, Process, ProcessRef};
 use reading::hash::HashSet;
 use reading::properties::Property;
@@ -90,7 +90,7 @@ fn of_kcat_in_container(reader: &mut Reader<'_>, process: &Process) -> Vec<Forei
 
 fn of_kcat_in_script(reader: &mut Reader<'_>, file: FileId) -> Vec<ForeignSetting> {
     let source = reader.sources.file(file);
-    let script = script::parse_file(file, source.name(), source.bytes());
+    let script = reader.script(file);
     let folder = path::parent(source.name()).to_owned();
     let runs_kcat =
         |command: &&Command| command.words.first().is_some_and(|word| is_kcat(word.text.as_str()));
@@ -118,9 +118,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let processes =
         model.deployments.iter().flat_map(|deployment| &deployment.processes).filter(|s| s.has_command());
     model.foreign_settings = processes.flat_map(|process| of_kcat_in_container(reader, process)).collect();
-    for file in &model.all_scripts {
-        if reader.mentions(*file, &["kcat ", "kafkacat "]) {
-            model.foreign_settings.extend(of_kcat_in_script(reader, *file));
+    for file in model.scripts.files() {
+        if reader.mentions(file, &["kcat ", "kafkacat "]) {
+            model.foreign_settings.extend(of_kcat_in_script(reader, file));
         }
     }
     if !model.nodes.iter().any(Node::is_broker) && model.clients.iter().all(|c| c.settings.is_empty()) {

@@ -6,14 +6,14 @@ use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour as programs;
-use knowledge::script::{self, Command};
+use knowledge::script::Command;
 use model::{Client, Model};
 use reading::source::{FileId, path};
 use reading::text::Text;
 
 pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
     let may_start = |file: &FileId| reader.mentions(*file, &["--kafka.server"]);
-    let files: Vec<FileId> = model.all_scripts.iter().copied().filter(may_start).collect();
+    let files: Vec<FileId> = model.scripts.files().filter(may_start).collect();
     if files.is_empty() {
         return;
     }
@@ -22,7 +22,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
         |file: &FileId| !path::upwards(reader.sources.name(*file)).any(|path| in_containers.contains(path));
     for file in files.into_iter().filter(is_on_host).collect::<Vec<_>>() {
         let source = reader.sources.file(file);
-        let script = script::parse_file(file, source.name(), source.bytes());
+        let script = reader.script(file);
         let mut started = script.commands.iter().filter_map(|command| Some((program(command)?, command)));
         let (Some((program, command)), None) = (started.next(), started.next()) else { continue };
         let (name, folder) = (reader.names.below_root(source.name()), path::parent(source.name()));

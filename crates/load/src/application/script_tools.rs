@@ -10,7 +10,7 @@ use crate::shared::{standalone, tool_settings};
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::variables::names_servers;
-use knowledge::script::{self, Call, Command, Script};
+use knowledge::script::{Call, Command, Script};
 use model::{Client, Model, Runner, Tool};
 use reading::container::Mount;
 use reading::hash::{HashMap, HashSet};
@@ -39,7 +39,7 @@ const EXPECTING_FAILURE: [&str; 11] = [
 ];
 
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let mut scripts = model.all_scripts.clone();
+    let mut scripts = Vec::from_iter(model.scripts.files());
     scripts.retain(|file| reader.mentions(*file, &SIGNS));
     let in_containers = LazyCell::new(|| in_containers(model));
     scripts.retain(|file| {
@@ -61,7 +61,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
         let Content::Text(text) = source.content().clone() else { continue };
         let path = source.name().to_owned();
         let (name, folder) = (reader.names.below_root(&path), path::parent(&path));
-        let script = script::parse_file(file, &path, text.as_bytes());
+        let script = reader.script(file);
         let (calls, stays) = (script.calls(), !script.commands.iter().any(leaves_folder));
         let starts_containers = text.lines().any(starts_compose);
         let bootstrap = of_tool(&calls, starts_containers)
@@ -186,8 +186,8 @@ fn starts_compose(line: &str) -> bool {
 /// The names of the files that scripts hand to a running container: `docker exec -i kafka sh < topics.sh`.
 fn passed_on(reader: &Reader<'_>, model: &Model) -> HashSet<String> {
     let mut names = HashSet::default();
-    for file in &model.all_scripts {
-        let Content::Text(text) = reader.sources.file(*file).content() else { continue };
+    for file in model.scripts.files() {
+        let Content::Text(text) = reader.sources.file(file).content() else { continue };
         let lines = text.lines().filter(|line| [" exec ", " cp "].iter().any(|verb| line.contains(verb)));
         let words =
             lines.flat_map(|line| line.split([' ', '<', '"', '\''])).filter(|word| word.contains(".sh"));

@@ -8,7 +8,7 @@ use crate::shared::addresses::is_local;
 use crate::shared::reader::Reader;
 use crate::shared::tool_settings;
 use knowledge::kafka::setting::KafkaSettings;
-use knowledge::script::{self, Call};
+use knowledge::script::{Call, Script};
 use model::{Node, ProcessRef, Runner, Tool, Topic};
 use reading::hash::HashMap;
 
@@ -30,18 +30,21 @@ pub(super) fn of(
             node.entry.is_some() && test.words.iter().any(|word| word.as_str().contains("config"))
         });
         checks.extend(
-            test.into_iter()
-                .flat_map(|test| script::parse_health_test(&test.words).calls())
+            test.and_then(|_| process.health_script())
+                .into_iter()
+                .flat_map(Script::calls)
                 .filter(|call| call.file.is_some()),
         );
-    } else if let Some(test) = process
+    } else if process
         .health_test
-        .as_ref()
-        .filter(|test| test.words.iter().any(|word| word.as_str().contains("kafka")))
+        .iter()
+        .flat_map(|test| &test.words)
+        .any(|word| word.as_str().contains("kafka"))
+        && let Some(test) = process.health_script()
     {
         // An unknown image may have a broker of its own.
         let is_for_others = |call: &Call| !is_local(&call.servers);
-        calls.extend(script::parse_health_test(&test.words).calls().into_iter().filter(is_for_others));
+        calls.extend(test.calls().into_iter().filter(is_for_others));
     }
     let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();
     let all = calls.into_iter().map(|call| (call, false)).chain(checks.into_iter().map(|call| (call, true)));

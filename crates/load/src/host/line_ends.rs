@@ -1,35 +1,20 @@
 //! Scripts saved with Windows line ends or encodings, and whether git will convert them.
 
+use knowledge::script;
 use model::Saved;
-use reading::source::{Candidate, FileId, Files, Glob, Role, Sources, is_makefile, path};
+use reading::source::{File, Files, Glob, path};
 
-/// The shell scripts that were saved like that, except those whose CRLF git converts to LF.
-pub(crate) fn scripts(
-    files: &dyn Files,
-    sources: &Sources,
-    candidates: &[(Candidate, FileId)],
-) -> Vec<(FileId, Saved)> {
-    let is_shell =
-        |path: &str| !path.ends_with(".service") && !path.ends_with(".container") && !is_makefile(path);
-    let scripts = candidates.iter().filter(|(c, _)| c.role == Role::Script && is_shell(&c.path));
-    let saved = |(candidate, file): &(Candidate, FileId)| {
-        let content = sources.file(*file).content();
-        let first = content.bytes().split(|b| *b == b'\n').next().unwrap_or_default();
-        let saved = if content.utf16().is_some() {
-            Saved::Utf16
-        } else if first.ends_with(b"\r")
-            && !is_template(&candidate.path)
-            && !is_converted(files, &candidate.path)
-        {
-            Saved::Crlf
-        } else if first.starts_with(b"\xef\xbb\xbf#!") {
-            Saved::WithMark
-        } else {
-            return None;
-        };
-        Some((*file, saved))
-    };
-    scripts.filter_map(saved).collect()
+/// How a shell script was saved, unless git converts its CRLF to LF.
+pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {
+    let (name, content) = (source.name(), source.content());
+    let first = content.bytes().split(|b| *b == b'\n').next().filter(|_| script::is_shell_script(name))?;
+    if content.utf16().is_some() {
+        Some(Saved::Utf16)
+    } else if first.ends_with(b"\r") && !is_template(name) && !is_converted(files, name) {
+        Some(Saved::Crlf)
+    } else {
+        first.starts_with(b"\xef\xbb\xbf#!").then_some(Saved::WithMark)
+    }
 }
 
 /// Ansible writes the templates of a role with LF.

@@ -47,6 +47,5 @@ pub(crate) fn read(
     scripts::prove_hosts(model, &commands);
     copied::find(reader, &mut model.nodes);
     starts::apply(reader, model, &commands);
-    model.windows_scripts = line_ends::scripts(reader.files, &reader.sources, files);
     Scripts { commands, created }
 }

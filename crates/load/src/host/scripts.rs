@@ -1,6 +1,8 @@
 //! The scripts below the roots: their Kafka commands, and what they prove about hosts.
 
-use super::installs;
+use std::collections::BTreeSet;
+
+use super::{installs, line_ends};
 use crate::platform::ansible;
 use crate::shared::cloud_init;
 use crate::shared::commands::{Commands, ScriptFile};
@@ -21,16 +23,10 @@ pub(crate) fn scripts(
     let mut created = Created::default();
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
         let content = reader.sources.file(*file).content().clone();
-        let parsed = script::parse_source(&reader.sources, *file, &reader.drop_ins);
-        model.all_scripts.push(*file);
-        if !reader.files.is_executable(&candidate.path) {
-            model.not_executable.insert(*file);
-        }
-        model.deploys_stack |= reader.mentions(*file, &["stack deploy"]);
+        let parsed = reader.script(*file);
         let mut script = Commands::of(&parsed);
         let folder = path::parent(&candidate.path).to_owned();
         created.add(&folder, &parsed);
-        model.certificates.extend(parsed.certificates());
         model.scram_users.extend(script.scram_users.iter().cloned());
         if !reader.in_containers.contains(file) {
             model.requests.extend(script.requests.iter().map(|request| (None, request.clone())));
@@ -51,17 +47,22 @@ pub(crate) fn scripts(
         script.possible_edits = possible;
         let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
         reader.log.note(&candidate.path, speaks, what);
+        model.scripts.push(row(reader, *file, speaks));
         if !speaks {
             out.extend((!script.possible_edits.is_empty()).then_some(ScriptFile { folder, script }));
             continue;
         }
-        model.scripts.push(*file);
         model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
         model.comments.extend(parsed.comments.iter().copied());
         if script::is_shell_script(&candidate.path) && !reader.in_containers.contains(file) {
             follow(reader, model, &script::text_of(*file, content.bytes()), &mut script);
         }
         out.push(ScriptFile { folder, script });
+    }
+    let is_outside =
+        |file: &FileId| reader.sources.name(*file).ends_with(".sh") && model.scripts.get(*file).is_none();
+    for file in reader.in_containers.iter().copied().filter(is_outside).collect::<BTreeSet<_>>() {
+        model.scripts.push(row(reader, file, false));
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let lines = cloud_init::commands(&reader.sources, *file, "kafka-");
@@ -84,6 +85,22 @@ pub(crate) fn scripts(
         );
     }
     (out, created)
+}
+
+fn row(reader: &Reader<'_>, file: FileId, is_for_kafka: bool) -> model::ScriptFile {
+    let (source, parsed) = (reader.sources.file(file), reader.script(file));
+    let deploys =
+        |words: &[script::Word]| words.iter().map(|word| word.text.as_str()).eq(["stack", "deploy"]);
+    model::ScriptFile {
+        file,
+        drop_ins: reader.drop_ins.get(&file).cloned().unwrap_or_default(),
+        is_for_kafka,
+        is_executable: reader.files.is_executable(source.name()),
+        saved: line_ends::saved(reader.files, source),
+        certificates: parsed.certificates(),
+        deploys_stack: parsed.commands.iter().any(|command| command.words.windows(2).any(deploys)),
+        parsed,
+    }
 }
 
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.

@@ -29,7 +29,7 @@ pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
         }
     }
     let names_of_scripts =
-        model.all_scripts.iter().map(|file| path::file_name(reader.sources.name(*file))).collect();
+        model.scripts.files().map(|file| path::file_name(reader.sources.name(file))).collect();
     for script in scripts {
         edit(&mut model.nodes, &files, script, &names_of_scripts, &|node| by_node.contains_key(&node));
     }

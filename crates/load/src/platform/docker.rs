@@ -3,7 +3,9 @@
 
 use std::sync::Arc;
 
-use model::{Deployment, Endpoint, EndpointKind, Instance, Networking, Phase, Platform, Process, Workload};
+use model::{
+    Deployment, Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Process, Workload,
+};
 use reading::compose::{Attachment, Project, Service};
 use reading::text::Text;
 
@@ -84,6 +86,7 @@ fn process(service: Service) -> Process {
         memory: service.memory,
         is_prepared: service.is_prepared,
         needs: service.needs,
+        parsed: Parsed::default(),
     }
 }
 

@@ -1,6 +1,8 @@
 //! Containers that scripts start with `docker run`. Each script with one for Kafka, or for a program beside it, is read like a Compose
 //! project, whose services are the containers.
 
+use std::sync::Arc;
+
 use super::docker;
 use crate::shared::cloud_init;
 use crate::shared::reader::Reader;
@@ -65,38 +67,42 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
 }
 
 /// The scripts in a file that may start containers: the file itself, the jobs of a workflow, or cloud-init's `runcmd`.
-fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Script> {
+fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<Script>> {
     let bytes = reader.sources.file(file).bytes();
     let has = |word: &str| memmem::find(bytes, word.as_bytes()).is_some();
     let may_run = || has(" run") && ["docker", "podman", "nerdctl"].into_iter().any(has);
+    // A loop or a function may give each container its name. It may also choose another machine for each.
+    let repeated = |script: &Script, text: &Text| {
+        let is_open = |run: &DockerRun| {
+            run.open || [name(run), run.image.clone()].iter().flatten().any(|text| text.known().is_none())
+        };
+        let is_remote = || ["DOCKER_HOST", "docker -H", "--context"].into_iter().any(has);
+        (script.docker_runs().iter().any(is_open) && !is_remote())
+            .then(|| Shell { repeats: true, ..Shell::default() }.words(text.slice()))
+            .filter(|repeated| !repeated.commands.is_empty())
+    };
     let texts = match candidate.role {
         Role::Script if !may_run() && !has("[Container]") => return Vec::new(),
-        Role::Script if !script::is_shell_script(&candidate.path) => {
-            return vec![script::parse_source(&reader.sources, file, &reader.drop_ins)];
+        Role::Script => {
+            let script = reader.script(file);
+            let text = script::is_shell_script(&candidate.path).then(|| script::text_of(file, bytes));
+            return vec![text.and_then(|text| repeated(&script, &text)).map_or(script, Arc::new)];
         }
-        Role::Script => vec![vec![script::text_of(file, bytes)]],
         Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => steps(&reader.yaml(file)),
         Role::Yaml => {
             cloud_init::commands(&reader.sources, file, " run ").map(|text| vec![text]).into_iter().collect()
         }
         _ => return Vec::new(),
     };
-    let parse = |text: &Text| {
-        let script = script::parse_words(text.slice());
-        let is_open = |run: &DockerRun| {
-            run.open || [name(run), run.image.clone()].iter().flatten().any(|text| text.known().is_none())
-        };
-        let is_remote = || ["DOCKER_HOST", "docker -H", "--context"].into_iter().any(has);
-        // A loop or a function may give each container its name. It may also choose another machine for each.
-        let repeated = (script.docker_runs().iter().any(is_open) && !is_remote())
-            .then(|| Shell { repeats: true, ..Shell::default() }.words(text.slice()));
-        repeated.filter(|repeated| !repeated.commands.is_empty()).unwrap_or(script)
+    let commands = |step: &Text| {
+        let script = script::parse_words(step.slice());
+        repeated(&script, step).unwrap_or(script).commands
     };
     let join = |steps: &Vec<Text>| Script {
-        commands: steps.iter().flat_map(|step| parse(step).commands).collect(),
+        commands: steps.iter().flat_map(commands).collect(),
         ..Script::default()
     };
-    texts.iter().map(join).collect()
+    texts.iter().map(join).map(Arc::new).collect()
 }
 
 /// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::log::Log;
 use super::names::Names;
 use crate::options::Options;
-use knowledge::script::DropIns;
+use knowledge::script::{self, DropIns, Script};
 use memchr::memmem;
 use reading::comments;
 use reading::hash::{HashMap, HashSet};
@@ -29,6 +29,7 @@ pub(crate) struct Reader<'a> {
     trees: RefCell<HashMap<FileId, Rc<Tree>>>,
     /// The same for the files without their comments.
     codes: RefCell<HashMap<FileId, Text>>,
+    scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     /// Property files that a container mounts, which are not separate nodes.
     pub(crate) mounted: HashSet<FileId>,
     /// Scripts that a container runs.
@@ -51,6 +52,7 @@ impl<'a> Reader<'a> {
             parsed: HashMap::default(),
             trees: RefCell::default(),
             codes: RefCell::default(),
+            scripts: RefCell::default(),
             mounted: HashSet::default(),
             in_containers: HashSet::default(),
             drop_ins: DropIns::default(),
@@ -106,6 +108,12 @@ impl<'a> Reader<'a> {
     /// Does a file contain any of these words outside of its comments?
     pub(crate) fn says(&self, file: FileId, words: &[&str]) -> bool {
         words.iter().any(|word| self.mentions(file, &[word]) && self.code(file).as_str().contains(word))
+    }
+
+    /// The file as a shell script, a systemd unit or a makefile.
+    pub(crate) fn script(&self, file: FileId) -> Arc<Script> {
+        let parse = || Arc::new(script::parse_source(&self.sources, file, &self.drop_ins));
+        Arc::clone(self.scripts.borrow_mut().entry(file).or_insert_with(parse))
     }
 
     /// All of the file at `name`, if it is text.

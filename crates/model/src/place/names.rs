@@ -213,7 +213,8 @@ impl Model {
         };
         let is_of_stack = |name: &str| {
             ends_with_service(name, &['_'])
-                && (self.deploys_stack || deployment.processes.iter().any(|s| s.workload().swarm.is_some()))
+                && (self.scripts.iter().any(|script| script.deploys_stack)
+                    || deployment.processes.iter().any(|s| s.workload().swarm.is_some()))
         };
         let is_network = |name: &str| {
             let is_it = |key: &str| match deployment.network_name(key) {

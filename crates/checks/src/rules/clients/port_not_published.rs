@@ -18,7 +18,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// A script is only a client if it certainly runs on the host.
 fn is_script(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
-    cx.model.all_scripts.contains(&connection.asked.span().file)
+    cx.model.scripts.get(connection.asked.span().file).is_some()
 }
 
 fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {

@@ -2,7 +2,7 @@
 
 use crate::rules::Context;
 use knowledge::image::dockerfile::Built;
-use knowledge::script;
+use knowledge::script::Script;
 use model::Process;
 use reading::container::Mount;
 use reading::source::{FileId, path};
@@ -19,24 +19,23 @@ pub(in crate::rules) struct Started {
 /// The scripts of each `RUN`.
 pub(in crate::rules) fn in_build(cx: &Context<'_>, built: &Built) -> Vec<Started> {
     let runs = built.runs.iter().filter(|run| run.text.as_str().contains(".sh"));
-    runs.flat_map(|run| started(cx, built, script::parse_words(run.text.slice()))).collect()
+    runs.flat_map(|run| started(cx, built, run.script())).collect()
 }
 
 /// The scripts of the container's entrypoint and command.
 pub(in crate::rules) fn at_start(cx: &Context<'_>, process: &Process, built: &Built) -> Vec<Started> {
-    let words: Vec<Text> = process.start_words(Some(built)).flat_map(|words| &words.words).cloned().collect();
-    let mut found = started(cx, built, script::parse_argv(&words));
+    let mut found = started(cx, built, process.start_script(built));
     found.retain(|script| {
         !process.mounts.iter().any(|mount| path::is_below(script.word.as_str(), mount.target.as_str()))
     });
     found
 }
 
-fn started(cx: &Context<'_>, built: &Built, script: script::Script) -> Vec<Started> {
-    let programs = script.commands.into_iter().filter_map(|command| command.words.into_iter().next());
+fn started(cx: &Context<'_>, built: &Built, script: &Script) -> Vec<Started> {
+    let programs = script.commands.iter().filter_map(|command| command.words.first());
     programs
         .filter_map(|word| {
-            Some(Started { file: source(cx, &built.files, word.text.known()?)?, word: word.text })
+            Some(Started { file: source(cx, &built.files, word.text.known()?)?, word: word.text.clone() })
         })
         .collect()
 }

@@ -27,7 +27,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let is_dockerfile =
         |file: &FileId| dockerfile::variant(path::file_name(cx.sources.name(*file))).is_some();
     let of_others = cx.sources.ids().filter(is_dockerfile);
-    let mut files: Vec<FileId> = named.chain(of_others).chain(cx.model.all_scripts.iter().copied()).collect();
+    let mut files: Vec<FileId> = named.chain(of_others).chain(cx.model.scripts.files()).collect();
     files.sort();
     files.dedup();
     out.extend(files.into_iter().filter_map(|file| judge(cx, file)));

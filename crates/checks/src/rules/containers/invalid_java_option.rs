@@ -55,17 +55,17 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.scripts {
-        let source = cx.sources.file(*file);
-        let script = cx.script(*file);
+    for script in cx.model.scripts.for_kafka() {
+        let source = cx.sources.file(script.file);
         if script.server_starts().is_empty() {
             continue;
         }
-        let node = cx.started_by(*file);
-        let named = java_home(&String::from_utf8_lossy(source.bytes())).or_else(|| java_of_unit(cx, *file));
+        let node = cx.started_by(script.file);
+        let named =
+            java_home(&String::from_utf8_lossy(source.bytes())).or_else(|| java_of_unit(cx, script.file));
         let java = named.or(node.map(java_of)).unwrap_or(0);
         let mut options = script.exports().filter(|(name, _)| jvm::VARIABLES.contains(&name.as_str()));
-        let is_whole = jvm::shows_all_variables(cx, *file);
+        let is_whole = jvm::shows_all_variables(cx, script.file);
         let variable = |name: &str| {
             script
                 .exports()
@@ -90,7 +90,7 @@ fn java_of_unit(cx: &WholeRun<'_>, script: FileId) -> Option<u32> {
     let program = format!("/{}", path::file_name(name));
     let is_near = |unit: &str| unit.ends_with(".service") && cx.model.setup(unit) == cx.model.setup(name);
     let units =
-        cx.model.all_scripts.iter().map(|file| cx.sources.file(*file)).filter(|unit| is_near(unit.name()));
+        cx.model.scripts.files().map(|file| cx.sources.file(file)).filter(|unit| is_near(unit.name()));
     let texts = units.map(|unit| String::from_utf8_lossy(unit.bytes()));
     texts.filter(|text| text.contains(&program)).map(|text| java_home(&text)).min()?
 }

@@ -12,8 +12,8 @@ const NEEDED: u32 = 17;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let four = VersionSet::since((4, 0, 0));
-    for file in &cx.model.scripts {
-        let source = cx.sources.file(*file);
+    for script in cx.model.scripts.for_kafka() {
+        let source = cx.sources.file(script.file);
         let Ok(text) = std::str::from_utf8(source.bytes()) else { continue };
         let releases = mention::releases(text);
         let is_four =
@@ -35,14 +35,14 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             continue;
         }
         let message = format!("Kafka 4 does not run with Java {version}");
-        let mut finding = Diagnostic::new(Code::KL623, Span::new(*file, *at..at + length), message)
+        let mut finding = Diagnostic::new(Code::KL623, Span::new(script.file, *at..at + length), message)
             .label("too old")
             .help("It stops with UnsupportedClassVersionError. Brokers and tools need Java 17 or later.");
         if let Some(release) = releases.first() {
-            finding =
-                finding.related(Span::new(*file, release.range.start..release.range.end), "this release");
+            finding = finding
+                .related(Span::new(script.file, release.range.start..release.range.end), "this release");
         }
-        cx.started_by(*file).into_iter().for_each(|node| cx.about(node, &mut finding));
+        cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
         out.push(finding);
     }
 }

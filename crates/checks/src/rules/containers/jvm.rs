@@ -33,15 +33,18 @@ pub(in crate::rules) fn all_options(cx: &OneNode<'_>) -> Option<Vec<Text>> {
     }
     let [start] = node.starts.as_slice() else { return None };
     let is_option = |(name, _): &&(Text, Text)| VARIABLES.contains(&name.as_str());
-    shows_all_variables(cx, start.span.file).then(|| {
-        cx.script(start.span.file).exports().filter(is_option).map(|(_, value)| value.clone()).collect()
-    })
+    let unit = cx.model.scripts.get(start.span.file).filter(|unit| shows_all_variables(cx, unit.file))?;
+    Some(unit.exports().filter(is_option).map(|(_, value)| value.clone()).collect())
 }
 
 /// Only a unit does, unless it reads more from a file. A script inherits variables.
 pub(in crate::rules) fn shows_all_variables(cx: &Context<'_>, file: FileId) -> bool {
     cx.sources.name(file).ends_with(".service")
-        && cx.script(file).commands.iter().all(|command| command.program() != ".")
+        && cx
+            .model
+            .scripts
+            .get(file)
+            .is_some_and(|unit| unit.commands.iter().all(|command| command.program() != "."))
 }
 
 /// Each option, without the quotes that Compose keeps in a list.

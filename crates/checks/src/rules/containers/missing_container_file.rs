@@ -340,7 +340,7 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'
         cx.file_says(*script, path::file_name(file))
             && ["curl ", "wget "].iter().any(|tool| cx.file_says(*script, tool))
     };
-    (**other != on_host && !cx.model.all_scripts.iter().any(downloads)).then(|| {
+    (**other != on_host && !cx.model.scripts.files().any(|script| downloads(&script))).then(|| {
         let message = format!("the container of {name} has no {file}, which {} names", needed.key);
         Diagnostic::at(Code::KL617, needed.path, message)
             .label(format!("the mounted folder has {there} instead"))

@@ -5,12 +5,10 @@ use std::cell::LazyCell;
 use super::mounted_scripts::on_host;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
-use knowledge::script;
 use knowledge::spelling::is_near;
 use model::Process;
 use reading::hash::HashMap;
 use reading::source::path;
-use reading::text::Text;
 
 /// How many scripts of a folder are compared.
 const MOST: usize = 64;
@@ -18,7 +16,7 @@ const MOST: usize = 64;
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let by_folder = LazyCell::new(|| {
         let mut all: HashMap<&str, Vec<&str>> = HashMap::default();
-        for name in cx.model.all_scripts.iter().map(|file| cx.sources.name(*file)) {
+        for name in cx.model.scripts.files().map(|file| cx.sources.name(file)) {
             all.entry(path::parent(name)).or_default().push(path::file_name(name));
         }
         all
@@ -33,8 +31,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&str>>) -> Option<Diagnostic> {
-    let words: Vec<Text> = process.words().cloned().collect();
-    let script = script::parse_argv(&words);
+    let script = process.script();
     let mut words = script
         .commands
         .iter()

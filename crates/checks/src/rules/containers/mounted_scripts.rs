@@ -1,21 +1,19 @@
 //! The shell scripts that are mounted into a container.
 
 use crate::rules::Context;
-use knowledge::script::Script;
-use model::Process;
+use model::{Process, ScriptFile};
 use reading::container::MountSource;
-use reading::source::{FileId, path};
+use reading::source::path;
 use reading::text::Text;
 
 /// The shell script that `word` names, if it is mounted from an available file.
-pub(in crate::rules) fn mounted_script(cx: &Context<'_>, process: &Process, word: &Text) -> Option<Script> {
-    mounted_file(cx, process, word).map(|file| cx.script(file))
-}
-
-/// The shell script that is mounted at the path `word`.
-pub(super) fn mounted_file(cx: &Context<'_>, process: &Process, word: &Text) -> Option<FileId> {
+pub(in crate::rules) fn mounted_script<'m>(
+    cx: &Context<'m>,
+    process: &Process,
+    word: &Text,
+) -> Option<&'m ScriptFile> {
     let file = cx.sources.find(&on_host(process, word)?)?;
-    Some(file).filter(|_| cx.sources.name(file).ends_with(".sh"))
+    cx.model.scripts.get(file).filter(|_| cx.sources.name(file).ends_with(".sh"))
 }
 
 /// The path on the host of what is mounted at the path `word`.

@@ -27,8 +27,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.push(finding);
         }
     }
-    for file in &cx.model.scripts {
-        let source = cx.sources.file(*file);
+    for script in cx.model.scripts.for_kafka() {
+        let source = cx.sources.file(script.file);
         let text = String::from_utf8_lossy(source.bytes());
         // A script that makes the folder may fill it, too.
         let makes = text.lines().any(|l| {
@@ -44,7 +44,6 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if releases.is_empty() || !releases.iter().all(|m| !m.named.early && m.named.versions.within(four)) {
             continue;
         }
-        let script = cx.script(*file);
         let formats = script.formats().into_iter().filter_map(|f| f.config);
         let starts = script.server_starts().into_iter().filter_map(|s| s.config);
         out.extend(formats.chain(starts).find(|f| f.as_str().contains(FOLDER)).map(|f| finding(&f)));

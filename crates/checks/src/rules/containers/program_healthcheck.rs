@@ -1,7 +1,7 @@
 //! KL609 for programs beside Kafka: a health check that Docker does not run as it is meant, or whose program the image lacks. And for
 //! ogunalp/kafka-native, which has no tools.
 
-use super::broken_healthcheck::{deciding, form, read, tool};
+use super::broken_healthcheck::{deciding, form, tool};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneDeployment, Sink};
 use knowledge::image::contents::{self, Probe};
@@ -21,19 +21,19 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let found = match is_program {
             true => form::fault(process.name.as_str(), test)
                 .or_else(|| missing(cx.model.neighbour_of(at)?, process, test)),
-            false => without_tools(process, image, test),
+            false => without_tools(process, image),
         };
         out.extend(found.map(|finding| finding.key("healthcheck")));
     }
 }
 
 /// The image only has the server (ozangunalp/kafka-native `Dockerfile.native-micro`).
-fn without_tools(process: &Process, image: &Text, test: &Words) -> Option<Diagnostic> {
+fn without_tools(process: &Process, image: &Text) -> Option<Diagnostic> {
     let reference = Reference::parse(image.as_str());
     if (reference.space, reference.name) != ("ogunalp", "kafka-native") {
         return None;
     }
-    let script = read(test);
+    let script = process.health_script()?;
     let command = script.commands.first()?;
     let name = tool(command)?;
     let message =
@@ -52,8 +52,8 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Dia
         .image
         .as_ref()
         .filter(|_| neighbour.is_started_by_image && process.build.is_none() && !adds)?;
-    let script = read(test);
-    let command = deciding(test, &script)?;
+    let script = process.health_script()?;
+    let command = deciding(test, script)?;
     let word = &command.words.first()?.text;
     let probe = contents::instead_of(word.as_str(), &Reference::parse(image.as_str()))?;
     let words = || command.words.iter().map(|word| word.text.as_str());

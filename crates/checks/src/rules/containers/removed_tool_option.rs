@@ -2,14 +2,13 @@
 //!
 //! Source: the upgrade notes of 3.0 (`--zookeeper`) and 4.0 (KIP-499: `--broker-list`; `--whitelist`); the classes in each release.
 
-use super::broken_healthcheck;
 use super::health_command::TOOLS;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneDeployment, Sink, WholeRun};
 use knowledge::image;
 use knowledge::kafka::mention;
 use knowledge::kafka::version::{Parts, VersionSet};
-use knowledge::script::{self, Script};
+use knowledge::script::Script;
 use knowledge::spelling::is_near;
 use reading::source::path;
 use reading::text::{Slice, Text};
@@ -59,21 +58,20 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         if !image.family.is_kafka() || image.early || image.versions.is_empty() {
             continue;
         }
-        let words: Vec<Text> = process.words().cloned().collect();
-        let mut scripts = [script::parse_argv(&words)].into_iter().chain(test.map(broken_healthcheck::read));
-        let found = scripts.find_map(|script| judge(&script, image.versions));
+        let mut scripts = [process.script()].into_iter().chain(process.health_script());
+        let found = scripts.find_map(|script| judge(script, image.versions));
         out.extend(found.map(|finding| finding.related(process.name.span(), "in this container")));
     }
 }
 
 /// The tools of a script are those of the release that it names, or else of the nodes beside it.
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
-    for id in cx.sources.ids().filter(|id| cx.sources.name(*id).ends_with(".sh")) {
-        let text = String::from_utf8_lossy(cx.sources.file(id).bytes());
+    for script in cx.model.scripts.iter().filter(|script| cx.sources.name(script.file).ends_with(".sh")) {
+        let text = String::from_utf8_lossy(cx.sources.file(script.file).bytes());
         if !names_option(&text) {
             continue;
         }
-        let nodes = || cx.nodes_near(id);
+        let nodes = || cx.nodes_near(script.file);
         let named = mention::releases(&text);
         let versions = match named.is_empty() {
             true if nodes().all(|n| n.is_kraft() && !n.is_early()) => {
@@ -84,7 +82,7 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
             false => named.iter().fold(VersionSet::NONE, |all, m| all.or(m.named.versions)),
         };
         if !versions.is_empty() {
-            out.extend(judge(&cx.script(id), versions));
+            out.extend(judge(script, versions));
         }
     }
 }

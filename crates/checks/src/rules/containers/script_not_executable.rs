@@ -2,18 +2,17 @@
 //!
 //! Source: execve(2), `EACCES`. A mounted or copied file keeps the mode that it has on the host.
 
-use super::mounted_scripts::mounted_file;
-use super::{broken_healthcheck, copied_scripts};
+use super::copied_scripts;
+use super::mounted_scripts::mounted_script;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
+use knowledge::image;
 use knowledge::image::dockerfile::Built;
-use knowledge::{image, script};
 use model::{Process, ProcessRef};
 use reading::source::{Content, path};
-use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    if cx.model.not_executable.is_empty() {
+    if cx.model.scripts.iter().all(|script| script.is_executable) {
         return;
     }
     let mut found = Vec::new();
@@ -43,23 +42,21 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Does a script in another folder change the mode of this file, as `chmod +x ../kafka/*.sh` does?
 fn is_changed_from_outside(cx: &WholeRun<'_>, file: &str) -> bool {
-    cx.model.all_scripts.iter().any(|script| {
-        let Content::Text(text) = cx.sources.file(*script).content() else { return false };
+    cx.model.scripts.files().any(|script| {
+        let Content::Text(text) = cx.sources.file(script).content() else { return false };
         let words = text.lines().filter(|line| line.contains("chmod")).flat_map(str::split_whitespace);
         words.map(|word| word.trim_matches(['"', '\''])).filter(|word| word.starts_with("../")).any(|word| {
             let fixed = word.split_once(['*', '$']).map_or(word, |(start, _)| path::parent(start));
-            path::is_below(file, &path::join(path::parent(cx.sources.name(*script)), fixed))
+            path::is_below(file, &path::join(path::parent(cx.sources.name(script)), fixed))
         })
     })
 }
 
 fn judge(cx: &WholeRun<'_>, process: &Process) -> Option<Diagnostic> {
-    let words: Vec<Text> = process.words().cloned().collect();
-    let scripts =
-        [Some(script::parse_argv(&words)), process.health_test.as_ref().map(broken_healthcheck::read)];
+    let scripts = [Some(process.script()), process.health_script()];
     scripts.iter().flatten().flat_map(|script| &script.commands).find_map(|command| {
         let word = &command.words.first()?.text;
-        let file = mounted_file(cx, process, word).filter(|file| cx.model.not_executable.contains(file))?;
+        let file = mounted_script(cx, process, word).filter(|script| !script.is_executable)?.file;
         let name = Some(cx.sources.name(file)).filter(|name| !is_changed_from_outside(cx, name))?;
         let message = format!(
             "{} cannot run {}, because {name} is not executable",
@@ -77,13 +74,14 @@ fn copied(cx: &WholeRun<'_>, who: &str, process: &Process, built: &Built) -> Opt
     }
     let mut scripts =
         copied_scripts::in_build(cx, built).into_iter().chain(copied_scripts::at_start(cx, process, built));
-    let script = scripts.find(|script| cx.model.not_executable.contains(&script.file))?;
+    let script = scripts
+        .find(|script| cx.model.scripts.get(script.file).is_some_and(|script| !script.is_executable))?;
     let name = Some(cx.sources.name(script.file)).filter(|name| !is_changed_from_outside(cx, name))?;
     let message = format!("{who} cannot run {}, because {name} is not executable", script.word.as_str());
     let finding = Diagnostic::at(Code::KL017, script.word.slice(), message)
         .label("permission denied")
         .help(format!("A copied file keeps its mode, unless the image is built on Windows. Run `chmod +x {name}` and commit the change."));
     // If no script is executable, the files may come from Windows or from an archive.
-    let has_modes = cx.model.all_scripts.iter().any(|file| !cx.model.not_executable.contains(file));
+    let has_modes = cx.model.scripts.iter().any(|script| script.is_executable);
     Some(finding.severity(if has_modes { Severity::Warning } else { Severity::Info }))
 }

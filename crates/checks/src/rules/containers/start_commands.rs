@@ -12,13 +12,13 @@ use reading::source::{FileId, Span, path};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in cx.model.all_scripts.iter().copied() {
+    for script in cx.model.scripts.iter() {
+        let file = script.file;
         let bytes = cx.sources.file(file).bytes();
         let has = |word: &str| memmem::find(bytes, word.as_bytes()).is_some();
         if !has("docker") || !has(" up") && !has("stack deploy") {
             continue;
         }
-        let script = cx.script(file);
         // Then it is unclear which compose file is meant.
         let moves = |c: &Command| match c.words.as_slice() {
             [cd, to, ..] if cd.text.as_str() == "cd" => {
@@ -46,11 +46,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// The projects that a script deploys to Swarm, each with the command.
 pub(super) fn stacks(cx: &WholeRun<'_>) -> HashMap<DeploymentRef, Span> {
     let mut found = HashMap::default();
-    let deploys = |file: &&FileId| memmem::find(cx.sources.file(**file).bytes(), b"stack deploy").is_some();
-    for file in cx.model.all_scripts.iter().filter(deploys) {
-        for command in cx.script(*file).commands {
+    for script in cx.model.scripts.iter().filter(|script| script.deploys_stack) {
+        for command in &script.commands {
             found.extend(
-                Start::read(cx, *file, &command)
+                Start::read(cx, script.file, command)
                     .filter(|start| start.is_stack)
                     .map(|start| (start.project_ref, command.span)),
             );

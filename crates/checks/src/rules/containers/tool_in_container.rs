@@ -13,13 +13,11 @@ use knowledge::kafka::listener::Listener;
 use knowledge::script::Command;
 use model::{Node, Resolved, Stack};
 use reading::hash::HashSet;
-use reading::source::{FileId, Span, path};
+use reading::source::{Span, path};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let runs_tool = |file: &&FileId| cx.file_says(**file, "kafka-");
-    for file in cx.model.all_scripts.iter().filter(runs_tool) {
-        let script = cx.script(*file);
+    for script in cx.model.scripts.iter() {
         let mut calls = script.docker_calls().filter(|(command, ..)| tool(command).is_some()).peekable();
         while let Some((command, container, call)) = calls.next() {
             // `… || docker exec …`, with another name for the tool.

@@ -6,12 +6,11 @@
 use super::mounted_scripts::mounted_script;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Context, OneDeployment, OneNode, Sink};
-use knowledge::image::dockerfile::Run;
 use knowledge::image::reference::Reference;
 use knowledge::image::{self, Family, contents};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::library::is_line;
-use knowledge::script::{self, Command, Script};
+use knowledge::script::{Command, Script};
 use model::{Node, Process};
 use reading::source::path;
 use reading::text::Text;
@@ -42,8 +41,8 @@ fn install(node: &Node) -> Option<Diagnostic> {
     // From 8.3 on, Confluent's images have no package manager at all (confluentinc/common-docker `base-java-micro`).
     let is_bare = matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
         && node.versions.within(VersionSet::since((4, 3, 0)));
-    built.runs.iter().find_map(|Run { text: run, user: as_user, .. }| {
-        let script = script::parse_words(run.slice());
+    built.runs.iter().find_map(|run| {
+ let (script, as_user, run) = (run.script(), &run.user, &run.text);
         let mut words = script.commands.iter().flat_map(|c| &c.words);
         let word = words.find(|w| MANAGERS.contains(&w.text.as_str()))?;
         let name = word.text.as_str();
@@ -101,11 +100,11 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
     if !family.is_kafka() || process.environment.iter().any(|v| v.name.as_str() == "PATH") {
         return None;
     }
-    let words: Vec<Text> = process.words().cloned().collect();
-    let own = script::parse_argv(&words);
-    let mounted = words.iter().filter_map(|word| mounted_script(cx, process, word));
-    let (command, word, name) =
-        [own].into_iter().chain(mounted).find_map(|script| wrong_call(process, &script, family))?;
+    let mounted = process.words().filter_map(|word| Some(&*mounted_script(cx, process, word)?.parsed));
+    let (command, word, name) = [process.script()]
+        .into_iter()
+        .chain(mounted)
+        .find_map(|script| wrong_call(process, script, family))?;
     let (what, help) = misnamed(family, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
     let message = format!("{} runs {file}, which is not found in its image", process.name.as_str());

@@ -7,7 +7,7 @@ use knowledge::image::{Family, variable};
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::script::{self, Command};
+use knowledge::script::Command;
 use model::{Entry, Node, Resolved};
 use reading::container::Variable;
 use reading::source::path;
@@ -85,13 +85,12 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         return None;
     }
     // Another script may write the variables to the file.
-    let owned: Vec<Text> = words.iter().map(|w| (*w).clone()).collect();
     let calls_script = |c: &Command| {
         let program = c.words.first().map_or("", |w| w.text.as_str());
         matches!(program, "sh" | "bash" | "." | "source")
             || program.contains('/') && !path::file_name(program).starts_with("kafka-")
     };
-    if script::parse_argv(&owned).commands.iter().filter(|c| !c.delegates).any(calls_script) {
+    if process.script().commands.iter().filter(|c| !c.delegates).any(calls_script) {
         return None;
     }
     let what = match more.len() {

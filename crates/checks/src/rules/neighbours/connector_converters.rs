@@ -50,12 +50,7 @@ fn without_registry(cx: &WholeRun<'_>, connector: &Connector, key: &str) -> Opti
         return None;
     }
     // A script may add it before it sends the connector.
-    if cx
-        .model
-        .all_scripts
-        .iter()
-        .any(|script| cx.file_says(*script, "jq ") && cx.file_says(*script, &needed))
-    {
+    if cx.model.scripts.files().any(|script| cx.file_says(script, "jq ") && cx.file_says(script, &needed)) {
         return None;
     }
     Some(

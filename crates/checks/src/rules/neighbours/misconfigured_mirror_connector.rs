@@ -50,8 +50,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Does a script send connectors to another machine?
 fn has_other_worker(cx: &WholeRun<'_>) -> bool {
-    cx.model.all_scripts.iter().any(|file| {
-        let text = String::from_utf8_lossy(cx.sources.file(*file).bytes());
+    cx.model.scripts.files().any(|file| {
+        let text = String::from_utf8_lossy(cx.sources.file(file).bytes());
         let urls = text.split("://").skip(1).filter_map(|rest| rest.split_whitespace().next());
         let mut hosts =
             urls.filter(|url| url.contains("/connectors")).filter_map(|url| url.split([':', '/']).next());

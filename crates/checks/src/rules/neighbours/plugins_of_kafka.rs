@@ -86,7 +86,7 @@ fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     let mut classes =
         cx.model.connectors.iter().map(|c| &c.class).filter(|class| is_for_files(class)).filter(is_beside);
     let class = classes.find(|class| {
-        let mut scripts = cx.model.all_scripts.iter().map(|file| cx.sources.file(*file));
+        let mut scripts = cx.model.scripts.files().map(|file| cx.sources.file(file));
         scripts.any(|script| {
             let Content::Text(text) = script.content() else { return false };
             let runs = |line: &str| {

@@ -54,7 +54,7 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
 /// The scripts that change texts or settings, by the folder that they are about.
 fn rewriting_scripts<'m>(cx: &Context<'m>) -> HashMap<&'m str, Vec<Cow<'m, str>>> {
     let mut found: HashMap<_, Vec<_>> = HashMap::default();
-    for script in cx.model.all_scripts.iter().map(|file| cx.sources.file(*file)) {
+    for script in cx.model.scripts.files().map(|file| cx.sources.file(file)) {
         let text = String::from_utf8_lossy(script.bytes());
         if ["sed ", "database.", "connection."].iter().any(|sign| text.contains(sign)) {
             found.entry(cx.model.setup(script.name())).or_default().push(text);

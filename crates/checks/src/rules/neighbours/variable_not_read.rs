@@ -4,9 +4,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
 use knowledge::image::{self, Family};
 use knowledge::neighbour::connect;
-use knowledge::script;
 use model::{Client, Neighbour};
-use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let workers = cx.model.neighbours.iter().filter(|n| n.program.name == connect::DEBEZIUM.name);
@@ -105,8 +103,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Diagnostic> 
     let (servers, _) =
         worker.bootstrap.iter().find(|(name, _)| name.as_str() == "CONNECT_BOOTSTRAP_SERVERS")?;
     let family = image::recognise(process.image.as_ref()?, &cx.settings.images).family;
-    let words: Vec<Text> = process.words().cloned().collect();
-    let script = script::parse_argv(&words);
+    let script = process.script();
     let mut commands = script.commands.iter().filter(|command| !command.delegates);
     let (only, None) = (commands.next()?, commands.next()) else { return None };
     let tool = &only.words.first()?.text;

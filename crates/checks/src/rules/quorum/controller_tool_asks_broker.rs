@@ -7,18 +7,14 @@ use crate::rules::containers::broken_healthcheck::address::{Asked, asked};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
-use memchr::memmem;
 use model::Node;
 use reading::text::Slice;
 
 const OPTION: &str = "--bootstrap-controller";
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.all_scripts {
-        if memmem::find(cx.sources.file(*file).bytes(), b"--bootstrap-").is_none() {
-            continue;
-        }
-        for command in cx.script(*file).commands.iter().filter(|command| !command.delegates) {
+    for script in cx.model.scripts.iter() {
+        for command in script.commands.iter().filter(|command| !command.delegates) {
             let has = |option: &str| command.words.iter().any(|w| w.text.as_str().starts_with(option));
             let servers = asked(command).unwrap_or_default();
             if has(OPTION) {

@@ -15,9 +15,8 @@ const SAMPLES: [&str; 3] =
     ["/tmp/kraft-combined-logs", "/tmp/kraft-broker-logs", "/tmp/kraft-controller-logs"];
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.scripts {
-        let source = cx.sources.file(*file);
-        let script = cx.script(*file);
+    for script in cx.model.scripts.for_kafka() {
+        let source = cx.sources.file(script.file);
         let (formats, starts) = (script.formats(), script.server_starts());
         let ([format], [start]) = (formats.as_slice(), starts.as_slice()) else { continue };
         let (Some(formatted), Some(started)) = (&format.config, &start.config) else { continue };

@@ -12,9 +12,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
     let names_kafka =
         |file: &FileId| memchr::memmem::find(cx.sources.file(*file).bytes(), b"kafka").is_some();
-    for file in cx.model.all_scripts.iter().copied().filter(|file| names_kafka(file) && !upgrades(cx, *file))
+    for script in
+        cx.model.scripts.iter().filter(|script| names_kafka(&script.file) && !upgrades(cx, script.file))
     {
-        let script = cx.script(file);
+        let file = script.file;
         let is_new = |c: &&Command| unpacks_kafka(c) || creates_log_dir(cx, file, c);
         let Some(install) = script.commands.iter().find(is_new) else { continue };
         let starts = script.server_starts();

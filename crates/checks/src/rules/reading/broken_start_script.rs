@@ -5,22 +5,25 @@
 
 use crate::diagnostic::{Code, Diagnostic, Effect};
 use crate::rules::{Context, Sink, WholeRun};
+use knowledge::script::unit_sets;
 use model::Node;
 use reading::source::{FileId, Span, path};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.scripts {
-        let source = cx.sources.file(*file);
+    for script in cx.model.scripts.for_kafka() {
+        let source = cx.sources.file(script.file);
         let Ok(text) = std::str::from_utf8(source.bytes()) else { continue };
-        let mut found = lost_options(*file, text);
+        let mut found = lost_options(script.file, text);
         if source.name().ends_with(".service") {
-            let is_replaced = cx.has_drop_in_with(*file, &["ExecStart", "Type", "RemainAfterExit"]);
-            found.extend(background(*file, text).filter(|_| !is_replaced));
-            found.extend(without_zookeeper(cx, *file, text));
+            let is_replaced = script.drop_ins.iter().any(|file| {
+                unit_sets(*file, cx.sources.file(*file).bytes(), &["ExecStart", "Type", "RemainAfterExit"])
+            });
+            found.extend(background(script.file, text).filter(|_| !is_replaced));
+            found.extend(without_zookeeper(cx, script.file, text));
         }
         for mut finding in found {
-            cx.started_by(*file).into_iter().for_each(|node| cx.about(node, &mut finding));
+            cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
             out.push(finding);
         }
     }

@@ -5,16 +5,15 @@
 use crate::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
 use crate::rules::containers::copied_scripts;
 use crate::rules::{Context, Sink, WholeRun};
-use knowledge::script;
 use model::{Node, Process, Saved};
 use reading::container::{Mount, MountSource};
 use reading::source::{File, FileId, Span, path};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for (file, saved) in &cx.model.windows_scripts {
-        let source = cx.sources.file(*file);
-        let script = script::parse_script(*file, source.bytes());
+    for script in cx.model.scripts.iter() {
+        let Some(saved) = script.saved else { continue };
+        let source = cx.sources.file(script.file);
         let format = script.formats().first().map(|f| (f.span, "formats the storage"));
         let start = script.server_starts().first().map(|s| (s.span, "starts Kafka"));
         let topics = script.created_topics().first().map(|t| (t.span, "creates topics"));
@@ -29,7 +28,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if !fails {
             continue;
         }
-        let mut finding = finding(*file, source, *saved);
+        let mut finding = finding(script.file, source, saved);
         if let Some((span, what)) = task {
             finding = finding.related(span, format!("this {what}"));
         }

@@ -13,8 +13,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.scripts {
-        let script = cx.script(*file);
+    for script in cx.model.scripts.for_kafka() {
         if script.server_starts().is_empty() {
             continue;
         }

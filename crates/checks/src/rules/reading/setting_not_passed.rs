@@ -34,7 +34,7 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, file: FileId
         (!catalog::defs(Scope::Server, &key).is_empty() && node.settings.get(&key).is_none()).then_some(key)
     };
     // Scripts and other programs may read it too.
-    let users = deployment.files.iter().chain(&cx.model.scripts);
+    let users = deployment.files.iter().chain(cx.model.scripts.for_kafka().map(|script| &script.file));
     let texts: Vec<&[u8]> = users.map(|f| cx.sources.file(*f).bytes()).collect();
     let is_used = |name: &str| {
         let named = |v: &reading::compose::Variable| v.name.as_str() == name;

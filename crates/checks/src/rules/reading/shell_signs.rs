@@ -4,12 +4,11 @@
 
 use crate::diagnostic::{Code, Diagnostic, Effect};
 use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::script::{self, Command, Edit};
+use knowledge::script::{Command, Edit};
 use reading::text::Text;
 
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.scripts {
-        let script = cx.script(*file);
+    for script in cx.model.scripts.for_kafka() {
         let starts = !script.server_starts().is_empty();
         let is_kafkas = |edit: &&Edit| {
             starts || ["kafka", "server.properties"].iter().any(|word| edit.file.as_str().contains(word))
@@ -21,7 +20,7 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
             .filter_map(emptied)
             .chain(script.commands.iter().filter_map(in_unit))
         {
-            cx.started_by(*file).into_iter().for_each(|node| cx.about(node, &mut finding));
+            cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
             out.push(finding);
         }
     }
@@ -33,8 +32,8 @@ pub(in crate::rules) fn in_container(cx: &OneNode<'_>, out: &mut Sink) {
     // The commands of a script are in that script.
     let process = cx
         .process_of(cx.node)
-        .filter(|process| process.words().any(may_write) && !cx.model.scripts.contains(&process.file));
-    let command = process.map(|process| script::parse_argv(&Vec::from_iter(process.words().cloned())));
+        .filter(|process| process.words().any(may_write) && cx.model.scripts.get(process.file).is_none());
+    let command = process.map(|process| process.script());
     let edits = runs.map(|run| run.script()).chain(command).flat_map(|script| script.edits());
     out.extend(edits.filter_map(|edit| emptied(&edit)));
 }

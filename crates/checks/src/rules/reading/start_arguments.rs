@@ -5,12 +5,12 @@
 
 use crate::diagnostic::{Code, Diagnostic, Effect};
 use crate::rules::{OneDeployment, Sink, WholeRun};
-use knowledge::script::{self, ServerStart};
+use knowledge::script::ServerStart;
 use reading::text::Text;
 
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.scripts {
-        out.extend(cx.script(*file).server_starts().iter().filter_map(judge));
+    for script in cx.model.scripts.for_kafka() {
+        out.extend(script.server_starts().iter().filter_map(judge));
     }
 }
 
@@ -20,8 +20,7 @@ pub(in crate::rules) fn in_containers(cx: &OneDeployment<'_>, out: &mut Sink) {
         cx.processes().filter(|(_, s)| !s.workload().is_template && !cx.deployment.is_docker_run())
     {
         if process.words().any(|word| word.as_str().contains("kafka-server-start")) {
-            let words: Vec<Text> = process.words().cloned().collect();
-            out.extend(script::parse_argv(&words).server_starts().iter().filter_map(judge));
+            out.extend(process.script().server_starts().iter().filter_map(judge));
         }
     }
 }

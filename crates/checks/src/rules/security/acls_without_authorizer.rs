@@ -42,12 +42,12 @@ fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
 fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     let first =
         cx.nodes(cx.cluster).find(|node| node.process.is_none() && cx.is_mentioned_near(node, &[OPTION]))?;
-    let mut scripts = cx.model.all_scripts.iter().filter(|file| cx.concerns(**file, first));
-    scripts.find_map(|file| {
-        let call = cx.script(*file).calls().into_iter().find(adds)?;
+    let mut scripts = cx.model.scripts.iter().filter(|script| cx.concerns(script.file, first));
+    scripts.find_map(|script| {
+        let call = script.calls().into_iter().find(adds)?;
         let servers = voter::bootstrap_servers(call.servers.slice());
         let host = servers.first()?.address?.host.known().filter(|host| !address::is_loopback(host))?;
         let node = cx.model.claimed_by(cx.cluster, &address::lower(host)).into_iter().next()?;
-        Some((path::file_name(cx.sources.name(*file)), call.servers.span(), node))
+        Some((path::file_name(cx.sources.name(script.file)), call.servers.span(), node))
     })
 }

@@ -24,7 +24,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_off(&node.settings)) {
         let Some(store) = node.settings.get("ssl.keystore.location") else { continue };
         let file = path::file_name(store.value.as_str().trim());
-        let mut made = cx.model.certificates.iter().filter(|c| {
+        let mut made = cx.model.scripts.iter().flat_map(|script| &script.certificates).filter(|c| {
             path::file_name(c.store.as_str()) == file
                 && cx.nodes(cx.cluster).any(|n| cx.concerns(c.store.file(), n))
         });

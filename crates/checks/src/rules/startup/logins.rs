@@ -147,7 +147,7 @@ fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Dia
 fn starts_without_file(cx: &OneNode<'_>) -> bool {
     let in_script = || {
         let [start] = cx.node.starts.as_slice() else { return None };
-        let script = cx.script(start.span.file);
+        let script = cx.model.scripts.get(start.span.file)?;
         let (_, options) = script.exports().filter(|(name, _)| name.as_str() == "KAFKA_OPTS").last()?;
         let between = cx
             .sources

@@ -138,10 +138,14 @@ fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnos
 
 /// `LOG_DIR`, the folder for the log files of the process, which its start script makes.
 fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
-    let commands = node.starts.iter().flat_map(|start| cx.script(start.span.file).commands);
-    let set = commands.flat_map(|c| c.assignments).filter(|(name, _)| name.as_str() == "LOG_DIR");
+    let commands = node
+        .starts
+        .iter()
+        .filter_map(|start| cx.model.scripts.get(start.span.file))
+        .flat_map(|script| &script.commands);
+    let set = commands.flat_map(|c| &c.assignments).filter(|(name, _)| name.as_str() == "LOG_DIR");
     let variable = node.variable("LOG_DIR").map(|(_, value)| value.clone());
-    let mut all = variable.into_iter().chain(set.map(|(_, value)| value));
+    let mut all = variable.into_iter().chain(set.map(|(_, value)| value.clone()));
     let (value, dir) = all.find_map(|value| {
         let path = value.known()?.trim().trim_end_matches('/');
         let dir = dirs.iter().find(|dir| foreign(path, dir.path).is_some())?;
@@ -211,12 +215,11 @@ fn is_ext(kind: &str) -> bool {
 /// Where scripts mount disks on which they made an ext file system.
 fn new_disks(cx: &WholeRun<'_>) -> Vec<(String, Span)> {
     let mut out = Vec::new();
-    for file in &cx.model.scripts {
-        let bytes = cx.sources.file(*file).bytes();
+    for script in cx.model.scripts.for_kafka() {
+        let bytes = cx.sources.file(script.file).bytes();
         if !bytes.windows(5).any(|w| w == b"mkfs.") && !bytes.windows(4).any(|w| w == b"ext4") {
             continue;
         }
-        let script = cx.script(*file);
         let makes = |c: &Command| {
             let mut words = c.words.iter().map(|w| w.text.as_str());
             let program = words.next().unwrap_or("").rsplit('/').next().unwrap_or("").to_owned();

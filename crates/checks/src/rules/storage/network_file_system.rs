@@ -36,11 +36,11 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// Nodes on machines where a script mounts the share, at the log directory or above it.
 pub(in crate::rules) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut shares = Vec::new();
-    for file in &cx.model.scripts {
-        if memmem::find(cx.sources.file(*file).bytes(), b"mount ").is_none() {
+    for script in cx.model.scripts.for_kafka() {
+        if memmem::find(cx.sources.file(script.file).bytes(), b"mount ").is_none() {
             continue;
         }
-        for command in cx.script(*file).commands {
+        for command in &script.commands {
             let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
             let ["mount", options @ .., _, target] = words.as_slice() else { continue };
             let kind = options.iter().find_map(|option| shown(option));

@@ -13,7 +13,6 @@ use crate::rules::mounts::is_at_or_below;
 use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::{Context, OneDeployment, OneNode, Sink, WholeRun};
 use knowledge::image::{self, contents};
-use knowledge::script;
 use model::{Node, Pod, PodVolume, Process};
 use reading::container::MountSource;
 use reading::text::Text;
@@ -126,10 +125,9 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
     let image = process.image.as_ref().filter(|_| process.has_command() && !process.mounts.is_empty())?;
     let known = image::recognise(image, &cx.settings.images);
     let contents = contents::of(image.as_str(), known.family, known.versions)?;
-    let words: Vec<Text> = process.words().cloned().collect();
-    let own = script::parse_argv(&words);
+    let own = process.script();
     let called: Vec<Text> = own.commands.iter().filter_map(|c| Some(c.words.first()?.text.clone())).collect();
-    let mounted = called.iter().filter_map(|word| mounted_script(cx, process, word));
+    let mounted = called.iter().filter_map(|word| Some(&*mounted_script(cx, process, word)?.parsed));
     let scripts: Vec<_> = mounted.chain([own]).collect();
     let written = scripts.iter().flat_map(|s| &s.commands).filter(|c| !c.delegates).flat_map(|c| &c.writes);
     written.filter(|file| file.known().is_some()).find_map(|file| {

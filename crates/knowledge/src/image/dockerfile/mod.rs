@@ -7,6 +7,8 @@
 mod grammar;
 mod variables;
 
+use std::sync::OnceLock;
+
 use crate::script::{self, Edit, Script, Shell};
 use grammar::{Document, Instruction, escape_sign, instructions, list};
 use reading::compose::{Build, Service};
@@ -33,6 +35,7 @@ pub struct Built {
     pub health_check: Option<bool>,
     /// The command of that `HEALTHCHECK`, in the form of Compose.
     pub health_test: Option<Words>,
+    health_script: OnceLock<Script>,
     /// There is a `RUN`, which may change anything.
     pub is_changed: bool,
     /// Each `RUN`.
@@ -61,13 +64,16 @@ pub struct Run {
     pub variables: Vec<(Text, Text)>,
     /// The `WORKDIR` before it.
     pub folder: String,
+    script: OnceLock<Script>,
 }
 
 impl Run {
     /// Its commands, with those of a loop for each item.
-    pub fn script(&self) -> Script {
+    pub fn script(&self) -> &Script {
         let shell = Shell { variables: &self.variables, has_no_others: false, repeats: true };
-        list(self.text.slice()).map_or_else(|| shell.unrolled(self.text.slice()), |words| shell.argv(&words))
+        let text = self.text.slice();
+        self.script
+            .get_or_init(|| list(text).map_or_else(|| shell.unrolled(text), |words| shell.argv(&words)))
     }
 }
 
@@ -91,6 +97,12 @@ impl Built {
     /// All that its commands may do to files.
     pub fn edits(&self) -> impl Iterator<Item = Edit> {
         self.runs.iter().flat_map(|run| run.script().possible_edits())
+    }
+
+    /// The commands of its health check.
+    pub fn health_script(&self) -> Option<&Script> {
+        let test = self.health_test.as_ref()?;
+        Some(self.health_script.get_or_init(|| script::parse_health_test(&test.words)))
     }
 
     /// Is `/bin/sh` its shell, which also runs health checks?
@@ -152,6 +164,7 @@ pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) ->
         files: Vec::new(),
         health_check: None,
         health_test: None,
+        health_script: OnceLock::new(),
         is_changed: false,
         runs: Vec::new(),
         user: None,
@@ -239,6 +252,7 @@ impl Reader<'_> {
                     user: built.user.clone(),
                     variables,
                     folder: built.folder.clone(),
+                    script: OnceLock::new(),
                 });
                 built.releases.push(instruction.rest.clone());
                 built.releases.extend(instruction.documents.iter().map(|document| document.text.clone()));

@@ -17,7 +17,7 @@ use knowledge::image::contents::{self, Contents};
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::version::VersionSet;
-use knowledge::script::{self, Command, Script};
+use knowledge::script::{Command, Script};
 use model::{Entry, Node, Process, ProcessRef};
 use reading::container::{Variable, Words};
 use reading::source::path;
@@ -27,11 +27,9 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(probe::check(cx, node));
     let Some((at, process)) = node.process.and_then(|at| Some((at, cx.model.process(at)?))) else { return };
-    let built = node.built.as_ref().and_then(|b| b.health_test.as_ref()).filter(|_| !process.health_is_off);
-    let Some(test) = process.health_test.as_ref().or(built) else { return };
+    let Some((test, script)) = health_check(process, node) else { return };
     let waiting = waiting(cx, at);
-    let script = as_in_image(node).map(|_| read(test));
-    let command = script.as_ref().and_then(|script| deciding(test, script));
+    let command = as_in_image(node).and_then(|_| deciding(test, script));
     let (mut finding, then) = match fails(cx, process, test, command) {
         Some(finding) => (finding, " and does not start"),
         None => match may_fail(cx, process, test, command, !waiting.is_empty()) {
@@ -43,6 +41,13 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         finding = finding.related_text(place, format!("{name} waits for this{then}"));
     }
     out.push(finding.key("healthcheck"));
+}
+
+/// The health check of a node and its commands: that of the container, or else that of its Dockerfile.
+fn health_check<'m>(process: &'m Process, node: &'m Node) -> Option<(&'m Words, &'m Script)> {
+    let built = node.built.as_deref().filter(|_| !process.health_is_off);
+    let of_image = || built?.health_test.as_ref().zip(built?.health_script());
+    process.health_test.as_ref().zip(process.health_script()).or_else(of_image)
 }
 
 /// A check that fails on every machine. `command` decides its result, and runs in an unchanged image.
@@ -86,7 +91,7 @@ fn may_fail(
         inherited::heap(cx, node, process, test, command)
             .or_else(|| timing::too_short(node, process, command))
     };
-    in_command().or_else(|| timing::gives_up(node, process, test).filter(|_| is_awaited))
+    in_command().or_else(|| timing::gives_up(node, process).filter(|_| is_awaited))
 }
 
 /// A derived image or a mounted start script may change anything.
@@ -179,7 +184,7 @@ fn missing_in_own_command(
     if !is_plain {
         return None;
     }
-    let script = read(test);
+    let (_, script) = health_check(process, node)?;
     let [command, ..] = script.commands.as_slice() else { return None };
     if !is_one_command(test) || tool(command).is_some() {
         return None;
@@ -237,11 +242,6 @@ fn contents(process: &Process, node: &Node) -> Option<&'static Contents> {
         None => process.image.as_ref().filter(|_| process.build.is_none())?,
     };
     contents::of(image.as_str(), node.image.family, node.versions)
-}
-
-/// The commands of a check.
-pub(super) fn read(test: &Words) -> Script {
-    script::parse_health_test(&test.words)
 }
 
 /// The name of a Kafka tool, without `.sh`.

@@ -1,11 +1,10 @@
 //! Health checks that get too little time.
 
-use super::{read, tool};
+use super::{health_check, tool};
 use crate::diagnostic::{Code, Diagnostic};
 use knowledge::image::Family;
 use knowledge::script::Command;
 use model::{Node, Process};
-use reading::container::Words;
 use reading::text::Text;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
@@ -21,7 +20,7 @@ pub(super) fn too_short(node: &Node, process: &Process, command: &Command) -> Op
 }
 
 /// A check that is over before Kafka can have started. Compose then gives up, too.
-pub(super) fn gives_up(node: &Node, process: &Process, test: &Words) -> Option<Diagnostic> {
+pub(super) fn gives_up(node: &Node, process: &Process) -> Option<Diagnostic> {
     // Kafka in Java needs some 5 seconds on a fast machine.
     const LEAST: f64 = 6.0;
     let seconds = |text: &Option<Text>, default: f64| match text {
@@ -36,7 +35,8 @@ pub(super) fn gives_up(node: &Node, process: &Process, test: &Words) -> Option<D
         return None;
     }
     // A Kafka tool waits for the broker until the check times out.
-    let waits = read(test).commands.iter().any(|c| tool(c).is_some());
+    let (_, script) = health_check(process, node)?;
+    let waits = script.commands.iter().any(|c| tool(c).is_some());
     let each = if waits { seconds(&limits.timeout, 30.0)? } else { 0.0 };
     let total = seconds(&limits.start_period, 0.0)? + retries * (between + each);
     if total >= LEAST || node.image.family == Family::ApacheNative || !node.image.family.is_kafka() {
