@@ -54,6 +54,18 @@ struct Show<'a> {
     version: u32,
     tool: Tool,
     clusters: Vec<JsonCluster<'a>>,
+    doubts: Vec<JsonDoubt<'a>>,
+}
+
+#[derive(Serialize)]
+struct JsonDoubt<'a> {
+    cluster: &'a str,
+    about: &'static str,
+    subject: Option<&'a str>,
+    workload: Option<&'a str>,
+    file: &'a str,
+    start: u32,
+    end: u32,
 }
 
 #[derive(Serialize)]
@@ -277,7 +289,18 @@ fn unread<'a>(finding: &'a Diagnostic, report: &'a Report) -> JsonUnread<'a> {
 pub fn show(report: &Report, all: bool, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let clusters = report.clusters.iter().map(|c| cluster(c, report, Some((all, &views)))).collect();
-    print(&Show { version: 1, tool: TOOL, clusters }, out)
+    let doubts = report.clusters.iter().flat_map(|cluster| {
+        cluster.doubts.iter().map(|doubt| JsonDoubt {
+            cluster: &cluster.name,
+            about: doubt.about.name(),
+            subject: doubt.subject.as_deref(),
+            workload: doubt.workload.as_deref(),
+            file: report.sources.name(doubt.span.file),
+            start: doubt.span.start,
+            end: doubt.span.end,
+        })
+    });
+    print(&Show { version: 1, tool: TOOL, clusters, doubts: doubts.collect() }, out)
 }
 
 #[derive(Serialize)]
@@ -609,8 +632,7 @@ mod tests {
                 verdicts: vec![],
                 connections: vec![],
             }],
-            tools: vec![],
-            tolerance: None,
+            ..Cluster::default()
         });
         report
     }

@@ -44,6 +44,12 @@ fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wri
         for line in cluster.tolerance.iter().flat_map(tolerance) {
             writeln!(out, "  {dim}{}{off}", plain(&line))?;
         }
+        for doubt in &cluster.doubts {
+            let subject = doubt.subject.as_ref().map(|subject| format!(" ({subject})")).unwrap_or_default();
+            let workload = doubt.workload.as_ref().map(|name| format!(" of {name}")).unwrap_or_default();
+            let what = format!("may differ from the files: {}{subject}{workload}", doubt.about.name());
+            writeln!(out, "  {dim}{}   {}{off}", plain(&what), place(&views, doubt.span))?;
+        }
         for node in &cluster.nodes {
             writeln!(out, "\n  {bold}{}{off}{}", plain(&node.name), plain(&about(node)))?;
             for evidence in &node.releases_from {
@@ -249,8 +255,9 @@ mod tests {
         report.clusters.push(Cluster {
             name: "hosts".into(),
             complete: false,
-            tools: vec![],
             tolerance: None,
+            tools: vec![],
+            doubts: vec![],
             evidence: vec![],
             nodes: vec![Node {
                 name: "host1/kafka".into(),

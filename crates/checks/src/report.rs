@@ -3,7 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
-use model::{ClusterRef, Table};
+use model::{ClusterRef, Doubt, Table};
 use reading::source::{Sources, Span};
 
 /// The result of [`crate::lint`].
@@ -93,6 +93,8 @@ pub struct Cluster {
     pub tools: Vec<Tool>,
     /// How many nodes may fail; `None` if not all of them are known. Only for `show`.
     pub tolerance: Option<Tolerance>,
+    /// Why the deployments of its nodes and clients may differ from the files, in the order of their places. Only for `show`.
+    pub doubts: Vec<Doubt>,
 }
 
 impl Cluster {

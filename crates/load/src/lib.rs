@@ -22,6 +22,8 @@ mod unread;
 
 mod group;
 
+mod doubts;
+
 mod stages;
 
 pub use options::Options;

@@ -5,7 +5,7 @@ use crate::platform::kubernetes::{network_policies, pods, service_links, strimzi
 use crate::platform::{self, Platforms};
 use crate::shared::names::Names;
 use crate::shared::reader::Reader;
-use crate::{absent, application, container, discover, group, host, release, unread};
+use crate::{absent, application, container, discover, doubts, group, host, release, unread};
 use model::{Loaded, Node, Places};
 use reading::source::{Files, path};
 
@@ -46,6 +46,9 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // A node that names no release runs that of its cluster.
     let clusters = group::clusters(&reader, &mut model, &scripts.commands);
     release::share(&mut model.nodes, &clusters);
+
+    // Doubts come last, so that they decide nothing else.
+    doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);
 
     (model.problems, model.comments) = (reader.log.problems, reader.log.comments);
     Loaded { sources: reader.sources, notes, model, clusters }

@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, OnceLock};
 
+use crate::doubt::Doubt;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, Script};
@@ -60,6 +61,8 @@ pub struct Deployment {
     pub namespace: Option<String>,
     /// Problems in the files themselves.
     pub problems: Vec<Problem>,
+    /// Why it may differ from its files. Deployments share each list that concerns several of them.
+    pub doubts: Vec<Arc<[Doubt]>>,
 }
 
 /// What runs in one container. Unknown parts are holes.

@@ -19,7 +19,7 @@ use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::voter::{ReadVoters, Voters};
 use knowledge::kafka::{address, list, provider};
-use knowledge::script::{Certificate, Doubt, Format, ServerStart};
+use knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
 use reading::container::{Gap, Variable};
 use reading::source::{FileId, Span};
 use reading::text::{Extent, Slice, Slices, Text};
@@ -231,7 +231,7 @@ impl Eq for Node {}
 
 impl Node {
     /// Commands may have changed its file before the start: the settings that they concern are unknown, and there may be more.
-    pub fn mark_edited_unknown(&mut self, doubt: &Doubt<'_>) {
+    pub fn mark_edited_unknown(&mut self, doubt: &PossibleEdits<'_>) {
         let Some((span, why)) = doubt.reason() else { return };
         let own = || self.settings.iter().filter(|s| matches!(s.origin, Origin::File | Origin::Image));
         let concerned = doubt.concerns(&Vec::from_iter(own().map(|s| (s.key(), s.value.as_str()))));

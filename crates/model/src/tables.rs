@@ -50,6 +50,8 @@ pub struct Loaded {
 pub struct Model {
     /// The Compose projects.
     pub deployments: Table<DeploymentRef, Deployment>,
+    /// The deployment of what runs outside containers, for each setup that has doubts.
+    pub hosts: HashMap<String, DeploymentRef>,
     /// Property files with Kafka configuration, for rules that check their text.
     pub documents: Vec<Document>,
     /// Every node.

@@ -16,8 +16,8 @@ use memchr::memmem;
 use model::connections::{self, Connection};
 use model::file_note::FileNote;
 use model::{
-    Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model, Neighbour, Node,
-    NodeRef, Process, ProcessRef, Table, cluster_of,
+    Aspect, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model, Neighbour,
+    Node, NodeRef, Process, ProcessRef, Table, cluster_of,
 };
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources, path};
@@ -230,6 +230,11 @@ impl<'m> OneCluster<'m> {
     /// Does a file that concerns one of its nodes contain one of these words?
     pub(crate) fn mentions(&self, words: &[&str]) -> bool {
         self.nodes(self.cluster).any(|node| self.is_mentioned_near(node, words))
+    }
+
+    /// May this subject differ from the files for one of its nodes? See [`Model::is_in_doubt`].
+    pub(crate) fn is_in_doubt<'s>(&self, about: Aspect, subject: impl Into<Option<&'s str>> + Copy) -> bool {
+        self.nodes(self.cluster).any(|node| self.model.is_in_doubt(node, about, subject))
     }
 
     /// Each of its nodes.

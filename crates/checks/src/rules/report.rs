@@ -2,6 +2,8 @@
 //!
 //! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
 
+use std::collections::BTreeSet;
+
 use super::clients::constructor;
 use super::outside::depends_on_more;
 use super::routes::Routes;
@@ -15,7 +17,10 @@ use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::list;
 use knowledge::kafka::setting::Origin;
 use knowledge::kafka::version::{Release, VersionSet};
-use model::{Client, Cluster, ClusterRef, Evidence, Loaded, Lookup, Node, Stack, Table};
+use model::{
+    Client, Cluster, ClusterRef, Deployed as _, Deployment, Doubt, Evidence, Loaded, Lookup, Model, Node,
+    Stack, Table,
+};
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources, path};
 use reading::text::{HOLE, Slice};
@@ -95,8 +100,17 @@ pub(super) fn clusters(
             clients: clients(cluster),
             tools: routes.as_ref().map(|routes| routes.of_tools(cluster)).unwrap_or_default(),
             tolerance: (wanted >= Detail::Settings).then(|| tolerance::of(model, cluster)).flatten(),
+            doubts: if wanted >= Detail::Settings { doubts(model, cluster) } else { Vec::new() },
         })
         .collect()
+}
+
+fn doubts(model: &Model, cluster: &Cluster) -> Vec<Doubt> {
+    let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.place(model));
+    let clients = cluster.clients.iter().filter_map(|at| model.clients.get(*at)?.place(model));
+    let deployments: BTreeSet<_> = nodes.chain(clients).map(|(deployment, _)| deployment).collect();
+    let all = deployments.into_iter().filter_map(|at| model.deployments.get(at)).flat_map(Deployment::doubts);
+    BTreeSet::from_iter(all).into_iter().cloned().collect()
 }
 
 /// `stopped`: the releases whose constructor rejects the client's settings.

@@ -11,7 +11,7 @@ use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::version::VersionSet;
-use knowledge::script::{self, Command, Disk, Doubt, Edit, Format, Script, ServerStart};
+use knowledge::script::{self, Command, Disk, Edit, Format, PossibleEdits, Script, ServerStart};
 use model::{Node, gap};
 use reading::container::{Mount, MountSource};
 use reading::properties::Properties;
@@ -97,7 +97,7 @@ pub(super) fn approximate(reader: &mut Reader<'_>, node: &mut Node, container: &
     {
         reader.log.comments.extend(&parsed.comments);
         node.replace_settings(standalone::settings(&parsed, Text::clone));
-        return node.mark_edited_unknown(&Doubt::after(&own, at, |_| false));
+        return node.mark_edited_unknown(&PossibleEdits::after(&own, at, |_| false));
     }
     let of_build: Vec<Edit> = container.built.iter().flat_map(Built::edits).collect();
     // The file may be created from another one.
@@ -115,13 +115,13 @@ pub(super) fn approximate(reader: &mut Reader<'_>, node: &mut Node, container: &
         (node.settings, node.incomplete) = (file.settings, file.incomplete);
         let is_fixed = mount.read_only && origin == name;
         let edits = of_build.iter().filter(|edit| edit.follows(mount.target.span())).chain(&own);
-        node.mark_edited_unknown(&Doubt::about_path(
+        node.mark_edited_unknown(&PossibleEdits::about_path(
             origin,
             edits.filter(|edit| edit.is_evident || !is_fixed),
         ));
     } else if let Some(sample) = strimzis_sample(node, container, path) {
         edited::apply(node, &sample, path.span(), Text::clone);
-        node.mark_edited_unknown(&Doubt::about_path(name, &own));
+        node.mark_edited_unknown(&PossibleEdits::about_path(name, &own));
     } else {
         node.incomplete = Some(gap(path.span(), format!("{name} is inside the image")));
     }

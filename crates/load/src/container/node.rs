@@ -9,7 +9,7 @@ use crate::shared::reader::Reader;
 use knowledge::image::{self, Environment, Image, MissingId, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::kafka::setting::{KafkaSettings, Origin};
-use knowledge::script::Doubt;
+use knowledge::script::PossibleEdits;
 use model::{Deployment, Entry, Known, Networking, Node, Process, ProcessRef, Stack, gap};
 use reading::source::FileId;
 use reading::text::Text;
@@ -166,7 +166,7 @@ fn by_entrypoint(
             return false;
         }
     }
-    let doubt = mount.as_ref().map(|(_, path)| Doubt::about_path(path, &run.script.edits));
+    let doubt = mount.as_ref().map(|(_, path)| PossibleEdits::about_path(path, &run.script.edits));
     let file = mount.map(|(mount, path)| config_file(reader, node, mount, &path));
     let started = image::start(image::Container {
         family,

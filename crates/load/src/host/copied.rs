@@ -5,7 +5,7 @@ use crate::shared::{dockerfiles, edited, standalone};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::{self, Family, Image};
 use knowledge::kafka::placeholder;
-use knowledge::script::{self, Disk, Doubt, Edit, Format};
+use knowledge::script::{self, Disk, Edit, Format, PossibleEdits};
 use model::{Node, gap};
 use reading::compose::Build;
 use reading::container::MountSource;
@@ -79,7 +79,7 @@ fn edit(reader: &mut Reader<'_>, node: &mut Node, name: &str, built: &Built) {
         Some(parsed) => node.replace_settings(standalone::settings(&parsed, placeholder::unknown)),
         None => {
             let edits: Vec<Edit> = built.edits().collect();
-            node.mark_edited_unknown(&Doubt::about_path(
+            node.mark_edited_unknown(&PossibleEdits::about_path(
                 &copy,
                 edits.iter().filter(|edit| edit.follows(place)),
             ));

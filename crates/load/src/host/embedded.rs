@@ -8,7 +8,7 @@ use super::starts;
 use crate::shared::owner::{self, Owner};
 use crate::shared::reader::Reader;
 use crate::shared::{standalone, template};
-use knowledge::script::{self, Doubt, Edit, HereDocument, Reach, Script, Shell};
+use knowledge::script::{self, Edit, HereDocument, PossibleEdits, Reach, Script, Shell};
 use model::{Document, DocumentKind, Model, NodeRef, gap};
 use reading::container::Gap;
 use reading::jinja::{self, Syntax};
@@ -95,7 +95,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             node.incomplete = node.incomplete.take().or_else(|| more.clone()).or(before).or(filled);
             match edits.iter().enumerate().find(|(_, edit)| writes(edit, &text)) {
                 Some((at, origin)) => {
-                    node.mark_edited_unknown(&Doubt::after(&edits, at, writes_server));
+                    node.mark_edited_unknown(&PossibleEdits::after(&edits, at, writes_server));
                     let is_it = |file: &Text| script::may_be_same(file.as_str(), origin.file.as_str());
                     starts::change(
                         &mut node,
@@ -103,7 +103,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                     );
                 }
                 // Its path is unknown.
-                None => node.mark_edited_unknown(&Doubt::about_path(
+                None => node.mark_edited_unknown(&PossibleEdits::about_path(
                     "*.properties",
                     edits.iter().filter(|edit| may_change_server(edit)),
                 )),

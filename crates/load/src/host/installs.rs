@@ -7,7 +7,7 @@ use crate::shared::{commands, edited, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::VersionSet;
-use knowledge::script::{self, Disk, Doubt, Edit, File, Format, Script, ServerStart, Shell};
+use knowledge::script::{self, Disk, Edit, File, Format, PossibleEdits, Script, ServerStart, Shell};
 use model::{Model, Node, NodeRef, gap};
 use reading::compose::Problem;
 use reading::container::Gap;
@@ -113,7 +113,7 @@ fn lost_sample(script: &Script, versions: VersionSet) -> Option<Gap> {
             || !edit.changes && edit.source.iter().any(|source| source.as_str().ends_with(".properties")))
             && script::may_be_same(edit.file.as_str(), config.as_str())
     };
-    Doubt::about_path(config.as_str(), &edits).reason().filter(|_| !edits.iter().any(replaces_it))?;
+    PossibleEdits::about_path(config.as_str(), &edits).reason().filter(|_| !edits.iter().any(replaces_it))?;
     Some(gap(
         config.place(),
         "the commands that may change this file before Kafka starts could not all be followed",

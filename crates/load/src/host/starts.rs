@@ -8,7 +8,7 @@ use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::script::{self, Doubt, Edit, ServerStart};
+use knowledge::script::{self, Edit, PossibleEdits, ServerStart};
 use model::{JaasFile, Known, Model, Node, NodeRef, Table, gap};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Sources, path};
@@ -131,7 +131,7 @@ fn edit(
             !is_made && !is_other_node
         };
         if let Some(node) = nodes.get_mut(at) {
-            node.mark_edited_unknown(&Doubt::about(is_it, edits.iter().filter(counts)));
+            node.mark_edited_unknown(&PossibleEdits::about(is_it, edits.iter().filter(counts)));
         }
     }
 }

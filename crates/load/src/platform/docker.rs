@@ -27,6 +27,7 @@ pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
         other_endpoints: Vec::new(),
         namespace: None,
         problems,
+        doubts: Vec::new(),
     }
 }
 

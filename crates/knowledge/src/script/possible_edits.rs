@@ -14,11 +14,14 @@ use std::collections::BTreeSet;
 const MOST_COPIES: usize = 64;
 
 /// The edits that may have changed a file.
-pub struct Doubt<'e>(Vec<(&'e Edit, &'e Reach)>);
+pub struct PossibleEdits<'e>(Vec<(&'e Edit, &'e Reach)>);
 
-impl<'e> Doubt<'e> {
+impl<'e> PossibleEdits<'e> {
     /// Follows the file whose path `is_it` through `edits`, and into its copies.
-    pub fn about(is_it: impl Fn(&Text) -> bool, edits: impl IntoIterator<Item = &'e Edit>) -> Doubt<'e> {
+    pub fn about(
+        is_it: impl Fn(&Text) -> bool,
+        edits: impl IntoIterator<Item = &'e Edit>,
+    ) -> PossibleEdits<'e> {
         let (mut found, mut copies) = (Vec::new(), Vec::new());
         // What happens to a temporary file only counts if it becomes a property file again.
         let (mut pending, mut temporary) = (Vec::new(), HashSet::default());
@@ -75,12 +78,12 @@ impl<'e> Doubt<'e> {
         found.retain(|(_, reach)| !matches!(reach, Reach::Filters(filters) if filters.is_empty()));
         // Only if the file is made again does it matter that it was removed.
         while found.pop_if(|(edit, _)| edit.program() == "rm").is_some() {}
-        Doubt(found)
+        PossibleEdits(found)
     }
 
     /// The same for the file at `path`.
-    pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e Edit>) -> Doubt<'e> {
-        Doubt::about(
+    pub fn about_path(path: &str, edits: impl IntoIterator<Item = &'e Edit>) -> PossibleEdits<'e> {
+        PossibleEdits::about(
             |file| {
                 !is_vague(file.as_str())
                     && may_be_same(path, file.as_str())
@@ -91,13 +94,13 @@ impl<'e> Doubt<'e> {
     }
 
     /// The same for the file that edit number `at` writes. Where a condition or a function has an edit says little about when it runs.
-    pub fn after(edits: &'e [Edit], at: usize, is_other_file: impl Fn(&Edit) -> bool) -> Doubt<'e> {
+    pub fn after(edits: &'e [Edit], at: usize, is_other_file: impl Fn(&Edit) -> bool) -> PossibleEdits<'e> {
         let Some((before, [origin, after @ ..])) = edits.split_at_checked(at) else {
-            return Doubt(Vec::new());
+            return PossibleEdits(Vec::new());
         };
         let is_change = |edit: &&Edit| edit.appends || edit.is_sed() && edit.source.is_none();
         let all = before.iter().filter(|edit| edit.is_conditional).filter(is_change).chain(after);
-        Doubt::about_path(
+        PossibleEdits::about_path(
             origin.file.as_str(),
             all.filter(|edit| edit.file.place() != origin.file.place() && !is_other_file(edit)),
         )

@@ -1,0 +1,22 @@
+//! Finds the reasons why a deployment may differ from its files, with one file for each aspect or kind of source.
+
+mod reach;
+mod search;
+
+use crate::shared::reader::Reader;
+use model::Model;
+pub(crate) use reach::{Found, Whom, give};
+use search::Search;
+
+/// Each finder adds the doubts of its kind.
+const FINDERS: &[fn(&Search<'_>, &mut Found)] = &[];
+
+/// All doubts, each with whom it concerns.
+pub(crate) fn find(reader: &Reader<'_>, model: &Model) -> Found {
+    let search = Search { reader, model };
+    let mut found = Found::new();
+    for finder in FINDERS {
+        finder(&search, &mut found);
+    }
+    found
+}
