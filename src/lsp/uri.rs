@@ -1,6 +1,9 @@
 //! `file:` URIs and paths. Paths use `/`.
 
 use gen_lsp_types::Uri;
+use percent_encoding::percent_decode_str;
+
+use crate::output::text::in_uri;
 
 /// The path that `uri` names; `None` if it is not a file, such as a new document without a name.
 pub(super) fn path(uri: &Uri) -> Option<String> {
@@ -10,14 +13,9 @@ pub(super) fn path(uri: &Uri) -> Option<String> {
         Some(rest) => rest.get(rest.find('/')?..)?,
         None => rest,
     };
-    let mut bytes = Vec::new();
-    let mut parts = rest.split('%');
-    bytes.extend_from_slice(parts.next()?.as_bytes());
-    for part in parts {
-        bytes.push(u8::from_str_radix(part.get(..2)?, 16).ok()?);
-        bytes.extend_from_slice(part.get(2..)?.as_bytes());
-    }
-    let path = String::from_utf8(bytes).ok()?;
+    let is_escape = |part: &str| part.get(..2).is_some_and(|digits| u8::from_str_radix(digits, 16).is_ok());
+    rest.split('%').skip(1).all(is_escape).then_some(())?;
+    let path = String::from_utf8(percent_decode_str(rest).collect()).ok()?;
     // /C:/a on Windows.
     let drive = path.strip_prefix('/').filter(|rest| matches!(rest.as_bytes(), [_, b':', b'/', ..]));
     Some(drive.map(str::to_owned).unwrap_or(path))
@@ -25,18 +23,7 @@ pub(super) fn path(uri: &Uri) -> Option<String> {
 
 /// The URI of the absolute path `path`.
 pub(super) fn of(path: &str) -> Uri {
-    let mut uri = "file://".to_owned();
-    if !path.starts_with('/') {
-        uri.push('/');
-    }
-    for byte in path.bytes() {
-        if byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte) {
-            uri.push(char::from(byte));
-        } else {
-            uri.push_str(&format!("%{byte:02X}"));
-        }
-    }
-    Uri(uri)
+    Uri(format!("file:///{}", in_uri(path.strip_prefix('/').unwrap_or(path))))
 }
 
 #[cfg(test)]

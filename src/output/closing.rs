@@ -191,7 +191,7 @@ struct Closing {
 impl Closing {
     fn line(&mut self, text: &str) {
         for (i, line) in wrap(text, self.width - 2).enumerate() {
-            self.text.extend([if i == 0 { "" } else { "  " }, line, "\n"]);
+            self.text.extend([if i == 0 { "" } else { "  " }, &line, "\n"]);
         }
     }
 
@@ -225,7 +225,7 @@ impl Closing {
             let name = if is_node { String::new() } else { format!("{}: ", cluster.name) };
             let text = format!("{name}{}{open}", list(nodes, NODES));
             for (i, line) in wrap(&plain(&text), self.width - 4).enumerate() {
-                self.text.extend([if i == 0 { "  " } else { "    " }, line, "\n"]);
+                self.text.extend([if i == 0 { "  " } else { "    " }, &line, "\n"]);
             }
         }
     }
@@ -237,13 +237,13 @@ impl Closing {
             let is_beside = width(word) <= column && self.width >= column + 24;
             let left = if is_beside { column + 4 } else { 4 };
             for (i, line) in wrap(word, self.width - 2).enumerate() {
-                self.text.extend([if i == 0 { "  " } else { "\n  " }, line]);
+                self.text.extend([if i == 0 { "  " } else { "\n  " }, &line]);
             }
             for (i, line) in wrap(text, self.width - left).enumerate() {
                 if i == 0 && is_beside {
-                    self.text.extend([&" ".repeat(left - 2 - width(word)), line]);
+                    self.text.extend([&" ".repeat(left - 2 - width(word)), &line]);
                 } else {
-                    self.text.extend(["\n", &" ".repeat(left), line]);
+                    self.text.extend(["\n", &" ".repeat(left), &line]);
                 }
             }
             self.text.push('\n');

@@ -3,6 +3,7 @@
 pub(super) mod sections;
 mod snippet;
 
+use std::fmt::Display;
 use std::io;
 
 use super::wrap::{width, wrap};
@@ -85,7 +86,7 @@ impl Page<'_, '_> {
         self.header(fault.first, out)?;
         out.write_all(self.pen.draw(fault.first).as_bytes())?;
         self.others(fault, out)?;
-        self.beside("help", &mut wrap(&plain(&fault.first.help), self.width - 8), out)
+        self.beside("help", wrap(&plain(&fault.first.help), self.width - 8), out)
     }
 
     fn header(&self, d: &Diagnostic, out: &mut dyn io::Write) -> io::Result<()> {
@@ -127,14 +128,14 @@ impl Page<'_, '_> {
         if more > 0 {
             lines.push(format!("{}; `--format concise` lists all", count(more, "more place")));
         }
-        self.beside("also", &mut lines.iter().map(String::as_str), out)
+        self.beside("also", lines.iter(), out)
     }
 
     /// Lines beside a word that says what they are.
     fn beside(
         &self,
         word: &str,
-        lines: &mut dyn Iterator<Item = &str>,
+        lines: impl Iterator<Item = impl Display>,
         out: &mut dyn io::Write,
     ) -> io::Result<()> {
         let (on, off) = self.bold();

@@ -123,7 +123,7 @@ impl Page<'_> {
     }
 
     /// Columns as wide as their cells, or as there is room for.
-    fn table<'r>(&self, rows: &'r [Vec<String>], out: &mut dyn io::Write) -> io::Result<()> {
+    fn table(&self, rows: &[Vec<String>], out: &mut dyn io::Write) -> io::Result<()> {
         let count = rows.iter().map(Vec::len).max().unwrap_or(0);
         let widest = |measure: &dyn Fn(&str) -> usize| -> Vec<usize> {
             let cells = |i: usize| rows.iter().filter_map(move |row| row.get(i));
@@ -146,10 +146,10 @@ impl Page<'_> {
             let text: String = cells.iter().zip(&widths).map(cell).collect();
             format!("{:INDENT$}{}", "", text.trim_end())
         };
-        let cells = |row: &'r [String]| -> Vec<Vec<&'r str>> {
-            row.iter().zip(&widths).map(|(cell, width)| wrap(cell, *width).collect()).collect()
-        };
-        let rows: Vec<Vec<Vec<&str>>> = rows.iter().map(|row| cells(row)).collect();
+        let rows: Vec<Vec<Vec<_>>> = rows
+            .iter()
+            .map(|row| row.iter().zip(&widths).map(|(cell, width)| wrap(cell, *width).collect()).collect())
+            .collect();
         // Rows of several lines need a gap between them.
         let has_gaps = rows.iter().skip(1).flatten().any(|cell| cell.len() > 1);
         for (i, row) in rows.iter().enumerate() {
@@ -157,7 +157,7 @@ impl Page<'_> {
                 writeln!(out)?;
             }
             for n in 0..row.iter().map(Vec::len).max().unwrap_or(0) {
-                let part: Vec<&str> = row.iter().map(|cell| cell.get(n).copied().unwrap_or("")).collect();
+                let part: Vec<&str> = row.iter().map(|cell| cell.get(n).map_or("", |line| &**line)).collect();
                 writeln!(out, "{}", line(&part))?;
             }
             if i == 0 {

@@ -6,6 +6,7 @@
 use std::borrow::Cow;
 use std::io;
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, PercentEncode, utf8_percent_encode};
 use serde::Serialize;
 
 use reading::text::HOLE;
@@ -26,6 +27,13 @@ pub fn plain(text: &str) -> Cow<'_, str> {
         c => c,
     };
     text.chars().map(one).collect::<String>().into()
+}
+
+/// `path` as a part of a URI.
+pub(crate) fn in_uri(path: &str) -> PercentEncode<'_> {
+    const ESCAPED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+    utf8_percent_encode(path, ESCAPED)
 }
 
 /// Control characters, those without width, and those that turn the direction of writing.

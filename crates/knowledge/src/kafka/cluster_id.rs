@@ -3,7 +3,9 @@
 //! Up to 3.6, the id must be a 16-byte UUID in URL-safe base64, and is written in canonical form; since 3.7,
 //! any string is written unchanged (`StorageTool`, `Uuid.fromString`).
 
+use super::base64::{URL_SAFE, decode};
 use super::version::VersionSet;
+use base64::Engine as _;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -59,11 +61,8 @@ pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
     for byte in texts.flatten() {
         hash = (hash ^ u128::from(*byte)).wrapping_mul(0x0000_0000_0100_0000_0000_0000_0000_013b);
     }
-    const DIGITS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    // The last digit has two bits. The first is a letter, because tools would take a dash for an option.
-    let digit = |shift: u32| (hash >> shift) as usize & if shift == 122 { 31 } else { 63 };
-    let shifts = (0..21).map(|i| digit(122 - 6 * i)).chain([(hash as usize & 3) << 4]);
-    shifts.filter_map(|digit| DIGITS.get(digit)).map(|digit| char::from(*digit)).collect()
+    // Without the highest bit it starts with a letter. Tools would take a dash for an option.
+    URL_SAFE.encode((hash & (u128::MAX >> 1)).to_be_bytes())
 }
 
 /// The id as releases up to 3.6 store it.
@@ -71,27 +70,22 @@ pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
 /// # Errors
 /// Why they reject it, as a phrase that follows "it": "has 7 bytes when decoded, not 16".
 pub fn canonical(id: &str) -> Result<String, String> {
+    uuid(id).map(|uuid| URL_SAFE.encode(uuid.to_be_bytes()))
+}
+
+/// `Uuid.fromString`
+pub(super) fn uuid(id: &str) -> Result<u128, String> {
     if id.len() > 24 {
         return Err(format!("has {} characters; a base64 UUID has 22", id.len()));
     }
     let digits = id.trim_end_matches('=');
-    let padding = id.len() - digits.len();
-    let mut bits = Vec::with_capacity(22);
-    for c in digits.chars() {
-        match value(c) {
-            Some(v) => bits.push(v),
-            None => return Err(format!("contains `{c}`, which is not a URL-safe base64 character")),
-        }
+    if let Some(c) = digits.chars().find(|c| !c.is_ascii_alphanumeric() && !matches!(c, '-' | '_')) {
+        return Err(format!("contains `{c}`, which is not a URL-safe base64 character"));
     }
-    let bytes = bits.len() * 6 / 8;
-    if bits.len() % 4 == 1 || padding != 0 && !(bits.len() + padding).is_multiple_of(4) || bytes != 16 {
-        return Err(format!("decodes to {bytes} bytes; a UUID has 16"));
-    }
-    // The last character has four unused bits.
-    if let Some(last) = bits.last_mut() {
-        *last &= 0b11_0000;
-    }
-    Ok(bits.into_iter().map(letter).collect())
+    let bytes = decode(&URL_SAFE, id).and_then(|bytes| bytes.try_into().ok());
+    bytes
+        .map(u128::from_be_bytes)
+        .ok_or_else(|| format!("decodes to {} bytes; a UUID has 16", digits.len() * 6 / 8))
 }
 
 /// The resulting id of a node with one of `releases`; `None` if that depends on the release or is rejected.
@@ -105,27 +99,6 @@ pub fn stored(id: &str, releases: VersionSet) -> Option<String> {
         return canonical;
     }
     canonical.filter(|c| c == id)
-}
-
-fn value(c: char) -> Option<u8> {
-    match c {
-        'A'..='Z' => Some(c as u8 - b'A'),
-        'a'..='z' => Some(c as u8 - b'a' + 26),
-        '0'..='9' => Some(c as u8 - b'0' + 52),
-        '-' => Some(62),
-        '_' => Some(63),
-        _ => None,
-    }
-}
-
-fn letter(v: u8) -> char {
-    char::from(match v {
-        0..=25 => b'A' + v,
-        26..=51 => b'a' + (v - 26),
-        52..=61 => b'0' + (v - 52),
-        62 => b'-',
-        _ => b'_',
-    })
 }
 
 #[cfg(test)]

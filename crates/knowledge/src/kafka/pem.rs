@@ -3,6 +3,7 @@
 //! Follows `DefaultSslEngineFactory.PemParser`. Only the DER structure is checked, not the contents of a
 //! certificate.
 
+use super::base64;
 use crate::certificate::Names;
 use reading::source::Span;
 use reading::text::Text;
@@ -153,33 +154,9 @@ fn is_space(c: char) -> bool {
     matches!(c, ' ' | '\t' | '\n' | '\x0b' | '\x0c' | '\r')
 }
 
-/// `java.util.Base64.getDecoder`, which requires complete groups or no padding at all.
+/// The bytes of a text in base64 that may have spaces and line breaks.
 pub(crate) fn decode(text: &str) -> Option<Vec<u8>> {
-    let text: Vec<u8> = text.bytes().filter(|b| !is_space(char::from(*b))).collect();
-    let body = text.strip_suffix(b"==").or_else(|| text.strip_suffix(b"=")).unwrap_or(&text);
-    if body.len() < text.len() && !text.len().is_multiple_of(4) || body.len() % 4 == 1 {
-        return None;
-    }
-    let mut out = Vec::with_capacity(body.len() / 4 * 3 + 3);
-    let (mut bits, mut held) = (0_u32, 0_u32);
-    for byte in body {
-        let value = match byte {
-            b'A'..=b'Z' => byte - b'A',
-            b'a'..=b'z' => byte - b'a' + 26,
-            b'0'..=b'9' => byte - b'0' + 52,
-            b'+' => 62,
-            b'/' => 63,
-            _ => return None,
-        };
-        bits = bits << 6 | u32::from(value);
-        held += 6;
-        if held >= 8 {
-            held -= 8;
-            out.push(u8::try_from(bits >> held & 0xff).ok()?);
-        }
-        bits &= 0xffff;
-    }
-    Some(out)
+    base64::decode(&base64::BASIC, &text.replace(is_space, ""))
 }
 
 /// Is this a single DER SEQUENCE whose elements start with these tags and are complete, with nothing after it?

@@ -44,7 +44,7 @@ struct Read<'n> {
     cluster_id: Option<&'n Text>,
     /// The value as text and as a number.
     node_id: Option<(&'n Text, i32)>,
-    directory_id: Option<(&'n Text, String)>,
+    directory_id: Option<(&'n Text, u128)>,
 }
 
 impl<'n> Stored<'n> {
@@ -66,7 +66,7 @@ impl<'n> Stored<'n> {
         let node_id = node_id.map(|text| Ok::<_, Option<&'n Text>>((text, number(text)?))).transpose()?;
         let directory_id = self
             .directory_id
-            .map(|text| cluster_id::canonical(text.as_str()).map(|id| (text, id)).map_err(|_| Some(text)));
+            .map(|text| cluster_id::uuid(text.as_str()).map(|id| (text, id)).map_err(|_| Some(text)));
         if version == 1 && self.cluster_id.is_none() {
             return Err(None);
         }
@@ -80,19 +80,8 @@ impl<'n> Stored<'n> {
 }
 
 /// Reserved directory ids (`DirectoryId`): the first hundred numbers.
-fn is_reserved(id: &str) -> bool {
-    // 22 characters of six bits: all except the last three are zero, and the value of these must be below 100.
-    let Some(low) = id.strip_prefix("AAAAAAAAAAAAAAAAAAA") else { return false };
-    let value = |c: char| match c {
-        'A'..='Z' => u32::from(c) - u32::from('A'),
-        'a'..='z' => u32::from(c) - u32::from('a') + 26,
-        '0'..='9' => u32::from(c) - u32::from('0') + 52,
-        '-' => 62,
-        _ => 63,
-    };
-    let number = low.chars().fold(0, |n, c| n << 6 | value(c));
-    // The last character has four unused bits.
-    number >> 4 < 100
+fn is_reserved(id: u128) -> bool {
+    id < 100
 }
 
 pub(super) fn faults(
@@ -129,7 +118,7 @@ pub(super) fn faults(
     let mut push = |at: usize, place: Option<&Text>, message: String, help| {
         found.push(Fault::new(Kind::Directory(at), place.map(Text::slice), message, help));
     };
-    let mut seen: Vec<(&str, usize)> = Vec::new();
+    let mut seen: Vec<(u128, usize)> = Vec::new();
     for meta in &read {
         if let (Some(stored), Some(wanted)) = (meta.cluster_id, cluster_id)
             && stored.as_str() != wanted
@@ -150,7 +139,7 @@ pub(super) fn faults(
             );
             push(meta.at, Some(text), message, OWN);
         }
-        let Some((text, id)) = &meta.directory_id else { continue };
+        let Some((text, id)) = meta.directory_id else { continue };
         if is_reserved(id) {
             let message = format!("the directory.id of {} is a reserved id", path(meta.at));
             push(
@@ -160,7 +149,7 @@ pub(super) fn faults(
                 "Remove directory.id; Kafka creates a new one when it next starts.",
             );
         }
-        if let Some((_, other)) = seen.iter().find(|(known, _)| known == id) {
+        if let Some((_, other)) = seen.iter().find(|(known, _)| *known == id) {
             let message = format!(
                 "the log directories {} and {} have the same directory.id",
                 path(*other),
@@ -193,10 +182,11 @@ pub(super) fn faults(
 
 #[cfg(test)]
 mod tests {
-    use super::is_reserved;
+    use crate::kafka::cluster_id::uuid;
 
     #[test]
     fn knows_reserved_ids() {
+        let is_reserved = |id| super::is_reserved(uuid(id).unwrap());
         // 0, 99, 100 and an ordinary id.
         assert!(is_reserved("AAAAAAAAAAAAAAAAAAAAAA"));
         assert!(is_reserved("AAAAAAAAAAAAAAAAAAAAYw"));

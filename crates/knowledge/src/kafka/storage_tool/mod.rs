@@ -5,7 +5,6 @@
 //! the rules for startup check, and the form of the cluster id is checked in [`super::cluster_id`]. Unknown
 //! values are never rejected.
 
-mod base64;
 mod directory;
 mod levels;
 mod scram;

@@ -4,7 +4,7 @@
 
 use std::collections::BTreeMap;
 
-use super::base64::decoded_length;
+use crate::kafka::base64::{BASIC, decode};
 use crate::kafka::version::Release;
 
 /// The minimum and maximum number of iterations for both mechanisms (`ScramMechanism`).
@@ -40,11 +40,7 @@ fn check_iterations(text: &str) -> Result<(), &'static str> {
 }
 
 fn check_salted(text: &str) -> Result<(), &'static str> {
-    match decoded_length(text) {
-        None => Err(SALTED),
-        Some(0) => Err(EMPTY),
-        Some(_) => Ok(()),
-    }
+    if decode(&BASIC, text).ok_or(SALTED)?.is_empty() { Err(EMPTY) } else { Ok(()) }
 }
 
 /// 3.5–3.8: a space ends the argument, brackets are not checked, and iterations only count together with a
@@ -72,7 +68,7 @@ fn early(argument: &str) -> Result<(), &'static str> {
         return Err(NAME);
     }
     if let Some(salt) = values.get("salt") {
-        decoded_length(salt).ok_or(SALT)?;
+        decode(&BASIC, salt).ok_or(SALT)?;
         check_iterations(values.get("iterations").map_or("", String::as_str))?;
     }
     match (values.get("password"), values.get("saltedpassword")) {
@@ -132,7 +128,7 @@ fn late(argument: &str) -> Result<(), &'static str> {
     values.remove("name").ok_or(NAME)?;
     let salt = values.remove("salt");
     if let Some(salt) = salt {
-        decoded_length(salt).ok_or(SALT)?;
+        decode(&BASIC, salt).ok_or(SALT)?;
     }
     if let Some(iterations) = values.remove("iterations") {
         check_iterations(iterations)?;
