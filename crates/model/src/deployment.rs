@@ -32,6 +32,17 @@ pub enum Platform {
     Host,
 }
 
+impl Platform {
+    /// How it reads a size of memory.
+    #[must_use]
+    pub fn units(&self) -> reading::size::Units {
+        match self {
+            Platform::Kubernetes => reading::size::Units::Kubernetes,
+            _ => reading::size::Units::Docker,
+        }
+    }
+}
+
 /// What one command applies: a Compose project, a folder of manifests, the containers of a script or of a job.
 #[derive(Debug, Default)]
 pub struct Deployment {

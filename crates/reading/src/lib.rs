@@ -23,6 +23,7 @@ pub mod json_object;
 pub mod logstash;
 pub mod parallel;
 pub mod properties;
+pub mod size;
 pub mod source;
 pub mod text;
 pub mod toml;

@@ -4,8 +4,9 @@
 use super::field::Field;
 use super::model::RawService;
 use super::run::Run;
+use super::scalar;
 use super::values::Values;
-use super::{scalar, schema};
+use crate::size;
 use crate::source::Span;
 use crate::text::Text;
 use crate::yaml::NodeId;
@@ -89,7 +90,7 @@ fn limits(run: &mut Run<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
         let values = run.values(layer.at.file, layer.at.scope);
         let number = |text: Text| match own {
             "cpus" => text.known()?.parse::<f64>().ok(),
-            _ => schema::size(text.known()?),
+            _ => size::docker(text.known()?),
         };
         let Some(text) = values.text(layer.at.node) else { continue };
         let Some(mine) = number(text.clone()).filter(|n| *n != 0.0) else { continue };

@@ -3,7 +3,7 @@
 //! Source: `LogCleaner.CleanerThread` and `SkimpyOffsetMap`, which allocate their buffer at the start. The limits were measured with Kafka 3.9.2
 //! on Java 17: with 128 MiB for the cleaner, it starts from 160 MiB on with the G1 collector, and from 220 MiB on with the serial one.
 
-use super::memory::{MEBIBYTE, bytes, heap_of, shown};
+use super::memory::{MEBIBYTE, heap_of, limit_of, shown};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneNode, Sink};
 use knowledge::image::Family;
@@ -36,8 +36,8 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
 /// The start script of apache/kafka leaves out Kafka's own choice of a collector. With less than 1792 MiB of memory, Java then takes the serial
 /// one, which keeps a third of the heap for new objects.
 fn takes_serial_collector(cx: &OneNode<'_>, node: &Node) -> bool {
-    let limit = node.process.and_then(|at| cx.model.process(at)?.memory.as_ref()?.known());
-    let is_small = limit.and_then(bytes).is_some_and(|memory| memory < 1792 * MEBIBYTE);
+    let limit = node.process.and_then(|at| limit_of(cx.model, at));
+    let is_small = limit.is_some_and(|(_, most)| most < 1792 * MEBIBYTE);
     is_small
         && node.image.family == Family::Apache
         && node.variable("KAFKA_JVM_PERFORMANCE_OPTS").is_none_or(|(_, v)| !v.as_str().contains("GC"))

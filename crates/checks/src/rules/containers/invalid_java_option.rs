@@ -2,13 +2,14 @@
 //!
 //! Source: OpenJDK 17, which was asked for each of them; JEP 158 and 271 (Java 9), JEP 363 (Java 14).
 
-use super::{jvm, memory};
+use super::jvm;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::image::Family;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::version::VersionSet;
 use model::Node;
+use reading::size::Units;
 use reading::source::{FileId, path};
 use reading::text::{Slice, Text};
 
@@ -191,7 +192,7 @@ fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
         let is_valid = text.len() - digits.len() <= 1
             && !digits.is_empty()
             && digits.bytes().all(|b| b.is_ascii_digit());
-        let is_tiny = is_valid && memory::bytes(text).is_some_and(|bytes| bytes < 2 << 20);
+        let is_tiny = is_valid && Units::Docker.bytes(text).is_some_and(|bytes| bytes < 2 << 20);
         if is_valid && !is_tiny {
             continue;
         }
@@ -207,7 +208,7 @@ fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
         );
     }
     if let (Some(least), Some(most)) = (least, most) {
-        let size = |s: Slice<'_>| memory::bytes(s.as_str());
+        let size = |s: Slice<'_>| Units::Docker.bytes(s.as_str());
         if size(least)? > size(most)? {
             let message = format!(
                 "Java does not start, because its heap begins with {} (-Xms) but may only have {} (-Xmx)",
@@ -242,7 +243,7 @@ fn half_heap(node: &Node) -> Option<Diagnostic> {
     let most = last("-Xmx").filter(|_| last("-Xms").is_none())?;
     let is_known =
         node.is_complete() && node.variable("KAFKA_HEAP_OPTS").is_none() && value.known().is_some();
-    let is_less = memory::bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
+    let is_less = Units::Docker.bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
     (is_known && is_less).then(|| {
         let message =
             format!("Java does not start, because its heap begins with 1 GB but may only have {}", most.as_str());

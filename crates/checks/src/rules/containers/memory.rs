@@ -5,8 +5,9 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::image::Family;
 use knowledge::neighbour::{Parser, connect};
-use model::{Neighbour, Node, Process};
+use model::{Model, Neighbour, Node, Process, ProcessRef};
 use reading::container::Variable;
+use reading::size::Units;
 use reading::text::Text;
 
 pub(super) const MEBIBYTE: u64 = 1 << 20;
@@ -29,23 +30,27 @@ pub(in crate::rules) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
         if process.words().any(|word| word.as_str().contains("HEAP_OPTS")) {
             return None;
         }
-        let limit = process.memory.as_ref()?;
+        let (limit, most) = limit_of(cx.model, program.process?)?;
         let get = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
         let of_debezium = get("HEAP_OPTS").filter(|_| program.program.name == connect::DEBEZIUM.name);
         let Some(set) = of_debezium.or_else(|| get(&variable)) else {
-            return default_of_worker(program, process, limit).filter(|_| connect::is_worker(program.program));
+            return default_of_worker(program, process, (limit, most)).filter(|_| connect::is_worker(program.program));
         };
-        let (heap, most) = (heap(set.known()?)?, bytes(limit.known()?)?);
-        (0 < most && most <= heap).then(|| {
-            let help = format!("Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.", shown(heap.saturating_add(512 * MEBIBYTE)));
-            too_large(&program.title(), heap, (limit, most)).related_text(set, "the heap alone").help(help).key(&variable)
+        let heap = heap(set.known()?)?;
+        (most <= heap).then(|| {
+            let usual = format!("Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.", shown(heap.saturating_add(512 * MEBIBYTE)));
+            too_large(&program.title(), heap, (limit, most)).related_text(set, "the heap alone").help(help((limit, most), usual)).key(&variable)
         })
     }));
 }
 
 /// `connect-distributed.sh` allows 2 GiB, but begins with 256 MiB. A worker in Confluent's image is reported to be killed at 1 GiB
 /// (conduktor/terraform-provider-conduktor#221). There is no such report for Debezium's, so only a lower limit counts.
-fn default_of_worker(worker: &Neighbour, process: &Process, limit: &Text) -> Option<Diagnostic> {
+fn default_of_worker(
+    worker: &Neighbour,
+    process: &Process,
+    (limit, most): (&Text, u64),
+) -> Option<Diagnostic> {
     let may_set = |variable: &Variable| {
         let name = variable.name.as_str();
         name.ends_with("HEAP_OPTS")
@@ -57,20 +62,18 @@ fn default_of_worker(worker: &Neighbour, process: &Process, limit: &Text) -> Opt
                     .is_none_or(|v| v.contains("-Xmx") || v.contains("MaxHeapSize"))
     };
     let too_low = if worker.program.name == connect::DEBEZIUM.name { 512 } else { 1024 };
-    let most = bytes(limit.known()?).filter(|most| (1..=too_low * MEBIBYTE).contains(most))?;
-    (process.build.is_none() && !process.environment.iter().any(may_set)).then(|| {
+    (most <= too_low * MEBIBYTE && process.build.is_none() && !process.environment.iter().any(may_set)).then(|| {
         let message = format!(
             "{} may grow its Java heap to 2 GiB, but its memory limit is {}",
             worker.title(),
             shown(most)
         );
+        let usual = "Linux kills the worker when the heap grows (exit code 137). Raise the limit to at least \
+                     1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\".";
         Diagnostic::at(Code::KL615, limit.slice(), message)
             .label("the limit for the whole container")
             .related(process.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
-            .help(
-                "Linux kills the worker when the heap grows (exit code 137). Raise the limit to at least \
-                 1.5 GiB, and set KAFKA_HEAP_OPTS to \"-Xms256m -Xmx1g\".",
-            )
+            .help(help((limit, most), usual.to_owned()))
             .key("KAFKA_HEAP_OPTS")
     })
 }
@@ -98,8 +101,7 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
 }
 
 fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
-    let limit = cx.model.process(node.process?)?.memory.as_ref()?;
-    let most = bytes(limit.known()?).filter(|m| *m > 0)?;
+    let (limit, most) = limit_of(cx.model, node.process?)?;
     let (heap, set) = heap_of(node)?;
     if heap + OVERHEAD <= most {
         return None;
@@ -116,9 +118,10 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         }
         _ => String::new(),
     };
-    Some(finding.help(format!(
+    let usual = format!(
         "Kafka starts, and Linux kills it later, when the heap fills up (exit code 137). Raise the limit to at least {enough}{smaller}."
-    )))
+    );
+    Some(finding.help(help((limit, most), usual)))
 }
 
 fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Diagnostic {
@@ -163,31 +166,23 @@ pub(super) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
 pub(super) fn heap(options: &str) -> Option<u64> {
     let mut sizes =
         options.split_whitespace().filter_map(|o| o.trim_matches(['"', '\'']).strip_prefix("-Xmx"));
-    bytes(sizes.next_back()?)
+    Units::Docker.bytes(sizes.next_back()?)
 }
 
-/// A size such as `512m`, `1.5g`, `2GB` or `1Gi`, in bytes (docker/go-units `RAMInBytes`).
-pub(super) fn bytes(size: &str) -> Option<u64> {
-    let size = size.trim().to_ascii_lowercase();
-    let end = size.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(size.len());
-    let (number, unit) = size.split_at_checked(end)?;
-    let factor: u64 = match unit.trim() {
-        "" | "b" => 1,
-        "k" | "kb" | "ki" | "kib" => 1 << 10,
-        "m" | "mb" | "mi" | "mib" => MEBIBYTE,
-        "g" | "gb" | "gi" | "gib" => 1 << 30,
-        "t" | "tb" | "ti" | "tib" => 1 << 40,
-        _ => return None,
-    };
-    match number.split_once('.') {
-        None => number.parse::<u64>().ok()?.checked_mul(factor),
-        Some((whole, part)) => {
-            let part = part.get(..part.len().min(3))?;
-            let scale = 10u64.pow(u32::try_from(part.len()).ok()?);
-            let rest = if part.is_empty() { 0 } else { part.parse::<u64>().ok()? };
-            let whole = if whole.is_empty() { 0 } else { whole.parse::<u64>().ok()? };
-            Some(whole.checked_mul(factor)?.checked_add(rest.checked_mul(factor)? / scale)?)
-        }
+/// The memory limit of a container, as it is written and in bytes.
+pub(super) fn limit_of(model: &Model, at: ProcessRef) -> Option<(&Text, u64)> {
+    let limit = model.process(at)?.memory.as_ref()?;
+    let most = model.deployments.get(at.deployment)?.platform.units().bytes(limit.known()?)?;
+    (most > 0).then_some((limit, most))
+}
+
+/// The `usual` help, unless the limit is in Kubernetes's thousandths of a byte.
+fn help((limit, most): (&Text, u64), usual: String) -> String {
+    match limit.as_str().strip_suffix('m').filter(|_| most < 1024) {
+        Some(number) => format!(
+            "Kubernetes reads m as a thousandth of a byte, so the container cannot start. Write {number}Mi."
+        ),
+        None => usual,
     }
 }
 
@@ -195,6 +190,7 @@ pub(super) fn bytes(size: &str) -> Option<u64> {
 pub(super) fn shown(bytes: u64) -> String {
     let mebibytes = bytes / MEBIBYTE;
     match mebibytes {
+        0 if bytes == 1 => "1 byte".to_owned(),
         0 => format!("{bytes} bytes"),
         m if m < 1024 => format!("{m} MiB"),
         m if m % 1024 == 0 => format!("{} GiB", m / 1024),
@@ -208,16 +204,6 @@ mod tests {
 
     #[test]
     fn reads_sizes() {
-        for (size, expected) in [
-            ("512m", Some(512)),
-            ("1.5g", Some(1536)),
-            ("2GB", Some(2048)),
-            ("1Gi", Some(1024)),
-            ("x", None),
-            ("1e9", None),
-        ] {
-            assert_eq!(bytes(size), expected.map(|m| m * MEBIBYTE), "{size}");
-        }
         assert_eq!(heap("-Xms256m -Xmx1G"), Some(1024 * MEBIBYTE));
         assert_eq!(shown(2560 * MEBIBYTE), "2.5 GiB");
     }

@@ -8,15 +8,15 @@
 mod table;
 mod units;
 
-use smallvec::{SmallVec, smallvec};
-
-use table::{Cast, CastRow, Moment, Schema, Type, casts_of, definition, service, takes_dates};
-pub(super) use units::{is_host_name, is_name, size};
-
 use super::scalar;
 use super::values::Values;
 use crate::hash::HashSet;
+use crate::size;
 use crate::yaml::{Entry, Kind, NodeId, Plain};
+use smallvec::{SmallVec, smallvec};
+use table::{Cast, CastRow, Moment, Schema, Type, casts_of, definition, service, takes_dates};
+
+pub(super) use units::{is_host_name, is_name};
 
 /// Where something is wrong, and what.
 pub(super) type Fault = (NodeId, String);
@@ -285,7 +285,7 @@ impl Check<'_> {
                     Some(Cast::Duration) => return wrong("not a duration such as `10s`"),
                     Some(Cast::Mode) if i64::from_str_radix(text, 8).is_ok() => Type::String,
                     Some(Cast::Mode) => return wrong("not a file mode such as `0440`"),
-                    Some(Cast::Bytes) if size(text).is_some() => Type::String,
+                    Some(Cast::Bytes) if size::docker(text).is_some() => Type::String,
                     Some(Cast::Bytes) => return wrong("not a size such as `512m`"),
                 }
             }

@@ -1,4 +1,4 @@
-//! Strings that are a name, a duration, a number, a size or a pull policy, as Compose parses them.
+//! Strings that are a name, a duration, a number or a pull policy, as Compose parses them.
 
 use super::super::scalar;
 
@@ -70,43 +70,17 @@ pub(super) fn is_duration(text: &str) -> bool {
     any
 }
 
-/// A size in bytes, such as `1.5g` (`units.RAMInBytes`).
-pub(in super::super) fn size(text: &str) -> Option<f64> {
-    if let Ok(n) = text.parse::<i32>() {
-        return Some(n.into());
-    }
-    let last = text.rfind(|c: char| c.is_ascii_digit() || c == '.' || c == ' ')?;
-    let (number, unit) = text.split_at(last + 1);
-    let number: f64 = number.strip_suffix(' ').unwrap_or(number).parse().ok().filter(|n| *n >= 0.0)?;
-    let factor = match unit.to_ascii_lowercase().as_str() {
-        "" | "b" => 0,
-        "k" | "kb" | "kib" => 1,
-        "m" | "mb" | "mib" => 2,
-        "g" | "gb" | "gib" => 3,
-        "t" | "tb" | "tib" => 4,
-        "p" | "pb" | "pib" => 5,
-        _ => return None,
-    };
-    Some((number * 1024f64.powi(factor)).trunc())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn lengths_of_time_and_sizes() {
+    fn lengths_of_time() {
         for good in ["10s", "1m30s", "0", "-1.5h", "1d", ".5s", "1w2d", "1.s"] {
             assert!(is_duration(good), "{good}");
         }
         for bad in ["10", "", "s", "1x", "1m 3s", "1..5s", "-"] {
             assert!(!is_duration(bad), "{bad}");
-        }
-        for good in ["1g", "512m", "1.5 GB", "10kib", "-1", "5b", "7"] {
-            assert!(size(good).is_some(), "{good}");
-        }
-        for bad in ["x", "", "1x", "-1g", "1ib", "1bb"] {
-            assert!(size(bad).is_none(), "{bad}");
         }
     }
 

@@ -7,7 +7,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::Context;
 use crate::rules::containers::memory;
 use knowledge::script::Command;
-use model::{Node, Process};
+use model::Node;
 use reading::container::Words;
 use reading::text::Text;
 
@@ -93,18 +93,12 @@ fn agent_port(options: &str) -> Option<u16> {
 }
 
 /// The tool takes the heap of the broker, and the memory limit has no room for both.
-pub(super) fn heap(
-    cx: &Context<'_>,
-    node: &Node,
-    process: &Process,
-    test: &Words,
-    command: &Command,
-) -> Option<Diagnostic> {
+pub(super) fn heap(cx: &Context<'_>, node: &Node, test: &Words, command: &Command) -> Option<Diagnostic> {
     tool(command)?;
-    let limit = process.memory.as_ref()?;
+    let (limit, most) = memory::limit_of(cx.model, node.process?)?;
     let (name, value) = node.variable("KAFKA_HEAP_OPTS")?;
     let heap = memory::heap(value.known()?)?;
-    let most = memory::bytes(limit.known()?).filter(|most| *most > 0)?;
+
     // A tool uses little of its heap, so half as much again is enough for a large one.
     let fits = heap.saturating_add(heap.min(1 << 30).max(heap / 2)) <= most;
     if fits || test.words.iter().any(|w| w.as_str().contains("KAFKA_HEAP_OPTS")) {

@@ -88,8 +88,7 @@ fn may_fail(
     let node = cx.node;
     let in_command = || {
         let command = command.filter(|_| !greps_errors(test))?;
-        inherited::heap(cx, node, process, test, command)
-            .or_else(|| timing::too_short(node, process, command))
+        inherited::heap(cx, node, test, command).or_else(|| timing::too_short(node, process, command))
     };
     in_command().or_else(|| timing::gives_up(node, process).filter(|_| is_awaited))
 }

@@ -80,7 +80,7 @@ fn command(
     (is_one_command(probe) && !pod.may_change(node)).then_some(())?;
     address::wrong(cx, node, process, deciding)
         .or_else(|| login::missing(node, deciding))
-        .or_else(|| inherited::heap(cx, node, process, probe, deciding))
+        .or_else(|| inherited::heap(cx, node, probe, deciding))
 }
 
 fn with_socket(finding: Diagnostic) -> Diagnostic {
