@@ -1,7 +1,7 @@
 //! The commands that may write or change a file, for when its exact content cannot be worked out.
 
 use super::effect::{Effect, effects};
-use super::sed::Sed;
+use super::sed::{self, Sed};
 use super::wrapper::program;
 use super::{Command, Disk, Input, Script, before_pipe, programs, starts_server};
 use reading::source::{Span, path};
@@ -50,7 +50,8 @@ pub enum Reach {
 impl Edit {
     /// A change of `file` that concerns the settings which `words` mention.
     pub fn new(file: Text, words: Vec<Text>) -> Edit {
-        let patterns = words.iter().filter_map(|word| replaced(word.as_str())).map(str::to_owned).collect();
+        // `perl -pe` takes the same commands.
+        let patterns = words.iter().flat_map(sed::replaced).collect();
         Edit {
             file,
             source: None,
@@ -224,11 +225,4 @@ fn source(commands: &[Command]) -> Option<(&Text, Option<Vec<Vec<Text>>>)> {
         _ => return Some((file, None)),
     };
     Some((file, filters.map(|filters| [filters, own].concat())))
-}
-
-/// What an expression of `sed` replaces: `localhost:9092` in `s|localhost:9092|…|`.
-fn replaced(expression: &str) -> Option<&str> {
-    let rest = expression.strip_prefix('s')?;
-    let sign = rest.chars().next().filter(char::is_ascii_punctuation)?;
-    rest.get(1..)?.split(sign).next()
 }

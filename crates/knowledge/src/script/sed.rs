@@ -65,7 +65,8 @@ impl<'w> Sed<'w> {
             let mut rest = script.slice();
             while !rest.trim().is_empty() {
                 *work = work.checked_sub(PER_PATTERN)?;
-                steps.push(Step::read(&mut rest, self.is_extended)?);
+                steps.push(Step::read(&mut rest, |pattern, sign| regex(pattern, sign, self.is_extended))?);
+                ends_command(&mut rest).then_some(())?;
             }
         }
         Some(Steps(steps))
@@ -90,7 +91,7 @@ impl<'w> Sed<'w> {
 }
 
 /// The commands of one call.
-pub(super) struct Steps<'s>(Vec<Step<'s>>);
+pub(super) struct Steps<'s>(Vec<Step<'s, Regex>>);
 
 impl Steps<'_> {
     /// Runs all commands on one line. They do not see the text of `a` and `c`.
@@ -160,37 +161,37 @@ const PER_PATTERN: usize = 2000;
 /// A text does not grow beyond this.
 const LONGEST: usize = 1 << 20;
 
-/// One command.
-struct Step<'s> {
-    lines: Lines,
-    action: Action<'s>,
+/// One command, with patterns of the type `P`.
+struct Step<'s, P> {
+    lines: Lines<P>,
+    action: Action<'s, P>,
     /// That of its script.
     place: Span,
     /// There was a line for it.
     was_used: bool,
 }
 
-enum Lines {
+enum Lines<P> {
     All,
     Last,
-    Matching(Regex),
+    Matching(P),
 }
 
-enum Action<'s> {
-    Substitute { pattern: Regex, replacement: Slice<'s>, is_global: bool },
+enum Action<'s, P> {
+    Substitute { pattern: P, replacement: Slice<'s>, is_global: bool },
     Delete,
     Append(Slice<'s>),
     Change(Slice<'s>),
 }
 
-impl<'s> Step<'s> {
-    /// Takes the first command from a script.
-    fn read(rest: &mut Slice<'s>, is_extended: bool) -> Option<Step<'s>> {
+impl<'s, P> Step<'s, P> {
+    /// Takes the first command from a script. `pattern` gets each pattern as it is written, and its delimiter.
+    fn read(rest: &mut Slice<'s>, pattern: impl Fn(Slice<'s>, char) -> Option<P>) -> Option<Self> {
         let place = rest.text().span();
         skip(rest, &[' ', '\t', '\n']);
         let lines = if rest.as_str().starts_with('/') {
             next(rest);
-            Lines::Matching(regex(until(rest, '/')?, '/', is_extended)?)
+            Lines::Matching(pattern(until(rest, '/')?, '/')?)
         } else if rest.as_str().starts_with('$') {
             next(rest);
             Lines::Last
@@ -201,7 +202,7 @@ impl<'s> Step<'s> {
         let action = match next(rest)? {
             's' => {
                 let sign = next(rest).filter(char::is_ascii_punctuation)?;
-                let pattern = regex(until(rest, sign)?, sign, is_extended)?;
+                let pattern = pattern(until(rest, sign)?, sign)?;
                 Action::Substitute { pattern, replacement: until(rest, sign)?, is_global: skip(rest, &['g']) }
             }
             'd' => Action::Delete,
@@ -220,14 +221,28 @@ impl<'s> Step<'s> {
             }
             _ => return None,
         };
-        skip(rest, &[' ']);
-        (skip(rest, &[';', '\n']) || rest.is_empty()).then_some(Step {
-            lines,
-            action,
-            place,
-            was_used: false,
-        })
+        Some(Step { lines, action, place, was_used: false })
     }
+}
+
+/// Takes what separates a command from the next one. False if something else follows, such as an unknown flag.
+fn ends_command(rest: &mut Slice<'_>) -> bool {
+    skip(rest, &[' ']);
+    skip(rest, &[';', '\n']) || rest.is_empty()
+}
+
+/// What a script replaces in all lines: `localhost:9092` in `s|localhost:9092|…|`.
+pub(super) fn replaced(script: &Text) -> Vec<String> {
+    let (mut rest, mut patterns) = (script.slice(), Vec::new());
+    while let Some(step) = Step::read(&mut rest, |pattern, _| Some(pattern)) {
+        if let (Lines::All, Action::Substitute { pattern, .. }) = (step.lines, step.action) {
+            patterns.push(pattern.as_str().to_owned());
+        }
+        if !ends_command(&mut rest) {
+            break;
+        }
+    }
+    patterns
 }
 
 fn substitute<'l>(

@@ -324,6 +324,14 @@ fn knows_what_is_written_where() {
 }
 
 #[test]
+fn an_edit_knows_what_each_command_of_sed_replaces() {
+    let patterns = |call: &str| script(call).edits().remove(0).patterns;
+    assert_eq!(patterns(r"sed -i 's/a\/b/c/g; s|d|e|' a.properties"), [r"a\/b", "d"]);
+    assert_eq!(patterns("sed -i s/a/b/I s.properties"), ["a"]);
+    assert!(patterns("sed -i '/a/s/=.*/=1/' a.properties").is_empty());
+}
+
+#[test]
 fn a_unit_is_the_script_that_it_amounts_to() {
     let unit = "[Service]\n# kept\nExecStart=-/k/bin/kafka-server-start.sh \\\n  ; why\n  /k/${F} --override node.id=%i\nEnvironment=F=a.properties B=1\n";
     let script = parse_unit(FileId(0), unit.as_bytes());
