@@ -135,7 +135,7 @@ impl List {
             self.items.extend_from_slice(items);
             self.items.len() - items.len()
         });
-        format!("Run({from}, {})", from + len)
+        format!("Rows({from}, {})", from + len)
     }
 }
 

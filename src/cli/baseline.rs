@@ -6,7 +6,7 @@ use super::args::{BaselineArgs, BaselineCommand};
 use super::write::{self, Change};
 use super::{Failure, Outcome, check, note, read};
 use crate::input::Input;
-use crate::output::text::{Reader, tame};
+use crate::output::text::{Audience, tame};
 use engine::diagnostic::Baseline;
 
 /// The default file.
@@ -40,7 +40,7 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     if !matches!(command, BaselineCommand::Prune(_)) {
         after.extend(found);
     }
-    write::files(&[Change { path, old: None, new: tame(&after.text(), Reader::Json).as_bytes() }])?;
+    write::files(&[Change { path, old: None, new: tame(&after.text(), Audience::Json).as_bytes() }])?;
     let (added, removed) = (after.more_than(&before), before.more_than(&after));
     let findings = if after.len() == 1 { "finding" } else { "findings" };
     note(&format!("{path}: {} known {findings} ({added} added, {removed} removed)", after.len()));

@@ -34,7 +34,7 @@ use std::process::ExitCode;
 use clap::error::ErrorKind;
 use clap::{CommandFactory as _, FromArgMatches as _};
 
-use crate::output::text::{Reader, tame};
+use crate::output::text::{Audience, tame};
 use crate::output::{self, rules};
 use args::{Args, Color, Command};
 use engine::diagnostic::Code;
@@ -97,7 +97,7 @@ fn fail(failure: &Failure) -> ExitCode {
 /// Writes one line to standard error, if that is open.
 fn note(line: &str) {
     // Build servers read commands from there too.
-    _ = writeln!(io::stderr(), "{}", tame(line, Reader::People));
+    _ = writeln!(io::stderr(), "{}", tame(line, Audience::People));
 }
 
 /// clap's paragraph as one line.

@@ -15,7 +15,7 @@ use reading::hash::HashSet;
 use reading::source::Span;
 
 /// What is listed of each kind; the others are counted.
-const MOST: usize = 5;
+const MOST_LISTED: usize = 5;
 /// Clusters whose nodes are named, and how many nodes.
 const CLUSTERS: usize = 4;
 const NODES: usize = 8;
@@ -141,29 +141,29 @@ fn unknown(report: &Report, hints: bool) -> Vec<(String, String)> {
     if let Some(first) = variables.first() {
         let name = if variables.len() == 1 { first.as_str() } else { "NAME" };
         let how = format!("no value: use --env {name}=VALUE or --env-file FILE");
-        rows.push((list(variables.into_iter(), MOST), how));
+        rows.push((list(variables.into_iter(), MOST_LISTED), how));
     }
     if !unknown_images.is_empty() {
         let how = "unknown image: name its base image in kraftlint.toml, under [images]";
-        rows.push((list(unknown_images.into_iter(), MOST), how.to_owned()));
+        rows.push((list(unknown_images.into_iter(), MOST_LISTED), how.to_owned()));
     }
     let others = alike(report, others);
-    for Fault { first, others } in others.iter().take(MOST) {
-        let places = list(others.iter().map(|other| views.place(other.primary.span)), MOST);
+    for Fault { first, others } in others.iter().take(MOST_LISTED) {
+        let places = list(others.iter().map(|other| views.place(other.primary.span)), MOST_LISTED);
         let more = if others.is_empty() { String::new() } else { format!(" (also {places})") };
         rows.push((
             views.place(first.primary.span),
             format!("{}{more}. {}", plain(&first.message), plain(&first.help)),
         ));
     }
-    if others.len() > MOST {
+    if others.len() > MOST_LISTED {
         rows.push((
-            format!("{} more", others.len() - MOST),
+            format!("{} more", others.len() - MOST_LISTED),
             "--format json lists all of them, under `unread`".to_owned(),
         ));
     }
     if !shown.is_empty() {
-        rows.push((list(shown.into_iter(), MOST), "see KL903 above".to_owned()));
+        rows.push((list(shown.into_iter(), MOST_LISTED), "see KL903 above".to_owned()));
     }
     if let Some(Fault { first, .. }) = others.first() {
         let command = format!("kraftlint explain {}", first.code.id());

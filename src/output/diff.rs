@@ -8,7 +8,7 @@ use similar::algorithms::{Capture, Compact, Replace, myers};
 use similar::udiff::UnifiedHunkHeader;
 use similar::{DiffOp, DiffTag};
 
-use super::text::{Reader, tame};
+use super::text::{Audience, tame};
 use super::{View, Views, plain};
 use engine::diagnostic::mask;
 use reading::hash::HashSet;
@@ -48,7 +48,7 @@ impl Patch {
                 patch.file(&plain(name), &Side::new(old), &Side::new(new));
             }
         }
-        patch.text = tame(&patch.text, Reader::People).into_owned();
+        patch.text = tame(&patch.text, Audience::People).into_owned();
         patch
     }
 

@@ -16,7 +16,7 @@ use sections::{Fault, Section, sections};
 use snippet::Pen;
 
 /// Findings of one rule in one file that are shown; more would not be read. The others are counted.
-const MOST: usize = 200;
+const MOST_FINDINGS: usize = 200;
 /// Other places of a finding that are listed.
 const MOST_PLACES: usize = 50;
 /// Longer names of nodes do not push the places of the others to the right.
@@ -40,7 +40,7 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
         for fault in &section.faults {
             let n = shown.entry((fault.first.code, fault.first.primary.span.file)).or_insert(0);
             *n += 1;
-            if *n > MOST {
+            if *n > MOST_FINDINGS {
                 continue;
             }
             if !std::mem::take(&mut is_first) {
@@ -49,10 +49,10 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
             page.fault(fault, out)?;
         }
     }
-    let mut left_out: Vec<_> = shown.into_iter().filter(|(_, n)| *n > MOST).collect();
+    let mut left_out: Vec<_> = shown.into_iter().filter(|(_, n)| *n > MOST_FINDINGS).collect();
     left_out.sort_by_key(|((code, file), _)| (*file, *code));
     for ((code, file), n) in left_out {
-        let (more, name) = (count(n - MOST, "more finding"), plain(report.sources.name(file)));
+        let (more, name) = (count(n - MOST_FINDINGS, "more finding"), plain(report.sources.name(file)));
         writeln!(out, "\n{name}: {more} of {} {}; `--format concise` lists all", code.id(), code.name())?;
     }
     Ok(())

@@ -6,14 +6,14 @@
 
 use std::io;
 
-use super::text::{Reader, tame};
+use super::text::{Audience, tame};
 use super::{Views, concise, lines};
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
 use reading::source::Span;
 
 /// The maximum number of annotations of one kind per step.
-const MOST: usize = 10;
+const MOST_ANNOTATIONS: usize = 10;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
@@ -26,14 +26,14 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
             Severity::Info => ("notice", &mut notices),
         };
         *told += 1;
-        if *told > MOST {
+        if *told > MOST_ANNOTATIONS {
             rest.push(d);
         } else {
             annotation(kind, d, &views, out)?;
         }
     }
     for d in rest {
-        writeln!(out, "{}", tame(&concise::text(d, &views), Reader::People))?;
+        writeln!(out, "{}", tame(&concise::text(d, &views), Audience::People))?;
     }
     Ok(())
 }
@@ -51,7 +51,7 @@ fn annotation(kind: &str, d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::W
     }
     let message = lines(d, d.related.iter().map(|l| views.seen(l)));
     let title = format!("{} {}", d.code.id(), d.rule_name());
-    writeln!(out, ",title={}::{}", property(&title), data(&tame(&message, Reader::People)))
+    writeln!(out, ",title={}::{}", property(&title), data(&tame(&message, Audience::People)))
 }
 
 /// `actions/toolkit`, `packages/core/src/command.ts`: `escapeData`.
@@ -86,7 +86,7 @@ mod tests {
         let one = report.diagnostics.first().cloned().unwrap();
         report.diagnostics.extend(vec![one; 14]);
         let text = render(&report, Format::Github);
-        assert_eq!(text.lines().filter(|l| l.starts_with("::error ")).count(), MOST);
+        assert_eq!(text.lines().filter(|l| l.starts_with("::error ")).count(), MOST_ANNOTATIONS);
         assert_eq!(text.lines().count(), 15);
     }
 

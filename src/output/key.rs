@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::io;
 
-use super::text::{Reader, tame};
+use super::text::{Audience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, plain};
 use crate::pages;
@@ -66,7 +66,7 @@ pub fn write(
     }
     places(key, report, model, &page, &mut text);
     spoken_of(own, &page, &mut text);
-    out.write_all(tame(&text, Reader::People).as_bytes())
+    out.write_all(tame(&text, Audience::People).as_bytes())
 }
 
 /// The prefix for a listener, a SASL mechanism or both, and the key after it.

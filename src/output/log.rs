@@ -10,7 +10,7 @@ use engine::report::Report;
 use engine::rules::log::KnownLine;
 
 /// A long log has more lines than anybody wants to read about.
-const MOST: usize = 5;
+const MOST_LINES: usize = 5;
 
 /// Writes about the `known` lines of `log`, first about those that the findings of `report` explain.
 ///
@@ -26,13 +26,13 @@ pub fn write(
     let mut known: Vec<&KnownLine> = known.iter().collect();
     known.sort_by_key(|line| found(report, line).next().is_none());
     for_people(out, |out| {
-        for (i, line) in known.iter().take(MOST).enumerate() {
+        for (i, line) in known.iter().take(MOST_LINES).enumerate() {
             if i > 0 {
                 writeln!(out)?;
             }
             about(log, line, report, options, out)?;
         }
-        match known.len().saturating_sub(MOST) {
+        match known.len().saturating_sub(MOST_LINES) {
             0 => Ok(()),
             1 => writeln!(out, "\n1 more line is known."),
             more => writeln!(out, "\n{more} more lines are known."),

@@ -5,7 +5,7 @@ use std::io;
 use encoding_rs::UTF_8;
 use java_properties::PropertiesWriter;
 
-use super::text::{Reader, tame};
+use super::text::{Audience, tame};
 use super::{Views, plain};
 use engine::cluster::Model;
 use engine::report::{Node, Report, Setting};
@@ -45,7 +45,7 @@ pub fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn io::Writ
         }
     }
     // Its escapes are those of JSON.
-    out.write_all(tame(&text, Reader::Json).as_bytes())
+    out.write_all(tame(&text, Audience::Json).as_bytes())
 }
 
 /// `java-properties` writes these as escapes that Java does not accept.

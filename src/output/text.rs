@@ -62,9 +62,12 @@ pub(super) fn is_control(c: char) -> bool {
         )
 }
 
+/// Another name for [`Audience`].
+pub type Reader = Audience;
+
 /// Who reads an output. It decides how the second mark of a command (`#` or `:`) is written, so that it is not a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Reader {
+pub enum Audience {
     /// For people: a blank goes before it.
     People,
     /// A JSON escape: whoever parses it gets the same text.
@@ -76,10 +79,10 @@ pub enum Reader {
 /// An output without commands to a build server: `##[group]` and `##vso[…]` anywhere in a line, `::error::` (actions/runner,
 /// `ActionCommand.cs`; microsoft/azure-pipelines-agent, `Command.cs`). Of JSON, controls are escaped too.
 #[must_use]
-pub fn tame(text: &str, reader: Reader) -> Cow<'_, str> {
+pub fn tame(text: &str, reader: Audience) -> Cow<'_, str> {
     // Nearly every text is plain ASCII.
     let is_plain = |b| matches!(b, b'\n' | b' '..=b'~');
-    let controls = reader == Reader::Json
+    let controls = reader == Audience::Json
         && !text.bytes().all(is_plain)
         && text.contains(|c| c != '\n' && is_control(c));
     let has_marks = |text: &str| text.contains("##") || text.contains("::");
@@ -98,9 +101,9 @@ pub fn tame(text: &str, reader: Reader) -> Cow<'_, str> {
             let is_second = c == before && matches!(c, '#' | ':');
             if is_second && is_command(c, line.get(at + 1..).unwrap_or(""), at < last) {
                 match reader {
-                    Reader::People => out.extend([' ', c]),
-                    Reader::Json => out.push_str(&format!("\\u{:04x}", u32::from(c))),
-                    Reader::Xml => out.push_str(&format!("&#{};", u32::from(c))),
+                    Audience::People => out.extend([' ', c]),
+                    Audience::Json => out.push_str(&format!("\\u{:04x}", u32::from(c))),
+                    Audience::Xml => out.push_str(&format!("&#{};", u32::from(c))),
                 }
             } else if controls && c != '\n' && is_control(c) {
                 for unit in c.encode_utf16(&mut [0; 2]) {
@@ -135,13 +138,13 @@ pub(super) fn for_people(
 ) -> io::Result<()> {
     let mut text = Vec::new();
     write(&mut text)?;
-    out.write_all(tame(&String::from_utf8_lossy(&text), Reader::People).as_bytes())
+    out.write_all(tame(&String::from_utf8_lossy(&text), Audience::People).as_bytes())
 }
 
 /// Writes `value` as JSON and ends the line. Whoever parses it gets every text as it is; whoever prints it is safe.
 pub(super) fn json(value: &impl Serialize, is_pretty: bool, out: &mut dyn io::Write) -> io::Result<()> {
     let text = if is_pretty { serde_json::to_string_pretty(value) } else { serde_json::to_string(value) }?;
-    out.write_all(tame(&text, Reader::Json).as_bytes())?;
+    out.write_all(tame(&text, Audience::Json).as_bytes())?;
     out.write_all(b"\n")
 }
 
@@ -164,12 +167,12 @@ mod tests {
             ("  ::set-env name=x::y", "  : :set-env name=x::y"),
             ("a\n::error::b", "a\n: :error::b"),
         ] {
-            assert_eq!(tame(text, Reader::People), tamed);
+            assert_eq!(tame(text, Audience::People), tamed);
         }
         for text in
             ["## Listeners", "#### x", "::1 and fe80::1", "[::]:9092", "::error: x", "::warning about it"]
         {
-            assert_eq!(tame(text, Reader::People), text);
+            assert_eq!(tame(text, Audience::People), text);
         }
     }
 

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 use std::io;
 
-use super::text::{Reader, plain, tame};
+use super::text::{Audience, plain, tame};
 
 /// Lets `write` make a document, and passes it on without commands to a build server.
 pub(super) fn write(
@@ -12,7 +12,7 @@ pub(super) fn write(
 ) -> io::Result<()> {
     let mut text = Vec::new();
     write(&mut text)?;
-    out.write_all(tame(&String::from_utf8_lossy(&text), Reader::Xml).as_bytes())
+    out.write_all(tame(&String::from_utf8_lossy(&text), Audience::Xml).as_bytes())
 }
 
 /// Any text as content, without line breaks and escape sequences.

@@ -27,6 +27,6 @@ pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report
 #[must_use]
 pub fn lint_for_fixes(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model, Health) {
     let (mut report, model, health) = rules::examine(cluster::load(files, roots, settings), settings);
-    fixes::review(&mut report, &model, &health, &fixes::Run { files, roots, settings });
+    fixes::review(&mut report, &model, &health, &fixes::ReportInput { files, roots, settings });
     (report, model, health)
 }

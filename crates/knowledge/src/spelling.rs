@@ -2,12 +2,15 @@
 
 /// Are two texts the same but for at most two letters that are missing, extra, wrong or swapped?
 pub fn is_near(a: &str, b: &str) -> bool {
-    const MOST: usize = 2;
+    const MOST_TYPOS: usize = 2;
     // The distance takes a step for each pair of letters, so counting them first rules out most texts much faster.
-    if a.is_ascii() && b.is_ascii() && (a.len().abs_diff(b.len()) > MOST || unmatched(a, b) > MOST) {
+    if a.is_ascii()
+        && b.is_ascii()
+        && (a.len().abs_diff(b.len()) > MOST_TYPOS || unmatched(a, b) > MOST_TYPOS)
+    {
         return false;
     }
-    strsim::osa_distance(a, b) <= MOST
+    strsim::osa_distance(a, b) <= MOST_TYPOS
 }
 
 /// Is one host name a slip of the finger for the other? `kafka2` and `kafka-b` are other hosts than `kafka1` and `kafka-a`.

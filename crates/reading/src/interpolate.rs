@@ -100,7 +100,7 @@ pub(crate) fn is_settled(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
 pub fn interpolate<'v>(text: Slice<'_>, lookup: &dyn Fn(&str) -> Value<'v>, unset: Unset) -> Interpolated {
     let whole = text.bounds() == (0..text.text().as_str().len());
     let mut out = Text::at(if whole { text.text().place() } else { text.span() });
-    let mut run = Run { source: text, lookup, unset, unused: 0, problems: Vec::new() };
+    let mut run = Interpolator { source: text, lookup, unset, unused: 0, problems: Vec::new() };
     run.template(0, text.as_str().len(), 0, &mut out);
     Interpolated { text: out, problems: run.problems }
 }
@@ -126,7 +126,7 @@ enum Presence {
     Unknown,
 }
 
-struct Run<'a, 'v> {
+struct Interpolator<'a, 'v> {
     source: Slice<'a>,
     lookup: &'a dyn Fn(&str) -> Value<'v>,
     unset: Unset,
@@ -143,7 +143,7 @@ struct Line {
     last_brace: Option<usize>,
 }
 
-impl<'v> Run<'_, 'v> {
+impl<'v> Interpolator<'_, 'v> {
     fn str(&self, from: usize, to: usize) -> &str {
         self.source.as_str().get(from..to).unwrap_or("")
     }

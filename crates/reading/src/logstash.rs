@@ -8,7 +8,7 @@ use crate::text::{Slice, Text};
 /// The key and the value of each setting in `source`.
 #[must_use]
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
-    let mut reader = Reader { source, at: 0, found: Vec::new(), counts: HashMap::default() };
+    let mut reader = PipelineParser { source, at: 0, found: Vec::new(), counts: HashMap::default() };
     while reader.skip_blanks().is_some() {
         match (reader.word(), reader.skip_blanks()) {
             (Some(section), Some('{')) => {
@@ -32,7 +32,7 @@ pub fn is_it(text: &str) -> bool {
         })
 }
 
-struct Reader<'s> {
+struct PipelineParser<'s> {
     source: Slice<'s>,
     at: usize,
     found: Vec<(Text, Text)>,
@@ -40,7 +40,7 @@ struct Reader<'s> {
     counts: HashMap<String, u32>,
 }
 
-impl<'s> Reader<'s> {
+impl<'s> PipelineParser<'s> {
     fn rest(&self) -> &'s str {
         self.source.as_str().get(self.at..).unwrap_or("")
     }

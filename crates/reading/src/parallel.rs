@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use std::thread;
 
 /// For fewer items, starting threads would take longer than it saves.
-const MANY: usize = 64;
+const FEWEST_FOR_THREADS: usize = 64;
 
 /// The result of `work` for each item, in the same order.
 pub fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
@@ -17,7 +17,7 @@ pub fn map<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<
 pub fn in_parts<T: Sync, R: Send>(items: &[T], work: impl Fn(&[T]) -> Vec<R> + Sync) -> Vec<R> {
     // Asking reads several files on Linux.
     static CORES: LazyLock<usize> = LazyLock::new(|| thread::available_parallelism().map_or(1, NonZero::get));
-    let cores = if items.len() < MANY { 1 } else { *CORES };
+    let cores = if items.len() < FEWEST_FOR_THREADS { 1 } else { *CORES };
     if cores == 1 {
         return work(items);
     }

@@ -10,18 +10,18 @@ use toml::de::{DeTable, DeValue};
 /// The key and the value of each setting in `source`.
 #[must_use]
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
-    let mut reader = Reader { source, found: Vec::new() };
+    let mut collector = SettingCollector { source, found: Vec::new() };
     let (table, _) = DeTable::parse_recoverable(source.as_str());
-    reader.table("", table.get_ref());
-    reader.found
+    collector.table("", table.get_ref());
+    collector.found
 }
 
-struct Reader<'s> {
+struct SettingCollector<'s> {
     source: Slice<'s>,
     found: Vec<(Text, Text)>,
 }
 
-impl Reader<'_> {
+impl SettingCollector<'_> {
     fn table(&mut self, above: &str, table: &DeTable<'_>) {
         for (key, value) in table {
             self.value(join(above, key.get_ref()), key.span(), value);

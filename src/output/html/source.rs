@@ -8,13 +8,13 @@ use crate::output::{View, Views};
 use engine::diagnostic::{Diagnostic, Label, mask};
 
 /// Labels beyond these are counted.
-const MOST: usize = 8;
+const MOST_LABELS: usize = 8;
 
 /// Bytes of a line before and after its marked part.
 const LONGEST: usize = 160;
 
 pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    for (label, is_first) in d.labels().take(MOST) {
+    for (label, is_first) in d.labels().take(MOST_LABELS) {
         let Some(view) = views.get(label.span.file) else { continue };
         let place = text(&views.place(label.span));
         let what =
@@ -25,7 +25,7 @@ pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) 
             lines(view, d, label, is_first)
         )?;
     }
-    match d.related.len().saturating_sub(MOST - 1) {
+    match d.related.len().saturating_sub(MOST_LABELS - 1) {
         0 => Ok(()),
         more => writeln!(out, "<p class=\"dim\">and {}</p>", crate::output::count(more, "more place")),
     }

@@ -16,7 +16,7 @@ use reading::source::{FileId, Sources, Span};
 const NEAR: usize = 4096;
 
 /// The maximum number of secrets to check for each label.
-const MOST: usize = 32;
+const SECRETS_PER_LABEL: usize = 32;
 
 /// A shorter secret is too often an ordinary word (`kafka`), so it is not hidden everywhere.
 const TELLING: usize = 8;
@@ -56,7 +56,9 @@ impl<'s> Secrets<'s> {
                     .any(|s| s.start <= range.start && range.end <= s.end)
         };
         let secrets: Vec<_> = spans.iter().filter(is_secret).collect();
-        if !value.is_empty() && !spans.is_empty() && secrets.len() == spans.len() || secrets.len() > MOST {
+        if !value.is_empty() && !spans.is_empty() && secrets.len() == spans.len()
+            || secrets.len() > SECRETS_PER_LABEL
+        {
             return mask::HIDDEN.into();
         }
         let texts = secrets.into_iter().map(|span| self.sources.text(*span));
@@ -78,7 +80,7 @@ impl<'s> Secrets<'s> {
             let from = range.start.saturating_sub(NEAR).max(line(first));
             let to = range.end.saturating_add(NEAR).min(line(last)).max(from);
             let mut is_inside = false;
-            for secret in self.touching(span.file, from..to).iter().take(MOST) {
+            for secret in self.touching(span.file, from..to).iter().take(SECRETS_PER_LABEL) {
                 let holds = secret.start < range.end.max(range.start + 1) && range.start < secret.end;
                 is_inside |= holds;
                 let text = file.text(secret.start.max(from)..secret.end.min(to));
@@ -89,7 +91,7 @@ impl<'s> Secrets<'s> {
             }
             // A text may quote a whole value, although it is about one of its options.
             let line = file.text(from..to);
-            for token in mask::tokens(&line).into_iter().take(MOST) {
+            for token in mask::tokens(&line).into_iter().take(SECRETS_PER_LABEL) {
                 let is_subject = (from + token.start..from + token.end).contains(&range.start);
                 near.whole.extend(line.get(token).filter(|_| !is_subject).map(str::to_owned));
             }

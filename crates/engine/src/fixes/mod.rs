@@ -16,14 +16,14 @@ pub use harm::{Harm, harm};
 pub use plan::{Plan, apply, plan, plan_for, with_line_ends_of};
 
 /// What a report was made from.
-pub(crate) struct Run<'r> {
+pub(crate) struct ReportInput<'r> {
     pub(crate) files: &'r dyn Files,
     pub(crate) roots: &'r [String],
     pub(crate) settings: &'r Settings,
 }
 
 /// Withdraws the fixes that would be incomplete, and leaves only those safe that prove to be.
-pub(crate) fn review(report: &mut Report, model: &Model, health: &Health, run: &Run<'_>) {
+pub(crate) fn review(report: &mut Report, model: &Model, health: &Health, run: &ReportInput<'_>) {
     if report.diagnostics.iter().any(|d| !d.fixes.is_empty()) {
         references::withdraw(report, model);
         safety::prove(report, model, health, run);

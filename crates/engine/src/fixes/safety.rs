@@ -4,7 +4,7 @@
 //! what becomes of the data may never change.
 
 use super::nearby::Nearby;
-use super::{Run, plan};
+use super::{ReportInput, plan};
 use crate::cluster;
 use checks::diagnostic::{Edit, Safety};
 use checks::report::Report;
@@ -34,7 +34,7 @@ struct Changed {
 }
 
 /// Makes every fix unsafe that is not shown to be safe. Costs nothing unless a rule proposes a safe one.
-pub(super) fn prove(report: &mut Report, model: &Model, health: &Health, run: &Run<'_>) {
+pub(super) fn prove(report: &mut Report, model: &Model, health: &Health, run: &ReportInput<'_>) {
     for blame in [Blame::Lines, Blame::Files, Blame::All] {
         let plan = plan(report, false);
         let sources = &report.sources;
@@ -59,7 +59,12 @@ pub(super) fn prove(report: &mut Report, model: &Model, health: &Health, run: &R
 }
 
 /// Reads the programs whose files `plan` edits once more, with these edits.
-fn trial(plan: &plan::Plan, (model, sources): (&Model, &Sources), health: &Health, run: &Run<'_>) -> Changed {
+fn trial(
+    plan: &plan::Plan,
+    (model, sources): (&Model, &Sources),
+    health: &Health,
+    run: &ReportInput<'_>,
+) -> Changed {
     let edited: HashSet<FileId> = plan.files.iter().map(|(file, _)| *file).collect();
     let is_edited = |program: &Program<'_>| program.files.iter().any(|file| edited.contains(file));
     let before = effective::programs(model, sources);

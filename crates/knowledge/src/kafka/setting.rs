@@ -68,7 +68,7 @@ impl Setting {
 #[derive(Debug)]
 pub struct KafkaSettings {
     list: Vec<Setting>,
-    /// A hash table of the first [`FEW`] keys: 1 + the place in `list`, or 0. Most lookups are for keys that are not set, and end at a 0.
+    /// A hash table of the first [`MOST_IN_SLOTS`] keys: 1 + the place in `list`, or 0. Most lookups are for keys that are not set, and end at a 0.
     slots: [u8; SLOTS],
     /// The place of each further key.
     more: HashMap<String, usize>,
@@ -85,7 +85,7 @@ impl Default for KafkaSettings {
 const SLOTS: usize = 128;
 
 /// Half of the slots stay free. A node has about thirty settings.
-const FEW: u8 = 64;
+const MOST_IN_SLOTS: u8 = 64;
 
 /// Where the search for a key starts. Uses the length and the end, in which keys differ most. It is called so often that even a loop over
 /// the bytes is slow. For a key in the code, the compiler does it.
@@ -111,7 +111,7 @@ impl KafkaSettings {
             *old = setting;
             return;
         }
-        match u8::try_from(self.list.len()).ok().filter(|count| *count < FEW) {
+        match u8::try_from(self.list.len()).ok().filter(|count| *count < MOST_IN_SLOTS) {
             Some(count) => {
                 let (before, from) = self.slots.split_at_mut(slot(key));
                 if let Some(free) = from.iter_mut().chain(before).find(|slot| **slot == 0) {

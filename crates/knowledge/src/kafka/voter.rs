@@ -34,7 +34,7 @@ impl<'t> Voter<'t> {
 }
 
 /// The maximum number of entries to read.
-const MOST: usize = 500;
+const MOST_ENTRIES: usize = 500;
 
 /// Why an entry is not a valid voter.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -76,7 +76,7 @@ impl ReadVoters {
         let mut out = ReadVoters { voters: Vec::with_capacity(3), faults: Vec::new(), incomplete: false };
         for (n, entry) in list::elements(value.slice()).enumerate() {
             // No quorum has so many voters, and comparing all pairs must not take forever.
-            if n >= MOST {
+            if n >= MOST_ENTRIES {
                 out.incomplete = true;
                 break;
             }

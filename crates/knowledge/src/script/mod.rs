@@ -393,10 +393,10 @@ impl Script {
         let looks_for_meta = self.commands.iter().any(speaks);
         let draws = |c: &&Command| c.words.iter().any(|word| word.text.as_str() == "random-uuid");
         let draws: Vec<&Command> = self.commands.iter().filter(draws).take(MOST_DRAWS).collect();
-        const FEW: usize = 16;
+        const MOST_REMOVED: usize = 16;
         let mut removed: Vec<Text> = Vec::new();
         let found = self.commands.iter().filter_map(|command| {
-            removed.extend(removed_folders(command).into_iter().take(FEW - removed.len()));
+            removed.extend(removed_folders(command).into_iter().take(MOST_REMOVED - removed.len()));
             let format = kafka_tools::format(command)?;
             let is_final = command.is_needed && !command.is_conditional && removed.is_empty();
             let is_its = |draw: &&&Command| matches!(format.cluster_id, Some(ClusterId::Random(id)) if id.contains(draw.span));

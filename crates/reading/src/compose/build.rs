@@ -3,13 +3,13 @@
 use super::field::Field;
 use super::model::RawService;
 use super::project::Build;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::values::Values;
 use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-pub(super) fn read(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Build> {
+pub(super) fn read(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Build> {
     let mut found: Option<Build> = None;
     for layer in raw.of(Field::Build).filter(|l| l.drops.is_none()) {
         let values = run.values(layer.at.file, layer.at.scope);

@@ -8,7 +8,7 @@
 use super::model::{Layer, RawService};
 use super::mount_syntax;
 use super::port_syntax::{self, Parsed};
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::schema::{self, Fault};
 use super::values::Values;
 use crate::hash::HashSet;
@@ -55,7 +55,7 @@ pub(super) fn without_source(values: &Values, field: &str, node: NodeId) -> Opti
 /// The first fault that `check` finds in one layer of a field, apart from faults in entries that are
 /// overridden.
 pub(super) fn first_fault(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     raw: &RawService,
     layer: &Layer,
     check: impl Fn(Option<&HashSet<NodeId>>) -> Option<Fault>,
@@ -67,7 +67,7 @@ pub(super) fn first_fault(
 
 /// The entries of a list that later ones override before Compose checks either: entries of the same list or,
 /// for a list that `extends` brought in, of the service itself.
-pub(super) fn replaced(run: &mut Run<'_, '_>, raw: &RawService, layer: &Layer) -> HashSet<NodeId> {
+pub(super) fn replaced(run: &mut ProjectLoader<'_, '_>, raw: &RawService, layer: &Layer) -> HashSet<NodeId> {
     let field = layer.field.name();
     let (mut seen, mut gone) = (HashSet::default(), HashSet::default());
     let mut places = raw.layers.iter().skip_while(|l| !std::ptr::eq(*l, layer));

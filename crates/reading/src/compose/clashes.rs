@@ -3,7 +3,7 @@
 
 use super::field::Field;
 use super::model::RawService;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::scalar;
 use super::values::Values;
 use crate::size;
@@ -12,7 +12,7 @@ use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// The conflicts and their places.
-pub(super) fn find(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
+pub(super) fn find(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
     let mut found = Vec::new();
     let (mut scale, mut replicas) = (None, None);
     let (mut dockerfile, mut inline, mut test) = (None, None, None);
@@ -78,7 +78,7 @@ fn has_target(values: &Values, watch: NodeId) -> bool {
 }
 
 /// Limits that are set in two ways must agree; a limit missing from `deploy` counts as zero.
-fn limits(run: &mut Run<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
+fn limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
     const PAIRS: [(&str, &str, &str); 4] = [
         ("cpus", "limits", "cpus"),
         ("mem_limit", "limits", "memory"),

@@ -10,7 +10,7 @@ use super::field::Field;
 use super::layers::{has_own, refuse_null};
 use super::model::RawService;
 use super::problem::{Problem, Problems};
-use super::run::{Run, Stage, TOO_LARGE};
+use super::run::{ProjectLoader, Stage, TOO_LARGE};
 use super::scalar;
 use super::service_env_files::{files, one_file};
 use super::values::Values;
@@ -25,7 +25,7 @@ use crate::yaml::{NodeId, Plain, Style};
 
 /// The merged result of a service's `environment` and `env_file`.
 pub(super) fn read(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     name: &str,
     service: &RawService,
     is_on: bool,
@@ -50,7 +50,7 @@ pub(super) fn read(
 }
 
 fn inline(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     service_name: &str,
     service: &RawService,
     incomplete: &mut Option<Gap>,
@@ -198,7 +198,7 @@ struct MergedAt {
 
 impl MergedAt {
     /// For the layer at `own` among those of `environment`.
-    fn new(run: &Run<'_, '_>, service: &RawService, own: usize) -> MergedAt {
+    fn new(run: &ProjectLoader<'_, '_>, service: &RawService, own: usize) -> MergedAt {
         let places = service.of(Field::Environment).enumerate().filter(|(_, l)| l.drops.is_none());
         let all: Vec<(usize, Rc<Variables>)> =
             places.map(|(i, l)| (i, Rc::clone(&run.scope(l.at.scope).variables))).collect();

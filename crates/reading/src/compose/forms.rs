@@ -6,7 +6,7 @@ use super::canonical;
 use super::field::Field;
 use super::layers::{self, is_long};
 use super::model::{Layer, RawService};
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::schema::{self, Fault};
 use super::values::Values;
 use super::variables::Variables;
@@ -15,7 +15,7 @@ use crate::source::Span;
 use crate::yaml::{Entry, NodeId, Plain};
 
 /// Reports fields with the wrong form. `told`: places that already have a problem.
-pub(super) fn check(run: &mut Run<'_, '_>, name: &str, raw: &RawService, told: &[Span]) {
+pub(super) fn check(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, told: &[Span]) {
     extensions(run, name, raw);
     for (i, layer) in raw.layers.iter().enumerate() {
         if is_read_whole(layer.field) || layer.field == Field::Extension || layer.drops.is_some() {
@@ -88,12 +88,12 @@ struct Place<'m> {
 }
 
 impl<'m> Place<'m> {
-    fn new(run: &mut Run<'_, '_>, layer: &'m Layer) -> Place<'m> {
+    fn new(run: &mut ProjectLoader<'_, '_>, layer: &'m Layer) -> Place<'m> {
         Place { layer, values: run.values(layer.at.file, layer.at.scope) }
     }
 
     /// The layers of `field` among `layers`.
-    fn all(run: &mut Run<'_, '_>, layers: &'m [Layer], field: Field) -> Vec<Place<'m>> {
+    fn all(run: &mut ProjectLoader<'_, '_>, layers: &'m [Layer], field: Field) -> Vec<Place<'m>> {
         let of_field = layers.iter().filter(|l| l.field == field && l.drops.is_none());
         of_field.map(|layer| Place::new(run, layer)).collect()
     }
@@ -264,7 +264,7 @@ impl Look<'_> {
 }
 
 /// Reports values that cannot be merged with an earlier value of the same `x-` key.
-fn extensions(run: &mut Run<'_, '_>, name: &str, raw: &RawService) {
+fn extensions(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService) {
     // The last layer with a value, by key.
     let mut before: HashMap<String, usize> = HashMap::default();
     for (at, layer) in raw.layers.iter().enumerate().filter(|(_, l)| l.field == Field::Extension) {

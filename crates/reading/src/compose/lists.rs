@@ -3,7 +3,7 @@
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
 use super::model::{Layer, RawService};
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::schema;
 use super::values::Values;
 use crate::hash::HashSet;
@@ -21,7 +21,7 @@ pub(super) fn unique_key(entry: &str) -> &str {
 }
 
 pub(super) fn refuse_non_string(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     values: &Values,
     item: NodeId,
     name: &str,
@@ -36,7 +36,7 @@ pub(super) fn refuse_non_string(
 /// Rejects list entries that are not valid keys: when the list is merged with another layer, it becomes a
 /// mapping (`override/merge.go`, `convertIntoMapping`).
 pub(super) fn refuse_bad_names<'t>(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     raw: &RawService,
     layer: &Layer,
     items: impl Iterator<Item = &'t Text>,
@@ -53,7 +53,7 @@ pub(super) fn refuse_bad_names<'t>(
 
 /// Rejects duplicates in a list that is not merged with another one; merging removes them.
 pub(super) fn refuse_repeated<'t>(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     items: impl Iterator<Item = &'t Text>,
     name: &str,
     field: Field,
@@ -70,7 +70,7 @@ pub(super) fn refuse_repeated<'t>(
 /// Rejects anything except a list or, for fields that allow one, a mapping. Returns true if there is nothing to
 /// read.
 pub(super) fn is_skipped(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     values: &Values,
     raw: &RawService,
     layer: &Layer,

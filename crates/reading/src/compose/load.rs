@@ -7,7 +7,7 @@ use super::options::{Options, Spec, View};
 use super::problem::{Problem, Problems};
 use super::project::{Project, Service};
 use super::project_env_files::ProjectVariables;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
@@ -50,7 +50,7 @@ pub(super) fn load(
     let home = if view == View::Compose { options.working_directory.as_str() } else { "" };
     let folder = path::join(home, &spec.folder);
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
-    let mut run = Run::new(store, view, spec.folder.clone(), variables);
+    let mut run = ProjectLoader::new(store, view, spec.folder.clone(), variables);
     run.problems = problems;
     run.active = active_profiles(&run, options, spec);
     let model = run.model(&spec.files, 0);
@@ -101,7 +101,7 @@ pub(super) fn load(
 
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
 /// or their number of replicas is 0.
-fn templates(run: &Run<'_, '_>, services: &mut [Service]) {
+fn templates(run: &ProjectLoader<'_, '_>, services: &mut [Service]) {
     if run.bases.is_empty() {
         return;
     }
@@ -227,7 +227,7 @@ fn clean(name: &str) -> String {
 /// The selected profiles; `None` if the user selects none, in which case services of all profiles are read.
 /// Profiles that a `.env` selects only show how this machine starts the project, so the other services are
 /// still checked.
-fn active_profiles(run: &Run<'_, '_>, options: &Options, spec: &Spec) -> Option<Vec<String>> {
+fn active_profiles(run: &ProjectLoader<'_, '_>, options: &Options, spec: &Spec) -> Option<Vec<String>> {
     if let Some(named) = [&spec.profiles, &options.profiles].into_iter().find(|p| !p.is_empty()) {
         return Some(named.clone());
     }

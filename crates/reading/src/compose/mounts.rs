@@ -7,7 +7,7 @@ use super::field::Field;
 use super::layers::{has_next, has_own, made_long, refuse_null, stays_short, unify, was_apart};
 use super::model::{At, Layer, Model, RawService};
 use super::mount_syntax::{Found, clean, local, plain, tmpfs, volume};
-use super::run::{Run, Stage};
+use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::{canonical, scalar};
 use crate::container::{Mount, MountKind, MountSource};
@@ -30,7 +30,12 @@ pub(super) fn mounted_twice(mounts: &[Mount]) -> Option<(Span, String)> {
 }
 
 /// `volumes`, `configs` and `tmpfs` of a service, in that order.
-pub(super) fn read(run: &mut Run<'_, '_>, model: &Model, name: &str, service: &RawService) -> Vec<Found> {
+pub(super) fn read(
+    run: &mut ProjectLoader<'_, '_>,
+    model: &Model,
+    name: &str,
+    service: &RawService,
+) -> Vec<Found> {
     let mut all: Vec<Found> = Vec::new();
     for field in [Field::Volumes, Field::Configs, Field::Tmpfs] {
         let (mut layers, mut stack) = (0, Stack::default());
@@ -151,7 +156,7 @@ struct Stack {
 }
 
 impl Stack {
-    fn begin(&mut self, run: &Run<'_, '_>, layer: &Layer, is_apart: bool) {
+    fn begin(&mut self, run: &ProjectLoader<'_, '_>, layer: &Layer, is_apart: bool) {
         let is_own = Rc::ptr_eq(&run.scope(layer.at.scope).variables, &run.scope(0).variables);
         let is_new = self.group != Some(layer.group());
         if is_new || is_apart || is_own != self.is_own {
@@ -221,7 +226,12 @@ fn in_full(list: Vec<Found>) -> Vec<Found> {
 }
 
 /// An entry of a service's `configs`, with the settings of the top-level section.
-fn config(run: &mut Run<'_, '_>, model: &Model, values: &Values, item: NodeId) -> Result<Found, String> {
+fn config(
+    run: &mut ProjectLoader<'_, '_>,
+    model: &Model,
+    values: &Values,
+    item: NodeId,
+) -> Result<Found, String> {
     let get = |key: &str| values.tree().get(item, key).and_then(|e| values.text(e.value));
     let (source, target) = if values.tree().is_mapping(item) {
         (get("source"), get("target"))
@@ -248,7 +258,7 @@ fn config(run: &mut Run<'_, '_>, model: &Model, values: &Values, item: NodeId) -
 }
 
 /// A top-level config: the last value of each key counts.
-fn top_config(run: &mut Run<'_, '_>, layers: &[At]) -> MountSource {
+fn top_config(run: &mut ProjectLoader<'_, '_>, layers: &[At]) -> MountSource {
     let mut source = MountSource::Other;
     for at in layers {
         let values = run.values(at.file, at.scope);

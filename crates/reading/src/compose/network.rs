@@ -8,14 +8,18 @@ use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated, unique_key};
 use super::model::RawService;
 use super::project::Attachment;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::schema;
 use crate::hash::{HashMap, HashSet};
 use crate::text::{Slice, Text};
 use crate::yaml::{NodeId, Plain};
 
 /// `networks`: those that the service is attached to, and their names as written.
-pub(super) fn networks(run: &mut Run<'_, '_>, name: &str, raw: &RawService) -> (Vec<Attachment>, Vec<Text>) {
+pub(super) fn networks(
+    run: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    raw: &RawService,
+) -> (Vec<Attachment>, Vec<Text>) {
     let (mut all, mut names): (Vec<Attachment>, Vec<Text>) = (Vec::new(), Vec::new());
     if !raw.has(Field::Networks) {
         return (all, names);
@@ -96,7 +100,11 @@ pub(super) fn networks(run: &mut Run<'_, '_>, name: &str, raw: &RawService) -> (
 
 /// `name=ip` or `name:ip`, with several addresses separated by commas; or a mapping from a name to an address
 /// or a list of them.
-pub(super) fn extra_hosts(run: &mut Run<'_, '_>, name: &str, raw: &RawService) -> Vec<(Text, Text)> {
+pub(super) fn extra_hosts(
+    run: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    raw: &RawService,
+) -> Vec<(Text, Text)> {
     let mut all: Vec<(Text, Text)> = Vec::new();
     let mut add = |host: Slice<'_>, address: Slice<'_>| {
         let bare = address.as_str().strip_prefix('[').and_then(|a| a.strip_suffix(']'));

@@ -10,7 +10,7 @@ use super::lists::is_skipped;
 use super::model::RawService;
 use super::options::View;
 use super::port_syntax::{self, Parsed, entry, range_text};
-use super::run::{Run, Stage};
+use super::run::{ProjectLoader, Stage};
 use super::{canonical, scalar};
 use crate::container::Port;
 use crate::hash::{HashMap, HashSet};
@@ -46,7 +46,11 @@ impl Entry {
 
 /// The merged `ports` without duplicates: a later entry replaces an earlier one in its position. Also returns
 /// whether a port may be missing, and the place of the last key.
-pub(super) fn read(run: &mut Run<'_, '_>, name: &str, raw: &RawService) -> (Vec<Port>, bool, Option<Span>) {
+pub(super) fn read(
+    run: &mut ProjectLoader<'_, '_>,
+    name: &str,
+    raw: &RawService,
+) -> (Vec<Port>, bool, Option<Span>) {
     if let Some(found) = alone(run, raw) {
         return found;
     }
@@ -152,20 +156,23 @@ pub(super) fn read(run: &mut Run<'_, '_>, name: &str, raw: &RawService) -> (Vec<
 
 /// The result of [`read`] if nothing needs merging: one layer with a few entries that are short, known and
 /// different. Nearly all services are like that.
-fn alone(run: &mut Run<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bool, Option<Span>)> {
-    const FEW: usize = 16;
+fn alone(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bool, Option<Span>)> {
+    const MOST_COMPARED: usize = 16;
     let mut places = raw.of(Field::Ports);
     let layer = places.next().filter(|l| l.drops.is_none() && places.next().is_none())?;
     let values = run.values(layer.at.file, layer.at.scope);
     let items = values.tree().items(layer.at.node);
-    if items.is_empty() || items.len() > FEW {
+    if items.is_empty() || items.len() > MOST_COMPARED {
         return None;
     }
     let mut ports: Vec<Port> = Vec::with_capacity(items.len());
     for item in items {
         let Parsed::Ports(found, _) = entry(&values, *item) else { return None };
         for port in found {
-            if port.long.is_some() || ports.len() > FEW || ports.iter().any(|p| may_be_one(p, &port)) {
+            if port.long.is_some()
+                || ports.len() > MOST_COMPARED
+                || ports.iter().any(|p| may_be_one(p, &port))
+            {
                 return None;
             }
             ports.push(port);
@@ -213,7 +220,7 @@ fn long_form(port: &Port) -> BTreeMap<String, (String, bool)> {
 /// an earlier string with the same digits, except in a long list, where it compares hashes first (jsonschema v6
 /// `util.go`, `duplicates`). `included`: checks only the entries of includes, with their defaults added
 /// (`transform/defaults.go`).
-fn twins(run: &mut Run<'_, '_>, name: &str, list: &[Entry], included: bool) {
+fn twins(run: &mut ProjectLoader<'_, '_>, name: &str, list: &[Entry], included: bool) {
     if run.view == View::Rules || list.iter().all(|e| e.port.long.is_none()) {
         return;
     }

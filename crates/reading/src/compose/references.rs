@@ -6,13 +6,13 @@ use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repea
 use super::model::{Layer, RawService};
 use super::named::Named;
 use super::project::Dependency;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::scalar;
 use crate::hash::{HashMap, HashSet};
 use crate::text::Text;
 
 /// The services whose images a build uses, from `additional_contexts`.
-pub(super) fn contexts(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn contexts(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found: Named<Text> = Named::default();
     // If several have the same name, the last one counts.
     let mut set = |name: &str, text| {
@@ -39,7 +39,7 @@ pub(super) fn contexts(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
 }
 
 /// Services whose volumes or namespaces it shares (`loader/normalize.go`).
-pub(super) fn needs(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn needs(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     for layer in raw.layers.iter().filter(|l| l.drops.is_none()) {
         let Field::Other(_) = layer.field else { continue };
@@ -67,7 +67,7 @@ pub(super) fn needs(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
 }
 
 /// The models that a service uses, by name.
-pub(super) fn models(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn models(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     for layer in raw.named("models") {
         let values = run.values(layer.at.file, layer.at.scope);
@@ -79,7 +79,7 @@ pub(super) fn models(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
 }
 
 /// The secrets that a service uses, by name.
-pub(super) fn secrets(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn secrets(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     let wanted = |l: &&Layer| l.drops.is_none() && matches!(l.field, Field::Secrets | Field::Build);
     for layer in raw.layers.iter().filter(wanted) {
@@ -101,7 +101,7 @@ pub(super) fn secrets(run: &mut Run<'_, '_>, raw: &RawService) -> Vec<Text> {
     found
 }
 
-pub(super) fn depends_on(run: &mut Run<'_, '_>, name: &str, raw: &RawService) -> Vec<Dependency> {
+pub(super) fn depends_on(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService) -> Vec<Dependency> {
     let mut all: Vec<Dependency> = Vec::new();
     let mut index: HashMap<String, usize> = HashMap::default();
     let mut dropped: HashSet<String> = HashSet::default();

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::model::{Model, RawTop};
 use super::project::Network;
-use super::run::{Run, Stage};
+use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::{scalar, schema};
 use crate::source::Span;
@@ -13,7 +13,7 @@ use crate::yaml::NodeId;
 
 /// Checks the form of top-level networks, volumes, configs and secrets, and settings that cannot be used
 /// together (`validation/`, `loader/validate.go`).
-pub(super) fn check_all(run: &mut Run<'_, '_>, model: &Model) {
+pub(super) fn check_all(run: &mut ProjectLoader<'_, '_>, model: &Model) {
     for (_, kind, section) in model.resources() {
         for (name, raw) in section.iter() {
             check(run, kind, name, raw, Stage::Complete);
@@ -25,7 +25,7 @@ pub(super) fn check_all(run: &mut Run<'_, '_>, model: &Model) {
 /// Reports `external: {name: …}`, the old form of `name`, if there is also a different `name`
 /// (`transform/external.go`). Only documents of `scope` are checked: an include is reduced to one name before
 /// anything is merged on top.
-pub(super) fn two_names(run: &mut Run<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
+pub(super) fn two_names(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
     let mut before: Option<Text> = None;
     for at in &raw.layers {
         let values = run.values(at.file, at.scope);
@@ -44,7 +44,7 @@ pub(super) fn two_names(run: &mut Run<'_, '_>, kind: &str, name: &str, raw: &Raw
 
 /// Reports problems in a single network, volume, config or secret. While documents are still being merged, only
 /// its form is checked.
-pub(super) fn check(run: &mut Run<'_, '_>, kind: &str, name: &str, raw: &RawTop, stage: Stage) {
+pub(super) fn check(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw: &RawTop, stage: Stage) {
     let mut keys: Vec<(String, Span)> = Vec::new();
     let mut external = false;
     for (i, at) in raw.layers.iter().enumerate() {
@@ -135,7 +135,7 @@ fn lost_addresses(values: &Values, network: NodeId, earlier: &[(Values, NodeId)]
 
 /// True if a secret has a `file` or a non-empty `environment`, which every secret needs unless it is external,
 /// whatever its driver (`loader/validate.go`).
-fn says_where(run: &mut Run<'_, '_>, raw: &RawTop) -> bool {
+fn says_where(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> bool {
     ["file", "environment"].iter().any(|key| {
         let texts = raw.layers.iter().filter_map(|at| {
             let values = run.values(at.file, at.scope);
@@ -148,11 +148,11 @@ fn says_where(run: &mut Run<'_, '_>, raw: &RawTop) -> bool {
 }
 
 /// The networks that a project declares at the top level.
-pub(super) fn networks(run: &mut Run<'_, '_>, model: &Model) -> Vec<Network> {
+pub(super) fn networks(run: &mut ProjectLoader<'_, '_>, model: &Model) -> Vec<Network> {
     model.networks.iter().filter_map(|(_, raw)| network(run, raw)).collect()
 }
 
-fn network(run: &mut Run<'_, '_>, raw: &RawTop) -> Option<Network> {
+fn network(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<Network> {
     let key = run.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let (mut external, mut fixed_name) = (false, None);

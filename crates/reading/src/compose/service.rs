@@ -8,7 +8,7 @@ use super::model::{Model, RawService};
 use super::mount_syntax::Found;
 use super::project::{Attachment, HealthLimits, Service};
 use super::references::{contexts, depends_on, models, needs, secrets};
-use super::run::{Run, Stage};
+use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};
 use crate::container::Words;
@@ -43,14 +43,25 @@ pub(super) struct Read {
 }
 
 /// Checks a service for problems only, without its env files.
-pub(super) fn look(run: &mut Run<'_, '_>, model: &Model, name: &str, raw: &RawService, stage: Stage) {
+pub(super) fn look(
+    run: &mut ProjectLoader<'_, '_>,
+    model: &Model,
+    name: &str,
+    raw: &RawService,
+    stage: Stage,
+) {
     run.stage = stage;
     drop(read(run, model, name, raw));
     run.stage = Stage::Complete;
 }
 
 /// Reads a service of `model`.
-pub(super) fn read(run: &mut Run<'_, '_>, model: &Model, name: &str, raw: &RawService) -> Option<Read> {
+pub(super) fn read(
+    run: &mut ProjectLoader<'_, '_>,
+    model: &Model,
+    name: &str,
+    raw: &RawService,
+) -> Option<Read> {
     let key = run.values(raw.key.file, raw.key.scope);
     let name_text = key.tree().text(raw.key.node)?;
     if raw.is_null && !key.file.has_template {
@@ -166,7 +177,7 @@ fn is_container_name(name: &str) -> bool {
 }
 
 /// The last string among the layers of a field; null keeps the earlier value.
-fn string(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
+fn string(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
     let mut found = None;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
         let values = run.values(layer.at.file, layer.at.scope);
@@ -201,7 +212,7 @@ fn string(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> 
 }
 
 /// The items of a list of strings, merged from all layers without duplicates.
-fn strings(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
+fn strings(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
     let (mut found, mut index): (Vec<Text>, HashMap<String, usize>) = (Vec::new(), HashMap::default());
     let mut layers = 0;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
@@ -231,7 +242,7 @@ fn strings(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) ->
 }
 
 /// `command` or `entrypoint`: the last layer counts, and null removes it. Every layer must be valid.
-fn words(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Words> {
+fn words(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Words> {
     let mut found = None;
     let mut layers = raw.of(field).filter(|l| l.drops.is_none()).peekable();
     while let Some(layer) = layers.next() {
@@ -247,7 +258,7 @@ fn words(run: &mut Run<'_, '_>, name: &str, raw: &RawService, field: Field) -> O
 }
 
 fn words_at(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     values: &Values,
     node: NodeId,
     name: &str,
@@ -303,7 +314,7 @@ fn words_at(
 }
 
 /// `scale`, otherwise `deploy.replicas`.
-fn replicas(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Text> {
+fn replicas(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Text> {
     for field in [Field::Scale, Field::Deploy] {
         let mut found = None;
         for layer in raw.of(field).filter(|l| l.drops.is_none()) {
@@ -324,7 +335,7 @@ fn replicas(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Text> {
     None
 }
 
-fn health_limits(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
+fn health_limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
     let mut get = |key| within(run, raw, Field::Healthcheck, &[key]);
     raw.has(Field::Healthcheck).then(|| {
         Box::new(HealthLimits {
@@ -337,7 +348,7 @@ fn health_limits(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Box<HealthLi
 }
 
 /// `disable: true` or `test: NONE`
-fn health_is_off(run: &mut Run<'_, '_>, raw: &RawService) -> bool {
+fn health_is_off(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
     raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()).any(|layer| {
         let values = run.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
@@ -349,18 +360,18 @@ fn health_is_off(run: &mut Run<'_, '_>, raw: &RawService) -> bool {
 }
 
 /// The last value of a field that is one of [`Field::Other`].
-fn plain(run: &mut Run<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
+fn plain(run: &mut ProjectLoader<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
     let layer = raw.named(field).rfind(|l| !l.is_null)?;
     run.values(layer.at.file, layer.at.scope).text(layer.at.node)
 }
 
 /// The last value in `deploy` at the path `keys`.
-fn deployed(run: &mut Run<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
+fn deployed(run: &mut ProjectLoader<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
     within(run, raw, Field::Deploy, keys)
 }
 
 /// The last value in `field` at the path `keys`.
-fn within(run: &mut Run<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
+fn within(run: &mut ProjectLoader<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
     let mut found = None;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
         let values = run.values(layer.at.file, layer.at.scope);
@@ -372,7 +383,7 @@ fn within(run: &mut Run<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) 
 }
 
 /// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses.
-fn swarm(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Span> {
+fn swarm(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Span> {
     const KEYS: [&str; 4] = ["placement", "endpoint_mode", "update_config", "rollback_config"];
     raw.of(Field::Deploy).filter(|l| l.drops.is_none()).find_map(|layer| {
         let values = run.values(layer.at.file, layer.at.scope);
@@ -382,7 +393,7 @@ fn swarm(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Span> {
 }
 
 /// The last `healthcheck.test`.
-fn health_test(run: &mut Run<'_, '_>, raw: &RawService) -> Option<Words> {
+fn health_test(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Words> {
     let mut found = None;
     for layer in raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()) {
         let values = run.values(layer.at.file, layer.at.scope);

@@ -5,7 +5,7 @@ use super::layers::{has_own, refuse_null, stays_short};
 use super::model::RawService;
 use super::options::View;
 use super::problem::Problem;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
@@ -20,7 +20,7 @@ use crate::yaml::{NodeId, Plain};
 
 /// Checks the files of `label_file`: they must exist and be valid (`types/project.go`, `resolveLabels`). Their
 /// contents are not used.
-pub(super) fn look_at_labels(run: &mut Run<'_, '_>, service: &RawService) {
+pub(super) fn look_at_labels(run: &mut ProjectLoader<'_, '_>, service: &RawService) {
     let mut known = Variables::default();
     for layer in service.named("label_file") {
         let values = run.values(layer.at.file, layer.at.scope);
@@ -30,7 +30,7 @@ pub(super) fn look_at_labels(run: &mut Run<'_, '_>, service: &RawService) {
 
 /// Checks the env and label files of containers that run before the service's own: like those of the service,
 /// they must exist and be valid (`types/project.go`). Their contents are not used.
-pub(super) fn look_at_hooks(run: &mut Run<'_, '_>, service: &RawService) {
+pub(super) fn look_at_hooks(run: &mut ProjectLoader<'_, '_>, service: &RawService) {
     for layer in service.named("pre_start") {
         let values = run.values(layer.at.file, layer.at.scope);
         for hook in values.tree().items(layer.at.node) {
@@ -49,7 +49,7 @@ pub(super) fn look_at_hooks(run: &mut Run<'_, '_>, service: &RawService) {
 }
 
 /// Checks the label files at `node`; `known` has the labels of earlier files.
-fn label_files(run: &mut Run<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
+fn label_files(run: &mut ProjectLoader<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
     for item in values.tree().listed(&node) {
         let Some(text) = values.string(*item) else { continue };
         let Some(path) = text.known() else { continue };
@@ -77,7 +77,7 @@ fn label_files(run: &mut Run<'_, '_>, values: &Values, node: NodeId, known: &mut
 }
 
 /// The path that `written` means in `folder`, and its file.
-fn open(run: &mut Run<'_, '_>, folder: &str, written: &str) -> (String, Result<FileId, ReadError>) {
+fn open(run: &mut ProjectLoader<'_, '_>, folder: &str, written: &str) -> (String, Result<FileId, ReadError>) {
     // Compose puts the user's home in the place of `~` (`paths/home.go`).
     if written.starts_with('~') {
         return (written.to_owned(), Err(ReadError::Outside));
@@ -90,7 +90,7 @@ fn open(run: &mut Run<'_, '_>, folder: &str, written: &str) -> (String, Result<F
 
 /// Reports why a file that `what` names could not be read, and returns the reason.
 fn not_read(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     span: Span,
     path: String,
     what: &'static str,
@@ -131,7 +131,7 @@ fn env_file(values: &Values, item: NodeId) -> Option<EnvFile> {
     Some(EnvFile { path: values.string(get("path")?)?, folder, required, format })
 }
 
-pub(super) fn files(run: &mut Run<'_, '_>, name: &str, service: &RawService) -> Vec<EnvFile> {
+pub(super) fn files(run: &mut ProjectLoader<'_, '_>, name: &str, service: &RawService) -> Vec<EnvFile> {
     let mut found: Vec<EnvFile> = Vec::new();
     let mut index: HashMap<String, usize> = HashMap::default();
     let mut layers = 0;
@@ -195,7 +195,7 @@ pub(super) fn files(run: &mut Run<'_, '_>, name: &str, service: &RawService) -> 
 
 /// Reads one env file and applies it on top of the earlier ones.
 pub(super) fn one_file(
-    run: &mut Run<'_, '_>,
+    run: &mut ProjectLoader<'_, '_>,
     file: EnvFile,
     inline: &Table,
     all: &mut Table,

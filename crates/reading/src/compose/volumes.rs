@@ -2,16 +2,16 @@
 
 use super::model::{Model, RawTop};
 use super::project::Volume;
-use super::run::Run;
+use super::run::ProjectLoader;
 use super::scalar;
 
-pub(super) fn declared(run: &mut Run<'_, '_>, model: &Model) -> Vec<Volume> {
+pub(super) fn declared(run: &mut ProjectLoader<'_, '_>, model: &Model) -> Vec<Volume> {
     let mut volumes = Vec::with_capacity(model.volumes.places());
     volumes.extend(model.volumes.iter().filter_map(|(_, raw)| volume(run, raw)));
     volumes
 }
 
-fn volume(run: &mut Run<'_, '_>, raw: &RawTop) -> Option<Volume> {
+fn volume(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<Volume> {
     let key = run.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let mut starts_empty = true;

@@ -27,7 +27,7 @@ pub struct GitFiles {
     tree: BTreeMap<String, Object>,
     /// The files that git tracks now.
     tracked: HashSet<String>,
-    reader: Mutex<Reader>,
+    reader: Mutex<CatFile>,
 }
 
 /// One file or link of the commit.
@@ -39,7 +39,7 @@ struct Object {
 }
 
 /// `git cat-file --batch`: ids in, contents out.
-struct Reader {
+struct CatFile {
     child: Child,
     ask: ChildStdin,
     answer: BufReader<ChildStdout>,
@@ -47,13 +47,13 @@ struct Reader {
     missing: usize,
 }
 
-impl fmt::Debug for Reader {
+impl fmt::Debug for CatFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Reader").field("missing", &self.missing).finish_non_exhaustive()
+        f.debug_struct("CatFile").field("missing", &self.missing).finish_non_exhaustive()
     }
 }
 
-impl Drop for Reader {
+impl Drop for CatFile {
     fn drop(&mut self) {
         // It may already have exited, which is fine.
         _ = self.child.kill();
@@ -172,7 +172,7 @@ impl GitFiles {
     }
 }
 
-impl Reader {
+impl CatFile {
     /// The content of the object `id`; `None` if the clone does not have it.
     fn read(&mut self, id: &str) -> std::io::Result<Option<Result<Vec<u8>, ReadError>>> {
         writeln!(self.ask, "{id}")?;
@@ -351,13 +351,13 @@ fn git(folder: &str, arguments: &[&str]) -> Result<Vec<u8>, String> {
     Err(if last.is_empty() { format!("git {} failed", arguments.first().unwrap_or(&"")) } else { last })
 }
 
-fn reader(folder: &str) -> Result<Reader, String> {
+fn reader(folder: &str) -> Result<CatFile, String> {
     let fail = |e: std::io::Error| format!("cannot run git: {e}");
     let mut command = command(folder);
     command.args(["cat-file", "--batch"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
     let mut child = command.spawn().map_err(fail)?;
     match (child.stdin.take(), child.stdout.take()) {
-        (Some(ask), Some(answer)) => Ok(Reader { child, ask, answer: BufReader::new(answer), missing: 0 }),
+        (Some(ask), Some(answer)) => Ok(CatFile { child, ask, answer: BufReader::new(answer), missing: 0 }),
         _ => Err("cannot run git".to_owned()),
     }
 }

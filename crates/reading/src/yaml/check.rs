@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::{Node, NodeId, Plain, Problem, Run, Shape, Style, Tree, plain};
+use super::{Node, NodeId, Plain, Problem, Shape, Stretch, Style, Tree, plain};
 use crate::invisible;
 use crate::source::Span;
 
@@ -56,7 +56,7 @@ pub(super) fn invisible(tree: &mut Tree, source: &str, mapping: Shape) {
         }
         let start = tree.decoded.len();
         tree.decoded.push_str(&meant);
-        let run = Run::new(start, tree.decoded.len());
+        let run = Stretch::new(start, tree.decoded.len());
         if let Some(Node { shape: Shape::Scalar { decoded, text, .. }, .. }) =
             tree.nodes.get_mut(key.0 as usize)
         {
@@ -73,7 +73,7 @@ fn before(source: &str, span: Span) -> Span {
 }
 
 /// Duplicate keys, merge keys, and keys that are not strings.
-pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Run) {
+pub(super) fn mapping(tree: &mut Tree, source: &str, id: NodeId, run: Stretch) {
     let pairs = run.of(&tree.pairs);
     let mut found: Vec<Problem> = Vec::new();
     let mut merge = None;
@@ -223,7 +223,7 @@ pub(super) fn line_tabs(tree: &mut Tree, text: &str) {
 }
 
 /// A tab after the `-` of a list entry, which go-yaml cannot read.
-pub(super) fn entry_tabs(tree: &mut Tree, text: &str, items: Run) {
+pub(super) fn entry_tabs(tree: &mut Tree, text: &str, items: Stretch) {
     let source = text.as_bytes();
     let mut found = Vec::new();
     for item in items.of(&tree.items) {
@@ -325,7 +325,7 @@ pub(super) fn expansion(tree: &mut Tree, source: &str, expanded: u64, aliased: u
     for node in &mut tree.nodes {
         if let Shape::Alias(target @ Some(_)) = &mut node.shape {
             *target = None;
-            last = Some(Run { start: node.start, end: node.end });
+            last = Some(Stretch { start: node.start, end: node.end });
         }
     }
     if let Some(run) = last {

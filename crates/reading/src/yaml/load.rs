@@ -8,7 +8,7 @@ use granit_parser::{Event, Parser, ScalarStyle, Span as Mark, StrInput, Structur
 
 use super::fault::{self, Leniency};
 use super::resolve::untagged;
-use super::{NO_LINES, Node, NodeId, Problem, Properties, Run, Shape, Style, Tree, check, decode};
+use super::{NO_LINES, Node, NodeId, Problem, Properties, Shape, Stretch, Style, Tree, check, decode};
 use crate::source::Span;
 
 /// `source` as the parser should see it. Like YAML 1.1, go-yaml treats three more characters as line ends, and
@@ -218,12 +218,12 @@ impl<'s, 't> Loader<'s, 't> {
         (!known).then_some(Hidden { range, what })
     }
 
-    fn span(&self, run: Run) -> Span {
+    fn span(&self, run: Stretch) -> Span {
         self.tree.span_of(run)
     }
 
     #[inline(always)]
-    fn push(&mut self, run: Run, shape: Shape, tag: Option<Mark>) -> NodeId {
+    fn push(&mut self, run: Stretch, shape: Shape, tag: Option<Mark>) -> NodeId {
         let id = NodeId(u32::try_from(self.tree.nodes.len()).unwrap_or(u32::MAX));
         let properties = tag.map_or(0, |tag| self.tag(bytes(&tag)));
         self.tree.nodes.push(Node { start: run.start, end: run.end, shape, properties });
@@ -232,7 +232,7 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// Checks and stores the tag at `run`. Returns the value for [`Node::properties`].
-    fn tag(&mut self, run: Run) -> u32 {
+    fn tag(&mut self, run: Stretch) -> u32 {
         let text = self.source.get(run.start as usize..run.end as usize).unwrap_or_default();
         if self.has_odd && text.contains(DELETE) {
             check::refuse(self.tree, self.source, self.span(run), "there is a control character in a tag");
@@ -286,7 +286,7 @@ impl<'s, 't> Loader<'s, 't> {
                     let message = "a document after `...` must start with `---`".to_owned();
                     let rest = self.source.get(run.start as usize..).unwrap_or_default();
                     let first = rest.chars().next().map_or(0, char::len_utf8);
-                    let span = self.span(Run::new(run.start as usize, run.start as usize + first));
+                    let span = self.span(Stretch::new(run.start as usize, run.start as usize + first));
                     self.tree.problems.push(Problem::Syntax { span, message, inside: None });
                 }
             }
@@ -294,7 +294,7 @@ impl<'s, 't> Loader<'s, 't> {
         }
     }
 
-    pub(super) fn scalar(&mut self, value: &str, style: ScalarStyle, run: Run, tag: Option<Mark>) {
+    pub(super) fn scalar(&mut self, value: &str, style: ScalarStyle, run: Stretch, tag: Option<Mark>) {
         let (mut run, mut value) = (run, value);
         let (mut indent, mut at_end) = (0, false);
         let style = match style {
@@ -313,11 +313,11 @@ impl<'s, 't> Loader<'s, 't> {
                 }
                 run
             }
-            Style::Single | Style::Double => Run { start: run.start + 1, end: run.end.saturating_sub(1) },
+            Style::Single | Style::Double => Stretch { start: run.start + 1, end: run.end.saturating_sub(1) },
             Style::Literal | Style::Folded => {
                 at_end = run.end as usize == self.source.len() && !self.source.ends_with(['\n', '\r']);
                 (run, indent) = self.block(run, style == Style::Folded);
-                Run::default()
+                Stretch::default()
             }
         };
         let own;
@@ -336,7 +336,7 @@ impl<'s, 't> Loader<'s, 't> {
         } else {
             let start = self.tree.decoded.len();
             self.tree.decoded.push_str(value);
-            (Run::new(start, self.tree.decoded.len()), true)
+            (Stretch::new(start, self.tree.decoded.len()), true)
         };
         let untagged = untagged(style, value);
         let id = self.push(run, Shape::Scalar { style, untagged, decoded, indent, text }, tag);
@@ -346,7 +346,7 @@ impl<'s, 't> Loader<'s, 't> {
 
     /// Adds a scalar at `run` whose value is the source at `text`.
     #[inline]
-    pub(super) fn verbatim(&mut self, style: Style, run: Run, text: Run) {
+    pub(super) fn verbatim(&mut self, style: Style, run: Stretch, text: Stretch) {
         let untagged =
             untagged(style, self.source.get(text.start as usize..text.end as usize).unwrap_or_default());
         let id = self.push(run, Shape::Scalar { style, untagged, decoded: false, indent: 0, text }, None);
@@ -361,19 +361,19 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// The parser puts a missing value before the `:`.
-    fn behind_colon(&self, run: Run) -> Run {
+    fn behind_colon(&self, run: Stretch) -> Stretch {
         let rest = self.source.as_bytes().get(run.start as usize..).unwrap_or_default();
         let blanks = rest.iter().take_while(|b| matches!(b, b' ' | b'\t')).count();
         if !self.is_value() || rest.get(blanks) != Some(&b':') {
             return run;
         }
         let at = run.start as usize + blanks + 1;
-        Run::new(at, at)
+        Stretch::new(at, at)
     }
 
     /// The parser's mark of a block scalar goes from the first character of its content to the next token.
     /// Returns the range from its header to the end of its content, and its indentation.
-    fn block(&self, run: Run, folded: bool) -> (Run, u16) {
+    fn block(&self, run: Stretch, folded: bool) -> (Stretch, u16) {
         let source = self.source.as_bytes();
         let header =
             find(source, self.content_end as usize, run.start as usize, |b| matches!(b, b'|' | b'>'));
@@ -387,15 +387,15 @@ impl<'s, 't> Loader<'s, 't> {
         };
         let limit = (run.end as usize).max(header + 1).min(source.len());
         let end = decode::block(source, header, limit, indent, folded, |_| {});
-        (Run::new(header, end), indent)
+        (Stretch::new(header, end), indent)
     }
 
-    pub(super) fn start(&mut self, is_mapping: bool, style: StructureStyle, run: Run, tag: Option<Mark>) {
+    pub(super) fn start(&mut self, is_mapping: bool, style: StructureStyle, run: Stretch, tag: Option<Mark>) {
         let expanded = self.expanded;
         let shape = if is_mapping {
-            Shape::Mapping { has_merge: false, has_duplicate: false, pairs: Run::default() }
+            Shape::Mapping { has_merge: false, has_duplicate: false, pairs: Stretch::default() }
         } else {
-            Shape::Sequence(Run::default())
+            Shape::Sequence(Stretch::default())
         };
         let is_flow = style == StructureStyle::Flow;
         let mut run = run;
@@ -403,7 +403,7 @@ impl<'s, 't> Loader<'s, 't> {
             // For the parser, a list without indentation starts at its first entry.
             let source = self.source.as_bytes();
             let dash = find(source, self.content_end as usize, run.start as usize, |b| b == b'-');
-            run = Run::new(dash, dash);
+            run = Stretch::new(dash, dash);
         }
         let id = self.push(run, shape, tag);
         if is_flow {
@@ -413,7 +413,7 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// Closes the innermost collection. `mark` is the parser's, if it got that far.
-    pub(super) fn end(&mut self, mark: Option<Run>) {
+    pub(super) fn end(&mut self, mark: Option<Stretch>) {
         let Some(open) = self.open.pop() else { return };
         if let Some(bracket) = mark.filter(|m| open.is_flow && m.start < m.end) {
             self.content_end = self.content_end.max(bracket.end);
@@ -427,12 +427,12 @@ impl<'s, 't> Loader<'s, 't> {
             Shape::Mapping {
                 has_merge: false,
                 has_duplicate: false,
-                pairs: Run::new(first, self.tree.pairs.len()),
+                pairs: Stretch::new(first, self.tree.pairs.len()),
             }
         } else {
             let first = self.tree.items.len();
             self.tree.items.extend_from_slice(children);
-            Shape::Sequence(Run::new(first, self.tree.items.len()))
+            Shape::Sequence(Stretch::new(first, self.tree.items.len()))
         };
         self.pending.truncate(open.first);
         self.pending.push(open.id);
@@ -460,7 +460,7 @@ impl<'s, 't> Loader<'s, 't> {
         }
     }
 
-    fn alias(&mut self, run: Run) {
+    fn alias(&mut self, run: Stretch) {
         let name = self.source.get(run.start as usize + 1..run.end as usize).unwrap_or_default();
         let anchored = self.anchors.get(name).map(|a| (a.id, a.size));
         let cyclic = anchored.is_some_and(|(id, _)| self.open.iter().any(|o| o.id == id));
@@ -481,7 +481,7 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// The anchor of the last node.
-    fn anchor(&mut self, run: Run) {
+    fn anchor(&mut self, run: Stretch) {
         let Some(index) = self.tree.nodes.len().checked_sub(1) else { return };
         let id = NodeId(u32::try_from(index).unwrap_or(u32::MAX));
         let name = self.source.get(run.start as usize + 1..run.end as usize).unwrap_or_default();
@@ -555,7 +555,7 @@ impl<'s, 't> Loader<'s, 't> {
                 return key.map(|key| self.tree.span(*key));
             }
             let start = self.tree.span(open.id).start;
-            let bracket = self.span(Run { start, end: start + 1 });
+            let bracket = self.span(Stretch { start, end: start + 1 });
             if open.is_flow && bracket != fault {
                 return Some(bracket);
             }
@@ -567,8 +567,9 @@ impl<'s, 't> Loader<'s, 't> {
 }
 
 /// The byte range of a mark. Byte offsets are always available, because the parser reads a `str`.
-fn bytes(mark: &Mark) -> Run {
-    mark.byte_range().map_or_else(Run::default, |range| Run::new(range.start, range.end.max(range.start)))
+fn bytes(mark: &Mark) -> Stretch {
+    mark.byte_range()
+        .map_or_else(Stretch::default, |range| Stretch::new(range.start, range.end.max(range.start)))
 }
 
 /// The characters that a tag may have besides letters and digits.

@@ -157,13 +157,13 @@ enum Shape {
         decoded: bool,
         /// The indentation of a block scalar's lines; [`NO_LINES`] if it has none.
         indent: u16,
-        text: Run,
+        text: Stretch,
     },
-    Sequence(Run),
+    Sequence(Stretch),
     Mapping {
         has_merge: bool,
         has_duplicate: bool,
-        pairs: Run,
+        pairs: Stretch,
     },
     Alias(Option<NodeId>),
 }
@@ -173,16 +173,16 @@ const NO_LINES: u16 = u16::MAX;
 
 /// A range in one of the vectors.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-struct Run {
+struct Stretch {
     start: u32,
     end: u32,
 }
 
-impl Run {
+impl Stretch {
     #[inline]
-    fn new(start: usize, end: usize) -> Run {
+    fn new(start: usize, end: usize) -> Stretch {
         let cut = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
-        Run { start: cut(start), end: cut(end) }
+        Stretch { start: cut(start), end: cut(end) }
     }
 
     #[inline]
@@ -194,8 +194,8 @@ impl Run {
 /// The places of the tag and the anchor.
 #[derive(Debug, Clone, Copy, Default)]
 struct Properties {
-    tag: Option<Run>,
-    anchor: Option<Run>,
+    tag: Option<Stretch>,
+    anchor: Option<Stretch>,
 }
 
 impl Tree {
@@ -207,12 +207,12 @@ impl Tree {
     }
 
     #[inline]
-    fn span_of(&self, run: Run) -> Span {
+    fn span_of(&self, run: Stretch) -> Span {
         Span { file: self.file, start: run.start, end: run.end }
     }
 
     #[inline]
-    fn source_text(&self, run: Run) -> &str {
+    fn source_text(&self, run: Stretch) -> &str {
         self.source.get(run.start as usize..run.end as usize).unwrap_or_default()
     }
 
@@ -344,7 +344,7 @@ impl Tree {
     #[must_use]
     pub fn alias_name(&self, id: NodeId) -> Option<&str> {
         let node = self.node(id);
-        let name = self.source_text(Run { start: node.start, end: node.end });
+        let name = self.source_text(Stretch { start: node.start, end: node.end });
         matches!(node.shape, Shape::Alias(_)).then(|| name.strip_prefix('*').unwrap_or(name))
     }
 
@@ -497,9 +497,9 @@ impl Tree {
 }
 
 /// Moves the kept items of a range to its start, and returns their new range.
-fn put_back<T: Copy>(all: &mut [T], run: Run, kept: &[T]) -> Run {
+fn put_back<T: Copy>(all: &mut [T], run: Stretch, kept: &[T]) -> Stretch {
     for (slot, item) in all.iter_mut().skip(run.start as usize).zip(kept) {
         *slot = *item;
     }
-    Run::new(run.start as usize, run.start as usize + kept.len())
+    Stretch::new(run.start as usize, run.start as usize + kept.len())
 }

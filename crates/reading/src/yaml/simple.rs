@@ -9,7 +9,7 @@ use std::ops::Range;
 use granit_parser::{ScalarStyle, StructureStyle};
 
 use super::load::Loader;
-use super::{Run, Style};
+use super::{Stretch, Style};
 
 /// The parser allows keys of 1,024 characters.
 const LONGEST_KEY: usize = 1000;
@@ -41,7 +41,7 @@ pub(super) fn read<'s>(source: &'s str, loader: &mut Loader<'s, '_>) -> Option<(
     if !source.bytes().fold(true, |simple, b| simple & matches!(b, b' '..=b'~' | b'\n')) {
         return None;
     }
-    let mut reader = Reader { source, loader, blocks: Vec::with_capacity(8), has_start: false };
+    let mut reader = LineParser { source, loader, blocks: Vec::with_capacity(8), has_start: false };
     let mut start = 0;
     for end in memchr::memchr_iter(b'\n', source.as_bytes()).chain([source.len()]) {
         reader.line(start, end)?;
@@ -54,7 +54,7 @@ pub(super) fn read<'s>(source: &'s str, loader: &mut Loader<'s, '_>) -> Option<(
     Some(())
 }
 
-struct Reader<'s, 'l, 't> {
+struct LineParser<'s, 'l, 't> {
     source: &'s str,
     loader: &'l mut Loader<'s, 't>,
     blocks: Vec<Block>,
@@ -62,7 +62,7 @@ struct Reader<'s, 'l, 't> {
     has_start: bool,
 }
 
-impl Reader<'_, '_, '_> {
+impl LineParser<'_, '_, '_> {
     fn byte(&self, at: usize) -> Option<u8> {
         self.source.as_bytes().get(at).copied()
     }
@@ -128,7 +128,7 @@ impl Reader<'_, '_, '_> {
     /// A key that has no value ends at `place`.
     fn end_key(&mut self, place: Option<usize>) {
         if let Some(place) = place {
-            self.loader.scalar("", ScalarStyle::Plain, Run::new(place, place), None);
+            self.loader.scalar("", ScalarStyle::Plain, Stretch::new(place, place), None);
         }
     }
 
@@ -164,7 +164,7 @@ impl Reader<'_, '_, '_> {
     }
 
     fn open(&mut self, first: usize, column: usize, is_list: bool) -> Option<()> {
-        self.loader.start(!is_list, StructureStyle::Block, Run::new(first, first), None);
+        self.loader.start(!is_list, StructureStyle::Block, Stretch::new(first, first), None);
         self.blocks.push(Block { column, is_list, open_key: None });
         (self.blocks.len() < DEEPEST).then_some(())
     }
@@ -172,7 +172,7 @@ impl Reader<'_, '_, '_> {
     #[inline]
     fn add(&mut self, scalar: &Scalar) {
         let Scalar { style, start, end, text } = scalar;
-        self.loader.verbatim(*style, Run::new(*start, *end), Run::new(text.start, text.end));
+        self.loader.verbatim(*style, Stretch::new(*start, *end), Stretch::new(text.start, text.end));
     }
 
     /// Reads the value that the rest of a line consists of.
@@ -189,7 +189,7 @@ impl Reader<'_, '_, '_> {
 
     /// Reads a list in brackets that only has scalars. Returns the place behind it.
     fn flow_list(&mut self, bracket: usize) -> Option<usize> {
-        self.loader.start(false, StructureStyle::Flow, Run::new(bracket, bracket + 1), None);
+        self.loader.start(false, StructureStyle::Flow, Stretch::new(bracket, bracket + 1), None);
         let mut at = self.after_spaces(bracket + 1);
         while self.byte(at) != Some(b']') {
             let item = self.scalar(at, true)?;
@@ -201,7 +201,7 @@ impl Reader<'_, '_, '_> {
                 _ => return None,
             }
         }
-        self.loader.end(Some(Run::new(at, at + 1)));
+        self.loader.end(Some(Stretch::new(at, at + 1)));
         Some(at + 1)
     }
 

@@ -35,7 +35,7 @@ fn extensions(file: &File) -> impl Iterator<Item = &str> {
 /// The byte ranges of `file` that are not known to be harmless: sorted, without overlaps, each within a line.
 #[must_use]
 pub fn unknown(file: &File) -> Vec<Range<usize>> {
-    Reader { is_code: is_code(file), ..Reader::default() }.read(&text_of(file))
+    WordScanner { is_code: is_code(file), ..WordScanner::default() }.read(&text_of(file))
 }
 
 /// The same for the value of `key`, of which every word gets at `least` this trust.
@@ -44,7 +44,7 @@ pub(super) fn in_value(key: &str, value: &str, least: Trust) -> Vec<Range<usize>
     if least == Trust::Everything || is_cluster_id(key, value) {
         return Vec::new();
     }
-    Reader { least, ..Reader::default() }.read(value)
+    WordScanner { least, ..WordScanner::default() }.read(value)
 }
 
 fn is_cluster_id(key: &str, word: &str) -> bool {
@@ -52,7 +52,7 @@ fn is_cluster_id(key: &str, word: &str) -> bool {
 }
 
 #[derive(Default)]
-struct Reader {
+struct WordScanner {
     /// What every word gets.
     least: Trust,
     is_code: bool,
@@ -98,7 +98,7 @@ impl Value<'_> {
     }
 }
 
-impl Reader {
+impl WordScanner {
     fn read(mut self, text: &str) -> Vec<Range<usize>> {
         let mut at = 0;
         for line in text.split(['\n', '\r']) {
@@ -239,7 +239,7 @@ mod tests {
     use super::*;
 
     fn shown(text: &str) -> String {
-        super::super::star(text, &Reader::default().read(text)).into_owned()
+        super::super::star(text, &WordScanner::default().read(text)).into_owned()
     }
 
     #[test]

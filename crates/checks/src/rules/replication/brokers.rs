@@ -64,10 +64,10 @@ pub(in crate::rules) enum Certainty {
 
 /// Does its project have another broker, which lacks its quorum and so is in no cluster yet?
 fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
-    const FEW: usize = 64;
+    const MOST_NODES: usize = 64;
     let Some(at) = cx.nodes(cx.cluster).find_map(|node| node.process) else { return false };
     let mut others =
-        cx.model.nodes_of(at.deployment).take(FEW).filter(|node| cx.cluster_of(node) != Some(cx.at));
+        cx.model.nodes_of(at.deployment).take(MOST_NODES).filter(|node| cx.cluster_of(node) != Some(cx.at));
     others.any(|node| {
         node.is_broker()
             && node.voters().is_none()

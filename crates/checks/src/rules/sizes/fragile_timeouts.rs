@@ -9,8 +9,8 @@ use model::{ClientKind, Node};
 
 const BEAT: &str = "broker.heartbeat.interval.ms";
 const SESSION: &str = "broker.session.timeout.ms";
-const LEAST: &str = "group.min.session.timeout.ms";
-const MOST: &str = "group.max.session.timeout.ms";
+const MIN_SESSION: &str = "group.min.session.timeout.ms";
+const MAX_SESSION: &str = "group.max.session.timeout.ms";
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The controllers decide when a broker is gone.
@@ -74,14 +74,15 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Diag
 
 /// No session timeout is allowed at all.
 fn no_session(node: &Node) -> Option<Diagnostic> {
-    let (least, most) = (number(node, LEAST)?, number(node, MOST)?);
+    let (least, most) = (number(node, MIN_SESSION)?, number(node, MAX_SESSION)?);
     let setting = least.setting.or(most.setting).filter(|_| least.value > most.value)?;
-    let message = format!("{}: {LEAST} is {}, above {MOST} of {}", node.name, least.value, most.value);
+    let message =
+        format!("{}: {MIN_SESSION} is {}, above {MAX_SESSION} of {}", node.name, least.value, most.value);
     let finding = Diagnostic::at(Code::KL405, setting.place(), message)
         .label("no value is between the two")
         .severity(Severity::Error)
         .help(format!(
-            "The broker rejects every consumer that uses the classic group protocol (InvalidSessionTimeoutException). Lower {LEAST}, or raise {MOST}."
+            "The broker rejects every consumer that uses the classic group protocol (InvalidSessionTimeoutException). Lower {MIN_SESSION}, or raise {MAX_SESSION}."
         ))
         .node(&node.name)
         .key(setting.key());

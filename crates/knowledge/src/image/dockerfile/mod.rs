@@ -39,7 +39,7 @@ pub struct Built {
     /// There is a `RUN`, which may change anything.
     pub is_changed: bool,
     /// Each `RUN`.
-    pub runs: Vec<Run>,
+    pub runs: Vec<RunInstruction>,
     /// `USER`.
     user: Option<Text>,
     /// Strings that may name the installed release: `NAME=value` of `ARG` and `ENV`, commands of `RUN`,
@@ -53,9 +53,12 @@ pub struct Built {
     shell: Option<Vec<Text>>,
 }
 
+/// Another name for [`RunInstruction`].
+pub type Run = RunInstruction;
+
 /// A `RUN`.
 #[derive(Debug, Clone)]
-pub struct Run {
+pub struct RunInstruction {
     /// Its commands.
     pub text: Text,
     /// The `USER` before it, if there is one.
@@ -67,7 +70,7 @@ pub struct Run {
     script: OnceLock<Script>,
 }
 
-impl Run {
+impl RunInstruction {
     /// Its commands, with those of a loop for each item.
     pub fn script(&self) -> &Script {
         let shell = Shell { variables: &self.variables, has_no_others: false, repeats: true };
@@ -173,7 +176,8 @@ pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) ->
         too_long: None,
         shell: None,
     };
-    let mut reader = Reader { build, is_folder, global, variables: none, built, has_own_command: false };
+    let mut reader =
+        InstructionReader { build, is_folder, global, variables: none, built, has_own_command: false };
     stages.into_iter().rev().flatten().for_each(|instruction| reader.take(instruction));
     Some(reader.finish())
 }
@@ -204,7 +208,7 @@ fn stages<'i>(
     Some((chain.last()?.1.clone(), chain.iter().map(|(.., stage)| *stage).collect()))
 }
 
-struct Reader<'b> {
+struct InstructionReader<'b> {
     build: &'b Build,
     is_folder: &'b dyn Fn(&str) -> bool,
     /// `ARG`s before the first `FROM`.
@@ -215,7 +219,7 @@ struct Reader<'b> {
     has_own_command: bool,
 }
 
-impl Reader<'_> {
+impl InstructionReader<'_> {
     fn take(&mut self, instruction: &Instruction) {
         let (rest, built, variables) = (instruction.rest.slice(), &mut self.built, &mut self.variables);
         let said = |(name, value): (Text, Text)| said(&name, &value);
@@ -247,7 +251,7 @@ impl Reader<'_> {
                 built.is_changed = true;
                 let text = instruction.script();
                 let variables = variables.used_in(&text);
-                built.runs.push(Run {
+                built.runs.push(RunInstruction {
                     text,
                     user: built.user.clone(),
                     variables,

@@ -283,7 +283,7 @@ impl<'a, 's> Parser<'a, 's> {
     fn open_parenthesis(&mut self) {
         self.is_continued = false;
         if self.rest().starts_with("((") && (self.at_command() || self.head == Some(Head::For)) {
-            let end = numbers::length(self.rest());
+            let end = word::arithmetic_length(self.rest());
             self.assigns(self.source.range(self.at..self.at + end));
             self.at += end;
             (self.head, self.last) = (None, Some((usize::MAX, Outcome::Decides)));

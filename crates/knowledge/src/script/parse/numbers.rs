@@ -8,7 +8,7 @@ use crate::script::wrapper::is_name;
 use reading::text::{Slice, Text};
 
 /// A loop with more rounds is read once.
-const MOST: i64 = 64;
+const MOST_ROUNDS: i64 = 64;
 
 impl Parser<'_, '_> {
     /// Inserts the result of the `$((…))` from `start` to here, if it is a sum of products of known numbers.
@@ -90,16 +90,6 @@ impl Parser<'_, '_> {
     }
 }
 
-/// The length of the `((…))` with which `text` begins.
-pub(super) fn length(text: &str) -> usize {
-    let mut open = 0;
-    let end = text.bytes().position(|byte| {
-        open += i32::from(byte == b'(') - i32::from(byte == b')');
-        open == 0
-    });
-    end.map_or(text.len(), |end| end + 1)
-}
-
 /// The items that a word of a `for` stands for.
 pub(super) fn items(word: &Text) -> Vec<Text> {
     let ends = word.as_str().strip_prefix('{').and_then(|rest| rest.strip_suffix('}')?.split_once(".."));
@@ -113,5 +103,5 @@ fn range(first: &str, last: &str) -> Option<std::ops::RangeInclusive<i64>> {
     let number =
         |text: &str| text.parse::<u16>().ok().filter(|number| number.to_string() == text).map(i64::from);
     let (first, last) = (number(first)?, number(last)?);
-    (0..MOST).contains(&(last - first)).then_some(first..=last)
+    (0..MOST_ROUNDS).contains(&(last - first)).then_some(first..=last)
 }

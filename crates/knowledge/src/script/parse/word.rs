@@ -1,7 +1,6 @@
 //! Reads the words of a command: quotes, variables and substitutions.
 
-use super::Head;
-use super::{MAX_DEPTH, Parser, numbers};
+use super::{Head, MAX_DEPTH, Parser};
 use crate::script::wrapper::is_name;
 use reading::text::{Base, Encoding, Text, Use};
 
@@ -213,7 +212,7 @@ impl Parser<'_, '_> {
         };
         match c {
             '(' if rest.starts_with("((") => {
-                self.at += 1 + numbers::length(rest);
+                self.at += 1 + arithmetic_length(rest);
                 self.arithmetic(start, draft);
             }
             '(' if self.cut_field(start, draft) || self.known_output(start, draft) => {}
@@ -364,4 +363,14 @@ impl Parser<'_, '_> {
 
 pub(super) fn shell(encoding: Encoding) -> Encoding {
     Encoding { base: Base::Shell, ..encoding }
+}
+
+/// The length of the `((…))` with which `text` begins.
+pub(super) fn arithmetic_length(text: &str) -> usize {
+    let mut open = 0;
+    let end = text.bytes().position(|byte| {
+        open += i32::from(byte == b'(') - i32::from(byte == b')');
+        open == 0
+    });
+    end.map_or(text.len(), |end| end + 1)
 }

@@ -19,19 +19,19 @@ pub(super) struct Schema(u16);
 pub(super) struct Node {
     /// The allowed types; none if all are allowed.
     pub(super) types: Types,
-    one_of: Run,
-    all_of: Run,
+    one_of: Rows,
+    all_of: Rows,
     /// Sorted by [`Word::compare`].
-    properties: Run,
-    patterns: Run,
+    properties: Rows,
+    patterns: Rows,
     /// Other keys are not allowed.
     pub(super) closed: bool,
-    required: Run,
+    required: Rows,
     /// The schema of a list's items.
     pub(super) items: Option<Schema>,
     /// The items of a list must differ.
     pub(super) unique: bool,
-    words: Run,
+    words: Rows,
     /// The pattern that a string must match.
     pub(super) pattern: Option<Pattern>,
     /// The smallest allowed number; [`i64::MIN`] if there is no limit.
@@ -42,9 +42,9 @@ pub(super) struct Node {
 
 /// A range of rows in another table: the first, and the one after the last.
 #[derive(Debug, Clone, Copy)]
-struct Run(u16, u16);
+struct Rows(u16, u16);
 
-impl Run {
+impl Rows {
     fn of<T>(self, all: &'static [T]) -> &'static [T] {
         all.get(usize::from(self.0)..usize::from(self.1)).unwrap_or_default()
     }
@@ -130,7 +130,7 @@ impl Node {
 impl Schema {
     /// Its contents.
     pub(super) fn node(self) -> &'static Node {
-        const NONE: Run = Run(0, 0);
+        const NONE: Rows = Rows(0, 0);
         static ANY: Node = Node {
             types: Types(0),
             one_of: NONE,
@@ -281,7 +281,7 @@ pub(super) enum Moment {
 #[derive(Debug)]
 pub(super) struct CastRow {
     field: Word,
-    below: Run,
+    below: Rows,
     pub(super) cast: Cast,
     pub(super) moment: Moment,
 }
