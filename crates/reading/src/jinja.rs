@@ -95,7 +95,7 @@ pub fn render(template: Slice<'_>, syntax: Syntax) -> Rendered<'_> {
         if depth > 0 {
             out.uncertain.push(before);
         } else {
-            out.text.push_slice(before, |encoding| encoding);
+            out.text.push(before);
             if !(text.starts_with(opens_comment) && text.ends_with(closes_comment)) {
                 out.text.push_hole(tag.span());
             }
@@ -114,7 +114,7 @@ pub fn render(template: Slice<'_>, syntax: Syntax) -> Rendered<'_> {
     if depth > 0 {
         out.uncertain.push(rest);
     } else {
-        out.text.push_slice(rest, |encoding| encoding);
+        out.text.push(rest);
     }
     out
 }

@@ -189,7 +189,7 @@ impl<'s> PipelineParser<'s> {
             if i > 0 {
                 list.push_decoded(",", item.span());
             }
-            list.push_slice(item, |encoding| encoding);
+            list.push(item);
         }
         Some(list)
     }

@@ -44,7 +44,7 @@ impl SettingCollector<'_> {
                     if i > 0 {
                         list.push_decoded(",", item.place());
                     }
-                    list.push_slice(item.slice(), |encoding| encoding);
+                    list.push(item.slice());
                 }
                 list
             }

@@ -135,7 +135,7 @@ fn client(sources: &Sources, client: &Client, stopped: VersionSet, wanted: Detai
             (!releases.meets(stopped.or(unknown))).then_some(true)
         }
     };
-    let one = |release: Release| starts(VersionSet::from_bits(1 << release.index()));
+    let one = |release: Release| starts(VersionSet::from(release));
     report::Client {
         starts: starts(client.versions).filter(|_| !client.versions.is_empty()),
         verdicts: client.versions.iter().map(|release| (release.name(), one(release))).collect(),
@@ -186,7 +186,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     let verdicts = known(node.versions, early)
         .iter()
         .map(|release| {
-            let (starts, config) = verdict(VersionSet::from_bits(1 << release.index()));
+            let (starts, config) = verdict(VersionSet::from(release));
             Verdict { version: release.name(), starts, config }
         })
         .collect();

@@ -147,7 +147,7 @@ pub fn sample_file(path: &str, versions: VersionSet) -> Option<String> {
 }
 
 fn sample_settings(path: &str, versions: VersionSet) -> Option<Vec<(&'static str, &'static str)>> {
-    let three = versions.within(VersionSet::since((3, 3, 0)).and(VersionSet::before((4, 0, 0))));
+    let three = versions.within(VersionSet::between((3, 3, 0), (4, 0, 0)));
     let four = versions.within(VersionSet::since((4, 0, 0)));
     if three && path.ends_with("config/kraft/server.properties") {
         return Some(default_file(versions));
@@ -207,7 +207,7 @@ pub(super) fn key_stores(s: &mut Start<'_>) {
         } else {
             let mut value = Text::at(from.span());
             value.push_decoded("/etc/kafka/secrets/", from.span());
-            value.push_slice(from.slice(), |e| e);
+            value.push(from.slice());
             value
         };
         s.set(name, value);
@@ -234,16 +234,16 @@ pub(super) fn everywhere(advertised: &Text) -> Text {
         if string.get(host..colon).is_some_and(|h| h.contains('\n')) {
             // The host does not end on this line.
             let next = find(host, "\n").map_or(end, |i| i + 1);
-            out.push_slice(slice.range(at..next), |e| e);
+            out.push(slice.range(at..next));
             at = next;
             continue;
         }
-        out.push_slice(slice.range(at..host), |e| e);
+        out.push(slice.range(at..host));
         out.push_decoded("0.0.0.0", slice.range(host..colon).span());
-        out.push_slice(slice.range(colon..colon + 1), |e| e);
+        out.push(slice.range(colon..colon + 1));
         at = colon + 1;
     }
-    out.push_slice(slice.range(at..end), |e| e);
+    out.push(slice.range(at..end));
     out
 }
 

@@ -52,6 +52,18 @@ impl Config {
 
 const EVER: Parts = (0, 0, 0);
 
+/// What holds for an image unless its table says otherwise.
+const USUAL: Contents = Contents {
+    user: 1000,
+    folders: &["/tmp"],
+    has_more_folders: false,
+    data: None,
+    programs: &["/opt/kafka"],
+    sh_is_bash: false,
+    config: None,
+    missing: &[],
+};
+
 /// apache/kafka `docker/jvm/Dockerfile`, 3.7 to 4.1. The tools are those of Alpine's busybox.
 const APACHE: Contents = Contents {
     user: 1000,
@@ -66,12 +78,10 @@ const APACHE: Contents = Contents {
         "/home/appuser",
         "/tmp",
     ],
-    has_more_folders: false,
     data: Some("/var/lib/kafka/data"),
-    programs: &["/opt/kafka"],
-    sh_is_bash: false,
     config: Some(Config { folder: "/opt/kafka/config", owner: 1000, group: 1000 }),
     missing: &[(EVER, &["curl", "ss", "jps"])],
+    ..USUAL
 };
 
 /// apache/kafka `docker/native/Dockerfile`, 3.8 to 4.1.
@@ -86,12 +96,9 @@ const APACHE_NATIVE: Contents = Contents {
         "/home/appuser",
         "/tmp",
     ],
-    has_more_folders: false,
-    data: None,
-    programs: &["/opt/kafka"],
-    sh_is_bash: false,
     config: Some(Config { folder: "/opt/kafka/config", owner: 1000, group: 0 }),
     missing: &[(EVER, &["curl", "ss", "jps", "java"])],
+    ..USUAL
 };
 
 /// confluentinc/kafka-images `kafka/Dockerfile.ubi*`, `server/Dockerfile.ubi*`; confluentinc/common-docker `base*/Dockerfile.ubi*`; 7.0
@@ -107,7 +114,6 @@ const CONFLUENT: Contents = Contents {
         "/home/appuser",
         "/tmp",
     ],
-    has_more_folders: false,
     data: Some("/var/lib/kafka/data"),
     programs: &[],
     sh_is_bash: true,
@@ -117,6 +123,7 @@ const CONFLUENT: Contents = Contents {
         ((4, 1, 0), &["nc", "wget", "jps", "cub", "dub"]),
         ((4, 3, 0), &["curl"]),
     ],
+    ..USUAL
 };
 
 /// confluentinc/kafka-images `local/Dockerfile.ubi*`, 7.4 to 8.3.
@@ -139,76 +146,52 @@ const BITNAMI: Contents = Contents {
         "/opt/bitnami/kafka/tmp",
         "/tmp",
     ],
-    has_more_folders: false,
     data: Some("/bitnami/kafka/data"),
     programs: &["/opt/bitnami", "/opt/bitnami/kafka"],
-    sh_is_bash: false,
     config: Some(Config { folder: "/opt/bitnami/kafka/config", owner: 0, group: 0 }),
     missing: &[(EVER, &["nc", "wget", "netstat", "ss"])],
+    ..USUAL
 };
 
 /// debezium/container-images `kafka/*/Dockerfile`, 2.7 to 3.7.
 const DEBEZIUM: Contents = Contents {
     user: 1001,
     folders: &["/kafka", "/kafka/data", "/kafka/logs", "/kafka/config", "/tmp"],
-    has_more_folders: false,
     data: Some("/kafka/data"),
     programs: &["/kafka"],
     sh_is_bash: true,
-    config: None,
     missing: &[(EVER, &["nc", "wget", "netstat"])],
+    ..USUAL
 };
 
 /// strimzi/strimzi-kafka-operator `docker-images/{base,kafka-based/kafka}/Dockerfile`, 0.28 to 1.2.
 const STRIMZI: Contents = Contents {
     user: 1001,
     folders: &["/home/kafka", "/tmp"],
-    has_more_folders: false,
-    data: None,
-    programs: &["/opt/kafka"],
     sh_is_bash: true,
-    config: None,
     missing: &[(EVER, &["wget", "ss", "jps"])],
+    ..USUAL
 };
 
 /// The same from 1.0 on.
 const STRIMZI_1: Contents = Contents { missing: &[(EVER, &["nc", "wget", "ss", "jps"])], ..STRIMZI };
 
 /// canonical/kafka-rock `rockcraft.yaml`, 3.9.
-const UBUNTU_3: Contents = Contents {
-    user: 1000,
-    folders: &["/var/lib/kafka", "/tmp"],
-    has_more_folders: false,
-    data: Some("/var/lib/kafka"),
-    programs: &["/opt/kafka"],
-    sh_is_bash: false,
-    config: None,
-    missing: &[],
-};
+const UBUNTU_3: Contents =
+    Contents { user: 1000, folders: &["/var/lib/kafka", "/tmp"], data: Some("/var/lib/kafka"), ..USUAL };
 
 /// canonical/kafka-artifacts `rock/`, 4.3.
 const UBUNTU_4: Contents = Contents {
     user: 584_792,
     folders: &["/var/lib/kafka/data", "/tmp"],
-    has_more_folders: false,
     data: Some("/var/lib/kafka/data"),
-    programs: &["/opt/kafka"],
-    sh_is_bash: false,
-    config: None,
     missing: &[(EVER, &["nc", "curl", "wget", "netstat", "ss"])],
+    ..USUAL
 };
 
 /// ozangunalp/kafka-native `Dockerfile.native-micro`, 0.6 to 0.13. Its own folders are not listed here.
-const KAFKA_NATIVE: Contents = Contents {
-    user: 1001,
-    folders: &["/tmp"],
-    has_more_folders: true,
-    data: None,
-    programs: &[],
-    sh_is_bash: true,
-    config: None,
-    missing: &[],
-};
+const KAFKA_NATIVE: Contents =
+    Contents { user: 1001, has_more_folders: true, programs: &[], sh_is_bash: true, ..USUAL };
 
 /// The folder in which images of this family expect data, and the uid that needs it, whatever the image is called.
 #[must_use]

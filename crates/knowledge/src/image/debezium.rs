@@ -64,11 +64,11 @@ fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
     let id = id.cloned().unwrap_or_else(|| Text::decoded("1", s.anchor));
     let mut data = Text::at(id.span());
     match s.filled("KAFKA_DATA") {
-        Some(folder) => data.push_slice(folder.slice(), |e| e),
+        Some(folder) => data.push(folder.slice()),
         None => data.push_decoded("/kafka/data", id.span()),
     }
     data.push_decoded("/", id.span());
-    data.push_slice(id.slice(), |e| e);
+    data.push(id.slice());
     s.set("KAFKA_NODE_ID", id.clone());
     s.set("KAFKA_BROKER_ID", id);
     s.set("KAFKA_LOG_DIRS", data);

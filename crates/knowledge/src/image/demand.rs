@@ -44,7 +44,7 @@ impl Demand {
     /// The releases whose image requires it.
     #[must_use]
     pub fn versions(&self) -> VersionSet {
-        VersionSet::since(self.from).and(VersionSet::before(self.until))
+        VersionSet::between(self.from, self.until)
     }
 }
 

@@ -164,7 +164,7 @@ impl<'c> Start<'c> {
 
     /// Adds a property that is in no variable.
     pub(super) fn add(&mut self, key: &str, value: Text) {
-        self.out.settings.set(setting(Text::decoded(key, self.anchor), value, Origin::Image));
+        self.out.settings.set(Setting::new(Text::decoded(key, self.anchor), value, Origin::Image));
     }
 
     /// Adds the properties of a file in the image.
@@ -177,7 +177,7 @@ impl<'c> Start<'c> {
     /// Adds the settings of `--override`.
     pub(super) fn add_overrides(&mut self) {
         for (key, value) in self.overrides {
-            self.out.settings.set(setting(key.clone(), value.clone(), Origin::Override));
+            self.out.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
         }
     }
 
@@ -241,7 +241,7 @@ impl<'c> Start<'c> {
         };
         let named = |name: Text, key: String, value: Text, overrides: Vec<Span>| match origin {
             // It is not on any line that the user wrote.
-            Origin::Image => Setting { overrides, ..setting(Text::decoded(key, name.span()), value, origin) },
+            Origin::Image => Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) },
             _ => Setting { name, mapped: Some(key.into_boxed_str()), value, origin, overrides },
         };
         // Once it is in the file, a name with other characters is parsed like any other key.
@@ -258,7 +258,7 @@ impl<'c> Start<'c> {
         } else {
             let mut line = known;
             line.push_decoded("=", value.place());
-            line.push_slice(value.slice(), |e| e);
+            line.push(value.slice());
             properties::parse_text(line.slice())
         };
         let open_end = parsed.problems.iter().find_map(|p| match p {
@@ -269,7 +269,7 @@ impl<'c> Start<'c> {
         let Some(first) = rest.next() else { return };
         let key = if is_plain { key } else { first.key.as_str().to_owned() };
         let mut lines = vec![named(name, key, first.value, overrides)];
-        lines.extend(rest.map(|p| setting(p.key, p.value, origin)));
+        lines.extend(rest.map(|p| Setting::new(p.key, p.value, origin)));
         if let (Some(last), Some(span)) = (lines.last_mut(), open_end)
             && writer != Writer::SpacedLines
         {
@@ -293,8 +293,4 @@ impl<'c> Start<'c> {
         }
         self.out.settings.set(setting);
     }
-}
-
-fn setting(name: Text, value: Text, origin: Origin) -> Setting {
-    Setting { name, mapped: None, value, origin, overrides: Vec::new() }
 }

@@ -3,7 +3,7 @@
 
 use super::catalog::{self, Def, RELEASES, Scope, Type};
 use super::version::VersionSet;
-use super::{class, duration};
+use super::{class, duration, java};
 
 /// How the releases judge a value.
 #[derive(Debug, Default)]
@@ -78,7 +78,7 @@ pub enum Verdict {
 /// Whether Kafka accepts `value` for this key: `ConfigDef.parseType`, then the validator.
 pub fn accepts(def: &Def, value: &str) -> Verdict {
     // Java's trim removes everything up to and including the space.
-    let value = value.trim_matches(|c: char| c <= ' ');
+    let value = java::trim(value);
     let number = match def.ty {
         Type::Boolean => {
             return if value.eq_ignore_ascii_case("true") || value.eq_ignore_ascii_case("false") {
@@ -317,7 +317,7 @@ fn accepts_version(def: &Def, value: &str) -> Verdict {
 /// that it was released by then: 3.8 lists 3.9-IV0, which is still in development there, and does not know
 /// `3.9`. Returns the index among the versions of that release, oldest first.
 pub fn version_rank(def: &Def, value: &str) -> Option<usize> {
-    let value = value.trim_matches(|c: char| c <= ' ');
+    let value = java::trim(value);
     let significant = if value.starts_with("0.") { 3 } else { 2 };
     // Java's split drops empty parts at the end; MetadataVersion only shortens versions that are longer than
     // necessary.

@@ -13,7 +13,7 @@ use reading::text::{HOLE, Slice};
 /// patches of 3.9.
 #[must_use]
 pub fn lax_releases() -> VersionSet {
-    let late = VersionSet::since((3, 9, 1)).and(VersionSet::before((4, 0, 0)));
+    let late = VersionSet::between((3, 9, 1), (4, 0, 0));
     VersionSet::before((3, 8, 0)).or(late)
 }
 

@@ -62,12 +62,8 @@ pub fn parse(text: &str) -> Result<Entry, &'static str> {
             if tokens.next() != Token::Other('=') {
                 return Err("has an option without a value");
             }
-            match tokens.next().word() {
-                Some(value) => options.push((key, value)),
-                None => {
-                    return Err("has an option without a value, or with a number that is not in quotes");
-                }
-            }
+            let no_value = "has an option without a value, or with a number that is not in quotes";
+            options.push((key, tokens.next().word().ok_or(no_value)?));
         }
         let module = module.filter(|m| !m.is_empty()).ok_or("does not name a login module")?;
         if found.is_some() {

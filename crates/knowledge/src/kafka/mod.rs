@@ -14,6 +14,7 @@ pub mod history;
 pub mod hosted;
 pub mod jaas;
 pub mod jaas_section;
+pub mod java;
 pub mod list;
 pub mod listener;
 pub mod mention;

@@ -31,11 +31,11 @@ pub fn unknown(value: &Text) -> Text {
     let mut out = Text::at(value.place());
     while let Some(found) = text.get(at..).and_then(find) {
         let found = at + found.start..at + found.end;
-        out.push_slice(value.slice().range(at..found.start), |encoding| encoding);
+        out.push(value.slice().range(at..found.start));
         out.push_hole(value.slice().range(found.clone()).span());
         at = found.end;
     }
-    out.push_slice(value.slice().range(at..text.len()), |encoding| encoding);
+    out.push(value.slice().range(at..text.len()));
     out
 }
 

@@ -53,11 +53,11 @@ pub fn with_holes(settings: &KafkaSettings) -> Option<KafkaSettings> {
         let (whole, mut at) = (setting.value.slice(), 0);
         let mut value = Text::at(setting.value.place());
         for (_, found) in references(whole).filter(|(name, _)| resolves(settings, name)) {
-            value.push_slice(whole.range(at..found.start), |encoding| encoding);
+            value.push(whole.range(at..found.start));
             at = found.end;
             value.push_hole(whole.range(found).span());
         }
-        value.push_slice(whole.range(at..whole.as_str().len()), |encoding| encoding);
+        value.push(whole.range(at..whole.as_str().len()));
         all.set(if at > 0 { Setting { value, ..setting.clone() } } else { setting.clone() });
     }
     Some(all)

@@ -49,6 +49,18 @@ pub struct Setting {
 }
 
 impl Setting {
+    /// A setting whose name is its key, and that overrides nothing.
+    #[must_use]
+    pub fn new(name: Text, value: Text, origin: Origin) -> Setting {
+        Setting { name, mapped: None, value, origin, overrides: Vec::new() }
+    }
+
+    /// The same for a `key` that is not its name.
+    #[must_use]
+    pub fn for_key(self, key: impl Into<Box<str>>) -> Setting {
+        Setting { mapped: Some(key.into()), ..self }
+    }
+
     /// The Kafka key.
     #[must_use]
     pub fn key(&self) -> &str {
@@ -155,6 +167,12 @@ impl KafkaSettings {
     #[inline]
     pub fn get(&self, key: &str) -> Option<&Setting> {
         self.list.get(self.find(key)?)
+    }
+
+    /// `log.dirs`, or else `log.dir`.
+    #[must_use]
+    pub fn log_dirs(&self) -> Option<&Setting> {
+        self.get("log.dirs").or_else(|| self.get("log.dir"))
     }
 
     /// The setting that the variable `name` has become.

@@ -39,17 +39,6 @@ impl Release {
     }
 }
 
-/// Major, minor and patch of `3.9.1`; a missing patch is 0. `None` for anything else.
-fn parts(name: &str) -> Option<Parts> {
-    let mut numbers = name.split('.').map(|n| n.parse::<u32>().ok());
-    let (major, minor) = (numbers.next()??, numbers.next()??);
-    let patch = match numbers.next() {
-        Some(p) => p?,
-        None => 0,
-    };
-    numbers.next().is_none().then_some((major, minor, patch))
-}
-
 /// The releases that a node may run. Bit i is for `RELEASES[i]`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct VersionSet(u64);
@@ -128,14 +117,15 @@ impl VersionSet {
         VersionSet(low_bits(NUMBERS.partition_point(|known| rank(*known) < rank(end))))
     }
 
+    /// The releases from `from` up to, but not including, `end`.
+    #[must_use]
+    #[inline]
+    pub fn between(from: Parts, end: Parts) -> VersionSet {
+        Self::before(end).without(Self::before(from))
+    }
+
     fn matching(wanted: impl Fn(Parts) -> bool) -> VersionSet {
-        let mut bits = 0u64;
-        for (i, known) in NUMBERS.iter().enumerate() {
-            if wanted(*known) {
-                bits |= 1 << i;
-            }
-        }
-        VersionSet(bits)
+        Self::all().iter().filter(|release| wanted(release.parts())).collect()
     }
 
     /// Releases in both sets.
@@ -237,6 +227,18 @@ impl VersionSet {
     }
 }
 
+impl From<Release> for VersionSet {
+    fn from(release: Release) -> VersionSet {
+        VersionSet(1 << release.0)
+    }
+}
+
+impl FromIterator<Release> for VersionSet {
+    fn from_iter<I: IntoIterator<Item = Release>>(releases: I) -> VersionSet {
+        releases.into_iter().fold(VersionSet::NONE, |all, release| all.or(release.into()))
+    }
+}
+
 /// The releases that a version stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Named {
@@ -251,10 +253,7 @@ impl Named {
     /// A release before 3.0.
     #[must_use]
     pub fn early() -> Named {
-        VersionSet::all().oldest().map_or(Named::of(VersionSet::NONE), |first| Named {
-            versions: VersionSet::from_bits(1 << first.index()),
-            early: true,
-        })
+        Named { versions: Release(0).into(), early: true }
     }
 
     /// Releases of the catalog.
@@ -307,8 +306,7 @@ fn short_start(index: usize) -> String {
 
 /// `3.7` if `index` is the last patch of its minor version, otherwise the full name.
 fn short_end(index: usize) -> String {
-    let (this, next) = (parts(at(index)), parts(at(index + 1)));
-    match (this, next) {
+    match (NUMBERS.get(index), NUMBERS.get(index + 1)) {
         (Some(a), Some(b)) if (a.0, a.1) != (b.0, b.1) => format!("{}.{}", a.0, a.1),
         _ => at(index).to_owned(),
     }

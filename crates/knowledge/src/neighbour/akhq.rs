@@ -1,9 +1,9 @@
 //! AKHQ, earlier KafkaHQ (tchiotludo/akhq).
 
-use super::{Connection, Demand, Login, Program, UNKNOWN, Without, demand};
+use super::{Connection, Demand, Program, UNKNOWN, Without, demand};
 
 const fn connection(servers: &'static str) -> Connection {
-    Connection { who: None, servers, login: Login::Kafka(&["properties."]) }
+    Connection::kafka(servers, &["properties."])
 }
 
 const NOT_INDENTED: &str = "Kafka's client only gets the settings that are indented below `properties`.";

@@ -1,7 +1,7 @@
 //! Apicurio Registry (Apicurio/apicurio-registry). It needs Kafka only for the storage `kafkasql`.
 
 use super::release::Releases;
-use super::{Connection, Demand, Login, Program, Renamed, UNKNOWN, Without, demand};
+use super::{Connection, Demand, Program, Renamed, UNKNOWN, Without, demand};
 
 const SINCE_3: Releases = Releases::since(&[3]);
 
@@ -19,16 +19,11 @@ pub(crate) const PROGRAM: Program = Program {
         ("REGISTRY_KAFKA_", "kafka.registry."),
     ],
     connections: &[
-        Connection {
-            who: None,
-            servers: "apicurio.kafkasql.bootstrap.servers",
-            login: Login::Elsewhere(&["apicurio.kafkasql.security."]),
-        },
-        Connection {
-            who: None,
-            servers: "kafka.bootstrap.servers",
-            login: Login::Elsewhere(&["kafka.security.protocol", "kafka.sasl.enabled", "kafka.registry."]),
-        },
+        Connection::elsewhere("apicurio.kafkasql.bootstrap.servers", &["apicurio.kafkasql.security."]),
+        Connection::elsewhere(
+            "kafka.bootstrap.servers",
+            &["kafka.security.protocol", "kafka.sasl.enabled", "kafka.registry."],
+        ),
     ],
     demands: &[
         Demand {

@@ -1,7 +1,7 @@
 //! Applications that people write themselves, by what parses their settings. For Spring, see [`super::spring`].
 
 use super::clients::all;
-use super::{Connection, Login, Parser, Program, UNKNOWN};
+use super::{Connection, Parser, Program, UNKNOWN};
 
 /// Quarkus. In SmallRye, `kafka.x` sets `x` for all clients.
 pub const QUARKUS: Program = Program {
@@ -10,11 +10,7 @@ pub const QUARKUS: Program = Program {
     marks: &["quarkus.", "mp.messaging.", "%dev.", "%test.", "%prod."],
     clients: &[all("kafka.")],
     parser: Parser::Framework,
-    connections: &[Connection {
-        who: None,
-        servers: "kafka.bootstrap.servers",
-        login: Login::Kafka(&["kafka."]),
-    }],
+    connections: &[Connection::kafka("kafka.bootstrap.servers", &["kafka."])],
     unread: &[
         (
             "quarkus.kafka.bootstrap-servers",

@@ -2,7 +2,7 @@
 
 use super::login::Own;
 use super::release::Releases;
-use super::{Connection, Login, Program, Protocol, Refusal, Scheme, UNKNOWN};
+use super::{Connection, Program, Protocol, Refusal, Scheme, UNKNOWN};
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
@@ -19,31 +19,29 @@ pub(crate) const PROGRAM: Program = Program {
     // sarama
     scheme: Scheme::Invalid,
     connections: &[
-        Connection {
-            who: None,
-            servers: "output.kafka.hosts",
-            login: Login::Own(Own {
+        Connection::own(
+            "output.kafka.hosts",
+            Own {
                 switch: "",
                 user: "output.kafka.username",
                 password: "output.kafka.password",
                 mechanism: ("output.kafka.sasl.mechanism", "PLAIN"),
                 tls_switch: "",
                 tls: &["output.kafka.ssl."],
-            }),
-        },
+            },
+        ),
         // `filebeat/input/kafka`
-        Connection {
-            who: None,
-            servers: "filebeat.inputs.*.hosts",
-            login: Login::Own(Own {
+        Connection::own(
+            "filebeat.inputs.*.hosts",
+            Own {
                 switch: "",
                 user: "username",
                 password: "password",
                 mechanism: ("sasl.mechanism", "PLAIN"),
                 tls_switch: "",
                 tls: &["ssl."],
-            }),
-        },
+            },
+        ),
     ],
     // `libbeat/common/kafka/version.go`. Later releases have a newer sarama (elastic/beats#41654).
     refusals: &[Refusal {

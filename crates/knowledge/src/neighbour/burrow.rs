@@ -2,7 +2,7 @@
 
 use super::login::Own;
 use super::release::Releases;
-use super::{Connection, Login, Program, Protocol, Scheme, UNKNOWN, ZooKeeper};
+use super::{Connection, Program, Protocol, Scheme, UNKNOWN, ZooKeeper};
 use crate::kafka::setting::{KafkaSettings, Setting};
 
 const fn module(servers: &'static str) -> Connection {
@@ -14,7 +14,7 @@ const fn module(servers: &'static str) -> Connection {
         tls_switch: "",
         tls: &["login.tls"],
     };
-    Connection { who: None, servers, login: Login::Own(login) }
+    Connection::own(servers, login)
 }
 
 /// Copies the login to each module that names it: `cluster.local.client-profile` names a profile, and that names a `[sasl.…]` and a `[tls.…]`.
@@ -29,10 +29,7 @@ pub fn follow_profiles(settings: &mut KafkaSettings) {
         let login = ["username", "password", "mechanism"]
             .map(|key| (key, sasl.and_then(|name| below("sasl", name, key))));
         for (key, setting) in login.into_iter().chain([("tls", below("client-profile", profile, "tls"))]) {
-            found.extend(setting.map(|setting| Setting {
-                mapped: Some(format!("{module}.login.{key}").into()),
-                ..setting.clone()
-            }));
+            found.extend(setting.map(|setting| setting.clone().for_key(format!("{module}.login.{key}"))));
         }
     }
     found.into_iter().for_each(|setting| settings.set(setting));

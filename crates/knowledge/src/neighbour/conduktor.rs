@@ -1,6 +1,6 @@
 //! Conduktor Console (conduktor/conduktor-docs).
 
-use super::{Connection, Login, Program, UNKNOWN};
+use super::{Connection, Program, UNKNOWN};
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
@@ -10,10 +10,6 @@ pub(crate) const PROGRAM: Program = Program {
     packed: &["clusters.*.properties"],
     formats: &[".yaml", ".yml"],
     ignored: &[("clusters.*.security.protocol", "properties"), ("clusters.*.sasl.", "properties")],
-    connections: &[Connection {
-        who: None,
-        servers: "clusters.*.bootstrapservers",
-        login: Login::Kafka(&["properties."]),
-    }],
+    connections: &[Connection::kafka("clusters.*.bootstrapservers", &["properties."])],
     ..UNKNOWN
 };

@@ -3,23 +3,15 @@
 
 use super::clients::{admin, consumer, producer};
 use super::release::Releases;
-use super::{Connection, Created, Demand, Group, Login, Parser, Program, Topic, UNKNOWN, Without, demand};
+use super::{Connection, Created, Demand, Group, Parser, Program, Topic, UNKNOWN, Without, demand};
 
-const WORKER: Connection = Connection { who: None, servers: "bootstrap.servers", login: Login::Kafka(&[""]) };
+const WORKER: Connection = Connection::kafka("bootstrap.servers", &[""]);
 
 /// `Worker.java`: the clients of connectors get only the settings with their own prefix.
 const CONNECTIONS: &[Connection] = &[
     WORKER,
-    Connection {
-        who: Some("its connectors"),
-        servers: "bootstrap.servers",
-        login: Login::Kafka(&["producer."]),
-    },
-    Connection {
-        who: Some("its connectors"),
-        servers: "bootstrap.servers",
-        login: Login::Kafka(&["consumer."]),
-    },
+    Connection::kafka("bootstrap.servers", &["producer."]).of("its connectors"),
+    Connection::kafka("bootstrap.servers", &["consumer."]).of("its connectors"),
 ];
 
 /// A standalone worker has none of these topics.

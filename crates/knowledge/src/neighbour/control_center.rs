@@ -1,7 +1,7 @@
 //! Confluent's Control Center up to 7.9 (confluentinc/control-center-images). The start script of the next generation is not public.
 
 use super::clients::all;
-use super::{Connection, Created, Login, Parser, Program, Topic, UNKNOWN, demand};
+use super::{Connection, Created, Parser, Program, Topic, UNKNOWN, demand};
 
 const fn topic(key: &'static str) -> Topic {
     Topic { created: Created::Always, key, default: None }
@@ -20,11 +20,7 @@ pub const PROGRAM: Program = Program {
         ("CONTROL_CENTER_", "confluent.controlcenter."),
     ],
     java_options: "CONTROL_CENTER_OPTS",
-    connections: &[Connection {
-        who: None,
-        servers: "bootstrap.servers",
-        login: Login::Kafka(&["confluent.controlcenter.streams."]),
-    }],
+    connections: &[Connection::kafka("bootstrap.servers", &["confluent.controlcenter.streams."])],
     ignored: &[
         ("confluent.controlcenter.security.protocol", "confluent.controlcenter.streams.security.protocol"),
         ("confluent.controlcenter.sasl.", "confluent.controlcenter.streams.sasl."),

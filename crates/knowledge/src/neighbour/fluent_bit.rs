@@ -1,9 +1,9 @@
 //! Fluent Bit's plugins for Kafka (fluent/fluent-bit `src/flb_kafka.c`). The keys are those of its YAML format.
 
-use super::{Connection, Login, Program, Scheme, UNKNOWN};
+use super::{Connection, Program, Scheme, UNKNOWN};
 
 const fn plugin(servers: &'static str) -> Connection {
-    Connection { who: None, servers, login: Login::Kafka(&["rdkafka."]) }
+    Connection::kafka(servers, &["rdkafka."])
 }
 
 /// The facts.

@@ -1,14 +1,14 @@
 //! Jaeger's collector and ingester, version 1 (jaegertracing/jaeger `cmd/collector`, `cmd/ingester`, `plugin/storage/kafka`).
 
 use super::release::Releases;
-use super::{Connection, Login, Program, Renamed, Scheme, UNKNOWN};
+use super::{Connection, Program, Renamed, Scheme, UNKNOWN};
 
 const fn moved(from: &'static str, to: &'static str) -> Renamed {
     Renamed { from, to, releases: Releases::ALL }
 }
 
 const fn asks(servers: &'static str, authentication: &'static [&'static str]) -> Connection {
-    Connection { who: None, servers, login: Login::Elsewhere(authentication) }
+    Connection::elsewhere(servers, authentication)
 }
 
 /// The collector, which writes spans to Kafka.

@@ -1,6 +1,6 @@
 //! Kafdrop (obsidiandynamics/kafdrop).
 
-use super::{Change, Connection, Demand, Login, Program, UNKNOWN, Without, demand};
+use super::{Change, Connection, Demand, Program, UNKNOWN, Without, demand};
 
 /// The variable with the brokers' addresses.
 pub(super) const SERVERS: &str = "KAFKA_BROKERCONNECT";
@@ -17,11 +17,7 @@ pub(crate) const PROGRAM: Program = Program {
     packed: &["kafka.properties"],
     takes_options: true,
     web_port: Some(9000),
-    connections: &[Connection {
-        who: None,
-        servers: "kafka.brokerconnect",
-        login: Login::Kafka(&["kafka.properties."]),
-    }],
+    connections: &[Connection::kafka("kafka.brokerconnect", &["kafka.properties."])],
     demands: &[Demand {
         or_file: "kafka.brokerconnect",
         without: Without::Asks("localhost:9092"),

@@ -2,9 +2,7 @@
 
 use super::login::Own;
 use super::release::Releases;
-use super::{
-    Connection, Demand, Login, Program, Protocol, Refusal, Scheme, UNKNOWN, Without, ZooKeeper, demand,
-};
+use super::{Connection, Demand, Program, Protocol, Refusal, Scheme, UNKNOWN, Without, ZooKeeper, demand};
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
@@ -17,18 +15,17 @@ pub(crate) const PROGRAM: Program = Program {
     web_port: Some(9308),
     // sarama
     scheme: Scheme::Invalid,
-    connections: &[Connection {
-        who: None,
-        servers: "kafka.server",
-        login: Login::Own(Own {
+    connections: &[Connection::own(
+        "kafka.server",
+        Own {
             switch: "sasl.enabled",
             user: "sasl.username",
             password: "sasl.password",
             mechanism: ("sasl.mechanism", ""),
             tls_switch: "tls.enabled",
             tls: &["tls.ca-file", "tls.cert-file", "tls.key-file"],
-        }),
-    }],
+        },
+    )],
     demands: &[
         Demand { without: Without::Asks("kafka:9092"), ..demand(&["--kafka.server"]) },
         Demand {

@@ -1,7 +1,7 @@
 //! Applications with Kafka Streams that pass a property file to it (Kafka's `StreamsConfig`).
 
 use super::clients::{admin, all, consumer, producer};
-use super::{Connection, Created, Login, Parser, Program, Topic, UNKNOWN};
+use super::{Connection, Created, Parser, Program, Topic, UNKNOWN};
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
@@ -29,7 +29,7 @@ pub(crate) const PROGRAM: Program = Program {
         producer("producer."),
         admin("admin."),
     ],
-    connections: &[Connection { who: None, servers: "bootstrap.servers", login: Login::Kafka(&[""]) }],
+    connections: &[Connection::kafka("bootstrap.servers", &[""])],
     // Up to 2.8 the default is 1, then that of the brokers.
     topics: &[Topic { created: Created::Always, key: "replication.factor", default: None }],
     ..UNKNOWN

@@ -1,10 +1,10 @@
 //! kafka-ui: kafbat/kafka-ui and its predecessor provectus/kafka-ui.
 
 use super::clients::all;
-use super::{Change, Connection, Demand, Login, Program, UNKNOWN, Without, demand};
+use super::{Change, Connection, Demand, Program, UNKNOWN, Without, demand};
 
 const fn cluster(servers: &'static str) -> Connection {
-    Connection { who: None, servers, login: Login::Kafka(&["properties."]) }
+    Connection::kafka(servers, &["properties."])
 }
 
 /// Other programs read the address from `other`.

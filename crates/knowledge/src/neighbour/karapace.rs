@@ -1,9 +1,7 @@
 //! Karapace, Aiven's schema registry and REST proxy (Aiven-Open/karapace `config.py`, `start.sh`).
 
 use super::release::Releases;
-use super::{
-    Connection, Created, Demand, Group, Login, Program, Renamed, Scheme, Topic, UNKNOWN, Without, demand,
-};
+use super::{Connection, Created, Demand, Group, Program, Renamed, Scheme, Topic, UNKNOWN, Without, demand};
 
 /// The variable with the brokers' addresses.
 pub(super) const SERVERS: &str = "KARAPACE_BOOTSTRAP_URI";
@@ -34,7 +32,7 @@ pub const PROGRAM: Program = Program {
     web_port: Some(8081),
     own_host: Some(("KARAPACE_HOST", "127.0.0.1")),
     scheme: Scheme::Unknown,
-    connections: &[Connection { who: None, servers: "bootstrap.uri", login: Login::Kafka(&[""]) }],
+    connections: &[Connection::kafka("bootstrap.uri", &[""])],
     demands: &[
         Demand {
             releases: BEFORE_5,

@@ -1,7 +1,7 @@
 //! ksqlDB's server (confluentinc/ksql, confluentinc/ksql-images).
 
 use super::clients::{all, consumer, producer};
-use super::{Connection, Created, Demand, Group, Login, Parser, Program, Topic, UNKNOWN, demand};
+use super::{Connection, Created, Demand, Group, Parser, Program, Topic, UNKNOWN, demand};
 
 /// With a group id, the server starts a Connect worker, which has the same demands as a separate one.
 const fn of_connect(variable: &'static [&'static str]) -> Demand {
@@ -30,12 +30,8 @@ pub(crate) const PROGRAM: Program = Program {
     ],
     web_port: Some(8088),
     connections: &[
-        Connection { who: None, servers: "bootstrap.servers", login: Login::Kafka(&["", "ksql.streams."]) },
-        Connection {
-            who: Some("the check at its start"),
-            servers: "bootstrap.servers",
-            login: Login::Kafka(&[""]),
-        },
+        Connection::kafka("bootstrap.servers", &["", "ksql.streams."]),
+        Connection::kafka("bootstrap.servers", &[""]).of("the check at its start"),
     ],
     demands: &[
         demand(&["KSQL_BOOTSTRAP_SERVERS", "KSQL_KSQL_STREAMS_BOOTSTRAP_SERVERS"]),

@@ -1,9 +1,9 @@
 //! Logstash's plugins for Kafka (logstash-plugins/logstash-integration-kafka). They pass their settings to Kafka's own client.
 
-use super::{Connection, Login, Program, UNKNOWN};
+use super::{Connection, Program, UNKNOWN};
 
 const fn plugin(servers: &'static str) -> Connection {
-    Connection { who: None, servers, login: Login::Kafka(&[""]) }
+    Connection::kafka(servers, &[""])
 }
 
 /// The facts.

@@ -2,7 +2,7 @@
 
 use super::Created::{self, AtSource, AtTarget};
 use super::login::TOP;
-use super::{Connection, Login, Parser, Program, Topic, UNKNOWN};
+use super::{Connection, Parser, Program, Topic, UNKNOWN};
 
 const fn topic(created: Created, key: &'static str, default: u32) -> Topic {
     Topic { created, key, default: Some(default) }
@@ -15,7 +15,7 @@ pub const PROGRAM: Program = Program {
     marks: &["clusters", "->"],
     parser: Parser::Java,
     // `MirrorMakerConfig.clusterProps`
-    connections: &[Connection { who: None, servers: "*.bootstrap.servers", login: Login::Kafka(&[TOP, ""]) }],
+    connections: &[Connection::kafka("*.bootstrap.servers", &[TOP, ""])],
     // `MirrorSourceConfig`, `MirrorCheckpointConfig`, `MirrorHeartbeatConfig`, `DistributedConfig`.
     topics: &[
         topic(AtTarget, "replication.factor", 2),

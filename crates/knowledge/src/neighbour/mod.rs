@@ -284,6 +284,24 @@ pub struct Connection {
     pub login: Login,
 }
 
+impl Connection {
+    const fn kafka(servers: &'static str, prefixes: &'static [&'static str]) -> Connection {
+        Connection { who: None, servers, login: Login::Kafka(prefixes) }
+    }
+
+    const fn own(servers: &'static str, keys: login::Own) -> Connection {
+        Connection { who: None, servers, login: Login::Own(keys) }
+    }
+
+    const fn elsewhere(servers: &'static str, keys: &'static [&'static str]) -> Connection {
+        Connection { who: None, servers, login: Login::Elsewhere(keys) }
+    }
+
+    const fn of(self, who: &'static str) -> Connection {
+        Connection { who: Some(who), ..self }
+    }
+}
+
 /// Variables of which a start script demands one.
 #[derive(Debug)]
 pub struct Demand {

@@ -1,7 +1,7 @@
 //! Confluent's MQTT proxy (confluentinc/kafka-mqtt-images, confluentinc/cp-docker-images#710).
 
 use super::clients::producer;
-use super::{Connection, Created, Login, Parser, Program, Topic, UNKNOWN};
+use super::{Connection, Created, Parser, Program, Topic, UNKNOWN};
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
@@ -10,11 +10,7 @@ pub(crate) const PROGRAM: Program = Program {
     parser: Parser::Java,
     clients: &[producer("producer.")],
     variables: &[("KAFKA_MQTT_", "")],
-    connections: &[Connection {
-        who: None,
-        servers: "bootstrap.servers",
-        login: Login::Elsewhere(&["producer.s"]),
-    }],
+    connections: &[Connection::elsewhere("bootstrap.servers", &["producer.s"])],
     // For its licence.
     topics: &[Topic {
         created: Created::Always,

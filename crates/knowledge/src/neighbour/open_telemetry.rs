@@ -1,21 +1,20 @@
 //! The OpenTelemetry Collector (open-telemetry/opentelemetry-collector-contrib `internal/kafka`).
 
 use super::login::Own;
-use super::{Connection, Login, Program, Protocol, Scheme, UNKNOWN};
+use super::{Connection, Program, Protocol, Scheme, UNKNOWN};
 
 const fn component(servers: &'static str) -> Connection {
-    Connection {
-        who: None,
+    Connection::own(
         servers,
-        login: Login::Own(Own {
+        Own {
             switch: "",
             user: "auth.sasl.username",
             password: "auth.sasl.password",
             mechanism: ("auth.sasl.mechanism", ""),
             tls_switch: "",
             tls: &["tls.", "auth.tls."],
-        }),
-    }
+        },
+    )
 }
 
 /// The image with the components of all contributors.

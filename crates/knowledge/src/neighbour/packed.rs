@@ -18,12 +18,9 @@ pub fn settings(packed: &Setting, is_base64: bool) -> Vec<Setting> {
         }
     };
     let parsed = properties::parse_text(text.slice());
-    let setting = |p: properties::Property| Setting {
-        name: Text::decoded(format!("{}.{}", packed.key(), p.key.as_str()), p.key.place()),
-        mapped: None,
-        value: p.value,
-        origin: Origin::File,
-        overrides: Vec::new(),
+    let setting = |p: properties::Property| {
+        let name = Text::decoded(format!("{}.{}", packed.key(), p.key.as_str()), p.key.place());
+        Setting::new(name, p.value, Origin::File)
     };
     parsed.properties.into_iter().map(setting).collect()
 }

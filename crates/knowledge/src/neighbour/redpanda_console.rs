@@ -3,7 +3,7 @@
 
 use super::login::Own;
 use super::release::Releases;
-use super::{Change, Connection, Demand, Login, Program, Renamed, Scheme, UNKNOWN, demand};
+use super::{Change, Connection, Demand, Program, Renamed, Scheme, UNKNOWN, demand};
 
 /// Release 3 moved these settings (`CHANGELOG.md`), and with them their variables.
 const fn moved(from: &'static str, to: &'static str) -> Renamed {
@@ -26,18 +26,17 @@ pub(crate) const PROGRAM: Program = Program {
     scheme: Scheme::Invalid,
     // franz-go, `pkg/kgo/client.go`.
     adds_port: true,
-    connections: &[Connection {
-        who: None,
-        servers: "kafka.brokers",
-        login: Login::Own(Own {
+    connections: &[Connection::own(
+        "kafka.brokers",
+        Own {
             switch: "kafka.sasl.enabled",
             user: "kafka.sasl.username",
             password: "kafka.sasl.password",
             mechanism: ("kafka.sasl.mechanism", "PLAIN"),
             tls_switch: "kafka.tls.enabled",
             tls: &["kafka.tls.cafilepath", "kafka.tls.certfilepath", "kafka.tls.keyfilepath"],
-        }),
-    }],
+        },
+    )],
     demands: &[Demand { or_file: "config.filepath", ..demand(&["KAFKA_BROKERS"]) }],
     renamed: &[
         moved("KAFKA_SCHEMAREGISTRY_", "SCHEMAREGISTRY_"),

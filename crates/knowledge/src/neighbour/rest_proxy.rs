@@ -2,7 +2,7 @@
 
 use super::clients::{admin, all, consumer, producer};
 use super::release::Releases;
-use super::{Connection, Login, Parser, Program, Refusal, UNKNOWN, ZooKeeper, demand};
+use super::{Connection, Parser, Program, Refusal, UNKNOWN, ZooKeeper, demand};
 
 /// The facts.
 pub(crate) const PROGRAM: Program = Program {
@@ -16,7 +16,7 @@ pub(crate) const PROGRAM: Program = Program {
     variables: &[("KAFKA_REST_", "")],
     java_options: "KAFKAREST_OPTS",
     web_port: Some(8082),
-    connections: &[Connection { who: None, servers: "bootstrap.servers", login: Login::Kafka(&["client."]) }],
+    connections: &[Connection::kafka("bootstrap.servers", &["client."])],
     ignored: &[("security.protocol", "client.security.protocol"), ("sasl.", "client.sasl.")],
     demands: &[demand(&["KAFKA_REST_BOOTSTRAP_SERVERS", "KAFKA_REST_ZOOKEEPER_CONNECT"])],
     refusals: &[Refusal {

@@ -3,8 +3,8 @@
 use super::clients::all;
 use super::release::Releases;
 use super::{
-    Connection, Created, Demand, Group, Login, Parser, Program, Refusal, Scheme, Topic, UNKNOWN, Without,
-    ZooKeeper, demand,
+    Connection, Created, Demand, Group, Parser, Program, Refusal, Scheme, Topic, UNKNOWN, Without, ZooKeeper,
+    demand,
 };
 
 const LOOKS_FOR_ZOOKEEPER: ZooKeeper = ZooKeeper {
@@ -28,11 +28,7 @@ pub(crate) const PROGRAM: Program = Program {
     java_options: "SCHEMA_REGISTRY_OPTS",
     web_port: Some(8081),
     scheme: Scheme::MustMatch,
-    connections: &[Connection {
-        who: None,
-        servers: "kafkastore.bootstrap.servers",
-        login: Login::Kafka(&["kafkastore."]),
-    }],
+    connections: &[Connection::kafka("kafkastore.bootstrap.servers", &["kafkastore."])],
     demands: &[
         demand(&["SCHEMA_REGISTRY_HOST_NAME"]),
         demand(&[
@@ -91,11 +87,7 @@ pub(crate) const BITNAMI: Program = Program {
     web_port: Some(8081),
     // The scheme chooses the protocol.
     scheme: Scheme::Unknown,
-    connections: &[Connection {
-        who: None,
-        servers: "kafkastore.bootstrap.servers",
-        login: Login::Elsewhere(&["kafkastore."]),
-    }],
+    connections: &[Connection::elsewhere("kafkastore.bootstrap.servers", &["kafkastore."])],
     demands: &[Demand {
         or_file: "kafkastore.bootstrap.servers",
         without: Without::Asks("localhost:9092"),

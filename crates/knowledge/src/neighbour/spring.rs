@@ -1,10 +1,10 @@
 //! Applications with Spring Boot, which people build themselves (spring-projects/spring-boot `KafkaProperties`).
 
 use super::clients::{admin, all, consumer, producer, renamed};
-use super::{Connection, Created, Login, Parser, Program, Topic, UNKNOWN};
+use super::{Connection, Created, Parser, Program, Topic, UNKNOWN};
 
 const fn common(servers: &'static str) -> Connection {
-    Connection { who: None, servers, login: Login::Kafka(&["spring.kafka.", "spring.kafka.properties."]) }
+    Connection::kafka(servers, &["spring.kafka.", "spring.kafka.properties."])
 }
 
 const fn of_consumer(servers: &'static str) -> Connection {
@@ -14,7 +14,7 @@ const fn of_consumer(servers: &'static str) -> Connection {
         "spring.kafka.consumer.",
         "spring.kafka.consumer.properties.",
     ];
-    Connection { who: None, servers, login: Login::Kafka(BELOW) }
+    Connection::kafka(servers, BELOW)
 }
 
 const fn of_producer(servers: &'static str) -> Connection {
@@ -24,7 +24,7 @@ const fn of_producer(servers: &'static str) -> Connection {
         "spring.kafka.producer.",
         "spring.kafka.producer.properties.",
     ];
-    Connection { who: None, servers, login: Login::Kafka(BELOW) }
+    Connection::kafka(servers, BELOW)
 }
 
 /// The facts.
@@ -58,15 +58,10 @@ pub(crate) const PROGRAM: Program = Program {
         of_consumer("spring.kafka.consumer.bootstrap.servers"),
         of_producer("spring.kafka.producer.bootstrap-servers"),
         of_producer("spring.kafka.producer.bootstrap.servers"),
-        Connection {
-            who: None,
-            servers: "spring.cloud.stream.kafka.binder.brokers",
-            login: Login::Kafka(&[
-                "spring.kafka.",
-                "spring.kafka.properties.",
-                "spring.cloud.stream.kafka.binder.configuration.",
-            ]),
-        },
+        Connection::kafka(
+            "spring.cloud.stream.kafka.binder.brokers",
+            &["spring.kafka.", "spring.kafka.properties.", "spring.cloud.stream.kafka.binder.configuration."],
+        ),
     ],
     topics: &[
         Topic { created: Created::Always, key: "spring.kafka.streams.replication-factor", default: None },

@@ -2,21 +2,20 @@
 
 use super::login::Own;
 use super::release::Releases;
-use super::{Connection, Login, Program, Protocol, Scheme, UNKNOWN};
+use super::{Connection, Program, Protocol, Scheme, UNKNOWN};
 
 const fn plugin(servers: &'static str) -> Connection {
-    Connection {
-        who: None,
+    Connection::own(
         servers,
-        login: Login::Own(Own {
+        Own {
             switch: "",
             user: "sasl_username",
             password: "sasl_password",
             mechanism: ("sasl_mechanism", "PLAIN"),
             tls_switch: "",
             tls: &["enable_tls", "tls_ca", "tls_cert", "tls_key", "tls_server_name", "insecure_skip_verify"],
-        }),
-    }
+        },
+    )
 }
 
 /// The facts.

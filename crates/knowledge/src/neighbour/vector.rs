@@ -1,21 +1,20 @@
 //! Vector's source and sink for Kafka (vectordotdev/vector `src/kafka.rs`).
 
 use super::login::Own;
-use super::{Change, Connection, Login, Program, Scheme, UNKNOWN};
+use super::{Change, Connection, Program, Scheme, UNKNOWN};
 
 const fn component(servers: &'static str) -> Connection {
-    Connection {
-        who: None,
+    Connection::own(
         servers,
-        login: Login::Own(Own {
+        Own {
             switch: "sasl.enabled",
             user: "sasl.username",
             password: "sasl.password",
             mechanism: ("sasl.mechanism", "GSSAPI"),
             tls_switch: "tls.enabled",
             tls: &["tls.ca_file", "tls.crt_file", "tls.key_file"],
-        }),
-    }
+        },
+    )
 }
 
 /// The facts.

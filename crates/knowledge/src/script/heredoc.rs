@@ -44,7 +44,7 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
             let tabs = line.as_str().len() - line.as_str().trim_start_matches('\t').len();
             let line = if start.cuts_tabs { line.range(tabs..line.as_str().len()) } else { *line };
             if start.is_literal {
-                text.push_slice(line, |e| e);
+                text.push(line);
             } else {
                 expand(line, &HashMap::default(), &mut text);
             }
@@ -102,12 +102,12 @@ pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out
     let string = line.as_str();
     let mut from = 0;
     while let Some(sign) = string.get(from..).and_then(|rest| rest.find(['$', '`', '\\'])).map(|i| from + i) {
-        out.push_slice(line.range(from..sign), |e| e);
+        out.push(line.range(from..sign));
         let rest = string.get(sign..).unwrap_or("");
         let (length, name) = expansion(rest);
         let part = line.range(sign..sign + length);
         match name {
-            Expansion::Text(skipped) => out.push_slice(line.range(sign + skipped..sign + length), |e| e),
+            Expansion::Text(skipped) => out.push(line.range(sign + skipped..sign + length)),
             Expansion::Variable(name) => match known.get(name) {
                 Some(Some(value)) => {
                     out.push_use(value.slice(), Use { span: part.span(), name: name.into() })
@@ -118,7 +118,7 @@ pub(super) fn expand(line: Slice<'_>, known: &HashMap<String, Option<Text>>, out
         }
         from = sign + length;
     }
-    out.push_slice(line.range(from..string.len()), |e| e);
+    out.push(line.range(from..string.len()));
 }
 
 enum Expansion<'s> {

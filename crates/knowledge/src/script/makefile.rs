@@ -49,7 +49,7 @@ fn push(script: &mut Text, line: Slice<'_>, variables: &HashMap<String, Option<T
     let all = line.as_str();
     let mut at = 0;
     while let Some(sign) = all.get(at..).and_then(|rest| rest.find('$')).map(|i| at + i) {
-        script.push_slice(line.range(at..sign), |e| e);
+        script.push(line.range(at..sign));
         let rest = all.get(sign + 1..).unwrap_or("");
         let (length, name) = match rest.chars().next() {
             Some('(') => reference(rest, ')'),
@@ -59,13 +59,13 @@ fn push(script: &mut Text, line: Slice<'_>, variables: &HashMap<String, Option<T
         };
         let end = sign + 1 + length;
         match variables.get(name) {
-            _ if rest.starts_with('$') => script.push_slice(line.range(sign + 1..end), |e| e),
-            Some(Some(value)) => script.push_slice(value.slice(), |e| e),
+            _ if rest.starts_with('$') => script.push(line.range(sign + 1..end)),
+            Some(Some(value)) => script.push(value.slice()),
             _ => script.push_hole(line.range(sign..end).span()),
         }
         at = end;
     }
-    script.push_slice(line.range(at..all.len()), |e| e);
+    script.push(line.range(at..all.len()));
 }
 
 /// The length of `(NAME)`, and the name.

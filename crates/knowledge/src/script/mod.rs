@@ -36,7 +36,7 @@ mod writes;
 pub use argparse::{Arguments, Given, Grammar, Misuse, Opt};
 pub use calls::Call;
 pub use disk::{Disk, File, Original};
-pub use docker_run::{DockerRun, late_option};
+pub use docker_run::late_option;
 pub use edit::Edit;
 pub use edit::Reach;
 pub use heredoc::{HereDocument, here_documents, here_documents_in, written_to};
@@ -45,6 +45,7 @@ pub use keytool::Certificate;
 pub use paths::{fits, may_be_same};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
 pub use requests::Request;
+pub use run_options::DockerRun;
 pub use scram::ScramUser;
 pub use writes::Created;
 
@@ -347,7 +348,7 @@ fn removed_folders(command: &Command) -> Vec<Text> {
 #[must_use]
 pub fn docker_options(text: &Text) -> Option<DockerRun> {
     let mut command = Text::decoded("docker run ", text.span());
-    command.push_slice(text.slice(), |encoding| encoding);
+    command.push(text.slice());
     command.push_decoded(" image", text.span());
     parse_words(command.slice()).docker_runs().pop()
 }

@@ -42,7 +42,7 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
                 ('d', argument) if !argument.is_some_and(|text| is_number(text.as_str())) => {
                     out.push_hole(part.span())
                 }
-                ('s' | 'd', Some(argument)) => out.push_slice(argument.slice(), |encoding| encoding),
+                ('s' | 'd', Some(argument)) => out.push(argument.slice()),
                 _ => return None,
             }
             unescape(part.range(1..part.as_str().len()), &mut out)?;
@@ -56,11 +56,11 @@ pub(super) fn printf(words: &[&Text], place: Span) -> Option<Text> {
 /// Only `\n` is known.
 fn unescape(text: Slice<'_>, out: &mut Text) -> Option<()> {
     let mut parts = text.split(b'\\');
-    out.push_slice(parts.next()?, |encoding| encoding);
+    out.push(parts.next()?);
     for part in parts {
         part.as_str().strip_prefix('n')?;
         out.push_decoded("\n", part.range(0..1).span());
-        out.push_slice(part.range(1..part.as_str().len()), |encoding| encoding);
+        out.push(part.range(1..part.as_str().len()));
     }
     Some(())
 }

@@ -107,11 +107,9 @@ fn words(value: Slice<'_>) -> Vec<Text> {
         let word = word.get_or_insert_with(|| Text::at(part.span()));
         match first {
             '"' | '\'' if quote.is_none_or(|open| open == first) => quote = quote.xor(Some(first)),
-            '\\' if part.as_str().ends_with(['"', '\'', '\\', ' ']) => {
-                word.push_slice(part.range(1..length), |e| e)
-            }
+            '\\' if part.as_str().ends_with(['"', '\'', '\\', ' ']) => word.push(part.range(1..length)),
             '\\' | '$' if length > 1 => word.push_hole(part.span()),
-            _ => word.push_slice(part, |e| e),
+            _ => word.push(part),
         }
     }
     found.extend(word);

@@ -4,25 +4,47 @@ use super::Word;
 use reading::source::Span;
 use reading::text::Text;
 
-/// The arguments of `docker run`.
-pub(super) struct RunOptions<'w> {
-    pub(super) name: Option<Text>,
-    pub(super) image: Text,
-    pub(super) network: Option<Text>,
-    pub(super) hostname: Option<Text>,
-    pub(super) entrypoint: Option<Text>,
-    pub(super) health: Option<Text>,
-    pub(super) user: Option<Text>,
-    pub(super) memory: Option<Text>,
-    pub(super) aliases: Vec<Text>,
-    pub(super) hosts: Vec<(Text, Text)>,
-    pub(super) env: Vec<Text>,
-    pub(super) env_files: Vec<Text>,
-    pub(super) publishes: Vec<Text>,
-    pub(super) volumes: Vec<Text>,
-    pub(super) mounts: Vec<Text>,
-    pub(super) command: &'w [Word],
-    pub(super) open: bool,
+/// A call of `docker run` or `docker create`, or the same with podman.
+#[derive(Debug, Clone)]
+pub struct DockerRun {
+    /// `--name`.
+    pub name: Option<Text>,
+    /// The image.
+    pub image: Option<Text>,
+    /// `--network`, `--net`.
+    pub network: Option<Text>,
+    /// `-h`, `--hostname`.
+    pub hostname: Option<Text>,
+    /// `-e`, `--env`, each: `NAME=value`, or only a name.
+    pub env: Vec<Text>,
+    /// `--env-file`, each.
+    pub env_files: Vec<Text>,
+    /// `-p`, `--publish`, each.
+    pub publishes: Vec<Text>,
+    /// `-v`, `--volume`, each.
+    pub volumes: Vec<Text>,
+    /// Each `--mount` that `--volume` cannot express.
+    pub mounts: Vec<Text>,
+    /// `--health-cmd`.
+    pub health: Option<Text>,
+    /// `-u`, `--user`.
+    pub user: Option<Text>,
+    /// `-m`, `--memory`.
+    pub memory: Option<Text>,
+    /// `--network-alias`, each.
+    pub aliases: Vec<Text>,
+    /// `--add-host`: name and address.
+    pub hosts: Vec<(Text, Text)>,
+    /// `--entrypoint`.
+    pub entrypoint: Option<Text>,
+    /// The words after the image.
+    pub command: Vec<Text>,
+    /// The outermost host on which it runs; `None` for the script's own.
+    pub host: Option<Text>,
+    /// An argument is completely unknown and may be any option.
+    pub open: bool,
+    /// The whole command.
+    pub span: Span,
 }
 
 /// The options of `docker run` that take no value; all others take one.
@@ -53,11 +75,11 @@ const FLAGS: &[&str] = &[
     "tls-verify",
 ];
 
-/// Parses the words after `run`. `None` if there is no image.
-pub(super) fn run_options(words: &[Word]) -> Option<RunOptions<'_>> {
-    let mut found = RunOptions {
+/// Parses the words after `run`, and returns those after the image as well. `None` if there is no image.
+pub(super) fn run_options(words: &[Word]) -> Option<(DockerRun, &[Word])> {
+    let mut found = DockerRun {
         name: None,
-        image: Text::at(words.first()?.span),
+        image: None,
         network: None,
         hostname: None,
         entrypoint: None,
@@ -71,8 +93,10 @@ pub(super) fn run_options(words: &[Word]) -> Option<RunOptions<'_>> {
         publishes: Vec::new(),
         volumes: Vec::new(),
         mounts: Vec::new(),
-        command: &[],
+        command: Vec::new(),
+        host: None,
         open: false,
+        span: words.first()?.span,
     };
     let mut rest = words;
     while let Some((word, others)) = rest.split_first() {
@@ -93,9 +117,9 @@ pub(super) fn run_options(words: &[Word]) -> Option<RunOptions<'_>> {
                 found.open = true;
                 continue;
             }
-            found.image = image.text.clone();
-            found.command = rest;
-            return Some(found);
+            found.image = Some(image.text.clone());
+            found.command = rest.iter().map(|word| word.text.clone()).collect();
+            return Some((found, rest));
         }
         let (name, mut value) = if let Some(long) = text.strip_prefix("--") {
             match word.text.slice().split_once(b'=') {
@@ -177,7 +201,7 @@ fn as_volume(mount: &Text) -> Option<Text> {
     let (mut volume, target) = (source?.to_text(), target?);
     let place = target.span();
     volume.push_decoded(":", Span { end: place.start, ..place });
-    volume.push_slice(target, |encoding| encoding);
+    volume.push(target);
     volume.push_decoded(mode, Span { start: place.end, ..place });
     Some(volume)
 }

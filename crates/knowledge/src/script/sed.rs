@@ -133,7 +133,7 @@ impl Steps<'_> {
         }
         for part in space.iter().map(Text::slice).chain(added.iter().copied()) {
             *work = work.checked_sub(part.as_str().len())?;
-            out.push_slice(part, |encoding| encoding);
+            out.push(part);
             if has_end || !added.is_empty() {
                 out.push_decoded("\n", line.span());
             }
@@ -256,7 +256,7 @@ fn substitute<'l>(
     let is_in_no_file = is_in_no_file(line);
     let keep = |part: Slice<'_>, out: &mut Text| match part.known().filter(|_| is_in_no_file) {
         Some(text) => out.push_decoded(text, place),
-        None => out.push_slice(part, |encoding| encoding),
+        None => out.push(part),
     };
     let mut end = None;
     for groups in found {
@@ -290,7 +290,7 @@ fn substitute<'l>(
     }
     match end {
         Some(end) => keep(line.range(end..line.as_str().len()), out),
-        None => out.push_slice(line, |encoding| encoding),
+        None => out.push(line),
     }
     Some(())
 }

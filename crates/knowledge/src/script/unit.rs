@@ -89,7 +89,7 @@ fn words(value: Slice<'_>) -> Vec<(Text, bool)> {
             if !is_quote && !matches!(c, '\\' | '%') {
                 continue;
             }
-            word.push_slice(value.range(from..at), |encoding| encoding);
+            word.push(value.range(from..at));
             let next = chars.next_if(|_| !is_quote).map(|(_, next)| next);
             from = at + 1 + next.map_or(0, char::len_utf8);
             let place = value.range(at..from).span();
@@ -103,7 +103,7 @@ fn words(value: Slice<'_>) -> Vec<(Text, bool)> {
             }
         }
         let end = chars.peek().map_or(all.len(), |(end, _)| *end);
-        word.push_slice(value.range(from..end), |encoding| encoding);
+        word.push(value.range(from..end));
         let written = value.range(start..end);
         found.push((word.placed(written.span()), !written.as_str().contains(['"', '\'', '\\'])));
     }
@@ -190,7 +190,7 @@ impl<'v> Variables<'v> {
             let name = behind.strip_prefix('{').and_then(|inside| inside.split('}').next());
             let end =
                 at + name.map_or(1 + usize::from(behind.starts_with('$')), |name| name.len() + "${}".len());
-            out.push_slice(rest.range(0..at + usize::from(name.is_none())), |encoding| encoding);
+            out.push(rest.range(0..at + usize::from(name.is_none())));
             if let Some(name) = name {
                 let span = rest.range(at..end).span();
                 match self.get(name) {
@@ -200,7 +200,7 @@ impl<'v> Variables<'v> {
             }
             rest = rest.range(end..rest.as_str().len());
         }
-        out.push_slice(rest, |encoding| encoding);
+        out.push(rest);
         out
     }
 }
@@ -215,11 +215,11 @@ pub(super) fn settings(unit: Slice<'_>) -> Vec<(String, Text)> {
         let mut whole = Text::at(value.span());
         let mut part = value.trim();
         while let Some(before) = part.as_str().strip_suffix('\\') {
-            whole.push_slice(part.range(0..before.len()), |e| e);
+            whole.push(part.range(0..before.len()));
             whole.push_decoded(" ", part.span());
             part = lines.by_ref().find(|l| !is_comment(l)).map_or(part.range(0..0), Slice::trim);
         }
-        whole.push_slice(part, |e| e);
+        whole.push(part);
         found.push((key.trim().as_str().to_owned(), whole));
     }
     found
@@ -230,15 +230,15 @@ pub(super) fn push(script: &mut Text, value: Slice<'_>) {
     let all = value.as_str();
     let mut at = 0;
     while let Some(sign) = all.get(at..).and_then(|rest| rest.find(['%', '$'])).map(|i| at + i) {
-        script.push_slice(value.range(at..sign), |e| e);
+        script.push(value.range(at..sign));
         let length = all.get(sign + 1..).and_then(|r| r.chars().next()).map_or(0, char::len_utf8);
         let end = sign + 1 + length;
         match all.get(sign..end) {
-            Some("%%" | "$$") => script.push_slice(value.range(sign + 1..end), |e| e),
-            Some(other) if other.starts_with('$') => script.push_slice(value.range(sign..end), |e| e),
+            Some("%%" | "$$") => script.push(value.range(sign + 1..end)),
+            Some(other) if other.starts_with('$') => script.push(value.range(sign..end)),
             _ => script.push_hole(value.range(sign..end).span()),
         }
         at = end;
     }
-    script.push_slice(value.range(at..all.len()), |e| e);
+    script.push(value.range(at..all.len()));
 }

@@ -172,8 +172,8 @@ fn container(rest: &[Word]) -> Inner {
     let Some((verb, rest)) = verb.and_then(|at| rest.get(at..)?.split_first()) else { return Inner::Nothing };
     if verb.text.as_str() != "exec" {
         return match run_options(rest) {
-            Some(run) if !run.command.is_empty() => {
-                Inner::Words { words: run.command.to_vec(), host: Some(run.name.unwrap_or(run.image)) }
+            Some((run, words)) if !words.is_empty() => {
+                Inner::Words { words: words.to_vec(), host: run.name.or(run.image) }
             }
             _ => Inner::Nothing,
         };
@@ -215,7 +215,7 @@ fn joined(words: &[Word]) -> Text {
         if i > 0 {
             text.push_decoded(" ", Span { end: word.span.start, ..word.span });
         }
-        text.push_slice(word.text.slice(), |e| e);
+        text.push(word.text.slice());
     }
     text
 }

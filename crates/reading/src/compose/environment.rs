@@ -268,7 +268,7 @@ fn merged_mapping(
                 let mut complete = rest.to_text();
                 if let Some(value) = value {
                     complete.push_decoded("=", value.place());
-                    complete.push_slice(value.slice(), |e| e);
+                    complete.push(value.slice());
                 }
                 (name.to_text(), Some(complete))
             }

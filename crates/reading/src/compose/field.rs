@@ -1,105 +1,70 @@
 //! The fields of a service.
 
-/// A field of a service. Those that kraftlint uses have a variant of their own.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub(super) enum Field {
-    Build,
-    Command,
-    Configs,
-    ContainerName,
-    DependsOn,
-    Deploy,
-    Entrypoint,
-    EnvFile,
-    Environment,
-    Extends,
-    ExtraHosts,
-    Healthcheck,
-    Hostname,
-    Image,
-    Links,
-    NetworkMode,
-    Networks,
-    Ports,
-    Profiles,
-    Provider,
-    Scale,
-    Secrets,
-    Tmpfs,
-    Volumes,
-    /// Another field that Compose knows, by its index in [`OTHER_FIELDS`].
-    Other(u8),
-    /// A key that starts with `x-`: it has no effect, but its values must be mergeable.
-    Extension,
+/// Declares the fields that have a variant of their own, each with its name.
+macro_rules! fields {
+    ($($variant:ident = $name:literal,)*) => {
+        /// A field of a service. Those that kraftlint uses have a variant of their own.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+        pub(super) enum Field {
+            $($variant,)*
+            /// Another field that Compose knows, by its index in [`OTHER_FIELDS`].
+            Other(u8),
+            /// A key that starts with `x-`: it has no effect, but its values must be mergeable.
+            Extension,
+        }
+
+        impl Field {
+            /// The field of that name; `None` if Compose does not know it.
+            pub(super) fn named(name: &str) -> Option<Field> {
+                Some(match name {
+                    // Its old name; the new one overrides it (`loader/aliases.go`).
+                    "x-develop" => return Field::named("develop"),
+                    $($name => Field::$variant,)*
+                    name if name.starts_with("x-") => Field::Extension,
+                    _ => Field::Other(u8::try_from(OTHER_FIELDS.binary_search(&name).ok()?).ok()?),
+                })
+            }
+
+            /// The field's name.
+            pub(super) fn name(self) -> &'static str {
+                match self {
+                    $(Field::$variant => $name,)*
+                    Field::Other(at) => OTHER_FIELDS.get(usize::from(at)).copied().unwrap_or(""),
+                    Field::Extension => "x-",
+                }
+            }
+        }
+    };
+}
+
+fields! {
+    Build = "build",
+    Command = "command",
+    Configs = "configs",
+    ContainerName = "container_name",
+    DependsOn = "depends_on",
+    Deploy = "deploy",
+    Entrypoint = "entrypoint",
+    EnvFile = "env_file",
+    Environment = "environment",
+    Extends = "extends",
+    ExtraHosts = "extra_hosts",
+    Healthcheck = "healthcheck",
+    Hostname = "hostname",
+    Image = "image",
+    Links = "links",
+    NetworkMode = "network_mode",
+    Networks = "networks",
+    Ports = "ports",
+    Profiles = "profiles",
+    Provider = "provider",
+    Scale = "scale",
+    Secrets = "secrets",
+    Tmpfs = "tmpfs",
+    Volumes = "volumes",
 }
 
 impl Field {
-    /// The field of that name; `None` if Compose does not know it.
-    pub(super) fn named(name: &str) -> Option<Field> {
-        Some(match name {
-            // Its old name; the new one overrides it (`loader/aliases.go`).
-            "x-develop" => return Field::named("develop"),
-            "build" => Field::Build,
-            "command" => Field::Command,
-            "configs" => Field::Configs,
-            "container_name" => Field::ContainerName,
-            "depends_on" => Field::DependsOn,
-            "deploy" => Field::Deploy,
-            "entrypoint" => Field::Entrypoint,
-            "env_file" => Field::EnvFile,
-            "environment" => Field::Environment,
-            "extends" => Field::Extends,
-            "extra_hosts" => Field::ExtraHosts,
-            "healthcheck" => Field::Healthcheck,
-            "hostname" => Field::Hostname,
-            "image" => Field::Image,
-            "links" => Field::Links,
-            "network_mode" => Field::NetworkMode,
-            "networks" => Field::Networks,
-            "ports" => Field::Ports,
-            "profiles" => Field::Profiles,
-            "provider" => Field::Provider,
-            "scale" => Field::Scale,
-            "secrets" => Field::Secrets,
-            "tmpfs" => Field::Tmpfs,
-            "volumes" => Field::Volumes,
-            name if name.starts_with("x-") => Field::Extension,
-            _ => Field::Other(u8::try_from(OTHER_FIELDS.binary_search(&name).ok()?).ok()?),
-        })
-    }
-
-    /// The field's name.
-    pub(super) fn name(self) -> &'static str {
-        match self {
-            Field::Build => "build",
-            Field::Command => "command",
-            Field::Configs => "configs",
-            Field::ContainerName => "container_name",
-            Field::DependsOn => "depends_on",
-            Field::Deploy => "deploy",
-            Field::Entrypoint => "entrypoint",
-            Field::EnvFile => "env_file",
-            Field::Environment => "environment",
-            Field::Extends => "extends",
-            Field::ExtraHosts => "extra_hosts",
-            Field::Healthcheck => "healthcheck",
-            Field::Hostname => "hostname",
-            Field::Image => "image",
-            Field::Links => "links",
-            Field::NetworkMode => "network_mode",
-            Field::Networks => "networks",
-            Field::Ports => "ports",
-            Field::Profiles => "profiles",
-            Field::Provider => "provider",
-            Field::Scale => "scale",
-            Field::Secrets => "secrets",
-            Field::Tmpfs => "tmpfs",
-            Field::Volumes => "volumes",
-            Field::Other(at) => OTHER_FIELDS.get(usize::from(at)).copied().unwrap_or(""),
-            Field::Extension => "x-",
-        }
-    }
-
     /// True if only the last place counts, so earlier ones can be dropped.
     pub(super) fn is_replaced(self) -> bool {
         matches!(

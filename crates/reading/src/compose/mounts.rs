@@ -246,7 +246,7 @@ fn config(
     let target = target.unwrap_or_else(|| {
         let mut target = Text::at(source.place());
         target.push_decoded("/", Span { end: source.span().start, ..source.span() });
-        target.push_slice(source.slice(), |e| e);
+        target.push(source.slice());
         target
     });
     let content = source.known().and_then(|name| {

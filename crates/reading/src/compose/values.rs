@@ -207,11 +207,11 @@ fn template(text: &Text) -> Option<Text> {
         let Some(close) = s.get(at + open..).and_then(|rest| rest.find("}}")) else { break };
         let out = out.get_or_insert_with(|| Text::at(text.place()));
         let (from, to) = (at + open, at + open + close + 2);
-        out.push_slice(text.slice().range(at..from), |e| e);
+        out.push(text.slice().range(at..from));
         out.push_hole(text.slice().range(from..to).span());
         at = to;
     }
     let mut out = out?;
-    out.push_slice(text.slice().range(at..s.len()), |e| e);
+    out.push(text.slice().range(at..s.len()));
     Some(out)
 }

@@ -180,12 +180,12 @@ impl Text {
 
     fn add(&mut self, string: &str, kind: Kind, span: Span, encoding: Encoding) {
         let piece = Piece { end: 0, kind, span, via: 0, encoding };
-        self.push(string, piece, || string.is_ascii().then(|| string.into()));
+        self.push_piece(string, piece, || string.is_ascii().then(|| string.into()));
     }
 
     /// Appends `string` as `piece`, whose end is set here. `plain` gives the same string for a plain text, if it can be one.
     #[inline]
-    fn push(&mut self, string: &str, piece: Piece, plain: impl FnOnce() -> Option<Substr>) {
+    fn push_piece(&mut self, string: &str, piece: Piece, plain: impl FnOnce() -> Option<Substr>) {
         if string.is_empty() {
             return;
         }
@@ -252,6 +252,11 @@ impl Text {
         self.add(HOLE.encode_utf8(&mut [0; 4]), Kind::Hole, span, Encoding::default());
     }
 
+    /// Appends `slice` with its origin and its encoding.
+    pub fn push(&mut self, slice: Slice<'_>) {
+        self.push_via(slice, &|encoding| encoding, None);
+    }
+
     /// Appends `slice` with its origin. `layer` returns what this layer adds to its encoding.
     pub fn push_slice(&mut self, slice: Slice<'_>, layer: impl Fn(Encoding) -> Encoding) {
         self.push_via(slice, &layer, None);
@@ -281,7 +286,7 @@ impl Text {
             };
             let string = slice.text.as_str().get(range.clone()).unwrap_or_default();
             let piece = Piece { span, via, encoding: layer(piece.encoding), ..piece };
-            self.push(string, piece, || match &slice.text.body {
+            self.push_piece(string, piece, || match &slice.text.body {
                 Body::Plain(whole) => Some(whole.substr(range)),
                 Body::Pieced(_) => string.is_ascii().then(|| string.into()),
             });

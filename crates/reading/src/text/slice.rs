@@ -255,7 +255,7 @@ impl<'t> Slice<'t> {
     #[must_use]
     pub fn to_text(self) -> Text {
         let mut text = Text::at(self.span());
-        text.push_slice(self, |e| e);
+        text.push(self);
         text
     }
 

@@ -16,9 +16,9 @@ fn slices_point_back_through_a_variable() {
     let outer = lit("1@${H}:9093", 10);
     let value = Text::literal("a,b", Span { file: FileId(1), start: 4, end: 7 }, Encoding::default());
     let mut text = Text::at(outer.place());
-    text.push_slice(outer.slice().range(0..2), |e| e);
+    text.push(outer.slice().range(0..2));
     text.push_use(value.slice(), Use { span: span(12, 16), name: "H".into() });
-    text.push_slice(outer.slice().range(6..11), |e| e);
+    text.push(outer.slice().range(6..11));
     assert_eq!(text.as_str(), "1@a,b:9093");
     let b = text.slice().range(4..5);
     assert_eq!(b.as_str(), "b");
@@ -36,7 +36,7 @@ fn an_empty_variable_changes_nothing() {
     let outer = lit("U=${A}", 10);
     let empty = Text::at(Span { file: FileId(1), start: 2, end: 2 });
     let mut text = Text::at(outer.place());
-    text.push_slice(outer.slice().range(0..2), |e| e);
+    text.push(outer.slice().range(0..2));
     text.push_use(empty.slice(), Use { span: span(12, 16), name: "A".into() });
     assert_eq!(text.slice().to_text().as_str(), "U=");
     assert_eq!(text.slice().range(0..1).to_text().as_str(), "U");

@@ -50,8 +50,7 @@ fn judge(cx: &WholeRun<'_>, file: FileId) -> Option<Diagnostic> {
         return None;
     }
     // The last release for ZooKeeper is kept longer.
-    let gone = VersionSet::before((4, 0, 1))
-        .without(VersionSet::since((3, 9, 2)).and(VersionSet::before((4, 0, 0))));
+    let gone = VersionSet::before((4, 0, 1)).without(VersionSet::between((3, 9, 2), (4, 0, 0)));
     let is_gone = named.iter().all(|(_, named)| named.early || named.versions.within(gone));
     let host = server.split('/').next()?;
     let (message, effect, severity) = match is_gone {

@@ -43,7 +43,7 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Diagnostic> {
     // Up to 3.3.1 an empty value counts as not set.
     let none = list::filled(setting.value.slice()).next().is_none();
     let since = if none { (3, 3, 2) } else { (3, 1, 0) };
-    let refusing = VersionSet::since(since).and(VersionSet::before((3, 9, 0)));
+    let refusing = VersionSet::between(since, (3, 9, 0));
     let stops = match node.versions.within(VersionSet::before((3, 3, 2))) {
         true => "This release stops with any value, even one for the controller listener.",
         false => {

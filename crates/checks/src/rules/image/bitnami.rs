@@ -224,9 +224,7 @@ fn old_id(node: &Node) -> Option<(VersionSet, Diagnostic)> {
 
 /// The releases from the first of each pair until before the second.
 fn union(ranges: &[(Parts, Parts)]) -> VersionSet {
-    ranges.iter().fold(VersionSet::NONE, |all, (from, until)| {
-        all.or(VersionSet::since(*from).and(VersionSet::before(*until)))
-    })
+    ranges.iter().fold(VersionSet::NONE, |all, (from, until)| all.or(VersionSet::between(*from, *until)))
 }
 
 fn is_yes(value: &Text) -> bool {

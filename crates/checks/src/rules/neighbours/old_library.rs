@@ -106,7 +106,7 @@ fn old_protocol(cx: &OneCluster<'_>, client: &Client) -> Option<Diagnostic> {
 
 /// Kafka 4.0.0.
 fn first_of_4() -> VersionSet {
-    VersionSet::since((4, 0, 0)).and(VersionSet::before((4, 0, 1)))
+    VersionSet::between((4, 0, 0), (4, 0, 1))
 }
 
 /// Consumer groups that only Kafka 4.0.0 does not let in.

@@ -127,7 +127,7 @@ fn takes_no_role(node: &Node) -> VersionSet {
         (false, true) => VersionSet::before((4, 0, 0)),
         (false, false) => VersionSet::NONE,
         (true, true) => VersionSet::before((4, 2, 0)),
-        (true, false) => VersionSet::since((4, 0, 0)).and(VersionSet::before((4, 2, 0))),
+        (true, false) => VersionSet::between((4, 0, 0), (4, 2, 0)),
     }
 }
 
@@ -143,7 +143,7 @@ fn controller_listener(node: &Node) -> Option<(&str, &str)> {
 
 /// The known elements of `log.dirs`.
 fn log_dirs(node: &Node) -> Vec<&str> {
-    let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"));
+    let setting = node.settings.log_dirs();
     setting.into_iter().flat_map(|s| list::filled(s.value.slice())).filter_map(|e| e.known()).collect()
 }
 

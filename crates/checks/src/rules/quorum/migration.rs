@@ -13,7 +13,7 @@ use reading::text::HOLE;
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let migrating = VersionSet::since((3, 4, 0)).and(VersionSet::before((4, 0, 0)));
+    let migrating = VersionSet::between((3, 4, 0), (4, 0, 0));
     let nodes = || cx.nodes(cx.cluster).filter(|n| n.versions.meets(migrating));
     let old = |n: &&Node| n.roles().is_some_and(|r| !r.broker && !r.controller);
     out.extend(

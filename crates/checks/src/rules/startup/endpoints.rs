@@ -40,7 +40,7 @@ const BOUNDARIES: [Parts; 12] = [
 /// The releases from each of them to the next.
 static ERAS: LazyLock<Vec<(Parts, VersionSet)>> = LazyLock::new(|| {
     let pairs = BOUNDARIES.iter().zip(BOUNDARIES.iter().skip(1));
-    pairs.map(|(since, end)| (*since, VersionSet::since(*since).and(VersionSet::before(*end)))).collect()
+    pairs.map(|(since, end)| (*since, VersionSet::between(*since, *end))).collect()
 });
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {

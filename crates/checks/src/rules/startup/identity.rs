@@ -258,10 +258,7 @@ fn bootstrap(node: &Node) -> Vec<Diagnostic> {
             }
             Some(_) => continue,
         };
-        let all = setting.value.slice();
-        let at = entry.bounds().start;
-        let comma = all.as_str().get(..at).and_then(|s| s.rfind(',')).or_else(|| all.as_str().find(','));
-        let value = if text.is_empty() { comma.map_or(all.trim(), |c| all.range(c..c + 1)) } else { entry };
+        let value = list::place_of(entry, setting.value.slice());
         let finding = Diagnostic::at(Code::KL123, value, message)
             .label(label)
             .help(

@@ -215,11 +215,7 @@ fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Diagnostic> {
                 let found = class::find(&entry.module, "login-module", release);
                 !matches!(found, Found::Fits | Found::Unknown)
             };
-            let refusing = node
-                .versions
-                .iter()
-                .filter(|r| no_module(*r))
-                .fold(VersionSet::NONE, |all, r| all.or(VersionSet::from_bits(1 << r.index())));
+            let refusing = node.versions.iter().filter(|r| no_module(*r)).collect::<VersionSet>();
             (refusing, "names a login module that does not exist")
         }
     };

@@ -3,6 +3,8 @@
 //! Each row of the table is a comparison. Sources: `KafkaConfig.validateValues`, `GroupCoordinatorConfig`, `ShareGroupConfig`,
 //! `LogConfig`, with the real classes run on 3.0 … 4.4.
 
+use std::sync::LazyLock;
+
 use super::values::unsound;
 use crate::diagnostic::{Code, Diagnostic, RefusedBy};
 use crate::rules::{OneNode, Sink, refusal};
@@ -13,14 +15,13 @@ use knowledge::kafka::version::{Parts, Release, VersionSet};
 use model::Node;
 
 /// A relation that must hold between the numbers of two keys.
+#[derive(Clone)]
 struct Relation {
-    key: &'static str,
-    other: &'static str,
+    key: String,
+    other: String,
     /// How the first must relate to the other.
     must: Must,
     since: Parts,
-    /// The first release that no longer checks it.
-    before: Parts,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -40,227 +41,102 @@ enum Must {
 }
 
 const EVER: Parts = (3, 0, 0);
-const END: Parts = (u32::MAX, 0, 0);
 
-const fn row(key: &'static str, must: Must, other: &'static str, since: Parts) -> Relation {
-    Relation { key, other, must, since, before: END }
+fn row(key: &str, must: Must, other: &str, since: Parts) -> Vec<Relation> {
+    vec![Relation { key: key.to_owned(), other: other.to_owned(), must, since }]
 }
 
-/// In the order of Kafka's own checks.
-const RELATIONS: [Relation; 49] = [
-    row("log.cleaner.dedupe.buffer.size", Must::BufferPerThread, "log.cleaner.threads", EVER),
-    row("replica.fetch.wait.max.ms", Must::NoMore, "replica.socket.timeout.ms", EVER),
-    row("replica.fetch.wait.max.ms", Must::NoMore, "replica.lag.time.max.ms", EVER),
-    Relation {
-        before: (4, 0, 0),
-        ..row("offsets.commit.required.acks", Must::NoMore, "offsets.topic.replication.factor", EVER)
-    },
-    row("queued.max.request.bytes", Must::NoLessIfPositive, "socket.request.max.bytes", EVER),
-    row("connection.failed.authentication.delay.ms", Must::LessIfSet, "connections.max.idle.ms", EVER),
-    row(
-        "group.consumer.max.heartbeat.interval.ms",
-        Must::NoLess,
-        "group.consumer.min.heartbeat.interval.ms",
-        (3, 5, 0),
-    ),
-    row(
-        "group.consumer.heartbeat.interval.ms",
-        Must::NoLess,
-        "group.consumer.min.heartbeat.interval.ms",
-        (3, 5, 0),
-    ),
-    row(
-        "group.consumer.heartbeat.interval.ms",
-        Must::NoMore,
-        "group.consumer.max.heartbeat.interval.ms",
-        (3, 5, 0),
-    ),
-    row(
-        "group.consumer.max.session.timeout.ms",
-        Must::NoLess,
-        "group.consumer.min.session.timeout.ms",
-        (3, 5, 0),
-    ),
-    row(
-        "group.consumer.session.timeout.ms",
-        Must::NoLess,
-        "group.consumer.min.session.timeout.ms",
-        (3, 5, 0),
-    ),
-    row(
-        "group.consumer.session.timeout.ms",
-        Must::NoMore,
-        "group.consumer.max.session.timeout.ms",
-        (3, 5, 0),
-    ),
-    row("group.consumer.heartbeat.interval.ms", Must::Less, "group.consumer.session.timeout.ms", (4, 0, 0)),
-    row(
-        "group.share.max.heartbeat.interval.ms",
-        Must::NoLess,
-        "group.share.min.heartbeat.interval.ms",
-        (3, 9, 0),
-    ),
-    row(
-        "group.share.heartbeat.interval.ms",
-        Must::NoLess,
-        "group.share.min.heartbeat.interval.ms",
-        (3, 9, 0),
-    ),
-    row(
-        "group.share.heartbeat.interval.ms",
-        Must::NoMore,
-        "group.share.max.heartbeat.interval.ms",
-        (3, 9, 0),
-    ),
-    row("group.share.max.session.timeout.ms", Must::NoLess, "group.share.min.session.timeout.ms", (3, 9, 0)),
-    row("group.share.session.timeout.ms", Must::NoLess, "group.share.min.session.timeout.ms", (3, 9, 0)),
-    row("group.share.session.timeout.ms", Must::NoMore, "group.share.max.session.timeout.ms", (3, 9, 0)),
-    row("group.share.heartbeat.interval.ms", Must::Less, "group.share.session.timeout.ms", (4, 0, 0)),
-    row(
-        "group.share.record.lock.duration.ms",
-        Must::NoLess,
-        "group.share.min.record.lock.duration.ms",
-        (3, 9, 0),
-    ),
-    row(
-        "group.share.record.lock.duration.ms",
-        Must::NoMore,
-        "group.share.max.record.lock.duration.ms",
-        (3, 9, 0),
-    ),
-    row(
-        "group.share.max.record.lock.duration.ms",
-        Must::NoLess,
-        "group.share.min.record.lock.duration.ms",
-        (3, 9, 0),
-    ),
-    row("group.share.max.share.sessions", Must::NoLess, "group.share.max.size", (4, 1, 0)),
-    row("group.share.delivery.count.limit", Must::NoLess, "group.share.min.delivery.count.limit", (4, 3, 0)),
-    row("group.share.delivery.count.limit", Must::NoMore, "group.share.max.delivery.count.limit", (4, 3, 0)),
-    row(
-        "group.share.max.delivery.count.limit",
-        Must::NoLess,
-        "group.share.min.delivery.count.limit",
-        (4, 3, 0),
-    ),
-    row(
-        "group.share.partition.max.record.locks",
-        Must::NoLess,
-        "group.share.min.partition.max.record.locks",
-        (4, 3, 0),
-    ),
-    row(
-        "group.share.partition.max.record.locks",
-        Must::NoMore,
-        "group.share.max.partition.max.record.locks",
-        (4, 3, 0),
-    ),
-    row(
-        "group.share.max.partition.max.record.locks",
-        Must::NoLess,
-        "group.share.min.partition.max.record.locks",
-        (4, 3, 0),
-    ),
-    row(
-        "group.streams.max.heartbeat.interval.ms",
-        Must::NoLess,
-        "group.streams.min.heartbeat.interval.ms",
-        (4, 1, 0),
-    ),
-    row(
-        "group.streams.heartbeat.interval.ms",
-        Must::NoLess,
-        "group.streams.min.heartbeat.interval.ms",
-        (4, 1, 0),
-    ),
-    row(
-        "group.streams.heartbeat.interval.ms",
-        Must::NoMore,
-        "group.streams.max.heartbeat.interval.ms",
-        (4, 1, 0),
-    ),
-    row(
-        "group.streams.max.session.timeout.ms",
-        Must::NoLess,
-        "group.streams.min.session.timeout.ms",
-        (4, 1, 0),
-    ),
-    row("group.streams.session.timeout.ms", Must::NoLess, "group.streams.min.session.timeout.ms", (4, 1, 0)),
-    row("group.streams.session.timeout.ms", Must::NoMore, "group.streams.max.session.timeout.ms", (4, 1, 0)),
-    row("group.streams.heartbeat.interval.ms", Must::Less, "group.streams.session.timeout.ms", (4, 1, 0)),
-    row("group.streams.num.standby.replicas", Must::NoMore, "group.streams.max.standby.replicas", (4, 1, 0)),
-    row(
-        "group.consumer.assignment.interval.ms",
-        Must::NoLess,
-        "group.consumer.min.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.consumer.assignment.interval.ms",
-        Must::NoMore,
-        "group.consumer.max.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.share.assignment.interval.ms",
-        Must::NoLess,
-        "group.share.min.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.share.assignment.interval.ms",
-        Must::NoMore,
-        "group.share.max.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.consumer.max.assignment.interval.ms",
-        Must::NoLess,
-        "group.consumer.min.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.share.max.assignment.interval.ms",
-        Must::NoLess,
-        "group.share.min.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.streams.max.assignment.interval.ms",
-        Must::NoLess,
-        "group.streams.min.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.streams.assignment.interval.ms",
-        Must::NoLess,
-        "group.streams.min.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.streams.assignment.interval.ms",
-        Must::NoMore,
-        "group.streams.max.assignment.interval.ms",
-        (4, 3, 0),
-    ),
-    row(
-        "group.streams.task.offset.interval.ms",
-        Must::NoLess,
-        "group.streams.min.task.offset.interval.ms",
-        (4, 4, 0),
-    ),
-    row("group.streams.num.warmup.replicas", Must::NoMore, "group.streams.max.warmup.replicas", (4, 4, 0)),
-];
+/// The keys that limit `group.TYPE.NAME`: `group.TYPE.min.NAME` and `group.TYPE.max.NAME`.
+fn limits(key: &str) -> [String; 2] {
+    let (kind, name) = key.trim_start_matches("group.").split_once('.').unwrap_or_default();
+    ["min", "max"].map(|end| format!("group.{kind}.{end}.{name}"))
+}
+
+fn limits_in_order(key: &str, since: Parts) -> Vec<Relation> {
+    let [min, max] = limits(key);
+    row(&max, Must::NoLess, &min, since)
+}
+
+fn within_limits(key: &str, since: Parts) -> Vec<Relation> {
+    let [min, max] = limits(key);
+    [row(key, Must::NoLess, &min, since), row(key, Must::NoMore, &max, since)].concat()
+}
+
+/// In the order of Kafka's own checks. A release that lacks one of the keys does not compare them.
+static RELATIONS: LazyLock<Vec<Relation>> = LazyLock::new(|| {
+    [
+        row("log.cleaner.dedupe.buffer.size", Must::BufferPerThread, "log.cleaner.threads", EVER),
+        row("replica.fetch.wait.max.ms", Must::NoMore, "replica.socket.timeout.ms", EVER),
+        row("replica.fetch.wait.max.ms", Must::NoMore, "replica.lag.time.max.ms", EVER),
+        row("offsets.commit.required.acks", Must::NoMore, "offsets.topic.replication.factor", EVER),
+        row("queued.max.request.bytes", Must::NoLessIfPositive, "socket.request.max.bytes", EVER),
+        row("connection.failed.authentication.delay.ms", Must::LessIfSet, "connections.max.idle.ms", EVER),
+        limits_in_order("group.consumer.heartbeat.interval.ms", (3, 5, 0)),
+        within_limits("group.consumer.heartbeat.interval.ms", (3, 5, 0)),
+        limits_in_order("group.consumer.session.timeout.ms", (3, 5, 0)),
+        within_limits("group.consumer.session.timeout.ms", (3, 5, 0)),
+        row(
+            "group.consumer.heartbeat.interval.ms",
+            Must::Less,
+            "group.consumer.session.timeout.ms",
+            (4, 0, 0),
+        ),
+        limits_in_order("group.share.heartbeat.interval.ms", (3, 9, 0)),
+        within_limits("group.share.heartbeat.interval.ms", (3, 9, 0)),
+        limits_in_order("group.share.session.timeout.ms", (3, 9, 0)),
+        within_limits("group.share.session.timeout.ms", (3, 9, 0)),
+        row("group.share.heartbeat.interval.ms", Must::Less, "group.share.session.timeout.ms", (4, 0, 0)),
+        within_limits("group.share.record.lock.duration.ms", (3, 9, 0)),
+        limits_in_order("group.share.record.lock.duration.ms", (3, 9, 0)),
+        row("group.share.max.share.sessions", Must::NoLess, "group.share.max.size", (4, 1, 0)),
+        within_limits("group.share.delivery.count.limit", (4, 3, 0)),
+        limits_in_order("group.share.delivery.count.limit", (4, 3, 0)),
+        within_limits("group.share.partition.max.record.locks", (4, 3, 0)),
+        limits_in_order("group.share.partition.max.record.locks", (4, 3, 0)),
+        limits_in_order("group.streams.heartbeat.interval.ms", (4, 1, 0)),
+        within_limits("group.streams.heartbeat.interval.ms", (4, 1, 0)),
+        limits_in_order("group.streams.session.timeout.ms", (4, 1, 0)),
+        within_limits("group.streams.session.timeout.ms", (4, 1, 0)),
+        row("group.streams.heartbeat.interval.ms", Must::Less, "group.streams.session.timeout.ms", (4, 1, 0)),
+        row(
+            "group.streams.num.standby.replicas",
+            Must::NoMore,
+            "group.streams.max.standby.replicas",
+            (4, 1, 0),
+        ),
+        within_limits("group.consumer.assignment.interval.ms", (4, 3, 0)),
+        within_limits("group.share.assignment.interval.ms", (4, 3, 0)),
+        limits_in_order("group.consumer.assignment.interval.ms", (4, 3, 0)),
+        limits_in_order("group.share.assignment.interval.ms", (4, 3, 0)),
+        limits_in_order("group.streams.assignment.interval.ms", (4, 3, 0)),
+        within_limits("group.streams.assignment.interval.ms", (4, 3, 0)),
+        row(
+            "group.streams.task.offset.interval.ms",
+            Must::NoLess,
+            "group.streams.min.task.offset.interval.ms",
+            (4, 4, 0),
+        ),
+        row(
+            "group.streams.num.warmup.replicas",
+            Must::NoMore,
+            "group.streams.max.warmup.replicas",
+            (4, 4, 0),
+        ),
+    ]
+    .concat()
+});
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if !(node.is_complete()) {
+    if !node.is_complete() {
         return;
     }
     // Most nodes set none or one of these keys, so look only at relations with a key that is set.
     let keys: Vec<&str> = node.settings.iter().map(|s| s.key()).filter(|k| is_compared(k)).collect();
     let relations = if keys.is_empty() { &[] } else { &RELATIONS[..] };
-    for relation in relations.iter().filter(|r| keys.contains(&r.key) || keys.contains(&r.other)) {
+    for relation in
+        relations.iter().filter(|r| keys.contains(&r.key.as_str()) || keys.contains(&r.other.as_str()))
+    {
         out.extend(judge(node, relation));
     }
     for bound in [retention, roll, jitter, acks, connections] {
@@ -277,28 +153,26 @@ fn is_compared(key: &str) -> bool {
 }
 
 fn judge(node: &Node, relation: &Relation) -> Option<Diagnostic> {
-    let (first, second) = (node.settings.get(relation.key), node.settings.get(relation.other));
+    let (key, other) = (relation.key.as_str(), relation.other.as_str());
+    let (first, second) = (node.settings.get(key), node.settings.get(other));
     // Kafka's defaults are consistent with each other.
     if first.is_none() && second.is_none() {
         return None;
     }
-    let asked = VersionSet::since(relation.since).and(VersionSet::before(relation.before)).and(node.versions);
-    let asked = asked.without(unsound(node, relation.key)).without(unsound(node, relation.other));
+    let asked = VersionSet::since(relation.since).and(node.versions);
+    let asked = asked.without(unsound(node, key)).without(unsound(node, other));
     let mut refusing = VersionSet::NONE;
     let mut numbers = None;
     for release in asked.iter() {
-        let (Some(a), Some(b)) =
-            (number(first, relation.key, release), number(second, relation.other, release))
-        else {
+        let (Some(a), Some(b)) = (number(first, key, release), number(second, other, release)) else {
             continue;
         };
         if !relation.must.holds(a, b) {
-            refusing = refusing.or(VersionSet::from_bits(1 << release.index()));
+            refusing = refusing.or(VersionSet::from(release));
             numbers = Some((a, b));
         }
     }
     let (a, b) = numbers?;
-    let (key, other) = (relation.key, relation.other);
     let message = match relation.must {
         Must::BufferPerThread => {
             format!("{key} is {a} for {b} threads, but each thread needs more than 1048576 bytes")

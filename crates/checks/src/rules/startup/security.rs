@@ -12,7 +12,7 @@ use model::{Lookup, Node};
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if !(node.is_complete()) {
+    if !node.is_complete() {
         return;
     }
     let Some((listener, evidence)) = inter_broker_login(node) else { return };

@@ -40,7 +40,7 @@ fn no_directory(node: &Node) -> Option<Diagnostic> {
 
 /// A path as a shell would read it. Kafka creates a folder called `~` or `$HOME` where it starts.
 fn not_expanded(node: &Node) -> Option<Diagnostic> {
-    let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"))?;
+    let setting = node.settings.log_dirs()?;
     let is_for_shell =
         |e: &Slice<'_>| ["~/", "$HOME", "${HOME}", "file:"].iter().any(|start| e.as_str().starts_with(start));
     let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
@@ -88,7 +88,7 @@ fn empty_metadata_dir(node: &Node) -> Option<Diagnostic> {
 fn several(node: &Node) -> Option<Diagnostic> {
     const KEY: &str = "remote.log.storage.system.enable";
     let flag = node.settings.get(KEY)?;
-    let setting = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"))?;
+    let setting = node.settings.log_dirs()?;
     let on = flag.value.known()?.trim().eq_ignore_ascii_case("true");
     if !on || list::filled(setting.value.slice()).count() < 2 {
         return None;
@@ -102,14 +102,14 @@ fn several(node: &Node) -> Option<Diagnostic> {
         )
         .key(setting.key())
         .key(KEY);
-    refusal(node, VersionSet::since((3, 6, 0)).and(VersionSet::before((3, 8, 0))), RefusedBy::Config, finding)
+    refusal(node, VersionSet::between((3, 6, 0), (3, 8, 0)), RefusedBy::Config, finding)
 }
 
 /// `cordoned.log.dirs` lists directories of a broker, or is `*` for all of them (`KafkaConfig.validateCordonedLogDirs`, KIP-1066).
 fn cordoned(node: &Node) -> Option<Diagnostic> {
     const KEY: &str = "cordoned.log.dirs";
     let setting = node.settings.get(KEY).filter(|_| node.is_broker())?;
-    let directories = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"));
+    let directories = node.settings.log_dirs();
     if directories.is_none() && !node.is_complete() || directories.is_some_and(|d| d.value.slice().has_hole())
     {
         return None;

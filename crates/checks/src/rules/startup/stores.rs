@@ -13,7 +13,7 @@ use reading::source::path;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if !(node.is_kraft()) {
+    if !node.is_kraft() {
         return;
     }
     let mut found: Sink = Vec::new();

@@ -215,7 +215,7 @@ fn special(setting: &Setting) -> Vec<Special> {
             let all = elements();
             let distinct =
                 all.iter().enumerate().filter(|(i, e)| !all.iter().take(*i).any(|other| other == *e)).count();
-            let first = VersionSet::since((4, 1, 0)).and(VersionSet::before((4, 2, 0)));
+            let first = VersionSet::between((4, 1, 0), (4, 2, 0));
             // From 4.2 on, Kafka removes duplicates from lists.
             let refusing = match (all.len(), distinct) {
                 (1, _) => VersionSet::NONE,
@@ -260,7 +260,7 @@ fn special(setting: &Setting) -> Vec<Special> {
         "share.coordinator.snapshot.update.records.per.snapshot"
             if text.parse::<i32>().is_ok_and(|n| n > 500) =>
         {
-            let refusing = VersionSet::since((4, 0, 0)).and(VersionSet::before((4, 3, 0)));
+            let refusing = VersionSet::between((4, 0, 0), (4, 3, 0));
             say(refusing, "must not be more than 500".to_owned(), "Use a number from 0 to 500.");
         }
         "max.connections.per.ip.overrides" => {
@@ -396,7 +396,7 @@ impl Instances {
 
     fn asked(&self) -> VersionSet {
         let [since, before] = self.between;
-        VersionSet::since(since).and(VersionSet::before(before))
+        VersionSet::between(since, before)
     }
 
     /// The releases that accept `name`, and those for which the answer is unknown.

@@ -4,10 +4,10 @@
 
 use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::address;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::voter::{Fault, Voters};
+use knowledge::kafka::{address, list};
 use model::Node;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -81,11 +81,7 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
                 (format!("`{text}` is not a valid voter: its port is above 65535"), "port above 65535")
             }
         };
-        // For an empty entry, point at the comma before it, or at the start of the list the one after it.
-        let all = setting.value.slice();
-        let (at, from) = (entry.bounds().start, all.as_str());
-        let comma = from.get(..at).and_then(|s| s.rfind(',')).or_else(|| from.find(','));
-        let value = if entry.is_empty() { comma.map_or(all.trim(), |c| all.range(c..c + 1)) } else { entry };
+        let value = list::place_of(entry, setting.value.slice());
         let finding = Diagnostic::at(Code::KL111, value, message)
             .label(label)
             .help(

@@ -10,7 +10,7 @@ use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::list;
 use knowledge::kafka::role::Roles;
 use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::{Parts, VersionSet};
+use knowledge::kafka::version::VersionSet;
 use model::Node;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
@@ -39,12 +39,7 @@ type Found = Vec<(VersionSet, Diagnostic)>;
 
 /// The releases that can migrate from ZooKeeper.
 fn migrating() -> VersionSet {
-    VersionSet::since((3, 4, 0)).and(VersionSet::before((4, 0, 0)))
-}
-
-/// From `since` up to, but not including, `before`.
-fn between(since: Parts, before: Parts) -> VersionSet {
-    VersionSet::since(since).and(VersionSet::before(before))
+    VersionSet::between((3, 4, 0), (4, 0, 0))
 }
 
 fn flag(node: &Node) -> Option<&Setting> {
@@ -75,7 +70,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
         out.push((VersionSet::before((3, 1, 0)), finding));
     }
     if let Some(setting) = node.settings.get(PROTOCOL) {
-        let refusing = below(node, setting, "3.0-IV1").and(between((3, 3, 0), (4, 0, 0)));
+        let refusing = below(node, setting, "3.0-IV1").and(VersionSet::between((3, 3, 0), (4, 0, 0)));
         let text = setting.value.as_str().trim();
         let message = format!("{PROTOCOL} of {} is {text}, which is too old for KRaft mode", node.name);
         let finding = Diagnostic::at(Code::KL505, setting.place(), message)
@@ -106,7 +101,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
             .help("Kafka refuses to start. Remove `consumer` from the list until the cluster runs in KRaft mode.")
             .key("group.coordinator.rebalance.protocols")
             .key("process.roles");
-        out.push((between((3, 8, 0), (4, 0, 0)), finding));
+        out.push((VersionSet::between((3, 8, 0), (4, 0, 0)), finding));
     }
     let flag = flag(node);
     if let Some(names) = names.filter(|s| filled(s)) {
@@ -119,7 +114,10 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
             .key(NAMES)
             .key("process.roles");
         // Releases before 3.4 do not have the flag.
-        out.push((between((3, 1, 0), if flag.is_some() { (3, 4, 0) } else { (4, 0, 0) }), finding));
+        out.push((
+            VersionSet::between((3, 1, 0), if flag.is_some() { (3, 4, 0) } else { (4, 0, 0) }),
+            finding,
+        ));
     }
     let Some(flag) = flag else { return };
     let incomplete = |what: &str, key: &str| {
@@ -175,15 +173,16 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
             .help("Kafka refuses to start. Upgrade to 3.5.1 or later before you migrate; these releases migrate ACLs too.")
             .key("authorizer.class.name")
             .key(FLAG);
-        out.push((between((3, 4, 0), (3, 5, 1)), finding));
+        out.push((VersionSet::between((3, 4, 0), (3, 5, 1)), finding));
     }
-    let directories = node.settings.get("log.dirs").or_else(|| node.settings.get("log.dir"));
+    let directories = node.settings.log_dirs();
     if let Some(setting) = directories.filter(|s| list::filled(s.value.slice()).count() > 1) {
         // Without the setting, the default of the release applies, which is high enough.
         let level = node.settings.get(PROTOCOL);
-        let old =
-            level.map_or(VersionSet::NONE, |s| below(node, s, "3.7-IV2").and(between((3, 7, 0), (4, 0, 0))));
-        let refusing = between((3, 5, 2), (3, 7, 0)).or(old);
+        let old = level.map_or(VersionSet::NONE, |s| {
+            below(node, s, "3.7-IV2").and(VersionSet::between((3, 7, 0), (4, 0, 0)))
+        });
+        let refusing = VersionSet::between((3, 5, 2), (3, 7, 0)).or(old);
         let finding = Diagnostic::at(Code::KL852, setting.place(), format!("{} is set to migrate with several log directories", node.name))
             .label("only one is supported here")
             .related_value(flag.place(), "turns on the migration")
@@ -228,7 +227,7 @@ fn broker_id(node: &Node, out: &mut Found) {
         let message = format!("{} is set to migrate from ZooKeeper, but has no fixed broker.id", node.name);
         let help = "Kafka 3.9 refuses to migrate a broker whose id was generated. Set broker.id to the number in the meta.properties of its \
                     log directory.";
-        out.push((between((3, 9, 0), (4, 0, 0)), missing(message, help)));
+        out.push((VersionSet::between((3, 9, 0), (4, 0, 0)), missing(message, help)));
     }
     if value < -1 || value < 0 && !generates {
         let help = "Kafka refuses to start. Set broker.id to a number from 0 up that no other broker has.";

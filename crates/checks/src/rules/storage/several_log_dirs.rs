@@ -38,7 +38,7 @@ fn several(node: &Node) -> Option<Diagnostic> {
         ));
         // `KafkaConfig.validateWithMetadataVersion`, which the tool has called since 3.7.1 and no longer calls since 3.9. For a
         // version on the command line, KL505 reports it.
-        let refusing = VersionSet::since((3, 7, 1)).and(VersionSet::before((3, 9, 0)));
+        let refusing = VersionSet::between((3, 7, 1), (3, 9, 0));
         let is_later = node.versions.within(VersionSet::since((3, 9, 0)));
         return match key {
             PROTOCOL if !is_later => refusal(node, refusing, RefusedBy::Format, old),

@@ -37,7 +37,7 @@ impl Instruction {
         let mut script = line.to_text();
         for Document { text, delimiter, .. } in &self.documents {
             script.push_decoded("\n", text.span());
-            script.push_slice(text.slice(), |encoding| encoding);
+            script.push(text.slice());
             script.push_decoded(delimiter, text.span());
         }
         script
@@ -77,7 +77,7 @@ pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
         let mut whole = Text::at(trimmed.span());
         let mut part = trimmed;
         while let Some(before) = part.as_str().strip_suffix(escape) {
-            whole.push_slice(part.range(0..before.len()), |e| e);
+            whole.push(part.range(0..before.len()));
             // Comments and empty lines in between are ignored.
             let next = std::iter::from_fn(|| line(&mut at))
                 .find(|l| !l.trim().is_empty() && !l.trim().as_str().starts_with('#'));
@@ -88,7 +88,7 @@ pub(super) fn instructions(text: Slice<'_>, escape: char) -> Vec<Instruction> {
             let end = next.as_str().trim_end().len();
             part = next.range(0..end);
         }
-        whole.push_slice(part, |e| e);
+        whole.push(part);
         let length = whole.as_str().find([' ', '\t']).unwrap_or(whole.as_str().len());
         let name = whole.as_str().get(..length).unwrap_or("").to_ascii_uppercase();
         let mut documents = Vec::new();
@@ -154,7 +154,7 @@ pub(super) fn list(rest: Slice<'_>) -> Option<Vec<Text>> {
             match all.get(at..end)?.chars().next()? {
                 '"' => break,
                 '\\' => {
-                    word.push_slice(rest.range(from..at), |e| e);
+                    word.push(rest.range(from..at));
                     let escaped = match all.get(at + 1..)?.chars().next()? {
                         'n' => "\n",
                         't' => "\t",
@@ -170,7 +170,7 @@ pub(super) fn list(rest: Slice<'_>) -> Option<Vec<Text>> {
                 c => at += c.len_utf8(),
             }
         }
-        word.push_slice(rest.range(from..at), |e| e);
+        word.push(rest.range(from..at));
         found.push(word.placed(rest.range(start - 1..at + 1).span()));
         at += 1;
     }

@@ -288,9 +288,9 @@ impl InstructionReader<'_> {
 /// `NAME=value`.
 fn said(name: &Text, value: &Text) -> Text {
     let mut text = Text::at(name.span());
-    text.push_slice(name.slice(), |e| e);
+    text.push(name.slice());
     text.push_decoded("=", Span { start: name.span().end, ..name.span() });
-    text.push_slice(value.slice(), |e| e);
+    text.push(value.slice());
     text
 }
 

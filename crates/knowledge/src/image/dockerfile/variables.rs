@@ -98,11 +98,11 @@ impl Variables {
     /// Appends a part without quotes and escapes.
     fn expand(&self, part: Slice<'_>, into: &mut Text) {
         if !part.as_str().contains('$') {
-            return into.push_slice(part, |e| e);
+            return into.push(part);
         }
         let place = part.span();
         let value = |name: &str| self.get(name, place).map_or(Value::Unknown, |(_, value)| Value::Set(value));
-        into.push_slice(interpolate(part, &value, Unset::Hole).text.slice(), |e| e);
+        into.push(interpolate(part, &value, Unset::Hole).text.slice());
     }
 
     /// A here-document of `COPY`. Quotes stay, and a backslash protects a `$`.
@@ -154,14 +154,14 @@ impl Variables {
                 }
                 '\'' if !double => {
                     let length = all.get(at + 1..).and_then(|r| r.find('\'')).unwrap_or(all.len() - at - 1);
-                    into.push_slice(line.range(at + 1..at + 1 + length), |e| e);
+                    into.push(line.range(at + 1..at + 1 + length));
                     at = (at + length + 2).min(all.len());
                 }
                 _ if c == self.escape => {
                     let next = all.get(at + 1..).and_then(|r| r.chars().next());
                     let kept = double && !matches!(next, Some('"' | '$')) && next != Some(c);
                     let length = next.map_or(0, char::len_utf8);
-                    into.push_slice(line.range(at + usize::from(!kept)..at + 1 + length), |e| e);
+                    into.push(line.range(at + usize::from(!kept)..at + 1 + length));
                     at += 1 + length;
                 }
                 _ => {

@@ -4,8 +4,8 @@
 //! `MetaPropertiesEnsemble`, `MetaProperties.Builder` (3.7 and later).
 
 use super::{Fault, Kind};
-use crate::kafka::cluster_id;
 use crate::kafka::version::Release;
+use crate::kafka::{cluster_id, java};
 use reading::text::Text;
 
 /// A log directory of a node.
@@ -53,9 +53,7 @@ impl<'n> Stored<'n> {
     fn read(&self, at: usize) -> Result<Read<'n>, Option<&'n Text>> {
         let number = |text: &'n Text| text.as_str().parse::<i32>().map_err(|_| Some(text));
         let version = match self.version {
-            Some(text) => {
-                text.as_str().trim_matches(|c: char| c <= ' ').parse::<i32>().map_err(|_| Some(text))?
-            }
+            Some(text) => java::trim(text.as_str()).parse::<i32>().map_err(|_| Some(text))?,
             None => 0,
         };
         let node_id = match version {

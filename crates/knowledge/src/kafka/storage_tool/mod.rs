@@ -12,13 +12,14 @@ mod voters;
 
 use std::collections::BTreeMap;
 
-pub use directory::{Directory, Stored};
-pub use voters::{InitialController, initial_controllers};
-
+use super::java::trim;
 use super::role::Roles;
 use super::version::{Parts, Release, VersionSet};
 use crate::script::{Arguments, Given, Grammar, Misuse, Opt, Word};
 use reading::text::{Slice, Text};
+
+pub use directory::{Directory, Stored};
+pub use voters::{InitialController, initial_controllers};
 
 const CONFIG: Opt = Opt { long: "config", letter: 'c', takes_value: true, excludes: false };
 const CLUSTER_ID: Opt = Opt { long: "cluster-id", letter: 't', takes_value: true, excludes: false };
@@ -147,7 +148,7 @@ impl Fault {
 pub fn faults(words: &[Word], server: &Server<'_>, releases: VersionSet) -> Vec<(Fault, VersionSet)> {
     let mut all: Vec<(Fault, VersionSet)> = Vec::new();
     for release in releases.iter() {
-        let this = VersionSet::from_bits(1 << release.index());
+        let this = VersionSet::from(release);
         for fault in of_release(words, server, release) {
             match all.iter_mut().find(|(known, _)| known.is_same(&fault)) {
                 Some((_, on)) => *on = on.or(this),
@@ -604,9 +605,4 @@ const FIRST_SEVERAL: i16 = 17;
 fn feature(value: Slice<'_>) -> Option<(&str, Option<i16>)> {
     let (name, level) = value.known()?.split_once('=')?;
     Some((trim(name), trim(level).parse().ok()))
-}
-
-/// Java's `String.trim`.
-fn trim(text: &str) -> &str {
-    text.trim_matches(|c: char| c <= ' ')
 }

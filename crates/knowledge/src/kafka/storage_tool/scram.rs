@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use crate::kafka::base64::{BASIC, decode};
+use crate::kafka::java;
 use crate::kafka::version::Release;
 
 /// The minimum and maximum number of iterations for both mechanisms (`ScramMechanism`).
@@ -55,12 +56,8 @@ fn early(argument: &str) -> Result<(), &'static str> {
     if inner.next().is_none() || inner.next_back().is_none() {
         return Err(BRACKETS);
     }
-    let mut parts: Vec<&str> = inner.as_str().split(',').collect();
-    while parts.len() > 1 && parts.last().is_some_and(|p| p.is_empty()) {
-        parts.pop();
-    }
     let mut values = BTreeMap::new();
-    for part in parts {
+    for part in java::split(inner.as_str(), ',') {
         let (key, value) = early_pair(part).ok_or(PAIR)?;
         values.insert(key, value.replace('"', ""));
     }
@@ -109,18 +106,14 @@ fn early_pair(part: &str) -> Option<(&str, &str)> {
 
 /// 3.9 and later.
 fn late(argument: &str) -> Result<(), &'static str> {
-    let argument = argument.trim_matches(|c: char| c <= ' ');
+    let argument = java::trim(argument);
     let (mechanism, rest) = argument.split_once('=').ok_or(MECHANISM)?;
     if !is_mechanism(mechanism) {
         return Err(MECHANISM);
     }
     let inner = rest.strip_prefix('[').and_then(|r| r.strip_suffix(']')).ok_or(BRACKETS)?;
-    let mut parts: Vec<&str> = inner.split(',').collect();
-    while parts.len() > 1 && parts.last().is_some_and(|p| p.is_empty()) {
-        parts.pop();
-    }
     let mut values = BTreeMap::new();
-    for part in parts {
+    for part in java::split(inner, ',') {
         let (key, value) = part.split_once('=').ok_or(PAIR)?;
         let plain = value.strip_prefix('"').and_then(|v| v.strip_suffix('"'));
         values.insert(key, plain.unwrap_or(value));

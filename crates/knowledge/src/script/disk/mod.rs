@@ -252,7 +252,7 @@ impl Disk {
         }
         if appends {
             new = self.open(name, original).zip(new).map(|(File { mut text, .. }, new)| {
-                text.push_slice(new.text.slice(), |encoding| encoding);
+                text.push(new.text.slice());
                 File { text, is_edited: true }
             });
         }
@@ -281,8 +281,7 @@ impl Disk {
             ("cat", [first, others @ ..]) => {
                 let mut all = self.read(first.as_str(), original)?;
                 for name in others {
-                    all.text
-                        .push_slice(self.read(name.as_str(), original)?.text.slice(), |encoding| encoding);
+                    all.text.push(self.read(name.as_str(), original)?.text.slice());
                     all.is_edited = true;
                 }
                 Some(all)

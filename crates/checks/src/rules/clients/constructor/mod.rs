@@ -18,6 +18,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink, refusal_of_client};
 use knowledge::kafka::accepted_values::{Verdict, accepts};
 use knowledge::kafka::catalog::{self, Scope};
+use knowledge::kafka::java::trim;
 use knowledge::kafka::setting::{KafkaSettings, Setting};
 use knowledge::kafka::version::{Parts, Release, VersionSet};
 use model::Client;
@@ -155,11 +156,6 @@ impl<'c> At<'c> {
     }
 }
 
-/// `String.trim`.
-fn trim(text: &str) -> &str {
-    text.trim_matches(|c: char| c <= ' ')
-}
-
 /// The result of the constructor checks for a client.
 pub(in crate::rules) struct Judged {
     /// The faults, each with the releases that refuse.
@@ -199,7 +195,7 @@ fn judge_side(client: &Client, side: Side<'_>, judged: &mut Judged) {
         let mut refusing = VersionSet::NONE;
         let mut fault = None;
         for release in client.releases().iter() {
-            let one = VersionSet::from_bits(1 << release.index());
+            let one = VersionSet::from(release);
             match (check.ask)(&At { client, settings, inside, scope, release, providers }) {
                 Ok(None) => {}
                 Ok(Some(found)) => {
