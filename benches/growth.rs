@@ -59,7 +59,7 @@ impl Folder {
         Ok(Folder { path: path.to_owned(), made: HashSet::new() })
     }
 
-    fn write(&mut self, name: &str, text: &str) -> io::Result<()> {
+    pub(crate) fn write(&mut self, name: &str, text: &str) -> io::Result<()> {
         let path = self.path.join(name);
         if let Some(parent) = path.parent().filter(|p| !self.made.contains(*p)) {
             fs::create_dir_all(parent)?;

@@ -4,22 +4,18 @@
 //! There are many files, which look like those that people write. Unusual YAML and the individual rules are
 //! covered by `testcases/`.
 
-use std::fs;
 use std::io;
 use std::path::Path;
+
+use crate::growth::Folder;
 
 /// Writes `clusters` clusters of three hosts below `folder`, replacing an existing one:
 /// `0042/host2/compose.yml`. With `faulty`, each file has a mistake.
 pub(crate) fn write(folder: &Path, clusters: usize, faulty: bool) -> io::Result<()> {
-    match fs::remove_dir_all(folder) {
-        Err(e) if e.kind() != io::ErrorKind::NotFound => return Err(e),
-        _ => {}
-    }
+    let mut folder = Folder::new(folder)?;
     for cluster in 0..clusters {
         for host in 1..=3 {
-            let folder = folder.join(format!("{cluster:04}/host{host}"));
-            fs::create_dir_all(&folder)?;
-            fs::write(folder.join("compose.yml"), compose(cluster, host, faulty))?;
+            folder.write(&format!("{cluster:04}/host{host}/compose.yml"), &compose(cluster, host, faulty))?;
         }
     }
     Ok(())

@@ -133,11 +133,10 @@ fn nodes(
     settings: &Settings,
     to: VersionSet,
 ) -> Vec<Node> {
-    let starts: HashMap<&str, Option<bool>> =
-        after.clusters.iter().flat_map(|c| &c.nodes).map(|n| (n.name.as_str(), n.starts)).collect();
+    let starts: HashMap<&str, Option<bool>> = after.nodes().map(|n| (n.name.as_str(), n.starts)).collect();
     let tagged: HashMap<&str, bool> =
         model.nodes.iter().map(|n| (n.name.as_str(), n.is_release_told())).collect();
-    let all = before.clusters.iter().flat_map(|c| &c.nodes);
+    let all = before.nodes();
     all.map(|node| {
         let is_told = settings.kafka_version.is_some() || tagged.get(node.name.as_str()) == Some(&true);
         Node {

@@ -29,12 +29,12 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
     let files: Vec<(&str, Vec<u8>, Vec<u8>)> = edits.iter().map(edited).collect();
     let changes: Vec<_> = files.iter().map(|(path, old, new)| Change { path, old: Some(old), new }).collect();
     write::files(&changes)?;
-    let count = |n: usize| format!("{n} finding{}", if n == 1 { "" } else { "s" });
-    note(&format!("Wrote comments that ignore {}", count(ignored)));
+
+    note(&format!("Wrote comments that ignore {}", output::count(ignored, "finding")));
     if failed > 0 {
         note(&output::plain(&format!(
             "{} cannot be ignored with a comment where it was found",
-            count(failed)
+            output::count(failed, "finding")
         )));
     }
     Ok(if files.is_empty() { report } else { input.lint().0 })

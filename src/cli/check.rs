@@ -84,7 +84,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
                 let skipped = fix::plan(&report, true).applied;
                 let more =
                     if skipped > 0 && !args.unsafe_fixes { "; --unsafe-fixes would fix more" } else { "" };
-                note(&format!("Fixed {fixed} finding{}{more}", if fixed == 1 { "" } else { "s" }));
+                note(&format!("Fixed {}{more}", output::count(fixed, "finding")));
             }
             note(&output::summary(&report));
         }

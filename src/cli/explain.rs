@@ -4,7 +4,7 @@ use std::io::{self, Read as _};
 
 use super::args::{Explain, RuleArgs};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, print, read, stdin, write};
+use super::{Failure, Outcome, print, read, stdin};
 use crate::key_names::one_key;
 use crate::output::{self, key, plain, rules};
 use engine::diagnostic::code::META;
@@ -24,7 +24,7 @@ const LONGEST_LOG: u64 = 64 << 20;
 
 pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
     if let Some(code) = one_rule(&args.what) {
-        return print(args.color, |color, out| rules::explain(code, &options(color, false), out));
+        return print(|out| rules::explain(code, &options(args.color.wanted(), false), out));
     }
     if args.what == stdin::PATH {
         let mut log = Vec::new();
@@ -36,17 +36,14 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
         if read::input(&args.reading, &RuleArgs::default())
             .is_ok_and(|input| input.settings.has_policy(&args.what))
         {
-            return print(args.color, |color, out| rules::explain(Code::KL904, &options(color, false), out));
+            return print(|out| rules::explain(Code::KL904, &options(args.color.wanted(), false), out));
         }
         return if is_log(&args.what) { explain_log(&args.what, args) } else { Err(unknown(&args.what)) };
     };
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.settings.detail = Detail::Settings;
     let (report, model) = input.lint();
-    let mut text = Vec::new();
-    key::write(&key, &args.what, (&report, &model), &options(args.color.wanted(), false), &mut text)
-        .map_err(|e| Failure(format!("cannot write the output: {e}")))?;
-    write::stdout(&text)?;
+    print(|out| key::write(&key, &args.what, (&report, &model), &options(args.color.wanted(), false), out))?;
     // The question what a key is needs no cluster.
     if !args.reading.paths.is_empty() && report.node_count() + report.client_count() == 0 {
         return Ok(nothing_found(&input, &report));
@@ -73,7 +70,7 @@ fn explain_log(log: &str, args: &Explain) -> Result<Outcome, Failure> {
     if known.is_empty() {
         return Err(unknown_log(log, &report));
     }
-    print(args.color, |color, out| output::log::write(log, &known, &report, &options(color, false), out))
+    print(|out| output::log::write(log, &known, &report, &options(args.color.wanted(), false), out))
 }
 
 /// One line, with the next step.

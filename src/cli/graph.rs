@@ -2,7 +2,7 @@
 
 use super::args::{Graph, GraphFormat, RuleArgs};
 use super::check::nothing_found;
-use super::{Failure, Outcome, read, write};
+use super::{Failure, Outcome, print, read};
 use crate::output::picture;
 use engine::settings::Detail;
 
@@ -13,12 +13,8 @@ pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
     if report.node_count() + report.client_count() == 0 {
         return Ok(nothing_found(&input, &report));
     }
-    let mut text = Vec::new();
-    match args.format {
-        GraphFormat::Mermaid => picture::mermaid(&report, &mut text),
-        GraphFormat::Svg => picture::svg(&report, &mut text),
-    }
-    .map_err(|e| Failure(format!("cannot write the output: {e}")))?;
-    write::stdout(&text)?;
-    Ok(Outcome::Clean)
+    print(|out| match args.format {
+        GraphFormat::Mermaid => picture::mermaid(&report, out),
+        GraphFormat::Svg => picture::svg(&report, out),
+    })
 }

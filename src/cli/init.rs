@@ -82,7 +82,7 @@ fn text(report: &Report, folder: &str) -> String {
         "Rules to leave out for some files: patterns as in .gitignore.",
         &["[per-path-ignores]".to_owned(), format!("\"legacy/\" = [{}]", quoted(example))],
     );
-    let node = report.clusters.iter().flat_map(|c| &c.nodes).next().map_or("kafka-1", |n| last_two(&n.name));
+    let node = report.nodes().next().map_or("kafka-1", |n| last_two(&n.name));
     part(
         "The same for nodes, by their names in `kraftlint show`.",
         &[
@@ -132,7 +132,7 @@ fn text(report: &Report, folder: &str) -> String {
 fn releases(report: &Report) -> Vec<String> {
     let mut nodes: BTreeMap<String, Vec<&str>> = BTreeMap::new();
     // For Kafka before 3.0 there is no version to set.
-    let all = report.clusters.iter().flat_map(|c| &c.nodes);
+    let all = report.nodes();
     for node in all.filter(|node| !node.versions.is_empty()) {
         nodes.entry(node.versions.describe()).or_default().push(&node.name);
     }
@@ -159,7 +159,7 @@ fn rules(report: &Report) -> BTreeSet<Code> {
 
 /// Repositories of images that kraftlint does not know.
 fn unknown_images(report: &Report) -> BTreeSet<String> {
-    let spans = report.clusters.iter().flat_map(|c| &c.nodes).filter_map(|n| n.unknown_image);
+    let spans = report.nodes().filter_map(|n| n.unknown_image);
     let repository = |image: String| {
         let image = image.trim_matches(['"', '\'']).to_owned();
         let name = image.split('@').next().unwrap_or("").to_owned();

@@ -125,7 +125,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Upgrade(args)) => upgrade::run(&args),
         Some(Command::Lsp(_)) => lsp::run(),
-        Some(Command::Rules(list)) => print(list.color, rules::table),
+        Some(Command::Rules(list)) => print(|out| rules::table(list.color.wanted(), out)),
         Some(Command::Completions(args)) => {
             write::stdout(&completions::run(&args))?;
             Ok(Outcome::Clean)
@@ -134,7 +134,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
             let mut kraftlint = Args::command();
             kraftlint.build();
             let command = words::command(&kraftlint, &man.command)?.clone();
-            print(Color::Never, |_, out| clap_mangen::Man::new(command).render(out))
+            print(|out| clap_mangen::Man::new(command).render(out))
         }
         Some(Command::Example(args)) => example::run(&args),
         Some(Command::Help(args)) => {
@@ -143,23 +143,19 @@ fn run(args: Args) -> Result<Outcome, Failure> {
             // What is printed depends on the terminal, as with --help.
             let help = words::command(&kraftlint, &args.command)?.clone().render_help();
             print(
-                Color::Auto,
-                |color, out| if color { write!(out, "{}", help.ansi()) } else { write!(out, "{help}") },
+                |out| {
+                    if Color::Auto.wanted() { write!(out, "{}", help.ansi()) } else { write!(out, "{help}") }
+                },
             )
         }
-        Some(Command::Version) => {
-            print(Color::Never, |_, out| write!(out, "{}", Args::command().render_version()))
-        }
+        Some(Command::Version) => print(|out| write!(out, "{}", Args::command().render_version())),
     }
 }
 
 /// Lets `write` fill standard output.
-fn print(
-    color: Color,
-    write: impl FnOnce(bool, &mut dyn io::Write) -> io::Result<()>,
-) -> Result<Outcome, Failure> {
+fn print(write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>) -> Result<Outcome, Failure> {
     let mut text = Vec::new();
-    write(color.wanted(), &mut text).map_err(|e| Failure(format!("cannot write the output: {e}")))?;
+    write(&mut text).map_err(|e| Failure(format!("cannot write the output: {e}")))?;
     self::write::stdout(&text)?;
     Ok(Outcome::Clean)
 }

@@ -2,7 +2,7 @@
 
 use super::args::{RuleArgs, Show, ShowFormat};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, note, read, write};
+use super::{Failure, Outcome, note, print, read};
 use crate::input::Input;
 use crate::output;
 use engine::report::{Node, Report};
@@ -21,23 +21,16 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     if let Some(name) = &args.node {
         keep(name, &mut report)?;
     }
-    let mut text = Vec::new();
-    match args.format {
-        ShowFormat::Json => output::show_json(&report, args.all, &mut text),
-        ShowFormat::Text => {
-            output::show::write(&report, args.all, &options(args.color.wanted(), false), &mut text)
-        }
-        ShowFormat::Properties => {
-            let nodes: Vec<_> = report.clusters.iter().flat_map(|c| &c.nodes).collect();
-            match nodes.as_slice() {
-                [] => Ok(()),
-                [node] => output::properties::write(node, &report, &model, &mut text),
-                _ => return Err(Failure(format!("choose one with --node: {}", names(&report)))),
-            }
-        }
+    if matches!(args.format, ShowFormat::Properties) && report.node_count() > 1 {
+        return Err(Failure(format!("choose one with --node: {}", names(&report))));
     }
-    .map_err(|e| Failure(format!("cannot write the output: {e}")))?;
-    write::stdout(&text)?;
+    print(|out| match args.format {
+        ShowFormat::Json => output::show_json(&report, args.all, out),
+        ShowFormat::Text => output::show::write(&report, args.all, &options(args.color.wanted(), false), out),
+        ShowFormat::Properties => {
+            report.nodes().try_for_each(|node| output::properties::write(node, &report, &model, out))
+        }
+    })?;
     if report.node_count() + report.client_count() == 0 {
         return Ok(nothing_found(&input, &report));
     }
@@ -47,7 +40,7 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
 /// Leaves only the nodes that `name` means: the one of that name, or else all that match it as a pattern.
 fn keep(name: &str, report: &mut Report) -> Result<(), Failure> {
     let glob = Glob::new(name).map_err(|why| Failure(format!("--node: `{name}`: {why}")))?;
-    let nodes = || report.clusters.iter().flat_map(|c| &c.nodes);
+    let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
     let is_meant = |n: &Node| if is_name { n.name == name } else { glob.matches(&n.name) };
     if report.node_count() > 0 && !nodes().any(is_meant) {
@@ -64,7 +57,7 @@ fn keep(name: &str, report: &mut Report) -> Result<(), Failure> {
 }
 
 fn names(report: &Report) -> String {
-    let nodes = report.clusters.iter().flat_map(|c| &c.nodes);
+    let nodes = report.nodes();
     join_names(&nodes.map(|n| n.name.as_str()).collect::<Vec<_>>())
 }
 
@@ -79,13 +72,11 @@ fn show_compose(args: &Show, input: &Input) -> Result<Outcome, Failure> {
         return Ok(Outcome::NothingFound);
     };
     engine::rules::hide_secrets_of(&resolved.project, &mut sources);
-    let (mut text, path_base) = (Vec::new(), &input.settings.path_base);
-    match args.format {
+    let write = match args.format {
         ShowFormat::Properties => return Err(Failure("--compose prints text or json".to_owned())),
-        ShowFormat::Json => output::compose::json(&resolved, &sources, path_base, &mut text),
-        ShowFormat::Text => output::compose::text(&resolved, &sources, path_base, &mut text),
-    }
-    .map_err(|e| Failure(format!("cannot write the output: {e}")))?;
-    write::stdout(&text)?;
+        ShowFormat::Json => output::compose::json,
+        ShowFormat::Text => output::compose::text,
+    };
+    print(|out| write(&resolved, &sources, &input.settings.path_base, out))?;
     Ok(if resolved.refused.is_some() { Outcome::Findings } else { Outcome::Clean })
 }

@@ -2,7 +2,7 @@
 
 use super::args::{RuleArgs, Upgrade, UpgradeFormat};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, read, releases, write};
+use super::{Failure, Outcome, print, read, releases};
 use crate::output;
 use crate::upgrade::compare;
 use engine::kafka::version::VersionSet;
@@ -24,14 +24,9 @@ pub(super) fn run(args: &Upgrade) -> Result<Outcome, Failure> {
             from.describe()
         )));
     }
-    let mut text = Vec::new();
-    match args.format {
-        UpgradeFormat::Json => output::upgrade_json(&upgrade, &mut text),
-        UpgradeFormat::Text => {
-            output::upgrade::write(&upgrade, &options(args.color.wanted(), false), &mut text)
-        }
-    }
-    .map_err(|e| Failure(format!("cannot write the output: {e}")))?;
-    write::stdout(&text)?;
+    print(|out| match args.format {
+        UpgradeFormat::Json => output::upgrade_json(&upgrade, out),
+        UpgradeFormat::Text => output::upgrade::write(&upgrade, &options(args.color.wanted(), false), out),
+    })?;
     Ok(if upgrade.fails() { Outcome::Findings } else { Outcome::Clean })
 }

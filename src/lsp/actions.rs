@@ -1,16 +1,14 @@
 //! Quick fixes, and comments that ignore a finding.
 
-use gen_lsp_types::{CodeAction, CodeActionKind, CodeActionParams, Range, WorkspaceEdit};
-use serde_json::{Value, json};
-
 use super::editor::Editor;
 use super::findings::finding;
 use super::folder::Folder;
-use crate::fix;
-use crate::ignore;
-use crate::output::plain;
+use crate::output::{capital, plain};
+use crate::{fix, ignore};
 use engine::diagnostic::{Diagnostic, Safety};
+use gen_lsp_types::{CodeAction, CodeActionKind, CodeActionParams, Range, WorkspaceEdit};
 use reading::source::{FileId, Overlay, Span};
+use serde_json::{Value, json};
 
 /// The kind of the action that applies all safe fixes; a part of `source.fixAll`.
 pub(super) const FIX_ALL: &str = "source.fixAll.kraftlint";
@@ -122,9 +120,4 @@ fn fix_all(editor: &Editor, folder: &Folder, file: FileId) -> Option<CodeAction>
         edit: Some(editor.changes(&folder.report.sources, &edits)),
         ..CodeAction::default()
     })
-}
-
-fn capital(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }

@@ -104,7 +104,7 @@ fn found(faults: &[&Fault<'_>], scope: &str) -> String {
 /// What kraftlint does not know, each with how to supply it. What a finding above says already is only named.
 fn unknown(report: &Report, hints: bool) -> Vec<(String, String)> {
     let views = Views::new(&report.sources);
-    let nodes = report.clusters.iter().flat_map(|c| &c.nodes);
+    let nodes = report.nodes();
     let images: HashSet<Span> = nodes.filter_map(|n| n.unknown_image).collect();
     let (mut variables, mut unknown_images, mut others) = (BTreeSet::new(), BTreeSet::new(), Vec::new());
     let listed: HashSet<Span> =
@@ -241,7 +241,7 @@ impl Closing {
             }
             for (i, line) in wrap(text, self.width - left).enumerate() {
                 if i == 0 && is_beside {
-                    self.text.extend([&" ".repeat(left - 2 - width(word)), &line]);
+                    self.text.extend([" ".repeat(left - 2 - width(word)).as_str(), &line]);
                 } else {
                     self.text.extend(["\n", &" ".repeat(left), &line]);
                 }

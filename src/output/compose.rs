@@ -7,7 +7,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io;
 
-use super::text::for_people;
+use super::text::{Audience, tamed};
 use super::{Views, plain};
 use engine::diagnostic::mask;
 use engine::path_base::PathBase;
@@ -76,7 +76,7 @@ pub fn text(
     path_base: &PathBase,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    for_people(out, |out| yaml(resolved, sources, path_base, out))
+    tamed(Audience::People, out, |out| yaml(resolved, sources, path_base, out))
 }
 
 fn yaml(

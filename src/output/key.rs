@@ -6,7 +6,7 @@ use std::io;
 
 use super::text::{Audience, tame};
 use super::wrap::wrap;
-use super::{BOLD, DIM, Options, RESET, Views, plain};
+use super::{BOLD, DIM, Options, RESET, Views, capital, plain};
 use crate::pages;
 use engine::cluster::{KafkaSettings, Lookup, Model};
 use engine::diagnostic::code::META;
@@ -161,9 +161,7 @@ fn history(key: &str, scopes: &[Scope], page: &Page<'_>, out: &mut String) {
 
 /// `Server`, `Producer, consumer, admin`.
 fn title(names: &[&str]) -> String {
-    let text = names.join(", ");
-    let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+    capital(&names.join(", "))
 }
 
 fn of_scope(scope: Scope, key: &str, page: &Page<'_>, out: &mut String) {
@@ -379,10 +377,6 @@ pub(crate) fn now(key: &str, def: &Def) -> String {
     format!("{} ({}){words}; {set}{internal}", capital(ty), def.ty.name())
 }
 
-fn capital(text: &str) -> String {
-    title(&[text])
-}
-
 /// `default 5`, with a size or time if that is easier to read.
 fn default(key: &str, def: &Def) -> String {
     match def.default {
@@ -455,7 +449,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
     let behind = format!(".{key}");
     let is_it = |name: &str| name == key || name.starts_with("listener.name.") && name.ends_with(&behind);
     let mut unset: Vec<(String, Vec<&str>)> = Vec::new();
-    for node in report.clusters.iter().flat_map(|c| &c.nodes) {
+    for node in report.nodes() {
         let mut is_set = false;
         for setting in node.settings.iter().filter(|s| is_it(&s.key)) {
             is_set |= setting.key == key;

@@ -2,7 +2,7 @@
 
 use std::io;
 
-use super::text::for_people;
+use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, plain};
 use engine::diagnostic::{Diagnostic, mask};
@@ -25,7 +25,7 @@ pub fn write(
 ) -> io::Result<()> {
     let mut known: Vec<&KnownLine> = known.iter().collect();
     known.sort_by_key(|line| found(report, line).next().is_none());
-    for_people(out, |out| {
+    tamed(Audience::People, out, |out| {
         for (i, line) in known.iter().take(MOST_LINES).enumerate() {
             if i > 0 {
                 writeln!(out)?;

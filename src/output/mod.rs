@@ -41,6 +41,7 @@ use std::io;
 use std::ops::Range;
 use std::rc::Rc;
 
+use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity};
 use engine::path_base::PathBase;
 use engine::report::Report;
@@ -112,17 +113,17 @@ impl Default for Options {
 /// When `out` cannot be written.
 pub fn write(report: &Report, format: Format, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     match format {
-        Format::Full => text::for_people(out, |out| full::write(report, options, out)),
-        Format::Concise => text::for_people(out, |out| concise::write(report, options, out)),
-        Format::Markdown => text::for_people(out, |out| markdown::write(report, out)),
+        Format::Full => tamed(Audience::People, out, |out| full::write(report, options, out)),
+        Format::Concise => tamed(Audience::People, out, |out| concise::write(report, options, out)),
+        Format::Markdown => tamed(Audience::People, out, |out| markdown::write(report, out)),
         Format::Html => html::write(report, out),
         Format::Github => github::write(report, out),
         Format::Json => json::write(report, out),
         Format::Sarif => sarif::write(report, out),
         Format::Gitlab => gitlab::write(report, options, out),
         Format::Rdjson => rdjson::write(report, out),
-        Format::Junit => xml::write(out, |out| junit::write(report, out)),
-        Format::Checkstyle => xml::write(out, |out| checkstyle::write(report, out)),
+        Format::Junit => tamed(Audience::Xml, out, |out| junit::write(report, out)),
+        Format::Checkstyle => tamed(Audience::Xml, out, |out| checkstyle::write(report, out)),
     }
 }
 
@@ -139,8 +140,14 @@ const BOLD: &str = "\x1b[1m";
 const DIM: &str = "\x1b[2m";
 const RESET: &str = "\x1b[0m";
 
+/// `text` with its first letter in upper case.
+pub(crate) fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+}
+
 /// `1 error`, `2 errors`.
-fn count(n: usize, one: &str) -> String {
+pub(crate) fn count(n: usize, one: &str) -> String {
     if n == 1 { format!("1 {one}") } else { format!("{n} {one}s") }
 }
 

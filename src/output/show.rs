@@ -2,7 +2,7 @@
 
 use std::io;
 
-use super::text::for_people;
+use super::text::{Audience, tamed};
 use super::{BOLD, DIM, Options, RESET, Views, plain};
 use engine::diagnostic::Severity;
 use engine::report::{Cluster, Connection, Evidence, Node, Report, Setting, Tolerance};
@@ -18,7 +18,7 @@ const WIDEST: usize = 60;
 /// # Errors
 /// When `out` cannot be written.
 pub fn write(report: &Report, all: bool, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
-    for_people(out, |out| clusters(report, all, options, out))
+    tamed(Audience::People, out, |out| clusters(report, all, options, out))
 }
 
 fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {

@@ -131,14 +131,15 @@ fn is_command(mark: char, rest: &str, is_closed: bool) -> bool {
     is_word && is_closed && (behind.starts_with("::") || behind.starts_with(' '))
 }
 
-/// Lets `write` make a text for people, and passes it on tamed.
-pub(super) fn for_people(
+/// Lets `write` make a text, and passes it on without commands to a build server.
+pub(super) fn tamed(
+    audience: Audience,
     out: &mut dyn io::Write,
     write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>,
 ) -> io::Result<()> {
     let mut text = Vec::new();
     write(&mut text)?;
-    out.write_all(tame(&String::from_utf8_lossy(&text), Audience::People).as_bytes())
+    out.write_all(tame(&String::from_utf8_lossy(&text), audience).as_bytes())
 }
 
 /// Writes `value` as JSON and ends the line. Whoever parses it gets every text as it is; whoever prints it is safe.

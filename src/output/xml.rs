@@ -1,19 +1,8 @@
 //! Text in XML, for `junit` and `checkstyle`. Not for reading XML, nor for what its elements mean.
 
 use std::borrow::Cow;
-use std::io;
 
-use super::text::{Audience, plain, tame};
-
-/// Lets `write` make a document, and passes it on without commands to a build server.
-pub(super) fn write(
-    out: &mut dyn io::Write,
-    write: impl FnOnce(&mut dyn io::Write) -> io::Result<()>,
-) -> io::Result<()> {
-    let mut text = Vec::new();
-    write(&mut text)?;
-    out.write_all(tame(&String::from_utf8_lossy(&text), Audience::Xml).as_bytes())
-}
+use super::text::plain;
 
 /// Any text as content, without line breaks and escape sequences.
 pub(super) fn text(text: &str) -> String {

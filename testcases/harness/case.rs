@@ -1,6 +1,5 @@
 //! Cases: folders of real files with a `case.toml` that says which findings they must have.
 
-use reading::source::{DiskFiles, Files as _};
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -9,31 +8,44 @@ use engine::diagnostic::{Code, Severity};
 use engine::kafka::version::VersionSet;
 use engine::path_base::PathBase;
 use engine::settings::{Choice, Pattern, Settings};
-use reading::source::MemoryFiles;
+use reading::source::{DiskFiles, Files as _, MemoryFiles};
+use serde::Deserialize;
+use serde::de::IgnoredAny;
 
 /// A folder with a `case.toml`.
-#[derive(Clone)]
+#[derive(Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
 pub(super) struct Case {
     /// `systems/notes/correct`
+    #[serde(skip)]
     pub(super) name: String,
+    #[serde(skip)]
     pub(super) folder: PathBuf,
     /// The rule that it belongs to, according to the name of the folder above.
+    #[serde(skip)]
     pub(super) rule: Option<Code>,
     pub(super) about: String,
+    #[serde(default)]
     pub(super) args: Vec<String>,
     pub(super) errors: BTreeSet<String>,
     pub(super) warnings: Option<BTreeSet<String>>,
     pub(super) infos: Option<BTreeSet<String>>,
+    #[serde(default)]
     pub(super) places: Vec<Place>,
     pub(super) clusters: Option<u64>,
     pub(super) nodes: Option<u64>,
     pub(super) exit: Option<i32>,
     /// A near-miss: its rule must not report anything.
+    #[serde(default)]
     pub(super) clean: bool,
+    /// For whoever reads the case.
+    #[serde(rename = "notes")]
+    _notes: Option<IgnoredAny>,
 }
 
 /// `CODE path:line text`
-#[derive(Clone)]
+#[derive(Clone, Deserialize)]
+#[serde(try_from = "String")]
 pub(super) struct Place {
     pub(super) code: String,
     pub(super) path: String,
@@ -77,52 +89,15 @@ pub(super) fn files_below(folder: &Path) -> Vec<PathBuf> {
 
 fn read(top: &Path, path: &Path) -> Case {
     let text = fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
-    let table: toml::Table = text.parse().unwrap_or_else(|e| panic!("{}: {e}", path.display()));
-    let wrong = |key: &str, what: &str| -> ! { panic!("{}: `{key}` {what}", path.display()) };
-    const KEYS: [&str; 11] = [
-        "about", "args", "errors", "warnings", "infos", "places", "clusters", "nodes", "exit", "notes",
-        "clean",
-    ];
-    for key in table.keys() {
-        if !KEYS.contains(&key.as_str()) {
-            wrong(key, "is no key of a case");
-        }
-    }
-    let list = |key: &str| -> Option<Vec<String>> {
-        let value = table.get(key)?;
-        let items = value.as_array().unwrap_or_else(|| wrong(key, "must be a list"));
-        let text =
-            |v: &toml::Value| v.as_str().unwrap_or_else(|| wrong(key, "must be a list of texts")).to_owned();
-        Some(items.iter().map(text).collect())
-    };
-    let codes = |key: &str| -> Option<BTreeSet<String>> { list(key).map(|l| l.into_iter().collect()) };
-    let number = |key: &str| -> Option<i64> {
-        table.get(key).map(|v| v.as_integer().unwrap_or_else(|| wrong(key, "must be a number")))
-    };
+    let case: Case = toml::from_str(&text).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
+    assert!(!case.about.trim().is_empty(), "{}: `about` is empty", path.display());
     let folder = path.parent().unwrap();
-    let name = folder.strip_prefix(top).unwrap().to_string_lossy().replace('\\', "/");
-    let above = folder.parent().and_then(Path::file_name).map(|n| n.to_string_lossy().into_owned());
-    let place =
-        |text: String| Place::parse(&text).unwrap_or_else(|| wrong("places", &format!("has `{text}`")));
+    let above = folder.parent().and_then(Path::file_name).unwrap_or_default();
     Case {
-        rule: rule_of(&above.unwrap_or_default()),
-        about: match table.get("about").and_then(toml::Value::as_str) {
-            Some(about) if !about.trim().is_empty() => about.to_owned(),
-            _ => wrong("about", "is missing"),
-        },
-        args: list("args").unwrap_or_default(),
-        errors: codes("errors").unwrap_or_else(|| wrong("errors", "is missing")),
-        warnings: codes("warnings"),
-        infos: codes("infos"),
-        places: list("places").unwrap_or_default().into_iter().map(place).collect(),
-        clusters: number("clusters").and_then(|n| u64::try_from(n).ok()),
-        nodes: number("nodes").and_then(|n| u64::try_from(n).ok()),
-        exit: number("exit").and_then(|n| i32::try_from(n).ok()),
-        clean: table
-            .get("clean")
-            .is_some_and(|v| v.as_bool().unwrap_or_else(|| wrong("clean", "must be a boolean"))),
+        name: folder.strip_prefix(top).unwrap().to_string_lossy().replace('\\', "/"),
         folder: folder.to_owned(),
-        name,
+        rule: rule_of(&above.to_string_lossy()),
+        ..case
     }
 }
 
@@ -136,24 +111,26 @@ fn rule_of(folder: &str) -> Option<Code> {
     Some(rule.unwrap_or_else(|| panic!("testcases/**/{folder}: there is no such rule")).code)
 }
 
-impl Place {
-    fn parse(text: &str) -> Option<Place> {
-        let (code, rest) = text.split_once(' ')?;
+impl TryFrom<String> for Place {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Place, Self::Error> {
+        let (code, rest) = text.split_once(' ').unwrap_or_default();
         // A path may contain spaces and colons; the line number is followed by a space.
         for (colon, _) in rest.match_indices(':') {
             let (path, tail) = (&rest[..colon], &rest[colon + 1..]);
             let digits = tail.bytes().take_while(u8::is_ascii_digit).count();
             let (line, text) = tail.split_at(digits);
             if digits > 0 && (text.is_empty() || text.starts_with(' ')) {
-                return Some(Place {
+                return Ok(Place {
                     code: code.to_owned(),
                     path: path.to_owned(),
-                    line: line.parse().ok()?,
+                    line: line.parse().unwrap(),
                     text: Some(text.trim_start()).filter(|t| !t.is_empty()).map(str::to_owned),
                 });
             }
         }
-        None
+        Err("a place is `CODE path:line text`")
     }
 }
 
@@ -176,9 +153,7 @@ impl Case {
         }
         Some(files)
     }
-}
 
-impl Case {
     /// True if the case uses a settings file, which only the program reads.
     pub(super) fn has_settings(&self) -> bool {
         self.args.iter().any(|arg| arg == "--config")

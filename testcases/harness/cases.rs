@@ -124,10 +124,7 @@ fn snapshot(case: &Case) {
     let ran = program(&case, "full");
     let text =
         format!("$ kraftlint {}\n{}{}exit code: {}\n", case.args.join(" "), ran.out, ran.err, ran.code);
-    let mut settings = insta::Settings::new();
-    settings.set_snapshot_path(&case.folder);
-    settings.set_prepend_module_to_snapshot(false);
-    settings.set_omit_expression(true);
+    let mut settings = run::snapshots_in(&case.folder);
     settings.set_description(case.about.as_str());
     settings.bind(|| insta::assert_snapshot!("expected", text));
 }

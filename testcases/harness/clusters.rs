@@ -3,8 +3,9 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 
+use super::view::text;
+use super::{Complaints, docs, recorded, trial};
 use engine::diagnostic::Severity;
 use engine::kafka::version::VersionSet;
 use engine::report::Report;
@@ -13,24 +14,14 @@ use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 use serde_json::Value;
 
-use super::view::text;
-use super::{Complaints, case, docs, trial};
-
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = vec![trial("clusters::parity page", page)];
     trials.extend(
-        cases().map(|case| {
+        recorded::cases("clusters").into_iter().map(|case| {
             trial(format!("clusters::{}", text(&case["name"])), move |found| replay(&case, found))
         }),
     );
     trials
-}
-
-fn cases() -> impl Iterator<Item = Value> {
-    let table = fs::read_to_string(case::root().join("testcases/oracle/kafka/clusters.jsonl")).unwrap();
-    let cases: Vec<Value> = table.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert!(!cases.is_empty(), "the recording is there");
-    cases.into_iter()
 }
 
 fn replay(case: &Value, complaints: &mut Complaints) {
@@ -95,7 +86,7 @@ fn list(report: &Report) -> String {
 fn page(complaints: &mut Complaints) {
     // Works; fails, and the fault is found; fails, and it is not.
     let mut counts: BTreeMap<String, [usize; 3]> = BTreeMap::new();
-    for case in cases() {
+    for case in recorded::cases("clusters") {
         for (release, outcome) in case["outcomes"].as_object().unwrap() {
             let kind =
                 if outcome["works"] == true { 0 } else { 1 + usize::from(case.get("unseen").is_some()) };

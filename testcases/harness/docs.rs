@@ -14,12 +14,9 @@ use std::fs;
 use std::path::{Component, Path, PathBuf};
 use std::process::Command;
 
-use libtest_mimic::Trial;
-
 use super::cli::empty;
-use super::{Complaints, case, run, trial};
-
-type Test = fn(&mut Complaints);
+use super::{Complaints, Test, case, run, trial};
+use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
     let mut tests: Vec<(&str, Test)> = vec![

@@ -105,7 +105,7 @@ fn keeps_data(
     let settings = Settings { detail: Detail::Verdicts, ..subject.settings.clone() };
     let [(report, model), (new_report, new_model)] =
         [&*subject.files, fixed].map(|files| engine::lint(files, &subject.roots, &settings));
-    let nodes = report.clusters.iter().flat_map(|c| &c.nodes).map(|n| (&n.name, n.starts));
+    let nodes = report.nodes().map(|n| (&n.name, n.starts));
     let clients = report.clusters.iter().flat_map(|c| &c.clients).map(|c| (&c.name, c.starts));
     let starts: BTreeMap<_, _> = nodes.chain(clients).collect();
     for change in effective::changes((&model, &report.sources), (&new_model, &new_report.sources)) {

@@ -12,10 +12,7 @@ pub(super) fn trials() -> Vec<Trial> {
 fn snapshot(format: &str) {
     let folder = case::root().join("testcases/formats/all");
     let ran = run::run(&folder, &["--color", "never", "--quiet", "--format", format]);
-    let mut settings = insta::Settings::new();
-    settings.set_snapshot_path(&folder);
-    settings.set_prepend_module_to_snapshot(false);
-    settings.set_omit_expression(true);
+    let settings = run::snapshots_in(&folder);
     // It contains the complete pages of the rules, which have their own tests.
     let text = if format == "sarif" { without_pages(&ran.out) } else { ran.out };
     // So that a new colour does not change it.

@@ -77,8 +77,7 @@ fn everywhere(i: usize, text: &str, c: &mut Complaints) {
     );
     let name: String = text.chars().filter(|c| *c != '/').collect();
     for path in [format!("{name}/server.properties"), "server.properties".to_owned()] {
-        fs::create_dir_all(folder.join(&path).parent().unwrap()).unwrap();
-        fs::write(folder.join(path), &server).unwrap();
+        run::write(&folder, path, &server);
     }
     fs::create_dir_all(folder.join("project")).unwrap();
     let compose = format!(
@@ -149,7 +148,7 @@ fn wrapped(c: &mut Complaints) {
         )
         .unwrap();
         let ran = run::run(&folder, &["--format", "full"]);
-        c.check(ran.out.contains("error::boom"), || ran.out.clone());
+        c.has(&ran.out, &["error::boom"]);
         c.check(ran.out.lines().all(|l| harm(l, false, false).is_none()), || ran.out.clone());
     }
 }
@@ -160,7 +159,7 @@ fn links(c: &mut Complaints) {
         controller.quorum.voters=http://www.x.example@a:9093\nadvertised.listeners=https://x.example:1\n@team=1\n";
     fs::write(folder.join("server.properties"), text).unwrap();
     let out = run::run(&folder, &["--format", "markdown"]).out;
-    c.check(out.contains("x.example"), || out.clone());
+    c.has(&out, &["x.example"]);
     for line in out.lines() {
         // The remaining text, without code and links to our own pages.
         let mut rest = String::new();

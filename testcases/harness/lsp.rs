@@ -4,14 +4,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use libtest_mimic::Trial;
-use serde_json::{Value, json};
-
 use super::cli::empty;
 use super::docs::copy;
-use super::{Complaints, run, trial};
-
-type Test = fn(&mut Complaints);
+use super::{Complaints, Test, run, trial};
+use libtest_mimic::Trial;
+use serde_json::{Value, json};
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests: &[(&str, Test)] = &[
@@ -264,9 +261,10 @@ fn questions(c: &mut Complaints) {
     let nothing = session.ask_at("hover", HOST3, &text, "ser|vices");
     let talk = session.end();
     let shown = talk.result(hover)["contents"]["value"].as_str().unwrap_or_default();
-    for part in ["**log.dirs**", "(Kafka 3.9.1)", "host3/kafka: /var/lib/kafka/data  host3/compose.yml:16"] {
-        c.check(shown.contains(part), || format!("no {part} in {shown}"));
-    }
+    c.has(
+        &shown,
+        &["**log.dirs**", "(Kafka 3.9.1)", "host3/kafka: /var/lib/kafka/data  host3/compose.yml:16"],
+    );
     let place = |id: i64| {
         let place = &talk.result(id)[0];
         let uri = place["uri"].as_str().unwrap_or_default();
@@ -308,7 +306,7 @@ fn renaming(c: &mut Complaints) {
     let changed = talk.changed(&folder, talk.result(id));
     c.equal("files with the voter", &3, &changed.len());
     for text in changed.values() {
-        c.check(text.contains("VOTERS: 11@192.168.10.11:9093,2@"), || text.clone());
+        c.has(&text, &["VOTERS: 11@192.168.10.11:9093,2@"]);
     }
     c.check(changed.get("host1/compose.yml").is_some_and(|t| t.contains("NODE_ID: 11\n")), || {
         format!("{changed:?}")
@@ -395,9 +393,10 @@ fn variables(c: &mut Complaints) {
     c.check(place["uri"].as_str().is_some_and(|uri| uri.ends_with("host3/.env")), || place.to_string());
     c.equal("its line", &json!(1), &place["range"]["start"]["line"]);
     let shown = talk.result(hover).to_string();
-    c.check(shown.contains("ID=3") && shown.contains("host3/.env:2"), || shown.clone());
+    c.has(&shown, &["ID=3", "host3/.env:2"]);
     let names = talk.result(names).to_string();
-    c.check(names.contains("DB_PASSWORD") && !names.contains("geheim"), || names.clone());
+    c.has(&names, &["DB_PASSWORD"]);
+    c.lacks(&names, &["geheim"]);
 }
 
 fn encodings(c: &mut Complaints) {
@@ -481,6 +480,6 @@ fn bad_messages(c: &mut Complaints) {
     c.equal("behind the end", &Value::Null, talk.result(far));
     c.check(talk.result(good).is_object(), || "the session did not go on".to_owned());
     let told = talk.told.join("\n");
-    c.check(told.contains("not valid JSON-RPC") && told.contains("70000000 bytes"), || told.clone());
+    c.has(&told, &["not valid JSON-RPC", "70000000 bytes"]);
     c.equal("exit code", &0, &talk.code);
 }

@@ -211,8 +211,7 @@ fn stays_hidden(form: &Form, seed: u8, complaints: &mut Complaints) {
             fs::create_dir(folder.join(".git")).unwrap();
             let text = text(form, &lines, &marker, &name);
             for (path, text) in form.beside.iter().chain([&(form.file, text.as_str())]) {
-                fs::create_dir_all(folder.join(path).parent().unwrap()).unwrap();
-                fs::write(folder.join(path), text).unwrap();
+                run::write(&folder, path, text);
             }
             check(form, &folder, &marker, kind == TOKEN, is_first.replace(false))
                 .map_err(|why| TestCaseError::fail(format!("{why}\n{text}")))

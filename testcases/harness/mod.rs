@@ -24,6 +24,7 @@ mod page;
 mod pages;
 mod policies;
 mod projects;
+mod recorded;
 mod run;
 mod schemas;
 mod secrets;
@@ -96,6 +97,8 @@ fn trial(name: impl Into<String>, test: impl FnOnce(&mut Complaints) + Send + 's
     })
 }
 
+type Test = fn(&mut Complaints);
+
 /// The complaints, one per line.
 #[derive(Default)]
 struct Complaints(Vec<String>);
@@ -109,6 +112,20 @@ impl Complaints {
     fn check(&mut self, ok: bool, complaint: impl FnOnce() -> String) {
         if !ok {
             self.0.push(complaint());
+        }
+    }
+
+    /// Adds a complaint for each of the `parts` that is not in `text`.
+    fn has(&mut self, text: &str, parts: &[&str]) {
+        for part in parts {
+            self.check(text.contains(part), || format!("{part:?} is not in\n{text}"));
+        }
+    }
+
+    /// Adds a complaint for each of the `parts` that is in `text`.
+    fn lacks(&mut self, text: &str, parts: &[&str]) {
+        for part in parts {
+            self.check(!text.contains(part), || format!("{part:?} is in\n{text}"));
         }
     }
 

@@ -139,9 +139,7 @@ fn found(code: &str, example: &Example) -> String {
     }
     let folder = empty(&format!("page-{code}-{}", example.heading.replace(' ', "-")));
     for (name, text) in example.files.iter() {
-        let path = folder.join(name);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, text).unwrap();
+        run::write(&folder, name, text);
     }
     let args: Vec<&str> = example.args.iter().map(String::as_str).chain(["--format", "json"]).collect();
     run::run(&folder, &args).out
@@ -187,10 +185,7 @@ fn new_rule(complaints: &mut Complaints) {
 /// Once released, a code or a name never changes or disappears.
 fn codes() {
     let list: String = META.iter().map(|m| format!("{} {}\n", m.id, m.name)).collect();
-    let mut settings = insta::Settings::new();
-    settings.set_snapshot_path(case::root().join("testcases/harness/snapshots"));
-    settings.set_prepend_module_to_snapshot(false);
-    settings.set_omit_expression(true);
+    let mut settings = run::snapshots_in(&case::root().join("testcases/harness/snapshots"));
     settings.set_description("Codes and names are public: a line may be added, never changed or taken away.");
     settings.bind(|| insta::assert_snapshot!("codes", list));
 }

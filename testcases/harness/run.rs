@@ -41,12 +41,32 @@ pub(super) fn temporary() -> PathBuf {
 
 /// Runs the program in `folder`.
 pub(super) fn run<S: AsRef<str>>(folder: &Path, args: &[S]) -> Ran {
-    let output = command(folder).args(args.iter().map(AsRef::as_ref)).output().unwrap();
+    finish(command(folder).args(args.iter().map(AsRef::as_ref)))
+}
+
+/// Runs a prepared [`command`].
+pub(super) fn finish(command: &mut assert_cmd::Command) -> Ran {
+    let output = command.output().unwrap();
     Ran {
         out: String::from_utf8(output.stdout).expect("standard output is UTF-8"),
         err: String::from_utf8(output.stderr).expect("standard error is UTF-8"),
         code: output.status.code().unwrap_or(-1),
     }
+}
+
+/// Writes a file below `folder`, and the folders that lead to it.
+pub(super) fn write(folder: &Path, file: impl AsRef<Path>, content: impl AsRef<[u8]>) {
+    let path = folder.join(file);
+    std::fs::create_dir_all(path.parent().unwrap()).and_then(|()| std::fs::write(path, content)).unwrap();
+}
+
+/// The settings for snapshots that are kept in `folder`.
+pub(super) fn snapshots_in(folder: &Path) -> insta::Settings {
+    let mut settings = insta::Settings::new();
+    settings.set_snapshot_path(folder);
+    settings.set_prepend_module_to_snapshot(false);
+    settings.set_omit_expression(true);
+    settings
 }
 
 /// Every format, by its name on the command line.
@@ -64,37 +84,33 @@ pub(super) const FORMATS: [(&str, Format); 11] = [
     ("html", Format::Html),
 ];
 
+/// The text that `write` writes.
+fn written(write: impl FnOnce(&mut dyn std::io::Write) -> std::io::Result<()>) -> String {
+    let mut out = Vec::new();
+    write(&mut out).unwrap();
+    String::from_utf8(out).unwrap()
+}
+
 /// The report in one of its formats.
 pub(super) fn render(report: &Report, format: Format) -> String {
-    let mut out = Vec::new();
-    output::write(report, format, &Options::default(), &mut out).unwrap();
-    String::from_utf8(out).unwrap()
+    written(|out| output::write(report, format, &Options::default(), out))
 }
 
 /// The report in every form that the program can output.
 pub(super) fn render_all(report: &Report) -> Vec<(&'static str, String)> {
     let show = |all| {
-        let mut json = Vec::new();
-        output::show_json(report, all, &mut json).unwrap();
-        let mut text = Vec::new();
-        output::show::write(report, all, &Options::default(), &mut text).unwrap();
-        String::from_utf8(json).unwrap() + &String::from_utf8(text).unwrap()
-    };
-    let picture = |write: fn(&Report, &mut dyn std::io::Write) -> std::io::Result<()>| {
-        let mut text = Vec::new();
-        write(report, &mut text).unwrap();
-        String::from_utf8(text).unwrap()
+        written(|out| output::show_json(report, all, out))
+            + &written(|out| output::show::write(report, all, &Options::default(), out))
     };
     let narrow = Options { color: true, unicode: true, width: 40, ..Options::default() };
-    let mut colored = Vec::new();
-    output::write(report, Format::Full, &narrow, &mut colored).unwrap();
+
     let mut all: Vec<_> = FORMATS.iter().map(|(name, format)| (*name, render(report, *format))).collect();
     all.extend([
-        ("full, coloured and narrow", String::from_utf8(colored).unwrap()),
+        ("full, coloured and narrow", written(|out| output::write(report, Format::Full, &narrow, out))),
         ("summary", output::summary(report)),
         ("closing", output::closing(report, &Options::default(), None)),
-        ("graph", picture(output::picture::mermaid)),
-        ("graph --format svg", picture(output::picture::svg)),
+        ("graph", written(|out| output::picture::mermaid(report, out))),
+        ("graph --format svg", written(|out| output::picture::svg(report, out))),
         ("show", show(false)),
         ("show --all", show(true)),
     ]);

@@ -353,22 +353,15 @@ pub(super) fn trials() -> Vec<Trial> {
 
 /// Writes the files into a new folder.
 fn folder(name: &str, files: &[(&str, &str)]) -> std::path::PathBuf {
-    let folder = run::temporary().join("secrets").join(name.replace([' ', ','], "-"));
-    if folder.exists() {
-        fs::remove_dir_all(&folder).unwrap();
-    }
-    fs::create_dir_all(&folder).unwrap();
+    let folder = super::cli::empty(&format!("secrets-{}", name.replace([' ', ','], "-")));
     for (path, text) in files {
         let head = match *path {
             "compose.yml" => HEAD,
             "server.properties" if *text != SERVER => "node.id=1\nprocess.roles=broker\n",
             _ => "",
         };
-        fs::write(
-            folder.join(path),
-            format!("{head}{}", text.replace("SECRET_KEY", "MASTER_KEY").replace("SECRET", SECRET)),
-        )
-        .unwrap();
+        let text = text.replace("SECRET_KEY", "MASTER_KEY").replace("SECRET", SECRET);
+        run::write(&folder, path, format!("{head}{text}"));
     }
     folder
 }

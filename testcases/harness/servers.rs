@@ -4,9 +4,11 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::fs;
 use std::sync::{LazyLock, OnceLock};
 
+use super::recorded::{self, refused, releases};
+use super::view::text;
+use super::{Complaints, docs, trial};
 use engine::diagnostic::Severity;
 use engine::kafka::version::{Release, VersionSet};
 use engine::report::{Config, Report};
@@ -14,10 +16,6 @@ use engine::settings::Settings;
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 use serde_json::Value;
-
-use super::clients::releases;
-use super::view::text;
-use super::{Complaints, case, docs, trial};
 
 /// Values that Kafka may or may not accept, depending on things outside the files: a plugin's class, or the
 /// value from a provider.
@@ -37,14 +35,8 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 /// Each recorded case, and its report for all releases once a test has asked for it.
-static CASES: LazyLock<Vec<(Value, OnceLock<Report>)>> = LazyLock::new(|| {
-    let table = fs::read_to_string(case::root().join("testcases/oracle/kafka/servers.jsonl")).unwrap();
-    table.lines().map(|line| (serde_json::from_str(line).unwrap(), OnceLock::new())).collect()
-});
-
-fn refused(case: &Value) -> VersionSet {
-    case.get("refused").map_or(VersionSet::NONE, |ranges| releases(text(ranges)))
-}
+static CASES: LazyLock<Vec<(Value, OnceLock<Report>)>> =
+    LazyLock::new(|| recorded::cases("servers").into_iter().map(|case| (case, OnceLock::new())).collect());
 
 fn lint(case: &Value, versions: VersionSet) -> Report {
     let mut files = MemoryFiles::default();
@@ -59,7 +51,7 @@ fn replay(part: usize, complaints: &mut Complaints) {
     for (case, report) in CASES.iter().skip(part).step_by(PARTS) {
         let refused = refused(case);
         let report = report.get_or_init(|| lint(case, VersionSet::all()));
-        let mut nodes = report.clusters.iter().flat_map(|c| &c.nodes);
+        let mut nodes = report.nodes();
         let (Some(node), None) = (nodes.next(), nodes.next()) else {
             complaints.add(format!("{case}\n  is not one node"));
             continue;
@@ -121,7 +113,7 @@ fn page(complaints: &mut Complaints) {
 
 fn count(case: &Value, report: &Report, counts: &mut BTreeMap<usize, Count>) {
     let refused = refused(case);
-    for verdict in report.clusters.iter().flat_map(|c| &c.nodes).flat_map(|n| &n.verdicts) {
+    for verdict in report.nodes().flat_map(|n| &n.verdicts) {
         let Some(release) = Release::named(verdict.version) else { continue };
         let count = counts.entry(release.index()).or_default();
         let stops = VersionSet::from_bits(1 << release.index()).within(refused);

@@ -57,9 +57,9 @@ pub(super) fn trials() -> Vec<Trial> {
     let form = |(file, text, [old, new]): (&'static str, &'static str, [&'static str; 2])| {
         trial(format!("unread::{file}"), move |c| {
             let folder = beside_a_node(&file.replace('/', "-"));
-            write(&folder, file, &text.replace(old, new));
+            run::write(&folder, file, &text.replace(old, new));
             c.equal("the near-miss", &0, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
-            write(&folder, file, text);
+            run::write(&folder, file, text);
             c.equal("with --strict", &1, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
             is_named(&folder, file, &["--fail-on", "error"], 0, c);
             fs::remove_dir_all(folder.join("dev")).unwrap();
@@ -71,16 +71,11 @@ pub(super) fn trials() -> Vec<Trial> {
     FORMS.into_iter().map(form).chain(others).collect()
 }
 
-fn write(folder: &Path, file: &str, text: &str) {
-    fs::create_dir_all(folder.join(file).parent().unwrap()).unwrap();
-    fs::write(folder.join(file), text).unwrap();
-}
-
 fn beside_a_node(name: &str) -> PathBuf {
     let folder = empty(&format!("unread-{name}"));
     // The folder of the tests is ignored by git.
     fs::create_dir(folder.join(".git")).unwrap();
-    write(&folder, "dev/server.properties", &format!("{NODE}offsets.topic.replication.factor=1\n"));
+    run::write(&folder, "dev/server.properties", &format!("{NODE}offsets.topic.replication.factor=1\n"));
     folder
 }
 
@@ -94,7 +89,7 @@ fn is_named(folder: &Path, file: &str, args: &[&str], code: i32, c: &mut Complai
 
 fn behind_a_baseline(c: &mut Complaints) {
     let folder = beside_a_node("baseline");
-    write(&folder, "shop/Chart.yaml", CHART);
+    run::write(&folder, "shop/Chart.yaml", CHART);
     run::run(&folder, &["baseline", "create"]);
     is_named(&folder, "shop/Chart.yaml", &["--baseline", "kraftlint-baseline.json"], 0, c);
 }
@@ -103,18 +98,18 @@ fn behind_a_baseline(c: &mut Complaints) {
 fn source_files(c: &mut Complaints) {
     const CODE: &str = "from kafka import KafkaProducer\nKafkaProducer(bootstrap_servers='localhost:9092')\n";
     let folder = empty("unread-source-files");
-    write(
+    run::write(
         &folder,
         "compose.yml",
         "services:\n  bus:\n    image: apache/kafka:4.1.0\n    ports: ['9092:9092']\n",
     );
-    (0..300).for_each(|n| write(&folder, &format!("app/part{n}.py"), "pass\n"));
-    write(&folder, "app/shop.py", CODE);
+    (0..300).for_each(|n| run::write(&folder, &format!("app/part{n}.py"), "pass\n"));
+    run::write(&folder, "app/shop.py", CODE);
     c.equal(
         "clients",
         &Some(1),
         &json(&run::run(&folder, &["--format", "json"])).0["summary"]["clients"].as_u64(),
     );
-    write(&folder, "app/shop.py", &(CODE.to_owned() + &"pass\n".repeat(30_000)));
+    run::write(&folder, "app/shop.py", &(CODE.to_owned() + &"pass\n".repeat(30_000)));
     is_named(&folder, "app/shop.py", &["--fail-on", "error"], 0, c);
 }

@@ -97,7 +97,7 @@ pub(super) fn spans(report: &Report, json: &View, complaints: &mut Complaints) {
             inside(&format!("{} edit `{}`", d.code.id(), edit.replacement), edit.span);
         }
     }
-    for setting in report.clusters.iter().flat_map(|c| &c.nodes).flat_map(|n| &n.settings) {
+    for setting in report.nodes().flat_map(|n| &n.settings) {
         for span in setting.span.iter().chain(&setting.overrides) {
             inside(&format!("setting {}", setting.key), *span);
         }

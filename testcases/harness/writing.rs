@@ -4,13 +4,10 @@
 use std::fs;
 use std::path::Path;
 
-use libtest_mimic::Trial;
-
 use super::cli::{empty, refused};
 use super::docs::copy;
-use super::{Complaints, run, trial};
-
-type Test = fn(&mut Complaints);
+use super::{Complaints, Test, run, trial};
+use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests: &[(&str, Test)] = &[
@@ -60,7 +57,7 @@ fn one_of_three(c: &mut Complaints) {
     }
     locked(false);
     let ran = run::run(&folder, &["--fix", "--unsafe-fixes"]);
-    c.check(ran.err.contains("Fixed 3 findings"), || ran.err.clone());
+    c.has(&ran.err, &["Fixed 3 findings"]);
     c.check(read().iter().all(|text| text.contains("\nnum.partitions=1\n")), || format!("{:?}", read()));
 }
 
@@ -79,7 +76,7 @@ fn owner(c: &mut Complaints) {
     let whose = || fs::metadata(&path).map(|m| (m.uid(), m.gid(), m.mode(), m.ino())).unwrap();
     let before = whose();
     let ran = run::run(&folder, &["--fix"]);
-    c.check(ran.err.contains("Fixed 1 finding"), || ran.err.clone());
+    c.has(&ran.err, &["Fixed 1 finding"]);
     c.equal("owner, group, mode and file", &before, &whose());
     run::run(&folder, &["baseline", "create"]);
     _ = chown(folder.join("kraftlint-baseline.json"), Some(4321), Some(8765));
@@ -105,7 +102,7 @@ fn two_names(c: &mut Complaints) {
         }
         let ran = run::run(&folder, &["--fix", "--select", "KL501"]);
         c.equal("exit code", &0, &ran.code);
-        c.check(ran.err.contains("Fixed "), || ran.err.clone());
+        c.has(&ran.err, &["Fixed "]);
         let new = SERVER.replace("Num.P", "num.p");
         c.equal("the file", &new, &fs::read_to_string(folder.join("server.properties")).unwrap());
         c.equal("its other name", &new, &fs::read_to_string(&other).unwrap());
@@ -145,8 +142,8 @@ fn left_out(c: &mut Complaints) {
                  transaction.state.log.min.isr=1\ndefault.replication.facto=3\n";
     fs::write(&path, format!("{SERVER}{alone}")).unwrap();
     let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--one-cluster"]);
-    c.check(ran.err.contains("because it would bring a new finding, KL310"), || ran.err.clone());
-    c.check(!ran.err.contains("corrects"), || ran.err.clone());
+    c.has(&ran.err, &["because it would bring a new finding, KL310"]);
+    c.lacks(&ran.err, &["corrects"]);
     let expected = format!("{SERVER}{alone}").replace("Num.P", "num.p");
     c.equal("the file", &expected, &fs::read_to_string(&path).unwrap());
 }

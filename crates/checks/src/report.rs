@@ -43,6 +43,11 @@ impl Report {
         self.clusters.iter().map(|c| c.nodes.len()).sum()
     }
 
+    /// The nodes of all clusters.
+    pub fn nodes(&self) -> impl Iterator<Item = &Node> + Clone {
+        self.clusters.iter().flat_map(|cluster| &cluster.nodes)
+    }
+
     /// The number of clients.
     #[must_use]
     pub fn client_count(&self) -> usize {

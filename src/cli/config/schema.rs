@@ -8,9 +8,10 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use engine::diagnostic::code::META;
 use engine::image::Family;
 
-/// Defines a type of the schema that is a choice between words.
-macro_rules! choice {
-    ($name:ident, $words:expr) => {
+/// Defines a type that stands for a part of the schema.
+macro_rules! part {
+    ($name:ident, $schema:tt) => {
+        #[derive(PartialEq, Eq, PartialOrd, Ord)]
         pub(super) struct $name;
 
         impl JsonSchema for $name {
@@ -19,45 +20,23 @@ macro_rules! choice {
             }
 
             fn json_schema(_: &mut SchemaGenerator) -> Schema {
-                json_schema!({ "type": "string", "enum": $words })
+                json_schema!($schema)
             }
         }
     };
 }
 
-choice!(Deployment, ["dev", "prod"]);
-choice!(FailOn, ["error", "warning", "info", "never"]);
-choice!(Severity, ["error", "warning", "info"]);
-choice!(Role, ["broker", "controller"]);
-choice!(Image, Family::NAMED.map(|f| f.name().unwrap_or_default()));
-
-/// A text, a number, `true` or `false`.
-pub(super) struct Scalar;
-
-impl JsonSchema for Scalar {
-    fn schema_name() -> Cow<'static, str> {
-        "Scalar".into()
-    }
-
-    fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        json_schema!({ "type": ["string", "number", "boolean"] })
-    }
-}
-
-/// A rule: one of those there are, a prefix of their codes, or the name of a policy.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Rule;
-
-impl JsonSchema for Rule {
-    fn schema_name() -> Cow<'static, str> {
-        "Rule".into()
-    }
-
-    fn json_schema(_: &mut SchemaGenerator) -> Schema {
-        let names: Vec<&str> = META.iter().flat_map(|m| [m.id, m.name]).collect();
-        json_schema!({ "anyOf": [{ "enum": names }, { "type": "string", "pattern": "^([Kk][Ll][0-9]{0,3}|[a-z][a-z0-9-]*)$" }] })
-    }
-}
+part!(Deployment, { "type": "string", "enum": ["dev", "prod"] });
+part!(FailOn, { "type": "string", "enum": ["error", "warning", "info", "never"] });
+part!(Severity, { "type": "string", "enum": ["error", "warning", "info"] });
+part!(Role, { "type": "string", "enum": ["broker", "controller"] });
+part!(Image, { "type": "string", "enum": Family::NAMED.map(|f| f.name().unwrap_or_default()) });
+part!(Scalar, { "type": ["string", "number", "boolean"] });
+// One of the rules, a prefix of their codes, or the name of a policy.
+part!(Rule, { "anyOf": [
+    { "enum": META.iter().flat_map(|m| [m.id, m.name]).collect::<Vec<_>>() },
+    { "type": "string", "pattern": "^([Kk][Ll][0-9]{0,3}|[a-z][a-z0-9-]*)$" }
+] });
 
 #[cfg(test)]
 mod tests {

@@ -9,8 +9,9 @@ use super::full::sections::{Fault, Section, sections};
 use super::json::url;
 use super::picture::{self, Drawing, Kind, Picture};
 use super::summary::{noun, summary};
-use super::xml::{self, escape, text};
+use super::xml::{escape, text};
 use super::{Views, show};
+use crate::output::text::{Audience, tamed};
 use engine::cluster::{ClusterRef, Ref as _};
 use engine::diagnostic::Severity;
 use engine::report::{Client, Cluster, Node, Report};
@@ -25,7 +26,7 @@ const HEAD: &str = concat!(
 const MOST_PLACES: usize = 20;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    xml::write(out, |out| Page { report, views: Views::new(&report.sources) }.write(out))
+    tamed(Audience::Xml, out, |out| Page { report, views: Views::new(&report.sources) }.write(out))
 }
 
 struct Page<'r> {

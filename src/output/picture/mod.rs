@@ -8,8 +8,8 @@ mod svg;
 
 use std::io;
 
-use super::text::for_people;
-use super::{Views, count, xml};
+use super::{Views, count};
+use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
 use engine::report::{Client, Cluster, Connection, Node, Report};
 use reading::source::path;
@@ -63,7 +63,9 @@ pub(super) struct Link {
 /// # Errors
 /// If writing to `out` fails.
 pub fn mermaid(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    for_people(out, |out| all(report).iter().try_for_each(|picture| mermaid::write(picture, out)))
+    tamed(Audience::People, out, |out| {
+        all(report).iter().try_for_each(|picture| mermaid::write(picture, out))
+    })
 }
 
 /// Writes every cluster into one SVG file.
@@ -71,7 +73,7 @@ pub fn mermaid(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
 /// # Errors
 /// If writing to `out` fails.
 pub fn svg(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    xml::write(out, |out| svg::file(&all(report), out))
+    tamed(Audience::Xml, out, |out| svg::file(&all(report), out))
 }
 
 fn all(report: &Report) -> Vec<Picture> {

@@ -21,7 +21,7 @@ fn add_ignore(c: &mut Complaints) {
     let ran = run::run(&folder, &["--add-ignore=the old host"]);
     c.equal("exit code", &0, &ran.code);
     c.check(ran.err.starts_with("Wrote comments that ignore 1 finding\n"), || ran.err.clone());
-    c.check(ran.err.contains("(1 ignored by comments)"), || ran.err.clone());
+    c.has(&ran.err, &["(1 ignored by comments)"]);
     let after = fs::read_to_string(folder.join("host2/docker-compose.yml")).unwrap()
         + &fs::read_to_string(folder.join("host3/docker-compose.yml")).unwrap();
     let added: Vec<&str> = after.lines().filter(|l| !before.contains(l)).collect();
@@ -106,9 +106,7 @@ fn add_ignore_everywhere(c: &mut Complaints) {
 pub(super) fn in_case(case: &Case, c: &mut Complaints) {
     let folder = empty(&format!("add-ignore-in-{}", case.name.replace('/', "-")));
     for (name, bytes) in case.files().unwrap().iter() {
-        let path = folder.join(name);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, bytes).unwrap();
+        run::write(&folder, name, bytes);
     }
     let mut args = vec!["--format", "json"];
     args.extend((!case.has_settings()).then_some("--isolated"));
@@ -131,7 +129,7 @@ pub(super) fn in_case(case: &Case, c: &mut Complaints) {
     let again = run::run(&folder, &args);
     c.equal("a run later", &new, &codes(&again));
     let third = run::run(&folder, &with);
-    c.check(third.err.contains("Wrote comments that ignore 0 findings"), || third.err.clone());
+    c.has(&third.err, &["Wrote comments that ignore 0 findings"]);
 }
 
 fn require_reason(c: &mut Complaints) {
@@ -143,7 +141,7 @@ fn require_reason(c: &mut Complaints) {
     fs::write(folder.join("kraftlint.toml"), "require-reason = true\n").unwrap();
     c.equal("with the key", &found, &told(&folder, &[]));
     let fixed = run::run(&folder, &["--fix"]);
-    c.check(fixed.err.contains("Fixed 0 findings"), || fixed.err.clone());
+    c.has(&fixed.err, &["Fixed 0 findings"]);
 }
 
 fn sorted(codes: &str) -> String {

@@ -20,14 +20,14 @@ fn baseline(c: &mut Complaints) {
     fs::create_dir(folder.join(".git")).unwrap();
     let ran = run::run(&folder, &["baseline", "create"]);
     c.equal("exit code of create", &0, &ran.code);
-    c.check(ran.err.contains("1 known finding (1 added, 0 removed)"), || ran.err.clone());
+    c.has(&ran.err, &["1 known finding (1 added, 0 removed)"]);
     refused(&run::run(&folder, &["baseline", "create"]), "exists", c);
     let args = ["--baseline", "kraftlint-baseline.json"];
     let ran = run::run(&folder, &[&args[..], &["--format", "json"]].concat());
     c.equal("exit code with a baseline", &0, &ran.code);
     c.equal("suppressed", &1, &suppressed(&ran));
     let ran = run::run(&folder, &args);
-    c.check(ran.err.contains("No findings (1 in the baseline)"), || ran.err.clone());
+    c.has(&ran.err, &["No findings (1 in the baseline)"]);
     c.equal("exit code without it", &1, &run::run(&folder, &[""; 0]).code);
     // The findings are the same wherever kraftlint starts: paths are relative to the settings file.
     fs::write(folder.join("kraftlint.toml"), "baseline = 'kraftlint-baseline.json'\n").unwrap();
@@ -40,11 +40,12 @@ fn baseline(c: &mut Complaints) {
     }
     second_slip(&folder);
     let found = told(&folder, &[]);
-    c.check(found.contains("KL115") && !found.contains("KL101"), || found.clone());
+    c.has(&found, &["KL115"]);
+    c.lacks(&found, &["KL101"]);
     run::run(&folder, &["baseline", "update"]);
     c.equal("after the update", &String::new(), &told(&folder, &[]));
     let text = fs::read_to_string(folder.join("kraftlint-baseline.json")).unwrap();
-    c.check(text.contains("\"key\":\"node.id\""), || text.clone());
+    c.has(&text, &["\"key\":\"node.id\""]);
     // A wrong folder does not empty the baseline.
     fs::create_dir(folder.join("empty")).unwrap();
     c.equal(
@@ -82,7 +83,7 @@ fn pruning(c: &mut Complaints) {
     run::run(&folder, &["baseline", "prune", "host1"]);
     c.equal("after pruning another folder", &all, &known());
     let ran = run::run(&folder, &["baseline", "prune"]);
-    c.check(ran.err.contains("(0 added, "), || ran.err.clone());
+    c.has(&ran.err, &["(0 added, "]);
     c.equal("after pruning", &vec!["KL101".to_owned()], &known());
 }
 
@@ -152,6 +153,6 @@ fn many(c: &mut Complaints) {
         c.equal(&format!("new, {}", known[0]), &1, &count(&known));
     }
     let ran = run::run(&folder, &[&args[..], &["--add-ignore=x"]].concat());
-    c.check(ran.err.contains("Wrote comments that ignore 251 findings"), || ran.err.clone());
+    c.has(&ran.err, &["Wrote comments that ignore 251 findings"]);
     c.equal("after --add-ignore", &0, &count(&[]));
 }

@@ -10,14 +10,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use libtest_mimic::Trial;
-
 use super::case::Case;
 use super::cli::{cluster, json};
 use super::run::{self, Ran};
-use super::{Complaints, trial};
-
-type Test = fn(&mut Complaints);
+use super::{Test, trial};
+use libtest_mimic::Trial;
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
     let tests = [baseline::TESTS, since::TESTS, add_ignore::TESTS, outputs::TESTS, settings::TESTS];

@@ -40,7 +40,7 @@ fn statistics(c: &mut Complaints) {
     second_slip(&folder);
     let ran = run::run(&folder, &["--statistics"]);
     c.equal("exit code", &1, &ran.code);
-    c.check(ran.out.contains("1  error    KL101  duplicate-node-id  (1 with a fix)\n"), || ran.out.clone());
+    c.has(&ran.out, &["1  error    KL101  duplicate-node-id  (1 with a fix)\n"]);
     let all = json(&run::run(&folder, &["--format", "json"])).diagnostics().len();
     let counted: usize =
         ran.out.lines().filter_map(|l| l.split_whitespace().next()?.parse::<usize>().ok()).sum();
@@ -63,9 +63,9 @@ fn completions(c: &mut Complaints) {
     }
     refused(&run::run(&case::root(), &["completions", "tcsh"]), "tcsh", c);
     let page = run::run(&case::root(), &["man"]).out;
-    c.check(page.contains(".TH kraftlint 1") && page.contains("\\-\\-since"), || page.clone());
+    c.has(&page, &[".TH kraftlint 1", "\\-\\-since"]);
     let page = run::run(&case::root(), &["man", "baseline", "create"]).out;
-    c.check(page.contains(".TH kraftlint-baseline-create 1"), || page.clone());
+    c.has(&page, &[".TH kraftlint-baseline-create 1"]);
     refused(&run::run(&case::root(), &["man", "women"]), "there is no command `women`", c);
 }
 

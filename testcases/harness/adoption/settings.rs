@@ -119,7 +119,7 @@ fn unknown_rule(c: &mut Complaints) {
         .collect();
     c.equal("places", &vec!["duplicate-nod-id", "KL9999"], &labels);
     let full = run::run(&folder, &[""; 0]);
-    c.check(full.out.contains("Did you mean duplicate-node-id?"), || full.out.clone());
+    c.has(&full.out, &["Did you mean duplicate-node-id?"]);
     // A pattern that matches no rule selects nothing, and is reported.
     fs::write(folder.join("kraftlint.toml"), "select = ['KL1o1']\n").unwrap();
     c.equal("a misspelt selection", &"KL902".to_owned(), &told(&folder, &[]));
@@ -154,14 +154,15 @@ fn init(c: &mut Complaints) {
     c.equal("exit code", &0, &ran.code);
     let path = folder.join("kraftlint.toml");
     let text = fs::read_to_string(&path).unwrap();
-    for wanted in [
-        "KL101",
-        "\"hub.corp:5000/data/broker\"",
-        "paths = [\"host1\", \"host2\", \"host3\"]",
-        "kafka-version = \"3.9",
-    ] {
-        c.check(text.contains(wanted), || format!("{wanted} is not in\n{text}"));
-    }
+    c.has(
+        &text,
+        &[
+            "KL101",
+            "\"hub.corp:5000/data/broker\"",
+            "paths = [\"host1\", \"host2\", \"host3\"]",
+            "kafka-version = \"3.9",
+        ],
+    );
     let after = run::run(&folder, &["--format", "json"]).out;
     let codes = |out: &str| out.matches("\"code\":").count();
     c.equal("nothing is set", &codes(&before), &codes(&after));

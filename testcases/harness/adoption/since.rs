@@ -20,7 +20,7 @@ fn since(c: &mut Complaints) {
     let folder = repository("since");
     let ran = run::run(&folder, &["--since", "HEAD"]);
     c.equal("exit code when nothing is new", &0, &ran.code);
-    c.check(ran.err.contains("No findings (1 not new)"), || ran.err.clone());
+    c.has(&ran.err, &["No findings (1 not new)"]);
     // A change to one file causes a finding in others, which is still new.
     edit(&folder.join("host2/docker-compose.yml"), "3@", "4@");
     let found = told(&folder, &["--since", "HEAD"]);
@@ -84,7 +84,8 @@ fn since_in_a_hook(c: &mut Complaints) {
         .output()
         .unwrap();
     let said = String::from_utf8_lossy(&ran.stdout).into_owned() + &String::from_utf8_lossy(&ran.stderr);
-    c.check(said.contains("KL115") && !said.contains("KL101"), || said.clone());
+    c.has(&said, &["KL115"]);
+    c.lacks(&said, &["KL101"]);
 }
 
 fn since_ignored(c: &mut Complaints) {
@@ -96,7 +97,7 @@ fn since_ignored(c: &mut Complaints) {
     git(&folder, &["init", "--quiet"]);
     commit(&folder);
     let all = told(&folder, &[]);
-    c.check(all.contains("KL101"), || all.clone());
+    c.has(&all, &["KL101"]);
     c.equal("its findings are not new", &String::new(), &told(&folder, &["--since", "HEAD"]));
 }
 
@@ -111,7 +112,8 @@ fn since_shallow(c: &mut Complaints) {
     c.equal("since what is there", &String::new(), &told(&clone, &["--since", "HEAD"]));
     git(&clone, &["fetch", "--quiet", "--depth=2", "origin"]);
     let found = told(&clone, &["--since", "HEAD~1"]);
-    c.check(found.contains("KL115") && !found.contains("KL101"), || found.clone());
+    c.has(&found, &["KL115"]);
+    c.lacks(&found, &["KL101"]);
 }
 
 fn since_mistakes(c: &mut Complaints) {

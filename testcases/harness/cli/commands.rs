@@ -145,9 +145,6 @@ fn help(c: &mut Complaints) {
         // Does not depend on the width of the terminal, if there is one.
         out.push_str(&format!("$ kraftlint {}\n{}\n", args.join(" "), ran.out));
     }
-    let mut settings = insta::Settings::new();
-    settings.set_snapshot_path(case::root().join("testcases/cli"));
-    settings.set_prepend_module_to_snapshot(false);
-    settings.set_omit_expression(true);
+    let settings = run::snapshots_in(&case::root().join("testcases/cli"));
     settings.bind(|| insta::assert_snapshot!("help", out));
 }

@@ -23,13 +23,13 @@ fn clean(c: &mut Complaints) {
     let ran = run::run(&cluster("clean", "correct"), &[""; 0]);
     c.equal("exit code", &0, &ran.code);
     c.equal("standard output", &"", &ran.out.as_str());
-    c.check(ran.err.contains("3 nodes") && ran.err.contains("No findings"), || ran.err.clone());
+    c.has(&ran.err, &["3 nodes", "No findings"]);
 }
 
 fn findings(c: &mut Complaints) {
     let ran = run::run(&cluster("findings", "KL101"), &["--format", "concise"]);
     c.equal("exit code", &1, &ran.code);
-    c.check(ran.out.contains("KL101"), || ran.out.clone());
+    c.has(&ran.out, &["KL101"]);
 }
 
 fn unknown_option(c: &mut Complaints) {
@@ -105,7 +105,7 @@ fn nothing(c: &mut Complaints) {
     let ran = run::run(&folder, &[""; 0]);
     c.equal("exit code", &3, &ran.code);
     c.equal("standard output", &"", &ran.out.as_str());
-    c.check(ran.err.contains("no Kafka configuration"), || ran.err.clone());
+    c.has(&ran.err, &["no Kafka configuration"]);
     c.equal("exit code with --allow-empty", &0, &run::run(&folder, &["--allow-empty"]).code);
     c.equal("exit code of show", &3, &run::run(&folder, &["show"]).code);
     let ran = run::run(&folder, &["--format", "json"]);

@@ -26,23 +26,22 @@ fn explain_key(c: &mut Complaints) {
     .unwrap();
     let by_key = run::run(&folder, &["explain", "log.retention.ms"]);
     c.equal("exit code", &0, &by_key.code);
-    for part in [
-        "Server\n",
-        "(LONG)",
-        "server.properties:4",
-        "60000",
-        "Not set by",
-        "#brokerconfigs_log.retention.ms",
-    ] {
-        c.check(by_key.out.contains(part), || format!("{part:?} is not in\n{}", by_key.out));
-    }
+    c.has(
+        &by_key.out,
+        &[
+            "Server\n",
+            "(LONG)",
+            "server.properties:4",
+            "60000",
+            "Not set by",
+            "#brokerconfigs_log.retention.ms",
+        ],
+    );
     let by_variable = run::run(&folder, &["explain", "KAFKA_CFG_LOG_RETENTION_MS", "server.properties"]);
     c.check(by_variable.out.starts_with("log.retention.ms\n"), || by_variable.out.clone());
     let secret = run::run(&folder, &["explain", "ssl.keystore.password"]);
-    c.check(secret.out.contains("server.properties:3") && secret.out.contains("server.properties:5"), || {
-        secret.out.clone()
-    });
-    c.check(!secret.out.contains("geheim"), || format!("a secret is told:\n{}", secret.out));
+    c.has(&secret.out, &["server.properties:3", "server.properties:5"]);
+    c.lacks(&secret.out, &["geheim"]);
     refused(&run::run(&folder, &["explain", "log.dis"]), "did you mean `log.dir` or `log.dirs`?", c);
     refused(&run::run(&folder, &["explain", "log.dirs", "no-such-folder"]), "no-such-folder", c);
     let bare = empty("explain-key-bare");
@@ -55,16 +54,17 @@ fn explain(c: &mut Complaints) {
     let by_code = run::run(&folder, &["explain", "kl101"]);
     c.equal("exit code", &0, &by_code.code);
     c.equal("by name", &by_code.out, &run::run(&folder, &["explain", "duplicate-node-id"]).out);
-    for part in [
-        "KL101",
-        "duplicate-node-id",
-        "error",
-        "cannot-join",
-        "What it finds",
-        "rules/KL101-duplicate-node-id.md",
-    ] {
-        c.check(by_code.out.contains(part), || format!("{part:?} is not in\n{}", by_code.out));
-    }
+    c.has(
+        &by_code.out,
+        &[
+            "KL101",
+            "duplicate-node-id",
+            "error",
+            "cannot-join",
+            "What it finds",
+            "rules/KL101-duplicate-node-id.md",
+        ],
+    );
     refused(&run::run(&folder, &["explain", "duplicate-nod-id"]), "did you mean `duplicate-node-id`?", c);
     for meta in engine::diagnostic::code::META {
         let ran = run::run(&folder, &["explain", meta.id]);
@@ -84,9 +84,7 @@ fn explain_log(c: &mut Complaints) {
                 DUPLICATE_BROKER_REGISTRATION (kafka.server.BrokerLifecycleManager)";
     let ran = run::run(&folder, &["explain", line]);
     c.equal("exit code", &0, &ran.code);
-    for part in ["error[KL101] node id", "\n  KL608  ", "kraftlint explain KL101\n"] {
-        c.check(ran.out.contains(part), || format!("{part:?} is not in\n{}", ran.out));
-    }
+    c.has(&ran.out, &["error[KL101] node id", "\n  KL608  ", "kraftlint explain KL101\n"]);
     let log = format!(
         "kafka-1  | all is well\nkafka-2  | {line}\nkafka-1  | password=geheim UnknownHostException: x\n"
     );
@@ -97,9 +95,8 @@ fn explain_log(c: &mut Complaints) {
     );
     let bare = empty("explain-log-bare");
     let elsewhere = run::run(&bare, &["explain", line]).out;
-    c.check(elsewhere.contains("Usual causes:") && !elsewhere.contains("In your files"), || {
-        elsewhere.clone()
-    });
+    c.has(&elsewhere, &["Usual causes:"]);
+    c.lacks(&elsewhere, &["In your files"]);
     refused(&run::run(&bare, &["explain", "nothing is known about this"]), "an earlier error in the log", c);
     refused(&run::run(&bare, &["explain", "bad value of log.dirs found"]), "`kraftlint explain log.dirs`", c);
     refused(&run::run(&folder, &["explain", "nothing is known about this"]), "error in your files", c);

@@ -21,13 +21,13 @@ fn fixing(c: &mut Complaints) {
     c.check(before.has("KL501"), || before.list());
     let args = ["--fix", "--unsafe-fixes"];
     let first = run::run(&folder, &args);
-    c.check(first.err.contains("Fixed 1 finding"), || first.err.clone());
+    c.has(&first.err, &["Fixed 1 finding"]);
     let new = fs::read_to_string(folder.join("server.properties")).unwrap();
     c.equal("the file", &old.replace("Advertised.Listeners", "advertised.listeners"), &new);
     let after = json(&run::run(&folder, &["--format", "json"]));
     c.check(!after.has("KL501"), || after.list());
     let again = run::run(&folder, &args);
-    c.check(again.err.contains("Fixed 0 findings"), || again.err.clone());
+    c.has(&again.err, &["Fixed 0 findings"]);
     c.equal(
         "the file after the second time",
         &new,

@@ -16,14 +16,11 @@ mod upgrade;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use libtest_mimic::Trial;
-
 use super::run::{self, Ran};
 use super::transformations::{self, Kind, Shape};
 use super::view::View;
-use super::{Complaints, trial};
-
-type Test = fn(&mut Complaints);
+use super::{Complaints, Test, trial};
+use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests = [
@@ -57,9 +54,7 @@ pub(super) fn empty(name: &str) -> PathBuf {
 pub(super) fn cluster(name: &str, slip: &str) -> PathBuf {
     let folder = empty(name);
     for (path, bytes) in transformations::files(&Shape::plain(Kind::Apache), slip).iter() {
-        let path = folder.join(path);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, bytes).unwrap();
+        run::write(&folder, path, bytes);
     }
     folder
 }
@@ -91,10 +86,5 @@ fn mendable(name: &str) -> (PathBuf, String) {
 
 /// Runs the program with `input` as its standard input.
 fn piped(folder: &Path, args: &[&str], input: &str) -> Ran {
-    let output = run::command(folder).args(args).write_stdin(input.to_owned()).output().unwrap();
-    Ran {
-        out: String::from_utf8(output.stdout).unwrap(),
-        err: String::from_utf8(output.stderr).unwrap(),
-        code: output.status.code().unwrap_or(-1),
-    }
+    run::finish(run::command(folder).args(args).write_stdin(input.to_owned()))
 }

@@ -26,7 +26,8 @@ fn streams(c: &mut Complaints) {
     c.equal("its version", &env!("CARGO_PKG_VERSION"), &text(&view.0["tool"]["version"]));
     let ran = run::run(&folder, &["--format", "full"]);
     c.check(ran.out.contains("KL101") && !ran.out.contains('\u{1b}'), || ran.out.clone());
-    c.check(ran.err.contains("1 error") && !ran.err.contains("KL101]"), || ran.err.clone());
+    c.has(&ran.err, &["1 error"]);
+    c.lacks(&ran.err, &["KL101]"]);
     let ran = run::run(&folder, &["--format", "full", "--color", "always"]);
     c.check(ran.out.contains('\u{1b}'), || "no colours".to_owned());
 }
@@ -39,9 +40,7 @@ fn hints(c: &mut Complaints) {
         .unwrap();
     let hidden = run::run(&folder, &[""; 0]);
     c.equal("standard output", &"", &hidden.out.as_str());
-    for part in ["1 hint", "--hints", "NO_VALUE", "--env"] {
-        c.check(hidden.err.contains(part), || format!("{part:?} is not in\n{}", hidden.err));
-    }
+    c.has(&hidden.err, &["1 hint", "--hints", "NO_VALUE", "--env"]);
     for (args, code) in [
         (&["--hints"][..], 0),
         // They decide the exit code.

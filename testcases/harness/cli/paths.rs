@@ -23,11 +23,7 @@ fn ignore_files(c: &mut Complaints) {
     // A controller that is not in its voter list.
     let bad = "process.roles=controller\nnode.id=9\nlisteners=CONTROLLER://:9093\n\
                controller.listener.names=CONTROLLER\ncontroller.quorum.voters=1@a:9093\n";
-    let put = |path: &str, text: &str| {
-        let path = folder.join(path);
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, text).unwrap();
-    };
+    let put = |path: &str, text: &str| run::write(&folder, path, text);
     // A separate work tree, so that the ignore files of the surrounding one do not count.
     put(".git/info/exclude", "excluded/\n");
     put(".gitignore", "/old/\n*.properties\n!kept.properties\n[\n");

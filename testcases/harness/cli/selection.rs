@@ -132,9 +132,7 @@ fn ignored_by_comments(c: &mut Complaints) {
     for (name, files, code, suppressed) in cases {
         let folder = empty(&format!("ignored-{}", name.replace([' ', ',', '.'], "-")));
         for (path, text) in files {
-            let path = folder.join(path);
-            fs::create_dir_all(path.parent().unwrap()).unwrap();
-            fs::write(path, text).unwrap();
+            run::write(&folder, path, text);
         }
         let told = json(&run::run(&folder, &["--format", "json", "--one-cluster"]));
         c.equal(
@@ -192,7 +190,7 @@ fn own_rules(c: &mut Complaints) {
     c.check(page.starts_with("KL904 "), || page.clone());
     run::run(&folder, &["baseline", "create"]);
     let baseline = fs::read_to_string(folder.join("kraftlint-baseline.json")).unwrap();
-    c.check(baseline.contains("\"code\":\"even-ids\""), || baseline.clone());
+    c.has(&baseline, &["\"code\":\"even-ids\""]);
     c.equal("--baseline", &0, &found(&["--baseline", "kraftlint-baseline.json"]));
     run::run(&folder, &["--add-ignore=agreed"]);
     c.equal("after --add-ignore", &0, &found(&[]));

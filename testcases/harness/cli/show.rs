@@ -20,11 +20,17 @@ fn show(c: &mut Complaints) {
     let folder = cluster("show", "KL101");
     let ran = run::run(&folder, &["show"]);
     c.equal("exit code", &0, &ran.code);
-    for part in
-        ["host1/brokerbox", "id 1", "broker,controller", "node.id = 1", "docker-compose.yml:9", "environment"]
-    {
-        c.check(ran.out.contains(part), || format!("{part:?} is not in\n{}", ran.out));
-    }
+    c.has(
+        &ran.out,
+        &[
+            "host1/brokerbox",
+            "id 1",
+            "broker,controller",
+            "node.id = 1",
+            "docker-compose.yml:9",
+            "environment",
+        ],
+    );
     let all = run::run(&folder, &["show", "--all"]);
     let lines = |text: &str| text.lines().count();
     c.check(lines(&all.out) >= lines(&ran.out), || "--all shows less".to_owned());
@@ -76,7 +82,7 @@ fn show_connections(c: &mut Complaints) {
     fs::write(folder.join("compose.yml"), compose).unwrap();
     let ran = run::run(&folder, &["show"]);
     let line = "asks kafka:9092, meets PLAINTEXT of kafka (PLAINTEXT), is sent to localhost:9092";
-    c.check(ran.out.contains(line), || format!("{line:?} is not in\n{}", ran.out));
+    c.has(&ran.out, &[line]);
     let shown = json(&run::run(&folder, &["show", "--format", "json"]));
     let connection = &shown.0["clusters"][0]["clients"][0]["connections"][0];
     c.equal("listener", &"PLAINTEXT", &text(&connection["listener"]));
@@ -97,9 +103,8 @@ fn show_connections(c: &mut Complaints) {
                  org.apache.kafka.common.security.plain.PlainLoginModule required username=\"ann password=sea-salt\";\n";
     fs::write(folder.join("producer.properties"), login).unwrap();
     let ran = run::run(&folder, &["show"]);
-    c.check(ran.out.contains("and PLAIN") && !ran.out.contains("sea-salt"), || {
-        format!("a misplaced quote:\n{}", ran.out)
-    });
+    c.has(&ran.out, &["and PLAIN"]);
+    c.lacks(&ran.out, &["sea-salt"]);
 }
 
 fn show_node(c: &mut Complaints) {
@@ -130,13 +135,14 @@ fn show_properties(c: &mut Complaints) {
         list.iter().map(|s| (text(&s["key"]).to_owned(), text(&s["value"]).to_owned())).collect::<Vec<_>>()
     };
     let ran = run::run(&folder, &["show", "--format", "properties", "compose.yml"]);
-    for line in [
-        "# Secret: (compose.yml:11)\nssl.key.password=********\n",
-        "# Not known: broker.rack=r-${…} (compose.yml:12)\n",
-        "log.dirs=/var/kafka = 1\n",
-    ] {
-        c.check(ran.out.contains(line), || format!("{line:?} is not in\n{}", ran.out));
-    }
+    c.has(
+        &ran.out,
+        &[
+            "# Secret: (compose.yml:11)\nssl.key.password=********\n",
+            "# Not known: broker.rack=r-${…} (compose.yml:12)\n",
+            "log.dirs=/var/kafka = 1\n",
+        ],
+    );
     fs::write(folder.join("server.properties"), &ran.out).unwrap();
     let (mut before, after) = (settings("compose.yml"), settings("server.properties"));
     before.retain(|(key, _)| key != "broker.rack");
@@ -168,8 +174,8 @@ fn show_compose(c: &mut Complaints) {
     let (one, _) = shown(&["compose.yml"]);
     c.check(one["services"]["k"].get("hostname").is_none(), || format!("an override was read: {one}"));
     let text = run::run(&folder, &["show", "--compose"]).out;
-    c.check(text.contains("image: \"apache/kafka:4.1.0\" # compose.yml:3:12\n"), || text.clone());
-    c.check(!text.contains("geheim"), || text.clone());
+    c.has(&text, &["image: \"apache/kafka:4.1.0\" # compose.yml:3:12\n"]);
+    c.lacks(&text, &["geheim"]);
     let parsed: serde_yaml::Value = serde_yaml::from_str(&text).unwrap();
     c.equal("as YAML", &Some("h"), &parsed["services"]["k"]["hostname"].as_str());
     fs::write(folder.join("compose.yml"), "services:\n  k:\n    image: 5\n").unwrap();
@@ -187,14 +193,15 @@ fn graph(c: &mut Complaints) {
     let folder = cluster("graph", "KL101");
     let mermaid = run::run(&folder, &["graph"]);
     c.equal("exit code", &0, &mermaid.code);
-    for part in [
-        "```mermaid\n",
-        "subgraph h0 [\"host1\"]",
-        "<b>brokerbox</b><br>id 1, broker, controller, voter",
-        ":::error",
-    ] {
-        c.check(mermaid.out.contains(part), || format!("{part:?} is not in\n{}", mermaid.out));
-    }
+    c.has(
+        &mermaid.out,
+        &[
+            "```mermaid\n",
+            "subgraph h0 [\"host1\"]",
+            "<b>brokerbox</b><br>id 1, broker, controller, voter",
+            ":::error",
+        ],
+    );
     let svg = run::run(&folder, &["graph", "--format", "svg"]).out;
     c.check(svg.starts_with("<svg ") && svg.contains(">brokerbox</text>"), || svg.clone());
     c.equal("exit code without Kafka", &3, &run::run(&empty("graph-empty"), &["graph"]).code);

@@ -25,7 +25,7 @@ fn standard_input(c: &mut Complaints) {
         c.equal(&format!("nodes in {text}"), &Some(u64::from(is_found)), &nodes);
     }
     let shown = piped(&empty, &["show", "-"], server);
-    c.check(shown.out.contains("node.id = 1") && shown.out.contains("stdin:2"), || shown.out.clone());
+    c.has(&shown.out, &["node.id = 1", "stdin:2"]);
     refused(&piped(&empty, &["-"], ""), "standard input is empty", c);
     refused(&piped(&empty, &["-"], "some words\n"), "add --stdin-filename NAME", c);
     refused(&piped(&empty, &["-", "--add-ignore"], server), "--add-ignore", c);
@@ -64,7 +64,7 @@ fn stdin_filename(c: &mut Complaints) {
         "services:\n  k:\n    image: apache/kafka:4.1.0\n    environment:\n      KAFKA_NODE_ID: ${ID}\n";
     let shown = piped(&folder, &["show", "-", "--stdin-filename", "host1/compose.yml"], text);
     c.check(shown.out.contains("node.id = 7"), || format!("{}{}", shown.out, shown.err));
-    c.check(shown.out.contains("process.roles = broker "), || shown.out.clone());
+    c.has(&shown.out, &["process.roles = broker "]);
     fs::write(folder.join("host1/kraftlint.toml"), "kafka-version = '4.2'\n").unwrap();
     let shown = piped(&folder, &["show", "-", "--stdin-filename", "host1/compose.yml"], text);
     c.check(shown.out.contains("Kafka 4.2"), || format!("{}{}", shown.out, shown.err));
@@ -78,7 +78,7 @@ fn stdin_fix(c: &mut Complaints) {
     {
         let ran = piped(&folder, &[args, &["--fix", "--unsafe-fixes"]].concat(), &old);
         c.equal(&format!("standard output with {args:?}"), &new, &ran.out);
-        c.check(ran.err.contains("Fixed 1 finding"), || ran.err.clone());
+        c.has(&ran.err, &["Fixed 1 finding"]);
     }
     // What no fix corrects is reported where the text is not.
     let alone = "offsets.topic.replication.factor=1\r\ntransaction.state.log.replication.factor=1\r\ntransaction.state.log.min.isr=1\r\n";
@@ -88,7 +88,7 @@ fn stdin_fix(c: &mut Complaints) {
     c.equal("a text that stays broken", &spoil(&new), &ran.out);
     c.check(ran.err.contains("KL114") && ran.code == 1, || ran.err.clone());
     let diff = piped(&folder, &["-", "--diff", "--unsafe-fixes"], &old);
-    c.check(diff.out.contains("+advertised.listeners="), || diff.out.clone());
+    c.has(&diff.out, &["+advertised.listeners="]);
     c.equal("the file", &old, &fs::read_to_string(folder.join("server.properties")).unwrap());
     c.equal("files in the folder", &1, &fs::read_dir(&folder).unwrap().count());
 }
@@ -108,6 +108,6 @@ fn no_stdin(c: &mut Complaints) {
     let mut out = String::new();
     child.stdout.take().unwrap().read_to_string(&mut out).unwrap();
     c.equal("exit code", &Some(1), &child.wait().unwrap().code());
-    c.check(out.contains("KL101"), || out.clone());
+    c.has(&out, &["KL101"]);
     drop(open);
 }

@@ -33,24 +33,23 @@ fn upgrade(c: &mut Complaints) {
     let folder = old_node("upgrade");
     let ran = run::run(&folder, &["upgrade", "--to", "4.2", "--kafka-version", "3.9"]);
     c.equal("exit code", &1, &ran.code);
-    for part in [
-        "Upgrade to Kafka 4.2\n  server from 3.9\n",
-        "Would be refused (1)\n  KL505  server.properties:8:19\n",
-        "Would no longer be read (1)\n  KL502  server.properties:11:1\n",
-        "Would be deprecated (1)\n  KL503  server.properties:10:1\n",
-        "  log.message.timestamp.after.max.ms\n    3600000 (1 h), was 9223372036854775807 (no limit)\n",
-    ] {
-        c.check(ran.out.contains(part), || format!("{part:?} is not in\n{}", ran.out));
-    }
+    c.has(
+        &ran.out,
+        &[
+            "Upgrade to Kafka 4.2\n  server from 3.9\n",
+            "Would be refused (1)\n  KL505  server.properties:8:19\n",
+            "Would no longer be read (1)\n  KL502  server.properties:11:1\n",
+            "Would be deprecated (1)\n  KL503  server.properties:10:1\n",
+            "  log.message.timestamp.after.max.ms\n    3600000 (1 h), was 9223372036854775807 (no limit)\n",
+        ],
+    );
     // It is set; and a finding that prevents the start does not count as fixed.
-    for part in ["  num.recovery", "mended", "geheim", "metric.reporters", "besides"] {
-        c.check(!ran.out.contains(part), || format!("{part:?} is in\n{}", ran.out));
-    }
+    c.lacks(&ran.out, &["  num.recovery", "mended", "geheim", "metric.reporters", "besides"]);
     let small = run::run(&folder, &["upgrade", "--to", "3.9.2", "--kafka-version", "3.9.1"]);
     c.equal("exit code where nothing is lost", &0, &small.code);
-    c.check(small.out.contains("Nothing in these files would change."), || small.out.clone());
+    c.has(&small.out, &["Nothing in these files would change."]);
     let untold = run::run(&folder, &["upgrade", "--to", "4.0"]);
-    c.check(untold.out.contains("The release of server is unknown"), || untold.out.clone());
+    c.has(&untold.out, &["The release of server is unknown"]);
     c.equal(
         "exit code beside nothing",
         &3,
@@ -64,14 +63,14 @@ fn upgrade(c: &mut Complaints) {
     )
     .unwrap();
     let ran = run::run(&mended, &["upgrade", "--to", "4.2", "--kafka-version", "4.1", "server.properties"]);
-    c.check(ran.out.contains("Would be fixed (1)\n  KL504  server.properties:12:1\n"), || ran.out.clone());
+    c.has(&ran.out, &["Would be fixed (1)\n  KL504  server.properties:12:1\n"]);
 }
 
 fn upgrade_json(c: &mut Complaints) {
     let folder = old_node("upgrade-json");
     let ran = run::run(&folder, &["upgrade", "--to", "4.2", "--kafka-version", "3.9.1", "--format", "json"]);
     c.equal("exit code", &1, &ran.code);
-    c.check(!ran.out.contains("geheim"), || format!("a secret is told:\n{}", ran.out));
+    c.lacks(&ran.out, &["geheim"]);
     let json: serde_json::Value = serde_json::from_str(&ran.out).expect("JSON");
     c.equal("version", &Some(1), &json["version"].as_u64());
     c.equal("from", &serde_json::json!(["3.9.1"]), &json["nodes"][0]["from"]);

@@ -241,7 +241,9 @@ impl<'c> Start<'c> {
         };
         let named = |name: Text, key: String, value: Text, overrides: Vec<Span>| match origin {
             // It is not on any line that the user wrote.
-            Origin::Image => Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) },
+            Origin::Image => {
+                Setting { overrides, ..Setting::new(Text::decoded(key, name.span()), value, origin) }
+            }
             _ => Setting { name, mapped: Some(key.into_boxed_str()), value, origin, overrides },
         };
         // Once it is in the file, a name with other characters is parsed like any other key.

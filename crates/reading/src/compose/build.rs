@@ -1,18 +1,18 @@
 //! `build`: how a service's image is built.
 
 use super::field::Field;
+use super::loading::Loading;
 use super::model::RawService;
 use super::project::Build;
-use super::run::ProjectLoader;
 use super::values::Values;
 use crate::source::path;
 use crate::text::Text;
 use crate::yaml::NodeId;
 
-pub(super) fn read(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Build> {
+pub(super) fn read(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Build> {
     let mut found: Option<Build> = None;
     for layer in raw.of(Field::Build).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let node = layer.at.node;
         let tree = values.tree();
         let place = |text: Text| {

@@ -5,10 +5,10 @@
 //! Compose checks nothing else in the services of an extended file that no service extends. The schema itself
 //! is in `schema`.
 
+use super::loading::Loading;
 use super::model::{Layer, RawService};
 use super::mount_syntax;
 use super::port_syntax::{self, Parsed};
-use super::run::ProjectLoader;
 use super::schema::{self, Fault};
 use super::values::Values;
 use crate::hash::HashSet;
@@ -55,19 +55,19 @@ pub(super) fn without_source(values: &Values, field: &str, node: NodeId) -> Opti
 /// The first fault that `check` finds in one layer of a field, apart from faults in entries that are
 /// overridden.
 pub(super) fn first_fault(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     raw: &RawService,
     layer: &Layer,
     check: impl Fn(Option<&HashSet<NodeId>>) -> Option<Fault>,
 ) -> Option<Fault> {
     let fault = check(None)?;
-    let skip = replaced(run, raw, layer);
+    let skip = replaced(state, raw, layer);
     if skip.is_empty() { Some(fault) } else { check(Some(&skip)) }
 }
 
 /// The entries of a list that later ones override before Compose checks either: entries of the same list or,
 /// for a list that `extends` brought in, of the service itself.
-pub(super) fn replaced(run: &mut ProjectLoader<'_, '_>, raw: &RawService, layer: &Layer) -> HashSet<NodeId> {
+pub(super) fn replaced(state: &mut Loading<'_, '_>, raw: &RawService, layer: &Layer) -> HashSet<NodeId> {
     let field = layer.field.name();
     let (mut seen, mut gone) = (HashSet::default(), HashSet::default());
     let mut places = raw.layers.iter().skip_while(|l| !std::ptr::eq(*l, layer));
@@ -78,7 +78,7 @@ pub(super) fn replaced(run: &mut ProjectLoader<'_, '_>, raw: &RawService, layer:
         }
     }
     for place in together.into_iter().rev() {
-        let values = run.values(place.at.file, place.at.scope);
+        let values = state.values(place.at.file, place.at.scope);
         for item in values.tree().items(place.at.node).iter().rev() {
             let Some(key) = key(&values, field, *item) else { continue };
             if !seen.insert(key) && std::ptr::eq(place, layer) {

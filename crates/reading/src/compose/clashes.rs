@@ -2,8 +2,8 @@
 //! are checked. For the form of single fields, see `forms`.
 
 use super::field::Field;
+use super::loading::Loading;
 use super::model::RawService;
-use super::run::ProjectLoader;
 use super::scalar;
 use super::values::Values;
 use crate::size;
@@ -12,7 +12,7 @@ use crate::text::Text;
 use crate::yaml::NodeId;
 
 /// The conflicts and their places.
-pub(super) fn find(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
+pub(super) fn find(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<(Span, String)> {
     let mut found = Vec::new();
     let (mut scale, mut replicas) = (None, None);
     let (mut dockerfile, mut inline, mut test) = (None, None, None);
@@ -21,7 +21,7 @@ pub(super) fn find(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<(Sp
             || matches!(f.name(), "healthcheck" | "develop")
     };
     for layer in raw.layers.iter().filter(|l| l.drops.is_none() && wanted(l.field)) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let node = layer.at.node;
         let get = |key: &str| values.tree().get(node, key).map(|e| e.value);
         let text = |node: Option<NodeId>| node.filter(|n| !values.is_null(*n)).and_then(|n| values.text(n));
@@ -48,7 +48,7 @@ pub(super) fn find(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<(Sp
             }
         }
     }
-    found.extend(limits(run, raw));
+    found.extend(limits(state, raw));
     let number = |t: &Option<Text>| t.as_ref().and_then(|t| scalar::atoi(t.known()?));
     if let (Some(a), Some(b), Some(text)) = (number(&scale), number(&replicas), &scale)
         && a != b
@@ -78,7 +78,7 @@ fn has_target(values: &Values, watch: NodeId) -> bool {
 }
 
 /// Limits that are set in two ways must agree; a limit missing from `deploy` counts as zero.
-fn limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
+fn limits(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<(Span, String)> {
     const PAIRS: [(&str, &str, &str); 4] = [
         ("cpus", "limits", "cpus"),
         ("mem_limit", "limits", "memory"),
@@ -87,7 +87,7 @@ fn limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Span, St
     ];
     for (own, section, key) in PAIRS {
         let Some(layer) = raw.named(own).next_back() else { continue };
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let number = |text: Text| match own {
             "cpus" => text.known()?.parse::<f64>().ok(),
             _ => size::docker(text.known()?),
@@ -96,7 +96,7 @@ fn limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Span, St
         let Some(mine) = number(text.clone()).filter(|n| *n != 0.0) else { continue };
         let (mut other, mut has_section) = (Some(0.0), false);
         for layer in raw.of(Field::Deploy).filter(|l| l.drops.is_none()) {
-            let values = run.values(layer.at.file, layer.at.scope);
+            let values = state.values(layer.at.file, layer.at.scope);
             let tree = values.tree();
             let resources = tree.get(layer.at.node, "resources").and_then(|e| tree.get(e.value, section));
             has_section |= resources.is_some();

@@ -4,8 +4,8 @@
 //! resolve includes, remove from earlier documents what its tags say, resolve `extends`, then merge it on top.
 
 use super::field::Field;
+use super::loading::{Loading, Stage};
 use super::model::{At, Layer, Model, RawService, RawTop, Reset, Section};
-use super::run::{ProjectLoader, Stage};
 use super::tags::{tags_below_merge, tags_of_entries};
 use super::values::Values;
 use super::{canonical, file_checks, resources, schema, service};
@@ -13,7 +13,7 @@ use crate::hash::HashSet;
 use crate::source::{FileId, Span};
 use crate::yaml::{self, NodeId, Plain};
 
-impl ProjectLoader<'_, '_> {
+impl Loading<'_, '_> {
     /// The merged model of the files.
     pub(super) fn model(&mut self, files: &[FileId], scope: u32) -> Model {
         let mut all = Model::default();

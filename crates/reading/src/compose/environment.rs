@@ -8,9 +8,9 @@ use std::rc::Rc;
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
+use super::loading::{Loading, Stage, TOO_LARGE};
 use super::model::RawService;
 use super::problem::{Problem, Problems};
-use super::run::{ProjectLoader, Stage, TOO_LARGE};
 use super::scalar;
 use super::service_env_files::{files, one_file};
 use super::values::Values;
@@ -25,14 +25,14 @@ use crate::yaml::{NodeId, Plain, Style};
 
 /// The merged result of a service's `environment` and `env_file`.
 pub(super) fn read(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     name: &str,
     service: &RawService,
     is_on: bool,
 ) -> (Vec<Variable>, Option<Gap>) {
     let mut incomplete = None;
-    let inline = inline(run, name, service, &mut incomplete);
-    let mut files = files(run, name, service);
+    let inline = inline(state, name, service, &mut incomplete);
+    let mut files = files(state, name, service);
     if !is_on {
         files.clear();
     }
@@ -41,7 +41,7 @@ pub(super) fn read(
     }
     let mut all = Table::default();
     for file in files {
-        one_file(run, file, &inline, &mut all, &mut incomplete);
+        one_file(state, file, &inline, &mut all, &mut incomplete);
     }
     for variable in inline.into_list() {
         all.set(variable);
@@ -50,7 +50,7 @@ pub(super) fn read(
 }
 
 fn inline(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     service_name: &str,
     service: &RawService,
     incomplete: &mut Option<Gap>,
@@ -61,7 +61,7 @@ fn inline(
     let (mut layers, mut is_mapping) = (0, false);
     let merged = service.of(Field::Environment).filter(|l| l.drops.is_none()).nth(1).is_some();
     for (i, layer) in service.of(Field::Environment).enumerate() {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         table.place += 1;
         if let Some(earlier) = layer.drops {
             if earlier == 1
@@ -74,7 +74,7 @@ fn inline(
             continue;
         }
         let node = layer.at.node;
-        if !run.spend(&values, node) {
+        if !state.spend(&values, node) {
             *incomplete = Some(Gap { span: values.span(node), why: TOO_LARGE.to_owned() });
             continue;
         }
@@ -85,32 +85,32 @@ fn inline(
                     Some(Gap { span: values.span(node), why: "the environment is a template".to_owned() });
                 continue;
             }
-            let root = run.scope(0);
+            let root = state.scope(0);
             if merged {
-                let place = MergedAt::new(run, service, i);
-                if place.was_alone && !layer.is_base && run.stage != Stage::Included {
+                let place = MergedAt::new(state, service, i);
+                if place.was_alone && !layer.is_base && state.stage != Stage::Included {
                     // Compose checked it on its own before merging it.
                     let mut alone = Table::default();
-                    mapping(&values, node, &root.variables, service_name, &mut run.problems, &mut alone);
+                    mapping(&values, node, &root.variables, service_name, &mut state.problems, &mut alone);
                 }
                 // Keys that a tag removed while this was still a mapping.
                 let mut gone = HashSet::default();
                 let behind = service.of(Field::Environment).skip(i + 1).take_while(|l| l.drops.is_some());
                 for drop in behind.filter(|l| l.drops == Some(1)) {
-                    let values = run.values(drop.at.file, drop.at.scope);
+                    let values = state.values(drop.at.file, drop.at.scope);
                     gone.extend(values.tree().str(drop.key).map(str::to_owned));
                 }
-                let problems = (!run.is_draft()).then_some(&mut run.problems);
+                let problems = (!state.is_draft()).then_some(&mut state.problems);
                 merged_mapping(&values, node, &gone, &place.variables, service_name, problems, &mut table);
             } else {
-                mapping(&values, node, &root.variables, service_name, &mut run.problems, &mut table);
+                mapping(&values, node, &root.variables, service_name, &mut state.problems, &mut table);
             }
         } else if values.tree().is_sequence(node) {
-            let is_draft = run.is_draft();
-            list(&values, node, service_name, &mut run.problems, is_draft, &mut table, incomplete);
+            let is_draft = state.is_draft();
+            list(&values, node, service_name, &mut state.problems, is_draft, &mut table, incomplete);
         } else if values.is_null(node) {
             if layers == 0 {
-                refuse_null(&values, service, layer, service_name, &mut run.problems);
+                refuse_null(&values, service, layer, service_name, &mut state.problems);
             }
             continue;
         } else if let Some(text) = values.string(node).filter(|_| layers > 0 || has_own(service, layer)) {
@@ -122,7 +122,7 @@ fn inline(
             && values.string(node).is_none_or(|t| !t.slice().has_hole())
         {
             let message = "`environment` is neither a mapping nor a list";
-            run.problems.refuse(values.span(node), Some(service_name), message);
+            state.problems.refuse(values.span(node), Some(service_name), message);
         }
         layers += 1;
     }
@@ -198,10 +198,10 @@ struct MergedAt {
 
 impl MergedAt {
     /// For the layer at `own` among those of `environment`.
-    fn new(run: &ProjectLoader<'_, '_>, service: &RawService, own: usize) -> MergedAt {
+    fn new(state: &Loading<'_, '_>, service: &RawService, own: usize) -> MergedAt {
         let places = service.of(Field::Environment).enumerate().filter(|(_, l)| l.drops.is_none());
         let all: Vec<(usize, Rc<Variables>)> =
-            places.map(|(i, l)| (i, Rc::clone(&run.scope(l.at.scope).variables))).collect();
+            places.map(|(i, l)| (i, Rc::clone(&state.scope(l.at.scope).variables))).collect();
         let at = all.iter().position(|(i, _)| *i == own).unwrap_or(0);
         let mine = all.get(at).map_or_else(Rc::default, |(_, v)| Rc::clone(v));
         let was_alone = !all.iter().take(at).any(|(_, v)| Variables::is_inside(v, &mine));

@@ -6,9 +6,9 @@
 use std::rc::Rc;
 
 use super::field::Field;
+use super::loading::Loading;
 use super::model::{Layer, Model, Reset, State, apply_one};
 use super::problem::Problem;
-use super::run::ProjectLoader;
 use super::{canonical, file_checks};
 use crate::container::Gap;
 use crate::hash::HashMap;
@@ -47,7 +47,7 @@ fn by_name(resets: &[Reset]) -> ByName<'_> {
     all
 }
 
-impl ProjectLoader<'_, '_> {
+impl Loading<'_, '_> {
     /// Resolves `extends` in each service of `model`.
     pub(super) fn extend_all(&mut self, model: &mut Model, resets: &[Reset]) {
         if !model.services.iter().any(|(_, s)| s.has(Field::Extends)) {

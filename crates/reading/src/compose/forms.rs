@@ -5,8 +5,8 @@
 use super::canonical;
 use super::field::Field;
 use super::layers::{self, is_long};
+use super::loading::Loading;
 use super::model::{Layer, RawService};
-use super::run::ProjectLoader;
 use super::schema::{self, Fault};
 use super::values::Values;
 use super::variables::Variables;
@@ -15,13 +15,13 @@ use crate::source::Span;
 use crate::yaml::{Entry, NodeId, Plain};
 
 /// Reports fields with the wrong form. `told`: places that already have a problem.
-pub(super) fn check(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, told: &[Span]) {
-    extensions(run, name, raw);
+pub(super) fn check(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, told: &[Span]) {
+    extensions(state, name, raw);
     for (i, layer) in raw.layers.iter().enumerate() {
         if is_read_whole(layer.field) || layer.field == Field::Extension || layer.drops.is_some() {
             continue;
         }
-        let own = Place::new(run, layer);
+        let own = Place::new(state, layer);
         let (values, node) = (&own.values, own.node());
         let is_alone = raw.of(layer.field).nth(1).is_none();
         if values.file.has_template || is_alone && is_read_in_short(&own) {
@@ -32,7 +32,7 @@ pub(super) fn check(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawServic
             continue;
         }
         let (before, behind) = raw.layers.split_at(i);
-        let earlier = Place::all(run, before, layer.field);
+        let earlier = Place::all(state, before, layer.field);
         match fate(raw, &own, &earlier) {
             Fate::Ignored => continue,
             Fate::Clash(node) => {
@@ -40,20 +40,21 @@ pub(super) fn check(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawServic
                 let message = format!(
                     "this `{field}` cannot be merged with the earlier one: one is a list or a mapping, the other is not"
                 );
-                run.problems.refuse(values.span(node), Some(name), message);
+                state.problems.refuse(values.span(node), Some(name), message);
                 continue;
             }
             Fate::Counts => {}
         }
-        let later = Place::all(run, behind.get(1..).unwrap_or_default(), layer.field);
-        let look = Look { own: &own, earlier: of_one_driver(&own, earlier), later, is_draft: run.is_draft() };
+        let later = Place::all(state, behind.get(1..).unwrap_or_default(), layer.field);
+        let look =
+            Look { own: &own, earlier: of_one_driver(&own, earlier), later, is_draft: state.is_draft() };
         if let Some(node) = look.odd_option() {
-            run.problems.refuse(values.span(node), Some(name), "an option is not a string");
+            state.problems.refuse(values.span(node), Some(name), "an option is not a string");
         }
         if let Some((node, message)) =
-            canonical::first_fault(run, raw, layer, |skip| look.fault(is_long(raw, layer), skip))
+            canonical::first_fault(state, raw, layer, |skip| look.fault(is_long(raw, layer), skip))
         {
-            run.problems.refuse(values.span(node), Some(name), message);
+            state.problems.refuse(values.span(node), Some(name), message);
         }
     }
 }
@@ -88,14 +89,14 @@ struct Place<'m> {
 }
 
 impl<'m> Place<'m> {
-    fn new(run: &mut ProjectLoader<'_, '_>, layer: &'m Layer) -> Place<'m> {
-        Place { layer, values: run.values(layer.at.file, layer.at.scope) }
+    fn new(state: &mut Loading<'_, '_>, layer: &'m Layer) -> Place<'m> {
+        Place { layer, values: state.values(layer.at.file, layer.at.scope) }
     }
 
     /// The layers of `field` among `layers`.
-    fn all(run: &mut ProjectLoader<'_, '_>, layers: &'m [Layer], field: Field) -> Vec<Place<'m>> {
+    fn all(state: &mut Loading<'_, '_>, layers: &'m [Layer], field: Field) -> Vec<Place<'m>> {
         let of_field = layers.iter().filter(|l| l.field == field && l.drops.is_none());
-        of_field.map(|layer| Place::new(run, layer)).collect()
+        of_field.map(|layer| Place::new(state, layer)).collect()
     }
 
     fn node(&self) -> NodeId {
@@ -264,19 +265,19 @@ impl Look<'_> {
 }
 
 /// Reports values that cannot be merged with an earlier value of the same `x-` key.
-fn extensions(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService) {
+fn extensions(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) {
     // The last layer with a value, by key.
     let mut before: HashMap<String, usize> = HashMap::default();
     for (at, layer) in raw.layers.iter().enumerate().filter(|(_, l)| l.field == Field::Extension) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let Some(key) = values.tree().str(layer.key).filter(|_| !layer.is_null) else { continue };
         let earlier = before.insert(key.to_owned(), at).and_then(|at| raw.layers.get(at));
         let fault = earlier.and_then(|other| {
-            let earlier = run.values(other.at.file, other.at.scope);
+            let earlier = state.values(other.at.file, other.at.scope);
             canonical::extension(key, (&earlier, other.at.node), (&values, layer.at.node))
         });
         if let Some((node, message)) = fault.filter(|_| !values.file.has_template) {
-            run.problems.refuse(values.span(node), Some(name), message);
+            state.problems.refuse(values.span(node), Some(name), message);
         }
     }
 }

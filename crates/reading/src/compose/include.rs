@@ -7,10 +7,10 @@
 use std::rc::Rc;
 
 use super::field::Field;
+use super::loading::{Loading, Stage};
 use super::model::{Layer, Model, RawService, Section};
 use super::options::View;
 use super::problem::Problem;
-use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::variables::Variables;
 use super::{project_env_files, resources, schema, service};
@@ -24,7 +24,7 @@ use crate::yaml::NodeId;
 /// would mean a billion.
 const INCLUDES: u32 = 2_000;
 
-impl ProjectLoader<'_, '_> {
+impl Loading<'_, '_> {
     /// Merges what `include` brings in, the last entry at the bottom (compose-go `loader/include.go`). `own` is
     /// the model of the including document.
     pub(super) fn include(&mut self, values: &Values, include: NodeId, scope: u32, own: &Model) -> Model {

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use super::loading::Loading;
 use super::model::{Layer, RawService};
 use super::problem::Problems;
-use super::run::ProjectLoader;
 use super::values::Values;
 use super::variables::Variables;
 use crate::hash::{HashMap, HashSet};
@@ -35,11 +35,11 @@ pub(super) fn made_long(deep: String) -> String {
 }
 
 /// True if a layer was expanded to its long form before it was merged with earlier ones: that of an include.
-pub(super) fn was_apart(run: &ProjectLoader<'_, '_>, service: &RawService, layer: &Layer) -> bool {
+pub(super) fn was_apart(state: &Loading<'_, '_>, service: &RawService, layer: &Layer) -> bool {
     let before = service.of(layer.field).take_while(|l| !std::ptr::eq(*l, layer)).last();
     !layer.is_base
         && before.is_some_and(|before| {
-            let variables = |l: &Layer| Rc::clone(&run.scope(l.at.scope).variables);
+            let variables = |l: &Layer| Rc::clone(&state.scope(l.at.scope).variables);
             !Variables::is_inside(&variables(before), &variables(layer))
         })
 }

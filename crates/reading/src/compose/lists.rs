@@ -2,8 +2,8 @@
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null};
+use super::loading::Loading;
 use super::model::{Layer, RawService};
-use super::run::ProjectLoader;
 use super::schema;
 use super::values::Values;
 use crate::hash::HashSet;
@@ -21,7 +21,7 @@ pub(super) fn unique_key(entry: &str) -> &str {
 }
 
 pub(super) fn refuse_non_string(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     values: &Values,
     item: NodeId,
     name: &str,
@@ -29,14 +29,14 @@ pub(super) fn refuse_non_string(
 ) {
     if !values.file.has_template {
         let message = format!("an entry of `{}` is not a string", field.name());
-        run.problems.refuse(values.span(item), Some(name), message);
+        state.problems.refuse(values.span(item), Some(name), message);
     }
 }
 
 /// Rejects list entries that are not valid keys: when the list is merged with another layer, it becomes a
 /// mapping (`override/merge.go`, `convertIntoMapping`).
 pub(super) fn refuse_bad_names<'t>(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     raw: &RawService,
     layer: &Layer,
     items: impl Iterator<Item = &'t Text>,
@@ -47,13 +47,13 @@ pub(super) fn refuse_bad_names<'t>(
     }
     for text in items.filter(|text| text.known().is_some_and(|t| !schema::is_name(t))) {
         let message = format!("`{}` is not allowed in `{}`", text.as_str(), layer.field.name());
-        run.problems.refuse(text.span(), Some(name), message);
+        state.problems.refuse(text.span(), Some(name), message);
     }
 }
 
 /// Rejects duplicates in a list that is not merged with another one; merging removes them.
 pub(super) fn refuse_repeated<'t>(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     items: impl Iterator<Item = &'t Text>,
     name: &str,
     field: Field,
@@ -62,7 +62,7 @@ pub(super) fn refuse_repeated<'t>(
     for text in items {
         if !seen.insert(text.as_str()) && text.known().is_some() {
             let message = format!("`{}` is repeated in `{}`", text.as_str(), field.name());
-            run.problems.refuse(text.span(), Some(name), message);
+            state.problems.refuse(text.span(), Some(name), message);
         }
     }
 }
@@ -70,7 +70,7 @@ pub(super) fn refuse_repeated<'t>(
 /// Rejects anything except a list or, for fields that allow one, a mapping. Returns true if there is nothing to
 /// read.
 pub(super) fn is_skipped(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     values: &Values,
     raw: &RawService,
     layer: &Layer,
@@ -78,13 +78,13 @@ pub(super) fn is_skipped(
     earlier: usize,
 ) -> bool {
     let node = layer.at.node;
-    if !run.spend(values, node) {
+    if !state.spend(values, node) {
         return true;
     }
     let may_map = matches!(layer.field, Field::Networks | Field::DependsOn | Field::ExtraHosts);
     if values.is_null(node) {
         if earlier == 0 {
-            refuse_null(values, raw, layer, name, &mut run.problems);
+            refuse_null(values, raw, layer, name, &mut state.problems);
         }
         return true;
     }
@@ -104,7 +104,7 @@ pub(super) fn is_skipped(
     // `convertIntoSequence`).
     if !(is_unknown(values, node) || may_map && earlier > 0 && values.string(node).is_some()) {
         let message = format!("`{}` is not a list", layer.field.name());
-        run.problems.refuse(values.span(node), Some(name), message);
+        state.problems.refuse(values.span(node), Some(name), message);
     }
     false
 }

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use super::consistency::{self, Lack, Need};
+use super::loading::Loading;
 use super::options::{Options, Spec, View};
 use super::problem::{Problem, Problems};
 use super::project::{Project, Service};
 use super::project_env_files::ProjectVariables;
-use super::run::ProjectLoader;
 use super::store::Store;
 use super::values::Values;
 use super::variables::Variables;
@@ -50,27 +50,27 @@ pub(super) fn load(
     let home = if view == View::Compose { options.working_directory.as_str() } else { "" };
     let folder = path::join(home, &spec.folder);
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
-    let mut run = ProjectLoader::new(store, view, spec.folder.clone(), variables);
-    run.problems = problems;
-    run.active = active_profiles(&run, options, spec);
-    let model = run.model(&spec.files, 0);
+    let mut state = Loading::new(store, view, spec.folder.clone(), variables);
+    state.problems = problems;
+    state.active = active_profiles(&state, options, spec);
+    let model = state.model(&spec.files, 0);
     let mut services = Vec::with_capacity(model.services.places());
     for (name, raw) in model.services.iter() {
-        services.extend(service::read(&mut run, &model, name, raw));
+        services.extend(service::read(&mut state, &model, name, raw));
     }
     let mut lacks = consistency::lacks(&model, &services);
     // They may be kept until all folders are read.
     lacks.shrink_to_fit();
     let complete = services.iter().filter(|r| r.service.image.is_some() || r.service.build.is_some());
     let complete = complete.map(|r| r.service.name.as_str().to_owned()).collect();
-    services.retain(|r| run.is_on(&r.service.profiles));
-    let named_profiles = run.active.is_some();
-    consistency::check(&services, named_profiles, &mut run.problems);
-    resources::check_all(&mut run, &model);
-    let networks = resources::networks(&mut run, &model);
-    let volumes = volumes::declared(&mut run, &model);
-    let name = run.scope(0).variables.known(NAME).map(str::to_owned);
-    let partly_seen = run.problems.list.iter().any(|p| {
+    services.retain(|r| state.is_on(&r.service.profiles));
+    let named_profiles = state.active.is_some();
+    consistency::check(&services, named_profiles, &mut state.problems);
+    resources::check_all(&mut state, &model);
+    let networks = resources::networks(&mut state, &model);
+    let volumes = volumes::declared(&mut state, &model);
+    let name = state.scope(0).variables.known(NAME).map(str::to_owned);
+    let partly_seen = state.problems.list.iter().any(|p| {
         matches!(
             p,
             Problem::Syntax { .. }
@@ -82,7 +82,7 @@ pub(super) fn load(
     });
     let mut services: Vec<_> = services.into_iter().map(|r| r.service).collect();
     services.shrink_to_fit();
-    templates(&run, &mut services);
+    templates(&state, &mut services);
     let project = Project {
         name,
         folder: spec.folder.clone(),
@@ -93,20 +93,20 @@ pub(super) fn load(
         networks,
         volumes,
         fragment: false,
-        problems: std::mem::take(&mut run.problems.list),
+        problems: std::mem::take(&mut state.problems.list),
     };
     let declared = consistency::declared(&model);
-    Loaded { project, lacks, partly_seen, declared, complete, referred: run.referred, bases: run.bases }
+    Loaded { project, lacks, partly_seen, declared, complete, referred: state.referred, bases: state.bases }
 }
 
 /// Marks services that others extend and that are never started themselves: no selected profile enables them,
 /// or their number of replicas is 0.
-fn templates(run: &ProjectLoader<'_, '_>, services: &mut [Service]) {
-    if run.bases.is_empty() {
+fn templates(state: &Loading<'_, '_>, services: &mut [Service]) {
+    if state.bases.is_empty() {
         return;
     }
-    let is_base = |s: &Service| run.bases.contains(&(s.file, s.name.as_str().to_owned()));
-    let scope = run.scope(0);
+    let is_base = |s: &Service| state.bases.contains(&(s.file, s.name.as_str().to_owned()));
+    let scope = state.scope(0);
     let mut selected: HashSet<String> = scope
         .variables
         .known("COMPOSE_PROFILES")
@@ -119,7 +119,7 @@ fn templates(run: &ProjectLoader<'_, '_>, services: &mut [Service]) {
     for service in services {
         let is_on = |p: &Text| selected.contains("*") || selected.contains(p.as_str());
         let is_off =
-            run.active.is_none() && !service.profiles.is_empty() && !service.profiles.iter().any(is_on);
+            state.active.is_none() && !service.profiles.is_empty() && !service.profiles.iter().any(is_on);
         let is_none = service.replicas.as_ref().is_some_and(|r| r.known() == Some("0"));
         service.template = (is_off || is_none) && is_base(service);
     }
@@ -227,14 +227,14 @@ fn clean(name: &str) -> String {
 /// The selected profiles; `None` if the user selects none, in which case services of all profiles are read.
 /// Profiles that a `.env` selects only show how this machine starts the project, so the other services are
 /// still checked.
-fn active_profiles(run: &ProjectLoader<'_, '_>, options: &Options, spec: &Spec) -> Option<Vec<String>> {
+fn active_profiles(state: &Loading<'_, '_>, options: &Options, spec: &Spec) -> Option<Vec<String>> {
     if let Some(named) = [&spec.profiles, &options.profiles].into_iter().find(|p| !p.is_empty()) {
         return Some(named.clone());
     }
-    let scope = run.scope(0);
+    let scope = state.scope(0);
     let is_given = options.env.iter().any(|(name, _)| name == "COMPOSE_PROFILES");
     let list = scope.variables.known("COMPOSE_PROFILES").unwrap_or("");
-    if run.view == View::Rules && (!is_given || list.split(',').all(|p| p.trim().is_empty())) {
+    if state.view == View::Rules && (!is_given || list.split(',').all(|p| p.trim().is_empty())) {
         return None;
     }
     // For Compose, the empty string names an empty profile (`cli/options.go`, `WithDefaultProfiles`).

@@ -18,9 +18,9 @@ mod recognise;
 // One project: its variables, files and services.
 mod consistency;
 mod load;
+mod loading;
 mod parsed;
 mod project_env_files;
-mod run;
 mod store;
 mod variables;
 

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use super::field::Field;
 use super::layers::{has_next, has_own, made_long, refuse_null, stays_short, unify, was_apart};
+use super::loading::{Loading, Stage};
 use super::model::{At, Layer, Model, RawService};
 use super::mount_syntax::{Found, clean, local, plain, tmpfs, volume};
-use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::{canonical, scalar};
 use crate::container::{Mount, MountKind, MountSource};
@@ -31,7 +31,7 @@ pub(super) fn mounted_twice(mounts: &[Mount]) -> Option<(Span, String)> {
 
 /// `volumes`, `configs` and `tmpfs` of a service, in that order.
 pub(super) fn read(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     model: &Model,
     name: &str,
     service: &RawService,
@@ -41,20 +41,20 @@ pub(super) fn read(
         let (mut layers, mut stack) = (0, Stack::default());
         let is_merged = service.of(field).nth(1).is_some();
         for layer in service.of(field).filter(|l| l.drops.is_none()) {
-            let values = run.values(layer.at.file, layer.at.scope);
+            let values = state.values(layer.at.file, layer.at.scope);
             let node = layer.at.node;
             if values.is_null(node) {
                 if layers == 0 {
-                    refuse_null(&values, service, layer, name, &mut run.problems);
+                    refuse_null(&values, service, layer, name, &mut state.problems);
                 }
                 continue;
             }
             layers += 1;
-            if !run.spend(&values, node) {
+            if !state.spend(&values, node) {
                 continue;
             }
-            let is_apart = was_apart(run, service, layer);
-            stack.begin(run, layer, is_apart);
+            let is_apart = was_apart(state, service, layer);
+            stack.begin(state, layer, is_apart);
             let one = [node];
             let items = match (values.tree().is_sequence(node), field) {
                 (true, _) => values.tree().items(node),
@@ -71,7 +71,7 @@ pub(super) fn read(
                     if !values.file.has_template && !values.string(node).is_some_and(|t| t.slice().has_hole())
                     {
                         let message = format!("`{}` is not a list", field.name());
-                        run.problems.refuse(values.span(node), Some(name), message);
+                        state.problems.refuse(values.span(node), Some(name), message);
                     }
                     continue;
                 }
@@ -82,7 +82,7 @@ pub(super) fn read(
             for item in items {
                 let found = match field {
                     Field::Volumes => volume(&values, *item),
-                    Field::Configs => config(run, model, &values, *item),
+                    Field::Configs => config(state, model, &values, *item),
                     _ => tmpfs(&values, *item),
                 };
                 match found {
@@ -90,7 +90,7 @@ pub(super) fn read(
                         if let MountSource::Bind(source, path @ None) = &mut found.mount.source {
                             *path = values
                                 .below_working_directory(source)
-                                .filter(|path| run.store.is_there(path));
+                                .filter(|path| state.store.is_there(path));
                         }
                         if field == Field::Volumes && is_merged {
                             // From then on, the paths of other folders count as different.
@@ -106,9 +106,9 @@ pub(super) fn read(
                     }
                     Err(message) if values.file.has_template => drop(message),
                     Err(message) => {
-                        let gone = gone.get_or_insert_with(|| canonical::replaced(run, service, layer));
+                        let gone = gone.get_or_insert_with(|| canonical::replaced(state, service, layer));
                         if !gone.contains(item) {
-                            run.problems.refuse(values.span(*item), Some(name), message);
+                            state.problems.refuse(values.span(*item), Some(name), message);
                         } else if let Some(key) = canonical::key(&values, field.name(), *item) {
                             // Its replacement goes to the same place.
                             let place = Text::hole(values.span(*item));
@@ -125,9 +125,9 @@ pub(super) fn read(
             stack.add(own, has_own(service, layer));
         }
         let list = stack.end();
-        if run.stage != Stage::Document {
+        if state.stage != Stage::Document {
             for span in list.iter().filter_map(|f| f.lacks_source) {
-                run.problems.refuse(span, Some(name), "a bind mount without `source`");
+                state.problems.refuse(span, Some(name), "a bind mount without `source`");
             }
         }
         join(&mut all, list);
@@ -156,8 +156,8 @@ struct Stack {
 }
 
 impl Stack {
-    fn begin(&mut self, run: &ProjectLoader<'_, '_>, layer: &Layer, is_apart: bool) {
-        let is_own = Rc::ptr_eq(&run.scope(layer.at.scope).variables, &run.scope(0).variables);
+    fn begin(&mut self, state: &Loading<'_, '_>, layer: &Layer, is_apart: bool) {
+        let is_own = Rc::ptr_eq(&state.scope(layer.at.scope).variables, &state.scope(0).variables);
         let is_new = self.group != Some(layer.group());
         if is_new || is_apart || is_own != self.is_own {
             self.end_part();
@@ -227,7 +227,7 @@ fn in_full(list: Vec<Found>) -> Vec<Found> {
 
 /// An entry of a service's `configs`, with the settings of the top-level section.
 fn config(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     model: &Model,
     values: &Values,
     item: NodeId,
@@ -251,17 +251,17 @@ fn config(
     });
     let content = source.known().and_then(|name| {
         let i = model.configs.position(name)?;
-        Some(top_config(run, &model.configs.at(i)?.layers))
+        Some(top_config(state, &model.configs.at(i)?.layers))
     });
     let content = content.unwrap_or(MountSource::Other);
     Ok(Found { config: Some(source), ..plain(target, content, MountKind::Config) })
 }
 
 /// A top-level config: the last value of each key counts.
-fn top_config(run: &mut ProjectLoader<'_, '_>, layers: &[At]) -> MountSource {
+fn top_config(state: &mut Loading<'_, '_>, layers: &[At]) -> MountSource {
     let mut source = MountSource::Other;
     for at in layers {
-        let values = run.values(at.file, at.scope);
+        let values = state.values(at.file, at.scope);
         let get = |key: &str| values.tree().get(at.node, key).and_then(|e| values.text(e.value));
         if let Some(text) = get("file") {
             let path = local(&text, &values.scope.folder);

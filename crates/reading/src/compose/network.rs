@@ -6,9 +6,9 @@
 use super::field::Field;
 use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated, unique_key};
+use super::loading::Loading;
 use super::model::RawService;
 use super::project::Attachment;
-use super::run::ProjectLoader;
 use super::schema;
 use crate::hash::{HashMap, HashSet};
 use crate::text::{Slice, Text};
@@ -16,7 +16,7 @@ use crate::yaml::{NodeId, Plain};
 
 /// `networks`: those that the service is attached to, and their names as written.
 pub(super) fn networks(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     name: &str,
     raw: &RawService,
 ) -> (Vec<Attachment>, Vec<Text>) {
@@ -31,7 +31,7 @@ pub(super) fn networks(
     let mut dropped: HashSet<String> = HashSet::default();
     let mut layers = 0;
     for layer in raw.of(Field::Networks) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
         if layer.drops.is_some() {
             dropped.extend(tree.str(layer.key).map(str::to_owned));
@@ -49,7 +49,7 @@ pub(super) fn networks(
             }
             dropped.clear();
         }
-        if is_skipped(run, &values, raw, layer, name, layers) {
+        if is_skipped(state, &values, raw, layer, name, layers) {
             continue;
         }
         layers += 1;
@@ -63,16 +63,16 @@ pub(super) fn networks(
             for item in tree.items(node) {
                 match values.string(*item) {
                     Some(text) => found.push((text, None)),
-                    None => refuse_non_string(run, &values, *item, name, Field::Networks),
+                    None => refuse_non_string(state, &values, *item, name, Field::Networks),
                 }
             }
         } else {
             found.extend(values.string(node).map(|text| (text, None)));
         }
         if tree.is_sequence(node) && raw.of(Field::Networks).nth(1).is_none() && !is_long(raw, layer) {
-            refuse_repeated(run, found.iter().map(|f| &f.0), name, Field::Networks);
+            refuse_repeated(state, found.iter().map(|f| &f.0), name, Field::Networks);
         }
-        refuse_bad_names(run, raw, layer, found.iter().map(|f| &f.0), name);
+        refuse_bad_names(state, raw, layer, found.iter().map(|f| &f.0), name);
         for (key, value) in found {
             let i = *index.entry(key.as_str().to_owned()).or_insert(all.len());
             if i == all.len() {
@@ -100,11 +100,7 @@ pub(super) fn networks(
 
 /// `name=ip` or `name:ip`, with several addresses separated by commas; or a mapping from a name to an address
 /// or a list of them.
-pub(super) fn extra_hosts(
-    run: &mut ProjectLoader<'_, '_>,
-    name: &str,
-    raw: &RawService,
-) -> Vec<(Text, Text)> {
+pub(super) fn extra_hosts(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) -> Vec<(Text, Text)> {
     let mut all: Vec<(Text, Text)> = Vec::new();
     let mut add = |host: Slice<'_>, address: Slice<'_>| {
         let bare = address.as_str().strip_prefix('[').and_then(|a| a.strip_suffix(']'));
@@ -118,8 +114,8 @@ pub(super) fn extra_hosts(
     let is_merged = raw.of(Field::ExtraHosts).filter(|l| l.drops.is_none()).nth(1).is_some();
     let mut layers = 0;
     for layer in raw.of(Field::ExtraHosts).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
-        if is_skipped(run, &values, raw, layer, name, layers) {
+        let values = state.values(layer.at.file, layer.at.scope);
+        if is_skipped(state, &values, raw, layer, name, layers) {
             continue;
         }
         layers += 1;
@@ -133,12 +129,12 @@ pub(super) fn extra_hosts(
             let many = tree.listed(&entry.value);
             // After merging, all values are strings.
             let text = |a: &NodeId| if is_merged { values.text(*a) } else { values.string(*a) };
-            if !schema::is_host_name(host.as_str()) && !is_merged && !run.is_draft() {
+            if !schema::is_host_name(host.as_str()) && !is_merged && !state.is_draft() {
                 let message = format!("`{}` is not a valid host name", host.as_str());
-                run.problems.refuse(host.span(), Some(name), message);
+                state.problems.refuse(host.span(), Some(name), message);
             }
-            if is_merged && values.is_null(entry.value) && !run.is_draft() {
-                run.problems.refuse(host.span(), Some(name), "a host in `extra_hosts` has no address");
+            if is_merged && values.is_null(entry.value) && !state.is_draft() {
+                state.problems.refuse(host.span(), Some(name), "a host in `extra_hosts` has no address");
             }
             for address in many.iter().filter_map(text) {
                 let is_new = seen.insert(format!("{}={}", host.as_str(), address.as_str()));
@@ -155,7 +151,7 @@ pub(super) fn extra_hosts(
             let is_date = values.plain(*item) == Some(Plain::Timestamp);
             let text = if is_date { values.text(*item) } else { values.string(*item) };
             let Some(text) = text else {
-                refuse_non_string(run, &values, *item, name, Field::ExtraHosts);
+                refuse_non_string(state, &values, *item, name, Field::ExtraHosts);
                 continue;
             };
             if !seen.insert(text.as_str().to_owned()) && places > 1 {
@@ -163,8 +159,8 @@ pub(super) fn extra_hosts(
             }
             let pair = text.slice().split_once(b'=').or_else(|| text.slice().split_once(b':'));
             match pair {
-                Some((host, _)) if !schema::is_host_name(host.as_str()) && !run.is_draft() => {
-                    run.problems.refuse(
+                Some((host, _)) if !schema::is_host_name(host.as_str()) && !state.is_draft() => {
+                    state.problems.refuse(
                         text.span(),
                         Some(name),
                         "an address in `extra_hosts` has no host name",
@@ -172,18 +168,18 @@ pub(super) fn extra_hosts(
                 }
                 Some((host, addresses)) => addresses.split(b',').for_each(|a| add(host, a)),
                 None if text.slice().has_hole() => {}
-                None if run.is_draft() => {}
+                None if state.is_draft() => {}
                 None => {
-                    run.problems.refuse(text.span(), Some(name), "a host in `extra_hosts` has no address")
+                    state.problems.refuse(text.span(), Some(name), "a host in `extra_hosts` has no address")
                 }
             }
         }
     }
     // compose-go merges empty mappings to null (`override/merge.go`, `convertIntoSequence`).
     if places > 0 && empty && is_merged {
-        let key = raw.of(Field::ExtraHosts).last().map(|l| run.values(l.at.file, l.at.scope).span(l.key));
+        let key = raw.of(Field::ExtraHosts).last().map(|l| state.values(l.at.file, l.at.scope).span(l.key));
         if let Some(span) = key {
-            run.problems.refuse(span, Some(name), "`extra_hosts` is empty in several places");
+            state.problems.refuse(span, Some(name), "`extra_hosts` is empty in several places");
         }
     }
     all

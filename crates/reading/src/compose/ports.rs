@@ -7,10 +7,10 @@ use std::net::IpAddr;
 use super::field::Field;
 use super::layers::{has_own, made_long, stays_short, unify, was_apart};
 use super::lists::is_skipped;
+use super::loading::{Loading, Stage};
 use super::model::RawService;
 use super::options::View;
 use super::port_syntax::{self, Parsed, entry, range_text};
-use super::run::{ProjectLoader, Stage};
 use super::{canonical, scalar};
 use crate::container::Port;
 use crate::hash::{HashMap, HashSet};
@@ -47,11 +47,11 @@ impl Entry {
 /// The merged `ports` without duplicates: a later entry replaces an earlier one in its position. Also returns
 /// whether a port may be missing, and the place of the last key.
 pub(super) fn read(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     name: &str,
     raw: &RawService,
 ) -> (Vec<Port>, bool, Option<Span>) {
-    if let Some(found) = alone(run, raw) {
+    if let Some(found) = alone(state, raw) {
         return found;
     }
     let (mut incomplete, mut key): (bool, Option<Span>) = (false, None);
@@ -60,15 +60,15 @@ pub(super) fn read(
     let is_merged = raw.of(Field::Ports).nth(1).is_some();
     let (mut known, mut is_half): (HashSet<String>, bool) = (HashSet::default(), false);
     for layer in raw.of(Field::Ports).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
-        if is_skipped(run, &values, raw, layer, name, layers) {
+        let values = state.values(layer.at.file, layer.at.scope);
+        if is_skipped(state, &values, raw, layer, name, layers) {
             continue;
         }
         layers += 1;
         let is_included = layer.at.scope != 0 && !layer.is_base;
         // Compose checks an include again when it is merged with the including file, with defaults added.
         let is_over_include = !is_included && list.iter().all(|e| e.is_included);
-        let is_apart = was_apart(run, raw, layer);
+        let is_apart = was_apart(state, raw, layer);
         if !is_included || is_apart {
             list.iter_mut().for_each(Entry::complete);
         }
@@ -90,9 +90,9 @@ pub(super) fn read(
                 Parsed::Refused(message) => {
                     incomplete = true;
                     let gone: &HashSet<NodeId> =
-                        gone.get_or_insert_with(|| canonical::replaced(run, raw, layer));
+                        gone.get_or_insert_with(|| canonical::replaced(state, raw, layer));
                     if !values.file.has_template && !gone.contains(item) {
-                        run.problems.refuse(values.span(*item), Some(name), message);
+                        state.problems.refuse(values.span(*item), Some(name), message);
                     }
                     continue;
                 }
@@ -138,29 +138,29 @@ pub(super) fn read(
             continue;
         }
         list = unify(list, |e| &e.keys.0);
-        twins(run, name, &list, is_over_include);
+        twins(state, name, &list, is_over_include);
         list = in_full(list);
     }
     // Compose checks long forms once all documents are merged (`validation/validation.go`, `checkIPAddress`).
-    for entry in list.iter().filter(|e| e.port.long.is_some() && run.stage != Stage::Document) {
+    for entry in list.iter().filter(|e| e.port.long.is_some() && state.stage != Stage::Document) {
         if let Some(host) = entry.port.host_ip.as_ref().filter(|h| h.parse::<IpAddr>().is_err()) {
-            run.problems.refuse(entry.span, Some(name), format!("`{host}` is not an IP address"));
+            state.problems.refuse(entry.span, Some(name), format!("`{host}` is not an IP address"));
         }
     }
     // It does not do that for an include on its own.
-    if run.stage != Stage::Included && list.iter().all(|e| e.is_included) {
-        twins(run, name, &list, true);
+    if state.stage != Stage::Included && list.iter().all(|e| e.is_included) {
+        twins(state, name, &list, true);
     }
     (list.into_iter().map(|e| e.port).collect(), incomplete, key)
 }
 
 /// The result of [`read`] if nothing needs merging: one layer with a few entries that are short, known and
 /// different. Nearly all services are like that.
-fn alone(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bool, Option<Span>)> {
+fn alone(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<(Vec<Port>, bool, Option<Span>)> {
     const MOST_COMPARED: usize = 16;
     let mut places = raw.of(Field::Ports);
     let layer = places.next().filter(|l| l.drops.is_none() && places.next().is_none())?;
-    let values = run.values(layer.at.file, layer.at.scope);
+    let values = state.values(layer.at.file, layer.at.scope);
     let items = values.tree().items(layer.at.node);
     if items.is_empty() || items.len() > MOST_COMPARED {
         return None;
@@ -178,7 +178,7 @@ fn alone(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<(Vec<Port>
             ports.push(port);
         }
     }
-    if !run.spend(&values, layer.at.node) {
+    if !state.spend(&values, layer.at.node) {
         return Some((Vec::new(), false, None));
     }
     Some((ports, false, Some(values.tree().span(layer.key))))
@@ -220,8 +220,8 @@ fn long_form(port: &Port) -> BTreeMap<String, (String, bool)> {
 /// an earlier string with the same digits, except in a long list, where it compares hashes first (jsonschema v6
 /// `util.go`, `duplicates`). `included`: checks only the entries of includes, with their defaults added
 /// (`transform/defaults.go`).
-fn twins(run: &mut ProjectLoader<'_, '_>, name: &str, list: &[Entry], included: bool) {
-    if run.view == View::Rules || list.iter().all(|e| e.port.long.is_none()) {
+fn twins(state: &mut Loading<'_, '_>, name: &str, list: &[Entry], included: bool) {
+    if state.view == View::Rules || list.iter().all(|e| e.port.long.is_none()) {
         return;
     }
     const LONG: usize = 20;
@@ -248,7 +248,7 @@ fn twins(run: &mut ProjectLoader<'_, '_>, name: &str, list: &[Entry], included: 
         let is_like = |(old, new): (&bool, &bool)| old == new || *new && length <= LONG;
         let is_same = |old: &Vec<bool>| old.iter().zip(&numbers).all(is_like);
         if before.iter().any(is_same) {
-            run.problems.refuse(entry.span, Some(name), "this port is repeated in `ports`");
+            state.problems.refuse(entry.span, Some(name), "this port is repeated in `ports`");
         }
         before.push(numbers);
     }

@@ -3,16 +3,16 @@
 use super::field::Field;
 use super::layers::is_long;
 use super::lists::{is_skipped, refuse_bad_names, refuse_non_string, refuse_repeated};
+use super::loading::Loading;
 use super::model::{Layer, RawService};
 use super::named::Named;
 use super::project::Dependency;
-use super::run::ProjectLoader;
 use super::scalar;
 use crate::hash::{HashMap, HashSet};
 use crate::text::Text;
 
 /// The services whose images a build uses, from `additional_contexts`.
-pub(super) fn contexts(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn contexts(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found: Named<Text> = Named::default();
     // If several have the same name, the last one counts.
     let mut set = |name: &str, text| {
@@ -20,7 +20,7 @@ pub(super) fn contexts(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec
         found.entry(name, || text);
     };
     for layer in raw.of(Field::Build).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let Some(contexts) = values.tree().get(layer.at.node, "additional_contexts") else { continue };
         for entry in values.tree().entries(contexts.value) {
             if let (Some(key), Some(text)) = (values.tree().str(entry.key), values.string(entry.value)) {
@@ -39,12 +39,12 @@ pub(super) fn contexts(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec
 }
 
 /// Services whose volumes or namespaces it shares (`loader/normalize.go`).
-pub(super) fn needs(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn needs(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     for layer in raw.layers.iter().filter(|l| l.drops.is_none()) {
         let Field::Other(_) = layer.field else { continue };
         let values = match layer.field.name() {
-            "volumes_from" | "ipc" | "pid" | "uts" | "cgroup" => run.values(layer.at.file, layer.at.scope),
+            "volumes_from" | "ipc" | "pid" | "uts" | "cgroup" => state.values(layer.at.file, layer.at.scope),
             _ => continue,
         };
         for item in values.tree().items(layer.at.node) {
@@ -67,10 +67,10 @@ pub(super) fn needs(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Te
 }
 
 /// The models that a service uses, by name.
-pub(super) fn models(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn models(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     for layer in raw.named("models") {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
         found.extend(tree.items(layer.at.node).iter().filter_map(|n| values.string(*n)));
         found.extend(tree.entries(layer.at.node).iter().filter_map(|e| tree.text(e.key)));
@@ -79,11 +79,11 @@ pub(super) fn models(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<T
 }
 
 /// The secrets that a service uses, by name.
-pub(super) fn secrets(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<Text> {
+pub(super) fn secrets(state: &mut Loading<'_, '_>, raw: &RawService) -> Vec<Text> {
     let mut found = Vec::new();
     let wanted = |l: &&Layer| l.drops.is_none() && matches!(l.field, Field::Secrets | Field::Build);
     for layer in raw.layers.iter().filter(wanted) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         // The secrets of a build are inside `build`.
         let list = match layer.field {
             Field::Build => values.tree().get(layer.at.node, "secrets").map(|e| e.value),
@@ -101,13 +101,13 @@ pub(super) fn secrets(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Vec<
     found
 }
 
-pub(super) fn depends_on(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService) -> Vec<Dependency> {
+pub(super) fn depends_on(state: &mut Loading<'_, '_>, name: &str, raw: &RawService) -> Vec<Dependency> {
     let mut all: Vec<Dependency> = Vec::new();
     let mut index: HashMap<String, usize> = HashMap::default();
     let mut dropped: HashSet<String> = HashSet::default();
     let mut layers = 0;
     for layer in raw.of(Field::DependsOn) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
         if layer.drops.is_some() {
             dropped.extend(tree.str(layer.key).map(str::to_owned));
@@ -118,16 +118,16 @@ pub(super) fn depends_on(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawS
             index = all.iter().enumerate().map(|(i, d)| (d.service.as_str().to_owned(), i)).collect();
             dropped.clear();
         }
-        if is_skipped(run, &values, raw, layer, name, layers) {
+        if is_skipped(state, &values, raw, layer, name, layers) {
             continue;
         }
         layers += 1;
         let node = layer.at.node;
         let items: Vec<Text> = tree.items(node).iter().filter_map(|i| values.string(*i)).collect();
         if raw.of(Field::DependsOn).nth(1).is_none() && !is_long(raw, layer) {
-            refuse_repeated(run, items.iter(), name, Field::DependsOn);
+            refuse_repeated(state, items.iter(), name, Field::DependsOn);
         }
-        refuse_bad_names(run, raw, layer, items.iter(), name);
+        refuse_bad_names(state, raw, layer, items.iter(), name);
         // Keys that the mapping does not have keep their values.
         let mut add = |service: Text, condition: Option<Option<Text>>, required: Option<bool>| {
             let at = *index.entry(service.as_str().to_owned()).or_insert(all.len());
@@ -149,7 +149,7 @@ pub(super) fn depends_on(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawS
                 .is_none_or(|c| c.contains('$') || CONDITIONS.contains(&c));
             if !known {
                 let span = condition.map_or(values.span(entry.value), |c| values.span(c.value));
-                run.problems.refuse(span, Some(name), "this is not a valid `condition` in `depends_on`");
+                state.problems.refuse(span, Some(name), "this is not a valid `condition` in `depends_on`");
             }
             let get = |key: &str| tree.get(entry.value, key).and_then(|e| values.text(e.value));
             let required = get("required").map(|r| scalar::boolean(r.as_str()) != Some(false));
@@ -160,11 +160,11 @@ pub(super) fn depends_on(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawS
         for item in tree.items(node) {
             match values.string(*item) {
                 Some(text) => add(text, Some(None), Some(true)),
-                None => refuse_non_string(run, &values, *item, name, Field::DependsOn),
+                None => refuse_non_string(state, &values, *item, name, Field::DependsOn),
             }
         }
         if !tree.is_mapping(node) && !tree.is_sequence(node) {
-            refuse_bad_names(run, raw, layer, values.string(node).iter(), name);
+            refuse_bad_names(state, raw, layer, values.string(node).iter(), name);
             values.string(node).into_iter().for_each(|text| add(text, Some(None), Some(true)));
         }
     }

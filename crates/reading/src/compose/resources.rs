@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use super::loading::{Loading, Stage};
 use super::model::{Model, RawTop};
 use super::project::Network;
-use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::{scalar, schema};
 use crate::source::Span;
@@ -13,11 +13,11 @@ use crate::yaml::NodeId;
 
 /// Checks the form of top-level networks, volumes, configs and secrets, and settings that cannot be used
 /// together (`validation/`, `loader/validate.go`).
-pub(super) fn check_all(run: &mut ProjectLoader<'_, '_>, model: &Model) {
+pub(super) fn check_all(state: &mut Loading<'_, '_>, model: &Model) {
     for (_, kind, section) in model.resources() {
         for (name, raw) in section.iter() {
-            check(run, kind, name, raw, Stage::Complete);
-            two_names(run, kind, name, raw, 0);
+            check(state, kind, name, raw, Stage::Complete);
+            two_names(state, kind, name, raw, 0);
         }
     }
 }
@@ -25,10 +25,10 @@ pub(super) fn check_all(run: &mut ProjectLoader<'_, '_>, model: &Model) {
 /// Reports `external: {name: …}`, the old form of `name`, if there is also a different `name`
 /// (`transform/external.go`). Only documents of `scope` are checked: an include is reduced to one name before
 /// anything is merged on top.
-pub(super) fn two_names(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
+pub(super) fn two_names(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &RawTop, scope: u32) {
     let mut before: Option<Text> = None;
     for at in &raw.layers {
-        let values = run.values(at.file, at.scope);
+        let values = state.values(at.file, at.scope);
         let text = |node, key| values.tree().get(node, key).and_then(|e| values.text(e.value));
         let own = text(at.node, "name").or(before);
         let old = values.tree().get(at.node, "external").and_then(|e| text(e.value, "name"));
@@ -36,7 +36,7 @@ pub(super) fn two_names(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str,
             && at.scope == scope
             && old.as_str() != own.as_str()
         {
-            run.problems.refuse(old.span(), None, format!("{kind} `{name}` has two different names"));
+            state.problems.refuse(old.span(), None, format!("{kind} `{name}` has two different names"));
         }
         before = old.or(own);
     }
@@ -44,28 +44,28 @@ pub(super) fn two_names(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str,
 
 /// Reports problems in a single network, volume, config or secret. While documents are still being merged, only
 /// its form is checked.
-pub(super) fn check(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw: &RawTop, stage: Stage) {
+pub(super) fn check(state: &mut Loading<'_, '_>, kind: &str, name: &str, raw: &RawTop, stage: Stage) {
     let mut keys: Vec<(String, Span)> = Vec::new();
     let mut external = false;
     for (i, at) in raw.layers.iter().enumerate() {
-        let values = run.values(at.file, at.scope);
+        let values = state.values(at.file, at.scope);
         if values.file.has_template {
             return;
         }
         if values.is_null(at.node) {
             if i == 0 && matches!(kind, "config" | "secret" | "model") {
                 let message = format!("the {kind} `{name}` is not a mapping");
-                run.problems.refuse(values.span(at.node), None, message);
+                state.problems.refuse(values.span(at.node), None, message);
                 return;
             }
             continue;
         }
         let is_last = i + 1 == raw.layers.len();
         let earlier: Vec<(Values, NodeId)> =
-            raw.layers.iter().take(i).map(|at| (run.values(at.file, at.scope), at.node)).collect();
+            raw.layers.iter().take(i).map(|at| (state.values(at.file, at.scope), at.node)).collect();
         let is_over = |path: &[&str]| earlier.iter().any(|(values, node)| values.has(*node, path));
         if let Some((node, message)) = schema::resource(&values, kind, at.node, &is_over, is_last) {
-            run.problems.refuse(values.span(node), None, format!("{kind} `{name}`: {message}"));
+            state.problems.refuse(values.span(node), None, format!("{kind} `{name}`: {message}"));
             return;
         }
         if kind == "network"
@@ -74,7 +74,7 @@ pub(super) fn check(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw
             let message = format!(
                 "{kind} `{name}`: this `ipam.config` or the earlier one is empty, so Compose cannot merge them"
             );
-            run.problems.refuse(values.span(config), None, message);
+            state.problems.refuse(values.span(config), None, message);
             return;
         }
         for entry in values.tree().entries(at.node) {
@@ -99,18 +99,18 @@ pub(super) fn check(run: &mut ProjectLoader<'_, '_>, kind: &str, name: &str, raw
         let other =
             keys.iter().find(|k| !matches!(k.0.as_str(), "name" | "external") && !k.0.starts_with("x-"));
         if let Some((key, span)) = other {
-            run.problems.refuse(*span, None, format!("an external volume cannot have `{key}`"));
+            state.problems.refuse(*span, None, format!("an external volume cannot have `{key}`"));
         }
     }
     let has = |wanted: &str| keys.iter().any(|k| k.0 == wanted);
     let given: Vec<&str> = one_of.iter().copied().filter(|k| has(k)).collect();
     let span = place.unwrap_or_else(|| Span::new(raw.key.file, 0..0));
     if let [first, second, ..] = given.as_slice() {
-        run.problems.refuse(span, None, format!("{kind} `{name}` has both `{first}` and `{second}`"));
-    } else if kind == "secret" && stage == Stage::Complete && !external && !says_where(run, raw) {
-        run.problems.refuse(span, None, format!("secret `{name}` needs `file` or `environment`"));
+        state.problems.refuse(span, None, format!("{kind} `{name}` has both `{first}` and `{second}`"));
+    } else if kind == "secret" && stage == Stage::Complete && !external && !says_where(state, raw) {
+        state.problems.refuse(span, None, format!("secret `{name}` needs `file` or `environment`"));
     } else if needed && given.is_empty() && !has("driver") && !has("external") {
-        run.problems.refuse(span, None, format!("{kind} `{name}` needs one of `{}`", one_of.join("`, `")));
+        state.problems.refuse(span, None, format!("{kind} `{name}` needs one of `{}`", one_of.join("`, `")));
     }
 }
 
@@ -135,10 +135,10 @@ fn lost_addresses(values: &Values, network: NodeId, earlier: &[(Values, NodeId)]
 
 /// True if a secret has a `file` or a non-empty `environment`, which every secret needs unless it is external,
 /// whatever its driver (`loader/validate.go`).
-fn says_where(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> bool {
+fn says_where(state: &mut Loading<'_, '_>, raw: &RawTop) -> bool {
     ["file", "environment"].iter().any(|key| {
         let texts = raw.layers.iter().filter_map(|at| {
-            let values = run.values(at.file, at.scope);
+            let values = state.values(at.file, at.scope);
             let node = values.tree().get(at.node, key)?.value;
             values.text(node).filter(|_| !values.is_null(node))
         });
@@ -148,18 +148,18 @@ fn says_where(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> bool {
 }
 
 /// The networks that a project declares at the top level.
-pub(super) fn networks(run: &mut ProjectLoader<'_, '_>, model: &Model) -> Vec<Network> {
-    model.networks.iter().filter_map(|(_, raw)| network(run, raw)).collect()
+pub(super) fn networks(state: &mut Loading<'_, '_>, model: &Model) -> Vec<Network> {
+    model.networks.iter().filter_map(|(_, raw)| network(state, raw)).collect()
 }
 
-fn network(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<Network> {
-    let key = run.values(raw.key.file, raw.key.scope);
+fn network(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Network> {
+    let key = state.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let (mut external, mut fixed_name) = (false, None);
     let mut maps_ports = Some(true);
     let (mut is_overlay, mut subnets) = (false, Vec::new());
     for at in &raw.layers {
-        let values = run.values(at.file, at.scope);
+        let values = state.values(at.file, at.scope);
         let tree = values.tree();
         if let Some(entry) = tree.get(at.node, "external") {
             let text = values.text(entry.value);

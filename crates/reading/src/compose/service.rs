@@ -4,11 +4,11 @@
 use super::field::Field;
 use super::layers::{self, refuse_null};
 use super::lists::{is_skipped, is_unknown, refuse_non_string, unique_key};
+use super::loading::{Loading, Stage};
 use super::model::{Model, RawService};
 use super::mount_syntax::Found;
 use super::project::{Attachment, HealthLimits, Service};
 use super::references::{contexts, depends_on, models, needs, secrets};
-use super::run::{ProjectLoader, Stage};
 use super::values::Values;
 use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};
 use crate::container::Words;
@@ -43,48 +43,38 @@ pub(super) struct Read {
 }
 
 /// Checks a service for problems only, without its env files.
-pub(super) fn look(
-    run: &mut ProjectLoader<'_, '_>,
-    model: &Model,
-    name: &str,
-    raw: &RawService,
-    stage: Stage,
-) {
-    run.stage = stage;
-    drop(read(run, model, name, raw));
-    run.stage = Stage::Complete;
+pub(super) fn look(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: &RawService, stage: Stage) {
+    state.stage = stage;
+    drop(read(state, model, name, raw));
+    state.stage = Stage::Complete;
 }
 
 /// Reads a service of `model`.
-pub(super) fn read(
-    run: &mut ProjectLoader<'_, '_>,
-    model: &Model,
-    name: &str,
-    raw: &RawService,
-) -> Option<Read> {
-    let key = run.values(raw.key.file, raw.key.scope);
+pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: &RawService) -> Option<Read> {
+    let key = state.values(raw.key.file, raw.key.scope);
     let name_text = key.tree().text(raw.key.node)?;
     if raw.is_null && !key.file.has_template {
-        run.problems.refuse(name_text.span(), Some(name), format!("the service `{name}` is not a mapping"));
+        state.problems.refuse(name_text.span(), Some(name), format!("the service `{name}` is not a mapping"));
     }
-    let before = run.problems.list.len();
-    let profiles = strings(run, name, raw, Field::Profiles);
+    let before = state.problems.list.len();
+    let profiles = strings(state, name, raw, Field::Profiles);
     // A disabled service does not need its env files (`types/project.go`, `WithServicesEnvironmentResolved`).
-    let is_on = run.is_on(&profiles);
-    let (environment, environment_incomplete) = environment::read(run, name, raw, is_on && !run.is_draft());
-    if is_on && !run.is_draft() {
-        service_env_files::look_at_labels(run, raw);
-        service_env_files::look_at_hooks(run, raw);
+    let is_on = state.is_on(&profiles);
+    let (environment, environment_incomplete) =
+        environment::read(state, name, raw, is_on && !state.is_draft());
+    if is_on && !state.is_draft() {
+        service_env_files::look_at_labels(state, raw);
+        service_env_files::look_at_hooks(state, raw);
     }
-    let (ports, ports_incomplete, ports_key) = ports::read(run, name, raw);
+    let (ports, ports_incomplete, ports_key) = ports::read(state, name, raw);
     let (mut mounts, mut volumes, mut configs) = (Vec::new(), Vec::new(), Vec::new());
-    for Found { mount, volume, config, .. } in mounts::read(run, model, name, raw) {
+    for Found { mount, volume, config, .. } in mounts::read(state, model, name, raw) {
         mounts.push(mount);
         volumes.extend(volume);
         configs.extend(config);
     }
-    let network_mode = string(run, name, raw, Field::NetworkMode);
-    let (mut networks, named) = network::networks(run, name, raw);
+    let network_mode = string(state, name, raw, Field::NetworkMode);
+    let (mut networks, named) = network::networks(state, name, raw);
     let provider = raw.has(Field::Provider);
     if networks.is_empty() && network_mode.is_none() && !provider {
         networks = vec![Attachment { name: "default".to_owned(), aliases: Vec::new(), address: None }];
@@ -100,8 +90,8 @@ pub(super) fn read(
     networks.shrink_to_fit();
     let service = Service {
         file: raw.key.file,
-        image: string(run, name, raw, Field::Image),
-        build: build::read(run, raw).map(Box::new),
+        image: string(state, name, raw, Field::Image),
+        build: build::read(state, raw).map(Box::new),
         environment,
         environment_incomplete,
         ports,
@@ -109,52 +99,57 @@ pub(super) fn read(
         ports_key,
         network_mode,
         networks,
-        hostname: string(run, name, raw, Field::Hostname),
-        container_name: string(run, name, raw, Field::ContainerName),
-        extra_hosts: network::extra_hosts(run, name, raw),
-        links: strings(run, name, raw, Field::Links).into_iter().map(pair).collect(),
+        hostname: string(state, name, raw, Field::Hostname),
+        container_name: string(state, name, raw, Field::ContainerName),
+        extra_hosts: network::extra_hosts(state, name, raw),
+        links: strings(state, name, raw, Field::Links).into_iter().map(pair).collect(),
         mounts,
-        command: words(run, name, raw, Field::Command),
-        entrypoint: words(run, name, raw, Field::Entrypoint),
+        command: words(state, name, raw, Field::Command),
+        entrypoint: words(state, name, raw, Field::Entrypoint),
         profiles,
-        replicas: replicas(run, raw),
-        depends_on: depends_on(run, name, raw),
-        health_test: health_test(run, raw),
-        health_limits: health_limits(run, raw),
-        health_is_off: health_is_off(run, raw),
-        restart: plain(run, raw, "restart").or_else(|| deployed(run, raw, &["restart_policy", "condition"])),
-        user: plain(run, raw, "user"),
-        read_only: plain(run, raw, "read_only"),
-        memory: deployed(run, raw, &["resources", "limits", "memory"])
-            .or_else(|| plain(run, raw, "mem_limit")),
+        replicas: replicas(state, raw),
+        depends_on: depends_on(state, name, raw),
+        health_test: health_test(state, raw),
+        health_limits: health_limits(state, raw),
+        health_is_off: health_is_off(state, raw),
+        restart: plain(state, raw, "restart")
+            .or_else(|| deployed(state, raw, &["restart_policy", "condition"])),
+        user: plain(state, raw, "user"),
+        read_only: plain(state, raw, "read_only"),
+        memory: deployed(state, raw, &["resources", "limits", "memory"])
+            .or_else(|| plain(state, raw, "mem_limit")),
         is_prepared: raw.named("pre_start").next().is_some(),
-        swarm: swarm(run, raw),
-        needs: needs(run, raw),
+        swarm: swarm(state, raw),
+        needs: needs(state, raw),
         template: false,
         name: name_text,
     };
     // The schema would report the same place again in other words.
-    let told = |p: &super::problem::Problem| p.refusal(run.store.sources)?.1;
-    let told: Vec<Span> = run.problems.list.iter().skip(before).filter_map(told).collect();
-    forms::check(run, name, raw, &told);
+    let told = |p: &super::problem::Problem| p.refusal(state.store.sources)?.1;
+    let told: Vec<Span> = state.problems.list.iter().skip(before).filter_map(told).collect();
+    forms::check(state, name, raw, &told);
     for layer in
         raw.of(Field::ContainerName).filter(|l| !l.is_base || raw.of(Field::ContainerName).count() == 1)
     {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         if let Some(text) = values.string(layer.at.node)
             && let Some(known) = text.known()
             && !is_container_name(known)
         {
-            run.problems.refuse(text.span(), Some(name), format!("`{known}` is not a valid container name"));
+            state.problems.refuse(
+                text.span(),
+                Some(name),
+                format!("`{known}` is not a valid container name"),
+            );
         }
     }
-    let secrets = secrets(run, raw);
-    let (models, mut clashes) = (models(run, raw), clashes::find(run, raw));
+    let secrets = secrets(state, raw);
+    let (models, mut clashes) = (models(state, raw), clashes::find(state, raw));
     clashes.extend(mounts::mounted_twice(&service.mounts));
-    if run.jobs.contains(name) {
+    if state.jobs.contains(name) {
         clashes.push((service.name.span(), format!("`{name}` is also the name of a job")));
     }
-    let contexts = contexts(run, raw);
+    let contexts = contexts(state, raw);
     Some(Read {
         service,
         contexts,
@@ -177,10 +172,10 @@ fn is_container_name(name: &str) -> bool {
 }
 
 /// The last string among the layers of a field; null keeps the earlier value.
-fn string(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
+fn string(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Text> {
     let mut found = None;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         // Anything except a list or a mapping is overridden by the value of the extending service.
         if layers::has_own(raw, layer) && values.text(layer.at.node).is_some() {
             continue;
@@ -189,7 +184,7 @@ fn string(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: 
             Some(text) => found = Some(text),
             None if values.is_null(layer.at.node) => {
                 if found.is_none() {
-                    refuse_null(&values, raw, layer, name, &mut run.problems);
+                    refuse_null(&values, raw, layer, name, &mut state.problems);
                 }
             }
             None if is_unknown(&values, layer.at.node) => {
@@ -202,7 +197,7 @@ fn string(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: 
             None => {
                 if !values.file.has_template {
                     let message = format!("`{}` is not a string", field.name());
-                    run.problems.refuse(values.span(layer.at.node), Some(name), message);
+                    state.problems.refuse(values.span(layer.at.node), Some(name), message);
                 }
                 found = Some(Text::hole(values.span(layer.at.node)));
             }
@@ -212,12 +207,12 @@ fn string(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: 
 }
 
 /// The items of a list of strings, merged from all layers without duplicates.
-fn strings(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
+fn strings(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field) -> Vec<Text> {
     let (mut found, mut index): (Vec<Text>, HashMap<String, usize>) = (Vec::new(), HashMap::default());
     let mut layers = 0;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
-        if is_skipped(run, &values, raw, layer, name, layers) {
+        let values = state.values(layer.at.file, layer.at.scope);
+        if is_skipped(state, &values, raw, layer, name, layers) {
             continue;
         }
         layers += 1;
@@ -234,7 +229,7 @@ fn strings(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field:
                         None => found.push(text),
                     }
                 }
-                None => refuse_non_string(run, &values, *item, name, field),
+                None => refuse_non_string(state, &values, *item, name, field),
             }
         }
     }
@@ -242,23 +237,23 @@ fn strings(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field:
 }
 
 /// `command` or `entrypoint`: the last layer counts, and null removes it. Every layer must be valid.
-fn words(run: &mut ProjectLoader<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Words> {
+fn words(state: &mut Loading<'_, '_>, name: &str, raw: &RawService, field: Field) -> Option<Words> {
     let mut found = None;
     let mut layers = raw.of(field).filter(|l| l.drops.is_none()).peekable();
     while let Some(layer) = layers.next() {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         // The value of a base is ignored if the service sets its own.
         if layers::has_next(raw, layer) {
             continue;
         }
-        let is_last = layers.peek().is_none() && !run.is_draft();
-        found = words_at(run, &values, layer.at.node, name, field, is_last);
+        let is_last = layers.peek().is_none() && !state.is_draft();
+        found = words_at(state, &values, layer.at.node, name, field, is_last);
     }
     found
 }
 
 fn words_at(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     values: &Values,
     node: NodeId,
     name: &str,
@@ -269,7 +264,7 @@ fn words_at(
     if values.is_null(node) {
         return None;
     }
-    if !run.spend(values, node) {
+    if !state.spend(values, node) {
         return Some(Words { words: vec![Text::hole(span)], span });
     }
     if values.tree().is_sequence(node) {
@@ -278,7 +273,7 @@ fn words_at(
             match values.string(*item) {
                 Some(text) => words.push(text),
                 None => {
-                    refuse_non_string(run, values, *item, name, field);
+                    refuse_non_string(state, values, *item, name, field);
                     words.push(values.text(*item).unwrap_or_else(|| Text::hole(values.span(*item))));
                 }
             }
@@ -293,7 +288,7 @@ fn words_at(
     let Some(text) = values.string(node) else {
         if !values.file.has_template {
             let message = format!("`{}` is neither a string nor a list", field.name());
-            run.problems.refuse(span, Some(name), message);
+            state.problems.refuse(span, Some(name), message);
         }
         return unknown();
     };
@@ -306,7 +301,7 @@ fn words_at(
                     words::Problem::Open(span) => (span, "a quote, bracket or backslash is left open"),
                     words::Problem::Parenthesis(span) => (span, "a bracket is outside quotes"),
                 };
-                run.problems.refuse(span, Some(name), message.to_owned());
+                state.problems.refuse(span, Some(name), message.to_owned());
             }
             unknown()
         }
@@ -314,11 +309,11 @@ fn words_at(
 }
 
 /// `scale`, otherwise `deploy.replicas`.
-fn replicas(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Text> {
+fn replicas(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Text> {
     for field in [Field::Scale, Field::Deploy] {
         let mut found = None;
         for layer in raw.of(field).filter(|l| l.drops.is_none()) {
-            let values = run.values(layer.at.file, layer.at.scope);
+            let values = state.values(layer.at.file, layer.at.scope);
             let node = match field {
                 Field::Deploy => values.tree().get(layer.at.node, "replicas").map(|e| e.value),
                 _ => Some(layer.at.node),
@@ -335,8 +330,8 @@ fn replicas(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Text> {
     None
 }
 
-fn health_limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
-    let mut get = |key| within(run, raw, Field::Healthcheck, &[key]);
+fn health_limits(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Box<HealthLimits>> {
+    let mut get = |key| within(state, raw, Field::Healthcheck, &[key]);
     raw.has(Field::Healthcheck).then(|| {
         Box::new(HealthLimits {
             timeout: get("timeout"),
@@ -348,9 +343,9 @@ fn health_limits(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Bo
 }
 
 /// `disable: true` or `test: NONE`
-fn health_is_off(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
+fn health_is_off(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
     raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()).any(|layer| {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
         let text = |key: &str| tree.get(layer.at.node, key).and_then(|e| values.text(e.value));
         let test = tree.get(layer.at.node, "test").and_then(|e| values.text(*tree.listed(&e.value).first()?));
@@ -360,21 +355,21 @@ fn health_is_off(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> bool {
 }
 
 /// The last value of a field that is one of [`Field::Other`].
-fn plain(run: &mut ProjectLoader<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
+fn plain(state: &mut Loading<'_, '_>, raw: &RawService, field: &str) -> Option<Text> {
     let layer = raw.named(field).rfind(|l| !l.is_null)?;
-    run.values(layer.at.file, layer.at.scope).text(layer.at.node)
+    state.values(layer.at.file, layer.at.scope).text(layer.at.node)
 }
 
 /// The last value in `deploy` at the path `keys`.
-fn deployed(run: &mut ProjectLoader<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
-    within(run, raw, Field::Deploy, keys)
+fn deployed(state: &mut Loading<'_, '_>, raw: &RawService, keys: &[&str]) -> Option<Text> {
+    within(state, raw, Field::Deploy, keys)
 }
 
 /// The last value in `field` at the path `keys`.
-fn within(run: &mut ProjectLoader<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
+fn within(state: &mut Loading<'_, '_>, raw: &RawService, field: Field, keys: &[&str]) -> Option<Text> {
     let mut found = None;
     for layer in raw.of(field).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let step = |at: NodeId, key: &&str| values.tree().get(at, key).map(|e| e.value);
         let node = keys.iter().try_fold(layer.at.node, step);
         found = node.and_then(|node| values.text(node)).or(found);
@@ -383,27 +378,27 @@ fn within(run: &mut ProjectLoader<'_, '_>, raw: &RawService, field: Field, keys:
 }
 
 /// A key of `deploy` that `docker compose` ignores and `docker stack deploy` uses.
-fn swarm(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Span> {
+fn swarm(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Span> {
     const KEYS: [&str; 4] = ["placement", "endpoint_mode", "update_config", "rollback_config"];
     raw.of(Field::Deploy).filter(|l| l.drops.is_none()).find_map(|layer| {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let entry = KEYS.iter().find_map(|key| values.tree().get(layer.at.node, key))?;
         Some(values.span(entry.key))
     })
 }
 
 /// The last `healthcheck.test`.
-fn health_test(run: &mut ProjectLoader<'_, '_>, raw: &RawService) -> Option<Words> {
+fn health_test(state: &mut Loading<'_, '_>, raw: &RawService) -> Option<Words> {
     let mut found = None;
     for layer in raw.of(Field::Healthcheck).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let tree = values.tree();
         let text = |key: &str| tree.get(layer.at.node, key).and_then(|e| values.text(e.value));
         if text("disable").is_some_and(|d| scalar::boolean(d.as_str()) != Some(false)) {
             return None;
         }
         let Some(test) = tree.get(layer.at.node, "test") else { continue };
-        if !run.spend(&values, test.value) {
+        if !state.spend(&values, test.value) {
             return None;
         }
         let items = tree.listed(&test.value);

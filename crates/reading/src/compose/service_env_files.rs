@@ -2,10 +2,10 @@
 
 use super::field::Field;
 use super::layers::{has_own, refuse_null, stays_short};
+use super::loading::Loading;
 use super::model::RawService;
 use super::options::View;
 use super::problem::Problem;
-use super::run::ProjectLoader;
 use super::values::Values;
 use super::variable_table::Table;
 use super::variables::Variables;
@@ -20,54 +20,54 @@ use crate::yaml::{NodeId, Plain};
 
 /// Checks the files of `label_file`: they must exist and be valid (`types/project.go`, `resolveLabels`). Their
 /// contents are not used.
-pub(super) fn look_at_labels(run: &mut ProjectLoader<'_, '_>, service: &RawService) {
+pub(super) fn look_at_labels(state: &mut Loading<'_, '_>, service: &RawService) {
     let mut known = Variables::default();
     for layer in service.named("label_file") {
-        let values = run.values(layer.at.file, layer.at.scope);
-        label_files(run, &values, layer.at.node, &mut known);
+        let values = state.values(layer.at.file, layer.at.scope);
+        label_files(state, &values, layer.at.node, &mut known);
     }
 }
 
 /// Checks the env and label files of containers that run before the service's own: like those of the service,
 /// they must exist and be valid (`types/project.go`). Their contents are not used.
-pub(super) fn look_at_hooks(run: &mut ProjectLoader<'_, '_>, service: &RawService) {
+pub(super) fn look_at_hooks(state: &mut Loading<'_, '_>, service: &RawService) {
     for layer in service.named("pre_start") {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         for hook in values.tree().items(layer.at.node) {
             let get = |key: &str| values.tree().get(*hook, key).map(|e| e.value);
             let mut all = Table::default();
             for item in get("env_file").iter().flat_map(|node| values.tree().listed(node)) {
                 if let Some(file) = env_file(&values, *item) {
-                    one_file(run, file, &Table::default(), &mut all, &mut None);
+                    one_file(state, file, &Table::default(), &mut all, &mut None);
                 }
             }
             if let Some(node) = get("label_file") {
-                label_files(run, &values, node, &mut Variables::default());
+                label_files(state, &values, node, &mut Variables::default());
             }
         }
     }
 }
 
 /// Checks the label files at `node`; `known` has the labels of earlier files.
-fn label_files(run: &mut ProjectLoader<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
+fn label_files(state: &mut Loading<'_, '_>, values: &Values, node: NodeId, known: &mut Variables) {
     for item in values.tree().listed(&node) {
         let Some(text) = values.string(*item) else { continue };
         let Some(path) = text.known() else { continue };
-        let (path, found) = open(run, &values.scope.folder, path);
+        let (path, found) = open(state, &values.scope.folder, path);
         let id = match found {
             Ok(id) => id,
             Err(reason) => {
-                not_read(run, text.span(), path, "label_file", &reason);
+                not_read(state, text.span(), path, "label_file", &reason);
                 continue;
             }
         };
-        run.store.note(id, "label file");
-        let dotenv = run.store.dotenv(id, false);
-        run.problems.add_dotenv(&dotenv);
+        state.store.note(id, "label file");
+        let dotenv = state.store.dotenv(id, false);
+        state.problems.add_dotenv(&dotenv);
         let resolved =
-            dotenv::resolve(&dotenv, &|name| known.lookup(name), &|_| Value::Unset, run.view.unset());
-        let has_env = run.scope(0).variables.has_file;
-        run.problems.add_interpolation(&resolved.problems, &path, None, has_env);
+            dotenv::resolve(&dotenv, &|name| known.lookup(name), &|_| Value::Unset, state.view.unset());
+        let has_env = state.scope(0).variables.has_file;
+        state.problems.add_interpolation(&resolved.problems, &path, None, has_env);
         for (name, value) in resolved.variables {
             if let Some(value) = value {
                 known.set(name.as_str(), value);
@@ -77,20 +77,20 @@ fn label_files(run: &mut ProjectLoader<'_, '_>, values: &Values, node: NodeId, k
 }
 
 /// The path that `written` means in `folder`, and its file.
-fn open(run: &mut ProjectLoader<'_, '_>, folder: &str, written: &str) -> (String, Result<FileId, ReadError>) {
+fn open(state: &mut Loading<'_, '_>, folder: &str, written: &str) -> (String, Result<FileId, ReadError>) {
     // Compose puts the user's home in the place of `~` (`paths/home.go`).
     if written.starts_with('~') {
         return (written.to_owned(), Err(ReadError::Outside));
     }
     let path = path::join(folder, written);
     // An empty path stays empty and matches no file.
-    let found = if written.is_empty() { Err(ReadError::Missing) } else { run.store.open(&path) };
+    let found = if written.is_empty() { Err(ReadError::Missing) } else { state.store.open(&path) };
     (path, found)
 }
 
 /// Reports why a file that `what` names could not be read, and returns the reason.
 fn not_read(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     span: Span,
     path: String,
     what: &'static str,
@@ -105,7 +105,7 @@ fn not_read(
         }
         _ => Problem::NotSeen(Gap { span, why: why.clone() }),
     };
-    run.problems.add(span, problem);
+    state.problems.add(span, problem);
     why
 }
 
@@ -131,16 +131,16 @@ fn env_file(values: &Values, item: NodeId) -> Option<EnvFile> {
     Some(EnvFile { path: values.string(get("path")?)?, folder, required, format })
 }
 
-pub(super) fn files(run: &mut ProjectLoader<'_, '_>, name: &str, service: &RawService) -> Vec<EnvFile> {
+pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawService) -> Vec<EnvFile> {
     let mut found: Vec<EnvFile> = Vec::new();
     let mut index: HashMap<String, usize> = HashMap::default();
     let mut layers = 0;
     for layer in service.of(Field::EnvFile).filter(|l| l.drops.is_none()) {
-        let values = run.values(layer.at.file, layer.at.scope);
+        let values = state.values(layer.at.file, layer.at.scope);
         let node = layer.at.node;
         if values.is_null(node) {
             if layers == 0 {
-                refuse_null(&values, service, layer, name, &mut run.problems);
+                refuse_null(&values, service, layer, name, &mut state.problems);
             }
             continue;
         }
@@ -170,10 +170,10 @@ pub(super) fn files(run: &mut ProjectLoader<'_, '_>, name: &str, service: &RawSe
                 continue;
             }
             let Some(mut new) = env_file(&values, *item) else {
-                run.problems.refuse(values.span(*item), Some(name), "an entry of `env_file` has no `path`");
+                state.problems.refuse(values.span(*item), Some(name), "an entry of `env_file` has no `path`");
                 continue;
             };
-            let here = values.below_working_directory(&new.path).filter(|path| run.store.is_there(path));
+            let here = values.below_working_directory(&new.path).filter(|path| state.store.is_there(path));
             if let Some(path) = here {
                 (new.path, new.folder) = (Text::decoded(path, new.path.span()), String::new());
             }
@@ -195,7 +195,7 @@ pub(super) fn files(run: &mut ProjectLoader<'_, '_>, name: &str, service: &RawSe
 
 /// Reads one env file and applies it on top of the earlier ones.
 pub(super) fn one_file(
-    run: &mut ProjectLoader<'_, '_>,
+    state: &mut Loading<'_, '_>,
     file: EnvFile,
     inline: &Table,
     all: &mut Table,
@@ -204,29 +204,29 @@ pub(super) fn one_file(
     let span = file.path.span();
     let Some(known) = file.path.known() else {
         let why = "the name of an env file is unknown".to_owned();
-        run.problems.add(span, Problem::NotSeen(Gap { span, why: why.clone() }));
+        state.problems.add(span, Problem::NotSeen(Gap { span, why: why.clone() }));
         *incomplete = Some(Gap { span, why });
         return;
     };
     if known == "/dev/null" {
         return;
     }
-    let (path, found) = open(run, &file.folder, known);
+    let (path, found) = open(state, &file.folder, known);
     let id = match found {
         Ok(id) => id,
         Err(ReadError::Missing) if !file.required => return,
         Err(reason) => {
-            let why = not_read(run, span, path, "env_file", &reason);
+            let why = not_read(state, span, path, "env_file", &reason);
             *incomplete = Some(Gap { span, why });
             return;
         }
     };
-    run.store.note(id, "env file");
+    state.store.note(id, "env file");
     let is_raw = match file.format.as_ref().map(|f| (f, f.known())) {
         None => false,
         Some((_, Some("raw"))) => true,
         Some((format, Some(other))) => {
-            run.problems.refuse(
+            state.problems.refuse(
                 format.span(),
                 None,
                 format!("`{other}` is not a valid format for an env file"),
@@ -239,20 +239,20 @@ pub(super) fn one_file(
             return;
         }
     };
-    let dotenv = run.store.dotenv(id, is_raw);
-    run.problems.add_dotenv(&dotenv);
-    if dotenv.is_refused() && run.view == View::Rules {
+    let dotenv = state.store.dotenv(id, is_raw);
+    state.problems.add_dotenv(&dotenv);
+    if dotenv.is_refused() && state.view == View::Rules {
         let why = format!("env file {path} could only be read in part");
         *incomplete = Some(Gap { span, why });
     }
-    let scope = run.scope(0);
+    let scope = state.scope(0);
     let before = |name: &str| match scope.variables.lookup(name) {
         Value::Unset => inline.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set),
         known => known,
     };
     let after = |name: &str| all.get(name).and_then(|v| v.value.as_ref()).map_or(Value::Unset, Value::Set);
-    let resolved = dotenv::resolve(&dotenv, &before, &after, run.view.unset());
-    run.problems.add_interpolation(&resolved.problems, &path, None, scope.variables.has_file);
+    let resolved = dotenv::resolve(&dotenv, &before, &after, state.view.unset());
+    state.problems.add_interpolation(&resolved.problems, &path, None, scope.variables.has_file);
     for (name, value) in resolved.variables {
         if let Some(value) = value {
             all.set(Variable {

@@ -1,23 +1,23 @@
 //! The volumes that a project declares at the top level.
 
+use super::loading::Loading;
 use super::model::{Model, RawTop};
 use super::project::Volume;
-use super::run::ProjectLoader;
 use super::scalar;
 
-pub(super) fn declared(run: &mut ProjectLoader<'_, '_>, model: &Model) -> Vec<Volume> {
+pub(super) fn declared(state: &mut Loading<'_, '_>, model: &Model) -> Vec<Volume> {
     let mut volumes = Vec::with_capacity(model.volumes.places());
-    volumes.extend(model.volumes.iter().filter_map(|(_, raw)| volume(run, raw)));
+    volumes.extend(model.volumes.iter().filter_map(|(_, raw)| volume(state, raw)));
     volumes
 }
 
-fn volume(run: &mut ProjectLoader<'_, '_>, raw: &RawTop) -> Option<Volume> {
-    let key = run.values(raw.key.file, raw.key.scope);
+fn volume(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Volume> {
+    let key = state.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let mut starts_empty = true;
     let mut file_system = None;
     for at in &raw.layers {
-        let values = run.values(at.file, at.scope);
+        let values = state.values(at.file, at.scope);
         let get = |key: &str| values.tree().get(at.node, key).map(|e| e.value);
         let text = |key: &str| get(key).map(|node| values.text(node));
         let is_external =

@@ -34,7 +34,7 @@ pub(super) enum Stage {
 }
 
 /// The state while one project is read.
-pub(super) struct ProjectLoader<'r, 'a> {
+pub(super) struct Loading<'r, 'a> {
     pub(super) store: &'r mut Store<'a>,
     pub(super) view: View,
     pub(super) scopes: Vec<Rc<Scope>>,
@@ -69,14 +69,14 @@ pub(super) struct ProjectLoader<'r, 'a> {
     entries: usize,
 }
 
-impl<'r, 'a> ProjectLoader<'r, 'a> {
+impl<'r, 'a> Loading<'r, 'a> {
     pub(super) fn new(
         store: &'r mut Store<'a>,
         view: View,
         folder: String,
         variables: Variables,
-    ) -> ProjectLoader<'r, 'a> {
-        ProjectLoader {
+    ) -> Loading<'r, 'a> {
+        Loading {
             store,
             view,
             scopes: vec![Rc::new(Scope { folder, variables: Rc::new(variables) })],
