@@ -12,6 +12,7 @@ mod suppression;
 use std::borrow::Cow;
 
 use crate::path_base::PathBase;
+use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use model::ClusterRef;
 use reading::source::{FileId, Sources, Span, path};
@@ -92,6 +93,36 @@ pub struct Diagnostic {
     pub former_fingerprint: Option<u64>,
     /// The file under which baselines know it, if that may not be the file of its primary label.
     pub fingerprint_file: Option<FileId>,
+}
+
+/// What a label can point at.
+pub trait Place {
+    /// Adds a related label here.
+    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic;
+}
+
+impl Place for Span {
+    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
+        finding.related(self, message)
+    }
+}
+
+impl Place for Slice<'_> {
+    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
+        finding.related_value(self, message)
+    }
+}
+
+impl Place for &Text {
+    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
+        finding.related_text(self, message)
+    }
+}
+
+impl Place for &Setting {
+    fn add_to(self, finding: Diagnostic, message: Cow<'static, str>) -> Diagnostic {
+        finding.related_value(self.place(), message)
+    }
 }
 
 impl Diagnostic {
@@ -179,6 +210,15 @@ impl Diagnostic {
         self.related_value(value.slice(), message)
     }
 
+    /// Adds evidence at `place`, if there is one.
+    #[must_use]
+    pub fn related_if(self, place: Option<impl Place>, message: impl Into<Cow<'static, str>>) -> Diagnostic {
+        match place {
+            Some(place) => place.add_to(self, message.into()),
+            None => self,
+        }
+    }
+
     /// Sets the severity of this finding.
     #[must_use]
     pub fn severity(mut self, severity: Severity) -> Diagnostic {
@@ -199,6 +239,12 @@ impl Diagnostic {
     pub fn key(mut self, key: impl Into<String>) -> Diagnostic {
         self.keys.push(key.into());
         self
+    }
+
+    /// Adds several Kafka keys.
+    #[must_use]
+    pub fn keys<const N: usize>(self, keys: [&str; N]) -> Diagnostic {
+        keys.into_iter().fold(self, Diagnostic::key)
     }
 
     /// Adds a node, unless it is already there.

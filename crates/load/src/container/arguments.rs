@@ -21,13 +21,14 @@ pub(super) fn settings(environment: &Environment<'_>) -> Vec<Setting> {
         for word in value.slice().split(b' ') {
             let Some((key, value)) = word.split_once(b'=') else { continue };
             let Some(own) = key.as_str().trim().strip_prefix(start) else { continue };
-            out.push(Setting {
-                name: Text::decoded(key.as_str().trim(), key.span()),
-                mapped: Some(own.to_lowercase().into()),
-                value: value.trim().to_text(),
-                origin: Origin::Override,
-                overrides: Vec::new(),
-            });
+            out.push(
+                Setting::new(
+                    Text::decoded(key.as_str().trim(), key.span()),
+                    value.trim().to_text(),
+                    Origin::Override,
+                )
+                .for_key(own.to_lowercase()),
+            );
         }
     }
     out

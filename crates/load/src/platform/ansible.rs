@@ -96,7 +96,7 @@ impl Task<'_> {
         let unknown = |names: &[&str]| self.get(names).map(|node| Text::hole(self.tree.span(node)));
         let variable = |(mut name, value): (Text, Text)| {
             name.push_decoded("=", name.span());
-            name.push_slice(value.slice(), |encoding| encoding);
+            name.push(value.slice());
             name
         };
         // `env: "{{ kafka_env }}"`

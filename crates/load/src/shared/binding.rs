@@ -28,7 +28,7 @@ pub(crate) fn lists(pairs: impl IntoIterator<Item = (Text, Text)>) -> Vec<(Text,
         match place.and_then(|place| out.get_mut(place)) {
             Some((last, list)) => {
                 list.push_decoded(",", value.place());
-                list.push_slice(value.slice(), |encoding| encoding);
+                list.push(value.slice());
                 *last = name;
             }
             None => out.push((name, value)),

@@ -20,7 +20,7 @@ pub(crate) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'
     let mut out = Text::at(value.span());
     let mut rest = value.slice();
     while let Some((before, after)) = rest.split_once(b'$') {
-        out.push_slice(before, |encoding| encoding);
+        out.push(before);
         let (text, start) = (after.as_str(), before.as_str().len());
         let length = match text.as_bytes().first() {
             Some(b'$') => 1,
@@ -36,7 +36,7 @@ pub(crate) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'
         }
         rest = after.range(length..text.len());
     }
-    out.push_slice(rest, |encoding| encoding);
+    out.push(rest);
     out
 }
 
@@ -45,7 +45,7 @@ fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> O
     let mut rest = value.slice();
     while let Some(start) = rest.as_str().find(open) {
         let (text, end) = (rest.as_str(), rest.as_str().len());
-        out.push_slice(rest.range(0..start), |encoding| encoding);
+        out.push(rest.range(0..start));
         let after =
             text.get(start..).and_then(|name| name.find(close)).map_or(end, |at| start + at + close.len());
         let name =
@@ -58,6 +58,6 @@ fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> O
         }
         rest = rest.range(after..end);
     }
-    out.push_slice(rest, |encoding| encoding);
+    out.push(rest);
     out
 }

@@ -470,11 +470,9 @@ impl<'m> Look<'_, 'm> {
             node.title(),
             advertised.listener.entry.as_str()
         );
-        let mut finding = Diagnostic::at(Code::KL226, advertised.listener.entry, message)
-            .related_value(advertised.opened.entry, "the listener");
-        if let Some(p) = from_host {
-            finding = finding.related_text(&p.text, format!("{port} is its port on the host only"));
-        }
+        let finding = Diagnostic::at(Code::KL226, advertised.listener.entry, message)
+            .related_value(advertised.opened.entry, "the listener")
+            .related_if(from_host.map(|p| &p.text), format!("{port} is its port on the host only"));
         Some(match peer {
             Some(peer) => finding
                 .label("other containers connect here, where nothing listens")
@@ -520,11 +518,9 @@ impl<'m> Look<'_, 'm> {
         });
         let message =
             format!("{} advertises the host {host}, but nothing in its project has this name", node.title());
-        let mut finding = Diagnostic::at(Code::KL227, advertised.listener.host, message)
-            .related(self.cx.model.process(node.process?)?.name.span(), "its own name");
-        if let Some(name) = self.cx.model.process(node.process?)?.instance.container_name() {
-            finding = finding.related_text(name, "and this");
-        }
+        let finding = Diagnostic::at(Code::KL227, advertised.listener.host, message)
+            .related(self.cx.model.process(node.process?)?.name.span(), "its own name")
+            .related_if(self.cx.model.process(node.process?)?.instance.container_name(), "and this");
         Some(match peer {
             Some(peer) => finding
                 .label("no container can resolve this name")

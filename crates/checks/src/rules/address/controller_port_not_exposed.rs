@@ -115,11 +115,8 @@ fn judge(
              not form. Publish the port that the voter list names: \"{wanted}:{target}\"."
         ))
         .node(&node.name)
-        .key("ports")
-        .key("controller.quorum.voters");
-    if let Some(voter) = entry {
-        finding = finding.related_value(voter.entry, "the address that its peers connect to");
-    }
+        .keys(["ports", "controller.quorum.voters"]);
+    finding = finding.related_if(entry.map(|voter| voter.entry), "the address that its peers connect to");
     if other.is_none() {
         finding = publish(cx, node, process, (wanted, target), finding);
     }

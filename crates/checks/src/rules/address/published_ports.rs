@@ -77,9 +77,7 @@ fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Opt
     if node.is_controller() && !node.is_broker() {
         finding = finding.severity(Severity::Info).effect(Effect::Hygiene, None);
     }
-    if let Some(listener) = advertised {
-        finding = finding.related_value(listener.entry, "advertised with this port");
-    }
+    finding = finding.related_if(advertised.map(|listener| listener.entry), "advertised with this port");
     Some(finding)
 }
 

@@ -138,7 +138,7 @@ fn no_certificate(client: &Java<'_>, protocol: &Setting, node: &Node, listener: 
             "The TLS handshake fails (bad_certificate). Give the client a key store with a certificate that the brokers trust \
              (ssl.keystore.location), or let it use another listener.",
         );
-    Some(finding.key("ssl.keystore.location").key(required.key()))
+    Some(finding.keys(["ssl.keystore.location", required.key()]))
 }
 
 fn unread_trust_store(client: &Java<'_>) -> Option<Diagnostic> {

@@ -106,13 +106,11 @@ fn judge(
         _ => format!("Set sasl.mechanism to {right}."),
     };
     let place = jaas.value.slice().trim();
-    let mut finding = Diagnostic::at(Code::KL808, place, message)
+    let finding = Diagnostic::at(Code::KL808, place, message)
         .label("the module of another mechanism")
         .severity(Severity::Error)
         .help(format!("Kafka's client cannot log in and fails at each connection, even if user and password are right. {advice}"))
-        .key(jaas.key());
-    if let Some(setting) = setting {
-        finding = finding.related_value(setting.place(), "the mechanism");
-    }
+        .key(jaas.key())
+        .related_if(setting, "the mechanism");
     Some((place.span(), finding))
 }

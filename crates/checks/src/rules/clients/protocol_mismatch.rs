@@ -83,10 +83,10 @@ fn protocol(
         Some(_) => "decides the client's protocol".to_owned(),
         None => format!("without a setting for it, {name} speaks {speaks}"),
     };
-    let mut finding = at(Code::KL803, connection, &own.protocol, message).label(label);
-    if let Some(mapping) = node.protocols().and_then(|(_, map)| map.get(listener)) {
-        finding = finding.related_value(mapping.entry, "the listener's protocol");
-    }
+    let finding = at(Code::KL803, connection, &own.protocol, message).label(label).related_if(
+        node.protocols().and_then(|(_, map)| map.get(listener)).map(|mapping| mapping.entry),
+        "the listener's protocol",
+    );
     let how = connection.call().map_or(String::new(), |call| match &call.file {
         Some(file) => format!(" with security.protocol in {}", file.as_str()),
         None if !call.properties.is_empty() && !call.is_plain => " with security.protocol".to_owned(),

@@ -31,8 +31,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     "The consumer stops with UnsupportedVersionException. Remove group.protocol, or upgrade the brokers.",
                 )
                 .node(&node.name)
-                .key(setting.key())
-                .key(PROTOCOLS)
+                .keys([setting.key(), PROTOCOLS])
         }));
     }
 }

@@ -137,7 +137,7 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
         Some((s.key(), element))
     });
     let Some((key, element)) = found else { return };
-    let mut finding = Diagnostic::at(
+    let finding = Diagnostic::at(
         Code::KL134,
         element,
         format!("the log directory {dir} of {} is not formatted, although another one is", node.name),
@@ -147,10 +147,8 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
         "Kafka refuses to start if one of its log directories has no meta.properties. Run the node's kafka-storage format command \
          again with --ignore-formatted added, or remove the directory from the list.",
     )
-    .key(key);
-    if let Some(id) = node.metas.first().and_then(|m| m.cluster_id.as_ref()) {
-        finding = finding.related_value(id.slice().trim(), "a formatted directory of the same node");
-    }
+    .key(key)
+    .related_if(node.metas.first().and_then(|m| m.cluster_id.as_ref()).map(|id| id.slice().trim()), "a formatted directory of the same node");
     push(out, node, VersionSet::all(), finding);
 }
 

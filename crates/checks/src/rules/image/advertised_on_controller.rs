@@ -69,11 +69,7 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Diagnostic> {
 }
 
 fn finding(node: &Node, setting: &Setting, message: String) -> Diagnostic {
-    let mut finding = Diagnostic::at(Code::KL222, setting.place(), message)
-        .key("advertised.listeners")
-        .key("process.roles");
-    if let Some(roles) = node.settings.get("process.roles") {
-        finding = finding.related_text(&roles.value, "not a broker");
-    }
-    finding
+    Diagnostic::at(Code::KL222, setting.place(), message)
+        .keys(["advertised.listeners", "process.roles"])
+        .related_if(node.settings.get("process.roles").map(|roles| &roles.value), "not a broker")
 }

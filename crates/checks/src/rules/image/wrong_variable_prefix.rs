@@ -197,9 +197,13 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Diagnostic
         finding = finding.related(lost.name.span(), "not used either");
     }
     for lost in lost.iter().take(6) {
-        if let Some(set) = node.settings.get(&lost.key).filter(|s| s.value.span() != lost.value.span()) {
-            finding = finding.related_text(&set.value, "the value that the node uses");
-        }
+        finding = finding.related_if(
+            node.settings
+                .get(&lost.key)
+                .filter(|s| s.value.span() != lost.value.span())
+                .map(|set| &set.value),
+            "the value that the node uses",
+        );
     }
     Some(with_fix(finding, lost))
 }

@@ -40,16 +40,13 @@ pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> 
         (Some(_), true) => format!("{class} is not set"),
     };
     let message = format!("Kafka does not resolve ${{{name}:…}} in {}: {why}", shown(setting));
-    let mut finding = Diagnostic::at(Code::KL509, slice, message)
+    let finding = Diagnostic::at(Code::KL509, slice, message)
         .key(setting.key())
         .label("taken literally")
         .help(format!(
             "Kafka uses the text itself as the value. Name the provider in config.providers and set {class} to {}; or write the \
              value here.",
             provider::usual_class(name)
-        ));
-    if let Some(list) = providers.filter(|_| !listed) {
-        finding = finding.related_text(&list.value, "the configured providers");
-    }
+        )).related_if(providers.filter(|_| !listed).map(|list| &list.value), "the configured providers");
     Some(finding)
 }

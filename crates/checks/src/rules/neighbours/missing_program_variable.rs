@@ -137,9 +137,10 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             let other = v.name.as_str();
             is_longer(name, other) || is_longer(other, name) || ends_like(name, other) && !is_demanded(other)
         };
-        if let Some(variable) = process.environment.iter().find(is_meant) {
-            finding = finding.related_text(&variable.name, format!("this image needs {name} instead"));
-        }
+        finding = finding.related_if(
+            process.environment.iter().find(is_meant).map(|variable| &variable.name),
+            format!("this image needs {name} instead"),
+        );
     }
     let is_option = first.starts_with("--");
     // A Dockerfile may change the script.

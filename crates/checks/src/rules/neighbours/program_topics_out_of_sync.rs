@@ -47,10 +47,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 least.value
             ))
             .key(setting.name.as_str());
-        out.push(match least.setting {
-            Some(other) => finding.related_value(other.place(), format!("{KEY} of the brokers")),
-            None => finding,
-        });
+        out.push(finding.related_if(least.setting, format!("{KEY} of the brokers")));
     }
 }
 

@@ -165,9 +165,6 @@ impl Client<'_> {
             .label("needs a login")
             .help(format!("{why} Set {source} to USER_INFO, and {user} to USER:PASSWORD."))
             .key(url.name.as_str());
-        Some(match demand {
-            Some(by) => finding.related_value(by.place(), "demands a login"),
-            None => finding,
-        })
+        Some(finding.related_if(demand, "demands a login"))
     }
 }

@@ -48,19 +48,15 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             continue;
         };
         let message = format!("{} uses the topic {}, which nothing creates", client.name, topic.as_str());
-        let mut finding = Diagnostic::at(Code::KL828, *topic, message)
+        let finding = Diagnostic::at(Code::KL828, *topic, message)
             .label("no command creates it")
             .help(format!(
                 "Brokers with {AUTOMATIC}=false do not create it either, so the program fails with UNKNOWN_TOPIC_OR_PARTITION. Add it to \
                  the commands that create the other topics."
             ))
-            .key(variable.name.as_str());
-        if let Some(setting) = first.settings.get(AUTOMATIC) {
-            finding = finding.related_value(setting.place(), "no topics by themselves");
-        }
-        if let Some(other) = cx.cluster.topics.iter().find_map(|i| cx.model.topics.get(*i)) {
-            finding = finding.related(other.span, "creates other topics");
-        }
+            .key(variable.name.as_str())
+            .related_if(first.settings.get(AUTOMATIC), "no topics by themselves")
+            .related_if(cx.cluster.topics.iter().find_map(|i| cx.model.topics.get(*i)).map(|other| other.span), "creates other topics");
         out.push(finding);
     }
 }

@@ -96,8 +96,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
              listeners whose names are in controller.listener.names."
         })
         .node(&node.name)
-        .key(KEY)
-        .key("listeners");
+        .keys([KEY, "listeners"]);
     if let Met::Broker(entry, _) = met {
         finding = finding.related_value(*entry, "for clients and brokers");
     }

@@ -232,9 +232,8 @@ fn place(format: &Format, fault: &Fault) -> Diagnostic {
 
 fn diagnostic(node: &Node, format: &Format, fault: &Fault, metas: &[&Meta]) -> Diagnostic {
     let mut finding = place(format, fault);
-    let related = |finding: Diagnostic, key: &str, message: &'static str| match node.settings.get(key) {
-        Some(setting) => finding.related_value(setting.place(), message),
-        None => finding,
+    let related = |finding: Diagnostic, key: &str, message: &'static str| {
+        finding.related_if(node.settings.get(key), message)
     };
     match fault.kind {
         Kind::Directory(_) => {

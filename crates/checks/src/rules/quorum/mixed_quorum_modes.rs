@@ -68,8 +68,7 @@ fn lacks_voters((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Diagnost
         )
         .node(&node.name)
         .node(&controller.name)
-        .key(SERVERS)
-        .key("controller.quorum.voters")
+        .keys([SERVERS, "controller.quorum.voters"])
 }
 
 fn has_leftover((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Diagnostic {
@@ -86,6 +85,5 @@ fn has_leftover((node, own): Own<'_>, (controller, theirs): Own<'_>) -> Diagnost
         .help("This works, but the list is not updated when controllers change. Use controller.quorum.bootstrap.servers on every node.")
         .node(&node.name)
         .node(&controller.name)
-        .key("controller.quorum.voters")
-        .key(SERVERS)
+        .keys(["controller.quorum.voters", SERVERS])
 }

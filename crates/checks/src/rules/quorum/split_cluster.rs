@@ -242,9 +242,10 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
                 finding = finding
                     .related_value(setting.value.slice().trim(), format!("{} has the same list", node.name));
             }
-            if let Some(id) = node.id_setting() {
-                finding = finding.related_value(id.value.slice().trim(), format!("node id of {}", node.name));
-            }
+            finding = finding.related_if(
+                node.id_setting().map(|id| id.value.slice().trim()),
+                format!("node id of {}", node.name),
+            );
         }
         out.push(finding);
     }

@@ -150,8 +150,7 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
              so no broker ever registers. Advertise the port that the listener opens.",
         )
         .node(&node.name)
-        .key("advertised.listeners")
-        .key("listeners"),
+        .keys(["advertised.listeners", "listeners"]),
     )
 }
 

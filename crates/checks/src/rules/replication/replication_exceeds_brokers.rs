@@ -197,9 +197,7 @@ fn not_set(
     for key in keys {
         finding = finding.key(key);
     }
-    if let Some(user) = user {
-        finding = finding.related(user, "needs transactions");
-    }
+    finding = finding.related_if(user, "needs transactions");
     for node in *nodes {
         finding =
             finding.node(&node.name).related(node.anchor, format!("{} uses the default too", node.name));

@@ -31,8 +31,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                     "If the nodes need this listener themselves, let nobody else reach it, or give it a login, too. Then take \
                      User:ANONYMOUS out of super.users.",
                 )
-                .key(users.key())
-                .key("listeners"),
+                .keys([users.key(), "listeners"]),
         );
     }
 }

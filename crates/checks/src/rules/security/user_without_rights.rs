@@ -67,12 +67,10 @@ fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnosti
     let name = connection.caller;
     let message = format!("{name} connects as User:{user}, which has no rights: nothing here gives it any");
     let place = setting.map_or(connection.asked, |s| s.place());
-    let mut finding = Diagnostic::at(Code::KL719, place, message)
+    let finding = Diagnostic::at(Code::KL719, place, message)
         .label(if setting.is_some() { "its user" } else { "a listener without a login" })
-        .related_value(guard.authorizer.place(), "turns on authorization");
-    if let Some(users) = guard.users {
-        finding = finding.related_value(users.place(), "the users who may do everything");
-    }
+        .related_value(guard.authorizer.place(), "turns on authorization")
+        .related_if(guard.users, "the users who may do everything");
     Some(
         finding
             .help(format!(

@@ -40,10 +40,9 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         let limit = topics.iter().map(|t| t.1).chain([l.bytes]).max().unwrap_or(l.bytes);
         if bytes > limit {
-            let mut f = finding(setting, producer.name, bytes, limit, "message.max.bytes").node(&node.name);
-            if let Some(s) = l.setting {
-                f = f.related_value(s.value.slice().trim(), format!("the limit of {}", node.name));
-            }
+            let f = finding(setting, producer.name, bytes, limit, "message.max.bytes")
+                .node(&node.name)
+                .related_if(l.setting.map(|s| s.value.slice().trim()), format!("the limit of {}", node.name));
             out.push(f);
         }
     }

@@ -60,7 +60,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             if bytes >= largest {
                 continue;
             }
-            let mut finding = Diagnostic::at(
+            let finding = Diagnostic::at(
                 Code::KL402,
                 setting.value.slice().trim(),
                 format!(
@@ -70,10 +70,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             )
             .label("less than one message")
             .help(HELP)
-            .key(key);
-            if let Some(value) = value {
-                finding = finding.related_text(value, "the largest message");
-            }
+            .key(key)
+            .related_if(value, "the largest message");
             out.push(finding);
         }
     }

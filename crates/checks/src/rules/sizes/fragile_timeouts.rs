@@ -36,8 +36,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     "A single late heartbeat removes the consumer from its group, and the whole group rebalances. Set heartbeat.interval.ms to a \
                      third of session.timeout.ms or less.",
                 )
-                .key("heartbeat.interval.ms")
-                .key("session.timeout.ms")
+                .keys(["heartbeat.interval.ms", "session.timeout.ms"])
         })
     }));
 }
@@ -86,10 +85,7 @@ fn no_session(node: &Node) -> Option<Diagnostic> {
         ))
         .node(&node.name)
         .key(setting.key());
-    Some(match most.setting {
-        Some(other) => finding.related_value(other.place(), "the upper limit"),
-        None => finding,
-    })
+    Some(finding.related_if(most.setting, "the upper limit"))
 }
 
 /// The leader of the quorum holds a fetch back for up to 500 ms if it has nothing new (`KafkaRaftClient.MAX_FETCH_WAIT_MS`).

@@ -78,8 +78,7 @@ fn finding(producer: &Wanted<'_>, limit: i64) -> Diagnostic {
          max.message.bytes of topics that set their own; or lower {}.",
         if producer.setting.name.as_str() == KEY { "that of the producer" } else { "max.request.size" }
     ))
-    .key("max.request.size")
-    .key(KEY)
+    .keys(["max.request.size", KEY])
 }
 
 fn at_broker(finding: Diagnostic, node: &Node, limit: Limit<'_>) -> Diagnostic {

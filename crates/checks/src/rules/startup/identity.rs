@@ -110,15 +110,11 @@ fn missing_roles(node: &Node) -> Option<Diagnostic> {
              controller or broker,controller."
         ),
     };
-    let mut finding =
-        Diagnostic::new(Code::KL104, node.anchor, format!("{} has no process.roles", node.name))
-            .label(format!("{roles} is not set"))
-            .help(help)
-            .key("process.roles")
-            .key("zookeeper.connect");
-    if let Some(setting) = zookeeper {
-        finding = finding.related_value(setting.value.slice().trim(), "the ZooKeeper setting");
-    }
+    let finding = Diagnostic::new(Code::KL104, node.anchor, format!("{} has no process.roles", node.name))
+        .label(format!("{roles} is not set"))
+        .help(help)
+        .keys(["process.roles", "zookeeper.connect"])
+        .related_if(zookeeper.map(|setting| setting.value.slice().trim()), "the ZooKeeper setting");
     refused(node, refusing, finding)
 }
 
@@ -193,8 +189,7 @@ fn two_ids(node: &Node) -> Option<Diagnostic> {
         "Both are names for the same setting, and Kafka refuses to start if they differ. Remove broker.id, and set node.id to the id \
          that this node should have.",
     )
-    .key("broker.id")
-    .key("node.id");
+    .keys(["broker.id", "node.id"]);
     refused(node, VersionSet::since((3, 1, 0)), finding)
 }
 
@@ -223,9 +218,13 @@ fn quorum(node: &Node) -> Option<Diagnostic> {
             Diagnostic::new(Code::KL110, node.anchor, message).label("controller.quorum.voters is not set")
         }
     };
-    if let Some(servers) = node.settings.get("controller.quorum.bootstrap.servers").filter(|_| servers) {
-        finding = finding.related_value(servers.value.slice().trim(), "only Kafka 3.9 and later read this");
-    }
+    finding = finding.related_if(
+        node.settings
+            .get("controller.quorum.bootstrap.servers")
+            .filter(|_| servers)
+            .map(|servers| servers.value.slice().trim()),
+        "only Kafka 3.9 and later read this",
+    );
     let help = "Kafka refuses to start if it does not know the controllers. List all of them, as in \
                 controller.quorum.voters=1@host1:9093,2@host2:9093,3@host3:9093. For a dynamic quorum (Kafka 3.9 and later), set \
                 controller.quorum.bootstrap.servers instead.";
@@ -289,7 +288,6 @@ fn auto_join(node: &Node) -> Option<Diagnostic> {
     )
     .label("only for controllers")
     .help("Kafka 4.2 and later refuse to start a broker with this setting. Remove it from nodes that are only brokers.")
-    .key("controller.quorum.auto.join.enable")
-    .key("process.roles");
+    .keys(["controller.quorum.auto.join.enable", "process.roles"]);
     refused(node, VersionSet::since((4, 2, 0)), finding)
 }

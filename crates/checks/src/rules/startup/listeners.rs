@@ -74,10 +74,7 @@ pub(super) fn same_port(port: i32, listener: &Listener<'_>, first: &Listener<'_>
 
 /// Adds the protocol map, if it is set, as evidence.
 fn with_map(finding: Diagnostic, node: &Node) -> Diagnostic {
-    match node.settings.get(MAP) {
-        Some(setting) => finding.related_value(setting.place(), "the protocol map"),
-        None => finding,
-    }
+    finding.related_if(node.settings.get(MAP), "the protocol map")
 }
 
 /// KL205.
@@ -112,14 +109,13 @@ pub(super) fn unmapped_default(node: &Node) -> Diagnostic {
         .label("PLAINTEXT is missing")
         .related(node.anchor, "listeners is not set: Kafka opens PLAINTEXT://:9092")
         .help("Set listeners, or add PLAINTEXT:PLAINTEXT to listener.security.protocol.map.")
-        .key(MAP)
-        .key(LISTENERS)
+        .keys([MAP, LISTENERS])
 }
 
 /// KL215.
 pub(super) fn unmapped_controller(node: &Node, name: Slice<'_>) -> Diagnostic {
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
-        return with_map(empty_name(Code::KL215, node, setting).key(MAP).key(ROLES), node);
+        return with_map(empty_name(Code::KL215, node, setting).keys([MAP, ROLES]), node);
     }
     let message =
         format!("the controller listener {} has no security protocol on {}", name.as_str(), node.name);
@@ -129,9 +125,7 @@ pub(super) fn unmapped_controller(node: &Node, name: Slice<'_>) -> Diagnostic {
             "A broker does not open the controller listener, but must know its protocol to connect to it. Add it to \
              listener.security.protocol.map with the protocol that the controllers use.",
         )
-        .key(CONTROLLERS)
-        .key(MAP)
-        .key(ROLES);
+        .keys([CONTROLLERS, MAP, ROLES]);
     with_map(finding, node)
 }
 
@@ -161,8 +155,7 @@ pub(super) fn unmapped_inter_broker(node: &Node, setting: &Setting, name: &str) 
     Diagnostic::at(Code::KL230, setting.place(), message)
         .label(if name.is_empty() { "names no listener" } else { "not in listener.security.protocol.map" })
         .help(help)
-        .key("inter.broker.listener.name")
-        .key(MAP)
+        .keys(["inter.broker.listener.name", MAP])
 }
 
 /// KL210.
@@ -182,8 +175,7 @@ pub(super) fn no_controller_names(node: &Node) -> Diagnostic {
             "Brokers and controllers must know which listener the controllers use, or Kafka refuses to start. Set it on every node, as \
              in controller.listener.names=CONTROLLER.",
         )
-        .key(CONTROLLERS)
-        .key(ROLES)
+        .keys([CONTROLLERS, ROLES])
 }
 
 /// Adds the listeners that the node opens as evidence.
@@ -198,7 +190,7 @@ fn with_opened(finding: Diagnostic, node: &Node) -> Diagnostic {
 pub(super) fn not_opened(node: &Node, name: Slice<'_>) -> Diagnostic {
     let name = name.trim();
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
-        return with_opened(empty_name(Code::KL211, node, setting).key(LISTENERS).key(ROLES), node);
+        return with_opened(empty_name(Code::KL211, node, setting).keys([LISTENERS, ROLES]), node);
     }
     let message = format!("{} does not open the controller listener {}", node.name, name.as_str());
     let finding = Diagnostic::at(Code::KL211, name, message)
@@ -208,9 +200,7 @@ pub(super) fn not_opened(node: &Node, name: Slice<'_>) -> Diagnostic {
              as in {}://:9093.",
             name.as_str()
         ))
-        .key(CONTROLLERS)
-        .key(LISTENERS)
-        .key(ROLES);
+        .keys([CONTROLLERS, LISTENERS, ROLES]);
     with_opened(finding, node)
 }
 
@@ -239,46 +229,37 @@ pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Diagn
             if blank { "the listener, without spaces" } else { "Kafka converts this name to upper case" },
         )
         .help(help)
-        .key(CONTROLLERS)
-        .key(LISTENERS)
-        .key(ROLES)
+        .keys([CONTROLLERS, LISTENERS, ROLES])
 }
 
 /// KL212.
 pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Diagnostic {
     let message =
         format!("{} is only a broker, but opens the controller listener {}", node.name, listener.name);
-    let mut finding = Diagnostic::at(Code::KL212, listener.entry, message).label("only for controllers");
-    if let Some(setting) = node.settings.get(CONTROLLERS) {
-        finding = finding.related_value(setting.place(), "the controller listener");
-    }
+    let finding = Diagnostic::at(Code::KL212, listener.entry, message)
+        .label("only for controllers")
+        .related_if(node.settings.get(CONTROLLERS), "the controller listener");
     finding
         .help(
             "Kafka refuses to start a broker that opens a controller listener. Remove it from listeners, but keep \
              controller.listener.names: the broker needs it to reach the controllers.",
         )
-        .key(LISTENERS)
-        .key(CONTROLLERS)
-        .key(ROLES)
+        .keys([LISTENERS, CONTROLLERS, ROLES])
 }
 
 /// KL213.
 pub(super) fn foreign_listener(node: &Node, listener: &Listener<'_>) -> Diagnostic {
     let message =
         format!("{} is only a controller, but opens the broker listener {}", node.name, listener.name);
-    let mut finding =
-        Diagnostic::at(Code::KL213, listener.entry, message).label("not in controller.listener.names");
-    if let Some(setting) = node.settings.get(CONTROLLERS) {
-        finding = finding.related_value(setting.place(), "the controller listeners");
-    }
+    let finding = Diagnostic::at(Code::KL213, listener.entry, message)
+        .label("not in controller.listener.names")
+        .related_if(node.settings.get(CONTROLLERS), "the controller listeners");
     finding
         .help(
             "Kafka refuses to start a controller that opens other listeners. Remove this one from listeners, or make the node a broker \
              too (process.roles=broker,controller).",
         )
-        .key(LISTENERS)
-        .key(CONTROLLERS)
-        .key(ROLES)
+        .keys([LISTENERS, CONTROLLERS, ROLES])
 }
 
 /// KL211: one name twice on a node that is only a controller.
@@ -290,9 +271,7 @@ pub(super) fn name_twice(node: &Node, name: Slice<'_>) -> Diagnostic {
         .help(
             "Kafka 3.9 to 4.1 counts repeated names separately, finds too few listeners, and refuses to start. List each name once.",
         )
-        .key(CONTROLLERS)
-        .key(LISTENERS)
-        .key(ROLES);
+        .keys([CONTROLLERS, LISTENERS, ROLES]);
     with_opened(finding, node)
 }
 
@@ -302,8 +281,7 @@ pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Di
     Diagnostic::at(Code::KL223, listener.entry, message)
         .label("not for clients")
         .help("Up to 3.8, Kafka refuses to start if a broker advertises this listener, because clients must not use it. Remove the entry.")
-        .key(ADVERTISED)
-        .key(CONTROLLERS).key(ROLES)
+        .keys([ADVERTISED, CONTROLLERS, ROLES])
 }
 
 /// KL224.
@@ -312,8 +290,7 @@ pub(super) fn advertises_unopened(node: &Node, listener: &Listener<'_>) -> Diagn
     let finding = Diagnostic::at(Code::KL224, listener.entry, message)
         .label("missing from listeners")
         .help("Kafka refuses to start if it advertises a listener that it does not open. Add it to listeners, or remove it here.")
-        .key(ADVERTISED)
-        .key(LISTENERS);
+        .keys([ADVERTISED, LISTENERS]);
     with_opened(finding, node)
 }
 
@@ -370,9 +347,7 @@ pub(super) fn no_broker_listener(node: &Node) -> Diagnostic {
         "Kafka refuses to start a broker without a listener for clients and other brokers. Add one to listeners, as in \
          PLAINTEXT://:9092, and set advertised.listeners to the address where they reach it.",
     )
-    .key(CONTROLLERS)
-    .key("inter.broker.listener.name")
-    .key(ROLES)
+    .keys([CONTROLLERS, "inter.broker.listener.name", ROLES])
 }
 
 /// KL230: the inter-broker listener is not in `offered`, the listeners for brokers and clients.
@@ -426,10 +401,8 @@ pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&
         .into_iter()
         .filter(|k| *k != key)
         .fold(finding, Diagnostic::key);
-    match advertised.filter(|_| !matches!(inter, InterBroker::Default)) {
-        Some(setting) => finding.related_value(setting.place(), "the advertised listeners"),
-        None => finding,
-    }
+    finding
+        .related_if(advertised.filter(|_| !matches!(inter, InterBroker::Default)), "the advertised listeners")
 }
 
 /// KL216.
@@ -464,17 +437,14 @@ pub(super) fn shared_listener(
         InterBroker::Named(s, _) => Diagnostic::at(Code::KL216, s.place(), message)
             .label(if broker { "the inter-broker listener" } else { "not allowed on a controller" })
             .related_value(name, "the controller listener")
-            .key("inter.broker.listener.name")
-            .key("controller.listener.names"),
+            .keys(["inter.broker.listener.name", "controller.listener.names"]),
         InterBroker::ByProtocol(s, _) => Diagnostic::at(Code::KL216, s.place(), message)
             .label(format!("makes {} the inter-broker listener", inter.name()))
             .related_value(name, "the controller listener")
-            .key("security.inter.broker.protocol")
-            .key("controller.listener.names"),
+            .keys(["security.inter.broker.protocol", "controller.listener.names"]),
         InterBroker::Default => Diagnostic::at(Code::KL216, name, message)
             .label("PLAINTEXT is also the default inter-broker listener")
-            .key("controller.listener.names")
-            .key("inter.broker.listener.name"),
+            .keys(["controller.listener.names", "inter.broker.listener.name"]),
     };
     finding.help(help).key(ROLES)
 }
@@ -489,8 +459,7 @@ pub(super) fn early_start(node: &Node, name: Slice<'_>) -> Diagnostic {
     Diagnostic::at(Code::KL234, name, message)
         .label("not in listeners")
         .help("Kafka refuses to start. List only names from listeners, in upper case.")
-        .key("early.start.listeners")
-        .key(LISTENERS)
+        .keys(["early.start.listeners", LISTENERS])
 }
 
 /// KL234.
@@ -525,8 +494,7 @@ pub(super) fn both_inter_broker(name: &Setting, protocol: &Setting) -> Diagnosti
             "Kafka refuses to start if both are set. Remove security.inter.broker.protocol: the protocol of the listener is in \
              listener.security.protocol.map.",
         )
-        .key("security.inter.broker.protocol")
-        .key("inter.broker.listener.name")
+        .keys(["security.inter.broker.protocol", "inter.broker.listener.name"])
 }
 
 const MAP_FORM: &str = "Kafka refuses to start. Write listener.security.protocol.map as a list of NAME:PROTOCOL, separated by commas, as \

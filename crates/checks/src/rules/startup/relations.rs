@@ -185,14 +185,12 @@ fn judge(node: &Node, relation: &Relation) -> Option<Diagnostic> {
         (None, Some(second)) => (second, None),
         (None, None) => return None,
     };
-    let mut finding = Diagnostic::at(Code::KL404, place.value.slice().trim(), message)
+    let finding = Diagnostic::at(Code::KL404, place.value.slice().trim(), message)
         .label(if place.key() == key { format!("{a}") } else { format!("{b}; {key} is {a} by default") })
         .help(format!("Kafka compares {key} with {other}, and refuses to start. Change one of them."))
         .key(place.key())
-        .key(if place.key() == key { other } else { key });
-    if let Some(mate) = mate {
-        finding = finding.related_value(mate.value.slice().trim(), format!("{b}"));
-    }
+        .key(if place.key() == key { other } else { key })
+        .related_if(mate.map(|mate| mate.value.slice().trim()), format!("{b}"));
     refusal(node, refusing, RefusedBy::Config, finding)
 }
 

@@ -94,15 +94,13 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Diagnost
         None => Diagnostic::at(Code::KL701, evidence.value.slice().trim(), message)
             .label(format!("{KEY} is not set and defaults to {wanted}")),
     };
-    if let Some(setting) = enabled {
-        finding = finding.related_value(setting.value.slice().trim(), "the enabled mechanisms");
-    }
+    finding =
+        finding.related_if(enabled.map(|setting| setting.value.slice().trim()), "the enabled mechanisms");
     let finding = finding
         .help(format!(
             "Kafka refuses to start. Set {KEY} to a mechanism that is listed in {ENABLED}; letter case matters. If the brokers should \
              use {wanted}, add it to that list, and give it a login."
         ))
-        .key(KEY)
-        .key(ENABLED);
+        .keys([KEY, ENABLED]);
     refusal(node, VersionSet::all(), RefusedBy::Config, finding)
 }

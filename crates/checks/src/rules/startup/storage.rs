@@ -100,8 +100,7 @@ fn several(node: &Node) -> Option<Diagnostic> {
         .help(
             "Up to Kafka 3.7, a node with tiered storage and several log directories refuses to start. Upgrade to 3.8 or later, or reassign all partitions to one directory and drop the others.",
         )
-        .key(setting.key())
-        .key(KEY);
+        .keys([setting.key(), KEY]);
     refusal(node, VersionSet::between((3, 6, 0), (3, 8, 0)), RefusedBy::Config, finding)
 }
 
@@ -135,7 +134,6 @@ fn cordoned(node: &Node) -> Option<Diagnostic> {
         .help(
             "cordoned.log.dirs must be * alone, or list directories exactly as they are written in log.dirs.",
         )
-        .key(KEY)
-        .key("log.dirs");
+        .keys([KEY, "log.dirs"]);
     refusal(node, VersionSet::since((4, 3, 0)), RefusedBy::Config, finding)
 }

@@ -75,9 +75,7 @@ fn no_key_store(channel: &Channel<'_>) -> Option<Diagnostic> {
             "Without a certificate every TLS handshake fails. Set ssl.keystore.location and ssl.keystore.password, or \
              ssl.keystore.type=PEM with ssl.keystore.key and ssl.keystore.certificate.chain.",
         )
-        .key("ssl.keystore.location")
-        .key("listeners")
-        .key("listener.security.protocol.map");
+        .keys(["ssl.keystore.location", "listeners", "listener.security.protocol.map"]);
     let finding = match channel.node.variable("KAFKA_SSL_KEYSTORE_FILENAME") {
         Some((name, _)) => {
             finding.related_text(name, "the image makes no ssl.keystore.location of this here")

@@ -147,9 +147,7 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
                 "Kafka refuses to start a controller that is not in its own voter list. Correct node.id, or add this controller to \
                  controller.quorum.voters on every node.",
             )
-            .key("controller.quorum.voters")
-            .key(id_setting.key())
-            .key("process.roles");
+            .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
     if let Some(voter) = listed.filter(|_| roles.broker && !roles.controller) {
@@ -161,9 +159,7 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
                 "Brokers and controllers share one set of ids, so Kafka refuses to start this broker. Give it an id that no other node \
                  has. If this node is meant to be that controller, set process.roles=broker,controller instead.",
             )
-            .key("controller.quorum.voters")
-            .key(id_setting.key())
-            .key("process.roles");
+            .keys(["controller.quorum.voters", id_setting.key(), "process.roles"]);
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
 }

@@ -56,8 +56,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
                 "Kafka refuses to start. Set zookeeper.connect to the same value as on the brokers that migrate. If the migration is \
                  finished, or there is nothing to migrate, remove zookeeper.metadata.migration.enable.",
             )
-            .key(FLAG)
-            .key("zookeeper.connect");
+            .keys([FLAG, "zookeeper.connect"]);
         out.push((migrating(), finding));
     }
     for key in ["create.topic.policy.class.name", "alter.config.policy.class.name"] {
@@ -76,8 +75,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
         let finding = Diagnostic::at(Code::KL505, setting.place(), message)
             .label("must be at least 3.0-IV1")
             .help("Kafka refuses to start. Remove the setting: from 3.3 on, a KRaft cluster stores its own metadata.version instead.")
-            .key(PROTOCOL)
-            .key("process.roles");
+            .keys([PROTOCOL, "process.roles"]);
         out.push((refusing, finding));
     }
 }
@@ -99,8 +97,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
         let finding = Diagnostic::at(Code::KL505, protocol, message)
             .label("only for KRaft mode")
             .help("Kafka refuses to start. Remove `consumer` from the list until the cluster runs in KRaft mode.")
-            .key("group.coordinator.rebalance.protocols")
-            .key("process.roles");
+            .keys(["group.coordinator.rebalance.protocols", "process.roles"]);
         out.push((VersionSet::between((3, 8, 0), (4, 0, 0)), finding));
     }
     let flag = flag(node);
@@ -111,8 +108,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
             .help(
                 "Kafka refuses to start a ZooKeeper-mode broker with controller.listener.names, unless it migrates. If this node has no data from ZooKeeper mode, set process.roles. If it migrates, set zookeeper.metadata.migration.enable=true on every broker.",
             )
-            .key(NAMES)
-            .key("process.roles");
+            .keys([NAMES, "process.roles"]);
         // Releases before 3.4 do not have the flag.
         out.push((
             VersionSet::between((3, 1, 0), if flag.is_some() { (3, 4, 0) } else { (4, 0, 0) }),
@@ -161,8 +157,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
             "Kafka refuses to start. First turn off the migration, set this version to 3.4 or later on every broker, and restart them one by \
              one. Then migrate.",
         )
-        .key(PROTOCOL)
-        .key(FLAG);
+        .keys([PROTOCOL, FLAG]);
         out.push((below(node, setting, "3.4-IV0").and(migrating()), finding));
     }
     if let Some(setting) = node.settings.get("authorizer.class.name") {
@@ -171,8 +166,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
             .label("needs Kafka 3.5.1")
             .related_value(flag.place(), "turns on the migration")
             .help("Kafka refuses to start. Upgrade to 3.5.1 or later before you migrate; these releases migrate ACLs too.")
-            .key("authorizer.class.name")
-            .key(FLAG);
+            .keys(["authorizer.class.name", FLAG]);
         out.push((VersionSet::between((3, 4, 0), (3, 5, 1)), finding));
     }
     let directories = node.settings.log_dirs();
@@ -190,9 +184,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
                 "Kafka refuses to start. To migrate several directories, first upgrade all brokers to 3.7 or later, then set \
                  inter.broker.protocol.version to 3.7 or later.",
             )
-            .key(setting.key())
-            .key(FLAG)
-            .key(PROTOCOL);
+            .keys([setting.key(), FLAG, PROTOCOL]);
         out.push((refusing, finding));
     }
 }
@@ -244,8 +236,7 @@ fn broker_id(node: &Node, out: &mut Found) {
                 "Kafka reserves higher ids for brokers that get theirs from ZooKeeper, and refuses to start. Set \
                  broker.id.generation.enable=false, or raise reserved.broker.max.id. A new broker can also take a lower id.",
             )
-            .key(setting.key())
-            .key("reserved.broker.max.id");
+            .keys([setting.key(), "reserved.broker.max.id"]);
         out.push((all, finding));
     }
 }
@@ -276,8 +267,7 @@ fn protocol(node: &Node, out: &mut Found) {
                 "Brokers with that protocol version could not read the messages, so Kafka refuses to start. Raise \
                  inter.broker.protocol.version, or remove it to use the default of the release.",
             )
-            .key(other.key())
-            .key(PROTOCOL);
+            .keys([other.key(), PROTOCOL]);
         out.push((refusing.and(old), finding));
     };
     match node.settings.get("log.message.format.version") {

@@ -60,16 +60,12 @@ fn finding(lost: &[(&Node, Dir, &'static str)], kept: Option<&Node>, all: usize)
         if lost.len() == all { "the whole cluster" } else { "such a node" },
         advice(first, dir, None)
     ))
-    .key("log.dirs");
-    if let Some(span) = dir.set {
-        finding = finding.related(span, "the data goes here");
-    }
+    .key("log.dirs")
+    .related_if(dir.set, "the data goes here");
     for (node, _, _) in lost {
         finding = finding.node(&node.name);
         finding = finding.related(node.anchor, format!("data {place} too"));
     }
-    if let Some(node) = kept {
-        finding = finding.related(node.anchor, "this node has a named volume");
-    }
+    finding = finding.related_if(kept.map(|node| node.anchor), "this node has a named volume");
     Some(finding)
 }

@@ -73,8 +73,7 @@ fn no_manager(node: &Node, setting: &Setting) -> Option<Diagnostic> {
             "Kafka has no storage of its own for this and stops with a NullPointerException. Install a plugin, and set {MANAGER} and \
              remote.log.storage.manager.class.path; or remove {ENABLE}."
         ))
-        .key(MANAGER)
-        .key(ENABLE);
+        .keys([MANAGER, ENABLE]);
     refuses(node, finding)
 }
 
@@ -132,10 +131,9 @@ fn local_retention(node: &Node, (local, total): (&str, &str)) -> Option<Diagnost
     }
     let message =
         format!("{local} of {} is {kept}, which is more than everything that is kept: {limit}", node.name);
-    let mut finding = Diagnostic::at(Code::KL404, setting.place(), message).label("more than the total");
-    if let Some(by) = by {
-        finding = finding.related_value(by.place(), "the total");
-    }
+    let finding = Diagnostic::at(Code::KL404, setting.place(), message)
+        .label("more than the total")
+        .related_if(by, "the total");
     let help = format!(
         "Kafka refuses to start. Set {local} to less than {total}, or to -2 to keep as much on the broker as in total."
     );

@@ -28,10 +28,11 @@ fn finding(node: &Node) -> Option<Diagnostic> {
         "{RETENTION} of {} is {limit}, but Kafka only deletes whole segments, which are {segment} bytes each",
         node.name
     );
-    let mut finding = Diagnostic::at(Code::KL323, setting.place(), message).label("less than a segment");
-    if let Some(setting) = node.settings.get(SEGMENT).filter(|s| s.origin != Origin::Image) {
-        finding = finding.related_value(setting.place(), "the size of a segment");
-    }
+    let finding =
+        Diagnostic::at(Code::KL323, setting.place(), message).label("less than a segment").related_if(
+            node.settings.get(SEGMENT).filter(|s| s.origin != Origin::Image),
+            "the size of a segment",
+        );
     Some(
         finding
             .help(format!(
@@ -39,7 +40,6 @@ fn finding(node: &Node) -> Option<Diagnostic> {
                  not below 1 MiB."
             ))
             .node(&node.name)
-            .key(RETENTION)
-            .key(SEGMENT),
+            .keys([RETENTION, SEGMENT]),
     )
 }

@@ -115,8 +115,7 @@ pub(super) fn heap(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
             .label(format!("inherits {}", name.as_str()))
             .related_text(value, "for Kafka and for each tool")
             .related_text(limit, "the limit for both together")
-            .key("healthcheck")
-            .key("KAFKA_HEAP_OPTS")
+            .keys(["healthcheck", "KAFKA_HEAP_OPTS"])
             .help(format!(
                 "Linux may kill Kafka or the check when both use their memory. Give the check a small heap: {}.",
                 for_shell(cx, node, &format!("KAFKA_HEAP_OPTS=-Xmx128m {} …", word.as_str()))

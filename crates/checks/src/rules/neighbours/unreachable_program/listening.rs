@@ -40,9 +40,7 @@ pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Diagnostic> {
             "Programs on the host get no answer. Set CONNECT_LISTENERS to http://0.0.0.0:{target}."
         ));
     }
-    if let Some(setting) = setting {
-        finding = finding.related_value(setting.place(), "the port of the program");
-    }
+    finding = finding.related_if(setting, "the port of the program");
     Some(finding)
 }
 

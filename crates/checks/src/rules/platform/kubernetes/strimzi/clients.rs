@@ -126,10 +126,7 @@ fn closed_port(
         let speaks = if listener.has_tls { "with" } else { "without" };
         finding = finding.related_text(&listener.port, format!("an internal listener {speaks} TLS"));
     }
-    match external {
-        Some(listener) => finding.related_text(&listener.port, "has a Service of its own"),
-        None => finding,
-    }
+    finding.related_if(external.map(|listener| &listener.port), "has a Service of its own")
 }
 
 fn misfit(
