@@ -10,7 +10,7 @@ pub use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 pub use knowledge::kubernetes::{POD_LABELS, is_dropped};
 pub use knowledge::neighbour::connect::has_own_clients;
 pub use knowledge::neighbour::proxy::may_be_proxy;
-pub use model::{DeploymentRef as ProjectRef, ProcessRef as ServiceRef, *};
+pub use model::{DeploymentRef as ProjectRef, Invisible as Unseen, ProcessRef as ServiceRef, *};
 
 /// Reads everything below `roots` and builds the model.
 #[must_use]

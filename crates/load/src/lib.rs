@@ -16,7 +16,7 @@ mod release;
 
 mod application;
 
-mod absent;
+mod paths;
 
 mod unread;
 

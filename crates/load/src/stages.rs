@@ -5,7 +5,7 @@ use crate::platform::kubernetes::{network_policies, pods, service_links, strimzi
 use crate::platform::{self, Platforms};
 use crate::shared::names::Names;
 use crate::shared::reader::Reader;
-use crate::{absent, application, container, discover, doubts, group, host, release, unread};
+use crate::{application, container, discover, doubts, group, host, paths, release, unread};
 use model::{Loaded, Node, Places};
 use reading::source::{Files, path};
 
@@ -39,7 +39,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     application::read(&mut reader, &mut model, containers.unknown);
 
     // What is missing or unread is known once every other stage has had its turn.
-    absent::find(&mut reader, &mut model, &scripts.created);
+    model.paths = paths::find(&mut reader, &model, &scripts.created);
     let notes = reader.log.take_notes();
     model.unread = unread::find(&mut reader, &model, &other_files, &notes);
 
@@ -50,6 +50,6 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // Doubts come last, so that they decide nothing else.
     doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);
 
-    (model.problems, model.comments) = (reader.log.problems, reader.log.comments);
-    Loaded { sources: reader.sources, notes, model, clusters }
+    model.problems = reader.log.problems;
+    Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters }
 }

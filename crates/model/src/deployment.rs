@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 use crate::doubt::Doubt;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use knowledge::image::dockerfile::{self, Built};
-use knowledge::script::{self, Script};
+use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
 use reading::container::{Gap, Mount, Variable, Words};
 use reading::hash::{HashMap, HashSet};
@@ -121,6 +121,14 @@ pub struct Process {
     pub memory: Option<Text>,
     /// It has `pre_start` steps, which may prepare its volumes.
     pub is_prepared: bool,
+    /// Its Dockerfile, if it is a tool or a known program. A node has its own.
+    pub built: Option<Box<Built>>,
+    /// It creates topics, and then it ends.
+    pub is_job: bool,
+    /// It only holds what several nodes have in common, but it is started like any other.
+    pub is_stray_template: bool,
+    /// The users for SCRAM that its command creates.
+    pub scram_users: Vec<ScramUser>,
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
@@ -235,6 +243,10 @@ impl Process {
             read_only: None,
             memory: None,
             is_prepared: false,
+            built: None,
+            is_job: false,
+            is_stray_template: false,
+            scram_users: Vec::new(),
             needs: Vec::new(),
             parsed: Parsed::default(),
         }

@@ -13,7 +13,7 @@ impl Model {
     /// may have many examples side by side. A folder for scripts serves those beside it, even if one of them starts a node.
     #[must_use]
     pub fn setup<'f>(&self, file: &'f str) -> &'f str {
-        path::upwards(path::parent(file))
+        path::folders_above(file)
             .find(|folder| {
                 self.setups().contains_key(*folder) && !matches!(path::file_name(folder), "scripts" | "bin")
             })
@@ -65,6 +65,12 @@ pub fn is_for_tests(path: &str) -> bool {
         ["test", "tests", "__tests__", "testing", "testdata", "testFixtures", "fixtures", "it", "e2e"];
     const ENDS: [&str; 6] = ["-tests", "_tests", "Tests", "integration-test", "integrationTest", "intTest"];
     path.split('/').any(|name| NAMES.contains(&name) || ENDS.iter().any(|end| name.ends_with(end)))
+}
+
+/// Is this the name of a file for tests, such as `compose.e2e.yml` or `OrdersTest.java`?
+pub fn is_test(name: &str) -> bool {
+    name.contains("Test")
+        || name.split(['.', '-', '_']).any(|word| is_for_tests(word) || matches!(word, "spec" | "conftest"))
 }
 
 /// The folder of the application that the files in `folder` belong to, skipping folders that only describe

@@ -2,7 +2,6 @@
 //!
 //! This package has data and lookups. It opens no file and judges nothing.
 
-mod absent;
 mod application;
 mod built_from;
 mod client;
@@ -23,8 +22,10 @@ mod login;
 mod naming;
 mod neighbour;
 mod node;
+mod paths;
 mod place;
 mod probe;
+mod processes;
 mod release;
 mod saved;
 mod scripts;
@@ -37,7 +38,6 @@ mod unread_files;
 mod witness;
 mod workflow;
 
-pub use absent::Absent;
 pub use application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMaker, UsedLibrary};
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
 pub use connector::{Connector, OldSetting};
@@ -58,16 +58,17 @@ pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
 pub use naming::Naming;
 pub use neighbour::{Link, Neighbour};
 pub use node::{AdvertisedListener, InterBroker, Known, Lookup, Meta, Node};
+pub use paths::{Absent, Paths};
 pub use place::{Places, Resolved, Through, is_local};
 pub use probe::{Action, Probe};
-pub use saved::{Saved, Unseen};
+pub use saved::{Invisible, Saved};
 pub use scripts::{ScriptFile, Scripts};
 pub use stack::Stack;
 pub use strimzi::{
     Managed, Operated, OperatedClient, OperatedConnector, OperatedListener, OperatedMirror, OperatedWorker,
     Pool, Resource,
 };
-pub use table::{ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
+pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
 pub use tables::{
     Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
 };

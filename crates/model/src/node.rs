@@ -1,9 +1,10 @@
 //! A node: the settings that its Kafka reads, and where each of them came from.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use crate::entry::Entry;
 use crate::jaas_file::JaasFile;
+use crate::saved::Invisible;
 use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
 use crate::witness::Evidence;
@@ -21,6 +22,7 @@ use knowledge::kafka::voter::{ReadVoters, Voters};
 use knowledge::kafka::{address, list, provider};
 use knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
 use reading::container::{Gap, Variable};
+use reading::properties::Properties;
 use reading::source::{FileId, Span};
 use reading::text::{Extent, Slice, Slices, Text};
 
@@ -165,6 +167,14 @@ pub struct Node {
     pub certificate: Option<Box<Certificate>>,
     /// The contents of its Dockerfile, if Compose builds its image and the file is available.
     pub built: Option<Box<Built>>,
+    /// The property files that its container gets from outside.
+    pub mounted_files: Vec<FileId>,
+    /// Its `server.properties`, if its container gets that from a part of another file.
+    pub inline_file: Option<Arc<Properties>>,
+    /// The invisible characters that were removed from its variables.
+    pub invisible: Vec<Invisible>,
+    /// The `--volume` options of the `docker run` in whose container it runs, if a property file defines it.
+    pub run_volumes: Vec<Text>,
     /// Its network stack.
     pub stack: Stack,
     /// Answers that many rules need. Empty until the first rule asks, when the settings are complete.
@@ -230,6 +240,47 @@ impl PartialEq for Node {
 impl Eq for Node {}
 
 impl Node {
+    /// A node on some host, without files or settings.
+    #[must_use]
+    pub fn new(name: &str, anchor: Span, folder: &str, versions: VersionSet) -> Node {
+        Node {
+            at: NodeRef::default(),
+            name: name.to_owned(),
+            anchor,
+            files: Vec::new(),
+            folder: folder.to_owned(),
+            image: Image::unknown(),
+            unknown_image: None,
+            image_known: true,
+            versions,
+            evidence: Vec::new(),
+            process: None,
+            settings: KafkaSettings::default(),
+            incomplete: None,
+            cluster_ids: Vec::new(),
+            provided: Vec::new(),
+            formats: Vec::new(),
+            starts: Vec::new(),
+            sample: None,
+            formatted_dirs: None,
+            is_written_by_script: false,
+            missing_id: MissingId::Unknown,
+            metas: Vec::new(),
+            unformatted: Vec::new(),
+            entry: None,
+            for_scripts: Vec::new(),
+            jaas: None,
+            certificate: None,
+            built: None,
+            mounted_files: Vec::new(),
+            inline_file: None,
+            invisible: Vec::new(),
+            run_volumes: Vec::new(),
+            stack: Stack::SomeHost,
+            known: Known::default(),
+        }
+    }
+
     /// Commands may have changed its file before the start: the settings that they concern are unknown, and there may be more.
     pub fn mark_edited_unknown(&mut self, doubt: &PossibleEdits<'_>) {
         let Some((span, why)) = doubt.reason() else { return };

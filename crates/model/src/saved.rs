@@ -1,6 +1,5 @@
 //! Faults that come from how a file was saved.
 
-use crate::table::NodeRef;
 use reading::source::Span;
 use reading::text::Part;
 
@@ -18,9 +17,7 @@ pub enum Saved {
 
 /// An invisible character in one of Kafka's variables.
 #[derive(Debug)]
-pub struct Unseen {
-    /// The node.
-    pub node: NodeRef,
+pub struct Invisible {
     /// The character.
     pub span: Span,
     /// Which one it is.

@@ -174,3 +174,12 @@ impl<'t, R, T> IntoIterator for &'t mut Table<R, T> {
         self.rows.iter_mut()
     }
 }
+
+/// One of the settings in which a client names brokers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct BootstrapRef {
+    /// The client.
+    pub client: usize,
+    /// The position in its `bootstrap`.
+    pub setting: usize,
+}

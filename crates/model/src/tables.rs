@@ -1,8 +1,7 @@
 //! The model as a whole, and the clusters beside it.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
-use crate::absent::Absent;
 use crate::application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMaker, UsedLibrary};
 use crate::built_from::BuiltFrom;
 use crate::client::{Client, ClientKind, Tool, Topic};
@@ -14,15 +13,14 @@ use crate::kubernetes::pod::Pod;
 use crate::kubernetes::service::{ServiceLink, ServicePort};
 use crate::neighbour::Neighbour;
 use crate::node::Node;
+use crate::paths::Paths;
 use crate::place::Places;
-use crate::saved::Unseen;
 use crate::scripts::Scripts;
 use crate::strimzi::{
     Managed, Operated, OperatedClient, OperatedConnector, OperatedMirror, OperatedWorker, Pool,
 };
-use crate::table::{ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
+use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::Unread;
-use knowledge::image::dockerfile::Built;
 use knowledge::kafka::cluster_id::ClusterId;
 use knowledge::script::{Format, Request, ScramUser};
 use reading::compose::Problem;
@@ -39,6 +37,8 @@ pub struct Loaded {
     pub sources: Sources,
     /// How each file was used.
     pub notes: Vec<FileNote>,
+    /// The comments in them that may have instructions for kraftlint.
+    pub comments: Vec<Span>,
     /// What they define.
     pub model: Model,
     /// Which nodes, clients and topics belong together.
@@ -48,7 +48,7 @@ pub struct Loaded {
 /// What the files below the roots define. The clusters are apart from it, so that not everything that sees the model can compare them.
 #[derive(Debug, Default)]
 pub struct Model {
-    /// The Compose projects.
+    /// What runs where.
     pub deployments: Table<DeploymentRef, Deployment>,
     /// The deployment of what runs outside containers, for each setup that has doubts.
     pub hosts: HashMap<String, DeploymentRef>,
@@ -86,8 +86,6 @@ pub struct Model {
     pub(crate) broker_pods: OnceLock<HashMap<String, NodeRef>>,
     /// The NetworkPolicies of each setup.
     pub network_policies: HashMap<String, Vec<NetworkPolicy>>,
-    /// Services that only hold what several nodes have in common.
-    pub stray_templates: Vec<ProcessRef>,
     /// Every client.
     pub clients: Vec<Client>,
     /// Every known program beside the brokers.
@@ -118,14 +116,8 @@ pub struct Model {
     pub libraries: Vec<UsedLibrary>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
-    /// The Dockerfiles of tools and known programs. A node has its own.
-    pub builds: Vec<(ProcessRef, Built)>,
-    /// The containers that create topics and then end.
-    pub jobs: Vec<ProcessRef>,
     /// The tools that containers run against a broker.
     pub tools: Vec<Tool>,
-    /// The users for SCRAM that commands create.
-    pub scram_users: Vec<ScramUser>,
     /// The names of nodes and services.
     pub places: Places,
     /// The nodes in each folder or below it. Empty until someone asks, when all nodes are there.
@@ -136,20 +128,10 @@ pub struct Model {
     pub problems: Vec<Problem>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
-    /// Files that are referred to but missing, by path.
-    pub absent: HashMap<String, Absent>,
-    /// Host folders that nodes mount and that Docker has to create.
-    pub absent_folders: HashSet<String>,
-    /// The files in the host folders that nodes mount, if a node names files there, and in those of Connect workers.
-    pub mounted_files: Vec<String>,
-    /// Invisible characters that were removed from the variables of nodes, by node.
-    pub unseen: Vec<Unseen>,
-    /// The `--volume` options of the `docker run` in whose container a node with a property file runs.
-    pub run_volumes: HashMap<NodeRef, Vec<Text>>,
+    /// What is at the paths that deployments refer to.
+    pub paths: Paths,
     /// Shell scripts, systemd units and makefiles.
     pub scripts: Scripts,
-    /// Comments that may be for kraftlint, from all kinds of files.
-    pub comments: Vec<Span>,
 }
 
 impl Model {
@@ -207,13 +189,21 @@ pub struct Document {
     /// The file.
     pub file: FileId,
     /// Its properties.
-    pub properties: std::sync::Arc<Properties>,
+    pub properties: Arc<Properties>,
     /// What it configures.
     pub kind: DocumentKind,
     /// The node that it configures, if any.
     pub node: Option<NodeRef>,
     /// The client that it configures, if any.
     pub client: Option<usize>,
+}
+
+impl Document {
+    /// The `server.properties` of a node.
+    #[must_use]
+    pub fn of_node(file: FileId, properties: Arc<Properties>, node: NodeRef) -> Document {
+        Document { file, properties, kind: DocumentKind::Server, node: Some(node), client: None }
+    }
 }
 
 /// What a property file configures.
@@ -242,10 +232,10 @@ pub struct Cluster {
     pub nodes: Vec<NodeRef>,
     /// Its clients.
     pub clients: Vec<usize>,
-    /// Clients of other clusters that have a setting for this one, too: the client, and the place in its `bootstrap`.
-    pub guests: Vec<(usize, usize)>,
-    /// The settings of its own clients that are for another cluster, in the same form.
-    pub elsewhere: Vec<((usize, usize), ClusterRef)>,
+    /// The settings for this cluster in the clients of other clusters.
+    pub guests: Vec<BootstrapRef>,
+    /// The settings of its own clients that are for another cluster, sorted.
+    pub elsewhere: Vec<(BootstrapRef, ClusterRef)>,
     /// The programs beside its brokers.
     pub neighbours: Vec<usize>,
     /// Its topics.
@@ -256,6 +246,8 @@ pub struct Cluster {
     pub ids: Vec<ClusterId>,
     /// Format commands for this cluster that do not name a node.
     pub formats: Vec<Format>,
+    /// The users for SCRAM that commands may create in it.
+    pub scram_users: Vec<ScramUser>,
 }
 
 /// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.

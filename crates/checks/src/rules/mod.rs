@@ -130,7 +130,7 @@ pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
 pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
     let mut found = check::search(&CHECKS, &loaded, settings);
     let clusters = report::clusters(&loaded, &found, settings.detail);
-    let Loaded { mut sources, notes, model, .. } = loaded;
+    let Loaded { mut sources, notes, comments, model, .. } = loaded;
     if !found.is_empty() || settings.detail >= Detail::Settings {
         passed_secrets::hide(&model, &mut sources);
     }
@@ -145,7 +145,7 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
     found.retain(|d| !ignored_here(d, &sources, settings));
-    let mut suppressions = Suppressions::read(&model.comments, &sources, settings.require_reason);
+    let mut suppressions = Suppressions::read(&comments, &sources, settings.require_reason);
     let (mut suppressed, mut found): (Sink, Sink) =
         found.into_iter().partition(|d| suppressions.cover(d, &sources));
     suppression::check(&suppressions, &sources, settings, &mut found);

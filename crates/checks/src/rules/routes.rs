@@ -9,7 +9,9 @@ use crate::diagnostic::mask;
 use crate::report;
 use knowledge::kafka::voter;
 use model::connections::{self, Connection};
-use model::{Cluster, ClusterRef, Clusters, Model, Node, NodeRef, Resolved, Table, Through, cluster_of};
+use model::{
+    BootstrapRef, Cluster, ClusterRef, Clusters, Model, Node, NodeRef, Resolved, Table, Through, cluster_of,
+};
 use reading::hash::{HashMap, HashSet};
 use reading::text::{HOLE, Slice};
 
@@ -32,11 +34,11 @@ impl<'m> Routes<'m> {
         let of_client = |i: usize| {
             let settings = 0..self.model.clients.get(i).map_or(0, |client| client.bootstrap.len());
             let found = settings.flat_map(|setting| {
-                let away = home.elsewhere.binary_search_by_key(&(i, setting), |(away, _)| *away).ok();
+                let setting = BootstrapRef { client: i, setting };
+                let away = home.elsewhere.binary_search_by_key(&setting, |(away, _)| *away).ok();
                 let cluster =
                     away.and_then(|at| self.clusters.get(home.elsewhere.get(at)?.1)).unwrap_or(home);
-                connections::of_setting(self.model, cluster, (i, setting))
-                    .map(|c| self.of_client(cluster, &c))
+                connections::of_setting(self.model, cluster, setting).map(|c| self.of_client(cluster, &c))
             });
             // An address in `sh -c` is in that word, and in the command inside.
             let mut found: Vec<report::Connection> = found.collect();

@@ -12,15 +12,8 @@ pub(super) struct Nearby<'f> {
 impl<'f> Nearby<'f> {
     /// The folders of the files with these `names`, and those above them.
     pub(super) fn new(all: &'f dyn Files, names: impl Iterator<Item = &'f str>) -> Nearby<'f> {
-        Nearby { all, folders: names.flat_map(folders_above).collect() }
+        Nearby { all, folders: names.flat_map(path::folders_above).collect() }
     }
-}
-
-/// The folder of the file `name`, its parent, and so on.
-pub(super) fn folders_above(name: &str) -> impl Iterator<Item = &str> {
-    std::iter::successors(Some(path::parent(name)), |folder| {
-        Some(path::parent(folder)).filter(|up| up.len() < folder.len())
-    })
 }
 
 impl Files for Nearby<'_> {

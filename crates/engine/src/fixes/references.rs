@@ -2,7 +2,6 @@
 
 use std::cell::OnceCell;
 
-use super::nearby::folders_above;
 use checks::report::Report;
 use model::Model;
 use reading::hash::{HashMap, HashSet};
@@ -41,7 +40,7 @@ fn used_by_scripts<'s>(model: &Model, sources: &'s Sources) -> HashSet<(&'s str,
     let mut all = HashSet::default();
     for script in model.scripts.files().map(|file| sources.file(file)) {
         for name in used(script.bytes()) {
-            all.extend(folders_above(script.name()).map(|folder| (folder, name)));
+            all.extend(path::folders_above(script.name()).map(|folder| (folder, name)));
         }
     }
     all

@@ -97,6 +97,12 @@ fn number(text: &str, at: usize) -> Option<Range<usize>> {
     (to > from).then_some(from..to)
 }
 
+/// Does the text contain the word Kafka, in any case?
+#[must_use]
+pub fn says_kafka(text: &str) -> bool {
+    text.as_bytes().windows(5).any(|word| word.eq_ignore_ascii_case(b"kafka"))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -18,6 +18,7 @@ use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::SPRING;
+use model::folders::is_test;
 use model::{Client, Deployment, Form, Model, Node, Process, ProcessRef, Unread};
 use reading::compose::Build;
 use reading::container::{Mount, MountSource, Words};
@@ -209,11 +210,6 @@ pub(crate) fn about_kafka<F: AsRef<str>>(reader: &mut Reader<'_>, mut files: Vec
         !is_large || !is_test(path::file_name(file.as_ref())) && search(reader, file.as_ref())
     });
     files
-}
-
-fn is_test(name: &str) -> bool {
-    name.contains("Test")
-        || name.split(['.', '_', '-']).any(|word| matches!(word, "test" | "tests" | "spec" | "conftest"))
 }
 
 /// Does the file speak of Kafka? Only the answer is kept.

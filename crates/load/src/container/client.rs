@@ -5,11 +5,13 @@ use super::neighbour::received;
 use crate::shared::binding;
 use crate::shared::program::by_kind;
 use knowledge::image::{self, Environment, Family};
+use knowledge::kafka::mention::says_kafka;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{Program, clients};
-use model::{Client, ClientKind, Deployment, Neighbour, Process, ProcessRef};
+use model::{Client, ClientKind, Deployment, Neighbour, Node, Process, ProcessRef};
 use reading::container::Variable;
+use reading::hash::HashSet;
 use reading::source::FileId;
 use reading::text::Text;
 
@@ -61,12 +63,11 @@ fn without_json(value: Text) -> Text {
 /// The env file that alone gives a service the brokers' addresses, if nothing in the service itself has to do with Kafka. Several
 /// services often share such a file, and most of them only need a part of it.
 pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment<'_>) -> Option<FileId> {
-    let speaks = |text: &str| text.to_ascii_lowercase().contains("kafka");
     let mut file = None;
     for variable in environment.iter() {
         let name = variable.name.as_str();
         let names = names_servers(name);
-        if !variable.from_file && (names || speaks(name)) {
+        if !variable.from_file && (names || says_kafka(name)) {
             return None;
         }
         if variable.from_file && names {
@@ -74,9 +75,9 @@ pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment
         }
     }
     let in_image = container.reference().is_some_and(|image| {
-        speaks(image.as_str()) || image::recognise(image, &[]).family != Family::Unknown
+        says_kafka(image.as_str()) || image::recognise(image, &[]).family != Family::Unknown
     });
-    let in_command = container.words.iter().any(|word| speaks(word.as_str()));
+    let in_command = container.words.iter().any(|word| says_kafka(word.as_str()));
     file.filter(|_| !in_image && !in_command)
 }
 
@@ -96,4 +97,34 @@ fn parts(environment: &Environment<'_>, program: Option<&Program>) -> Vec<(Clien
         Some((found, setting))
     });
     by_kind(of_client.collect())
+}
+
+/// Removes the clients whose only sign is an address in an env file that they share. An image of the user's own may still need it, unless
+/// another service certainly does. Each client comes with its [`only_env_file`], and `nodes` are those of the deployment.
+pub(super) fn drop_guesses(
+    clients: &mut Vec<(Client, Option<FileId>)>,
+    deployment: &Deployment,
+    nodes: &[Node],
+) {
+    if clients.iter().all(|(_, file)| file.is_none()) {
+        return;
+    }
+    let process = |at: Option<ProcessRef>| deployment.processes.get(at?.process);
+    let nodes: HashSet<&str> =
+        nodes.iter().filter_map(|node| Some(process(node.process)?.name.as_str())).collect();
+    let waits = |own: &Process| {
+        let links = own.instance.links.iter().map(|(name, _)| name);
+        own.depends_on.iter().map(|d| &d.service).chain(links).any(|name| nodes.contains(name.as_str()))
+    };
+    let is_shared = |file: FileId| {
+        let gets = |one: &&Process| one.environment.iter().any(|v| v.from_file && v.name.span().file == file);
+        // Compose itself reads `.env`, for all services.
+        deployment.env_files.contains(&file) || deployment.processes.iter().filter(gets).nth(1).is_some()
+    };
+    let is_guess = |(client, file): &(Client, Option<FileId>)| {
+        file.is_some_and(is_shared) && !process(client.process).is_some_and(waits)
+    };
+    let are_all_guesses = clients.iter().all(is_guess);
+    let is_built = |client: &Client| process(client.process).is_some_and(|own| own.build.is_some());
+    clients.retain(|one| !is_guess(one) || are_all_guesses && is_built(&one.0));
 }

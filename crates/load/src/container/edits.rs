@@ -1,15 +1,13 @@
 //! The property file with which a container's command starts Kafka, after the commands of its Dockerfile and its own have changed it.
 
 use super::container::{Container, below};
-use super::files::config_file;
+use super::files::{as_received, config_file};
 use super::program;
 use crate::shared::dockerfiles::{build, provides};
 use crate::shared::reader::Reader;
 use crate::shared::{edited, standalone};
-use knowledge::image::Family;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
-use knowledge::kafka::placeholder;
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::{self, Command, Disk, Edit, Format, PossibleEdits, Script, ServerStart};
 use model::{Node, gap};
@@ -71,13 +69,13 @@ pub(super) fn follow(
     let file = disk.read(config.as_str(), &mut original)?;
     let parsed = edited::parse(&file.text)?;
     reader.log.comments.extend(&parsed.comments);
-    // A custom image may change the file in other ways, too.
-    let value = if node.image.family == Family::Unknown { placeholder::unknown } else { Text::clone };
+    let value = as_received(node);
     edited::apply(node, &parsed, config.span(), value);
     for name in read.iter().filter(|name| name.ends_with(".properties")) {
         let Some(id) = reader.sources.find(name) else { continue };
-        if file.text.slice().spans().iter().any(|span| span.file == id) && reader.properties(name).is_ok() {
+        if file.text.slice().spans().iter().any(|span| span.file == id) {
             node.files.push(id);
+            node.mounted_files.push(id);
         }
     }
     Some(start)

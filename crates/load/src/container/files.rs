@@ -1,9 +1,10 @@
 //! Property files in a container that come from outside: mounted, or copied by its Dockerfile.
 
+use std::sync::Arc;
+
 use super::container::{Container, below};
-use crate::shared::owner::{self, Owner};
 use crate::shared::reader::Reader;
-use crate::shared::template;
+use crate::shared::{owner, standalone, template};
 use knowledge::image::{ConfigFile, Environment, Family, variable};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
@@ -20,21 +21,14 @@ use reading::text::Text;
 /// Reads the property file that `mount` provides at `path` in the container of `node`.
 pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, path: &str) -> ConfigFile {
     let mut file = ConfigFile::default();
-    let below = below(mount, path);
     match &mount.source {
         MountSource::Bind(written, Some(source)) => {
-            let source = path::join(source, below);
+            let source = path::join(source, below(mount, path));
             match reader.properties(&source) {
                 Ok((id, properties)) => {
                     node.files.push(id);
-                    for property in &properties.properties {
-                        // A custom image may change the file before the start.
-                        let value = match node.image.family {
-                            Family::Unknown => placeholder::unknown(&property.value),
-                            _ => property.value.clone(),
-                        };
-                        file.settings.set(setting(property.key.clone(), value, Origin::File));
-                    }
+                    node.mounted_files.push(id);
+                    file.settings = standalone::settings(&properties, as_received(node));
                     file.is_blank = properties.properties.is_empty() && properties.comments.is_empty();
                 }
                 Err(reason) => {
@@ -59,10 +53,8 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
                 .then(|| gap(mount.target.span(), "it is a template that another program fills in"));
             reader.log.comments.extend(&parsed.comments);
             file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
-            for property in &parsed.properties {
-                file.settings.set(setting(property.key.clone(), property.value.clone(), Origin::File));
-            }
-            reader.inline = Some(parsed);
+            file.settings = standalone::settings(&parsed, Text::clone);
+            node.inline_file = Some(Arc::new(parsed));
         }
         _ => {
             let why = format!("the files mounted at {path} are not available here");
@@ -70,6 +62,11 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
         }
     }
     file
+}
+
+/// What becomes of a value in a file: an image of the user's own may fill in placeholders before the start.
+pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
+    if node.image.family == Family::Unknown { placeholder::unknown } else { Text::clone }
 }
 
 /// The complete configuration file for the entrypoint.
@@ -125,12 +122,9 @@ pub(super) fn server_mount<'s>(
         let target = mount.target.as_str();
         let is_server = match &mount.source {
             MountSource::Bind(_, Some(source)) if target.ends_with(".properties") => {
-                let read = reader.peek(source);
-                read.is_some_and(|p| matches!(owner::of("", &p), Some(Owner::Server)))
+                reader.open(source).is_ok_and(|file| owner::is_server(&reader.parse(file)))
             }
-            MountSource::Content(text) => {
-                matches!(owner::of("", &properties::parse_text(text.slice())), Some(Owner::Server))
-            }
+            MountSource::Content(text) => owner::is_server(&properties::parse_text(text.slice())),
             _ => false,
         };
         is_server.then(|| (mount, target.to_owned()))
@@ -188,17 +182,9 @@ pub(super) fn certificate(
 /// A file in the container that comes from outside.
 pub(super) fn text_at(reader: &mut Reader<'_>, container: &Container<'_>, path: &str) -> Option<Text> {
     let mount = container.mount_at(path)?;
-    let below = below(mount, path);
     Some(match &mount.source {
-        MountSource::Bind(_, Some(source)) => {
-            let source = path::join(source, below);
-            reader.text(&source)?
-        }
+        MountSource::Bind(_, Some(source)) => reader.text(&path::join(source, below(mount, path)))?,
         MountSource::Content(text) => text.clone(),
         _ => return None,
     })
-}
-
-pub(super) fn setting(key: Text, value: Text, origin: Origin) -> Setting {
-    Setting { name: key, mapped: None, value, origin, overrides: Vec::new() }
 }

@@ -3,14 +3,14 @@
 
 use std::borrow::Cow;
 
-use model::{NodeRef, Unseen};
+use model::Invisible;
 use reading::container::Variable;
 use reading::invisible;
 use reading::source::Span;
 use reading::text::{Part, Text};
 
-/// `environment` without them, and where they were. It belongs to `node`, if it is one.
-pub(crate) fn take_out(environment: &[Variable], node: NodeRef) -> (Cow<'_, [Variable]>, Vec<Unseen>) {
+/// `environment` without them, and where they were.
+pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invisible>) {
     let mut meant = Cow::Borrowed(environment);
     let mut found = Vec::new();
     for (at, variable) in environment.iter().enumerate() {
@@ -25,7 +25,7 @@ pub(crate) fn take_out(environment: &[Variable], node: NodeRef) -> (Cow<'_, [Var
         }
         let before = found.len();
         let mut see = |part, span, character| {
-            found.push(Unseen { node, span, character, variable: name.clone(), part });
+            found.push(Invisible { span, character, variable: name.clone(), part });
         };
         let clean = (
             without(&variable.name, Part::Key, &mut see),

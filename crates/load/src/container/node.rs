@@ -2,62 +2,55 @@
 
 use super::container::Container;
 use super::edits;
-use super::files::{config_file, config_mount, server_mount, setting, stays_empty};
+use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
 use crate::shared::commands;
 use crate::shared::reader::Reader;
-use knowledge::image::{self, Environment, Image, MissingId, variable};
+use knowledge::image::dockerfile::Built;
+use knowledge::image::scripts::mentions_entrypoint;
+use knowledge::image::{self, Environment, Family, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use knowledge::kafka::setting::{KafkaSettings, Origin};
+use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::script::PossibleEdits;
-use model::{Deployment, Entry, Known, Networking, Node, Process, ProcessRef, Stack, gap};
+use model::{Deployment, Entry, Networking, Node, Process, ProcessRef, Stack, gap};
+use reading::comments;
+use reading::compose::Problem;
 use reading::source::FileId;
 use reading::text::Text;
 
-#[expect(clippy::too_many_arguments, reason = "one call, each part of the service read once")]
-pub(super) fn node(
+/// The node that the container runs, if it runs one.
+pub(super) fn read(
     reader: &mut Reader<'_>,
     deployment: &Deployment,
     at: ProcessRef,
     container: &Container<'_>,
     environment: &Environment<'_>,
-    image: Image,
     run: &Run,
     name: &str,
 ) -> Option<Node> {
     let process = container.process;
+    let mut image = container.image(reader.options.images);
+    image.versions = reader.options.kafka_version.unwrap_or(image.versions);
+    let image_known = image.family != Family::Unknown;
+    if !image_known {
+        let mounts = container.mounts().map(|m| m.target.as_str());
+        let names = environment.iter().filter(|_| process.build.is_none()).map(|v| v.name.as_str());
+        image.family = image::guess(mounts, names).unwrap_or(Family::Unknown);
+    }
+    if matches!(image.family, Family::NotKafka | Family::Tool) || run.program < Program::Unknown {
+        return None;
+    }
+    let is_guessed = !image_known && run.program != Program::Server && !container.is_foreign(run);
     let mut node = Node {
-        at: Default::default(),
-        name: name.to_owned(),
-        anchor: process.name.span(),
         files: files_of(deployment, container),
-        folder: deployment.folder.clone(),
         image,
-        unknown_image: None,
-        image_known: true,
-        versions: image.versions,
-        evidence: Vec::new(),
+        unknown_image: container.reference().filter(|_| is_guessed).map(Text::span),
+        image_known,
         process: Some(at),
-        settings: KafkaSettings::default(),
-        incomplete: None,
         // Few nodes have more.
         cluster_ids: Vec::with_capacity(1),
-        provided: Vec::new(),
-        formats: Vec::new(),
-        starts: Vec::new(),
-        sample: None,
-        formatted_dirs: None,
-        is_written_by_script: false,
-        missing_id: MissingId::Unknown,
-        metas: Vec::new(),
-        unformatted: Vec::new(),
-        entry: None,
-        for_scripts: Vec::new(),
-        jaas: None,
-        certificate: None,
-        built: None,
         stack: stack(process, at, deployment),
-        known: Known::default(),
+        ..Node::new(name, process.name.span(), &deployment.folder, image.versions)
     };
     let found = if run.program == Program::Server {
         by_hand(reader, &mut node, container, run)
@@ -82,6 +75,10 @@ pub(super) fn node(
         node.cluster_ids.extend(commands::cluster_id(format));
         node.formats.push(format.clone());
     }
+    reader.log.problems.extend(container.built.as_ref().and_then(Built::gap).map(Problem::NotSeen));
+    node.jaas = files::jaas_file(reader, container, environment).map(Box::new);
+    files::use_bitnamis_jaas_file(reader, container, &mut node);
+    node.certificate = files::certificate(reader, container, &node).map(Box::new);
     Some(node)
 }
 
@@ -110,7 +107,7 @@ fn by_hand(reader: &mut Reader<'_>, node: &mut Node, container: &Container<'_>, 
         }
     }
     for (key, value) in &start.overrides {
-        node.settings.set(setting(key.clone(), value.clone(), Origin::Override));
+        node.settings.set(Setting::new(key.clone(), value.clone(), Origin::Override));
     }
     true
 }
@@ -212,4 +209,27 @@ fn files_of(deployment: &Deployment, container: &Container<'_>) -> Vec<FileId> {
     );
     files.truncate(4);
     files
+}
+
+/// A pod whose settings come from elsewhere shows nothing of a node, nor does one with an unknown start script.
+pub(super) fn is_blank(process: &Process, node: &Node) -> bool {
+    let is_known = node.image_known
+        || process.words().any(|word| mentions_entrypoint(&comments::blank("", word.as_str())));
+    !is_known || node.incomplete.is_some() && node.settings.get("process.roles").is_none()
+}
+
+/// A service with an anchor and without a node id, whose name says that it is there for others: `x-kafka: &kafka`.
+pub(super) fn is_template(reader: &Reader<'_>, process: &Process, node: &Node) -> bool {
+    let name = &process.name;
+    let has_anchor = || {
+        let rest =
+            reader.sources.file(name.file()).bytes().get(name.span().end as usize..).unwrap_or_default();
+        rest.iter().find(|byte| !b": \r\n".contains(byte)) == Some(&b'&')
+    };
+    node.id_setting().is_none()
+        && name
+            .as_str()
+            .split(['-', '_'])
+            .any(|word| matches!(word, "x" | "base" | "common" | "defaults" | "template"))
+        && has_anchor()
 }

@@ -4,111 +4,100 @@
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
 use super::container::Container;
-use super::files::{self, certificate, jaas_file};
-use super::node::node;
 use super::run::Program;
-use super::{client, neighbour, program, tools};
+use super::{client, invisible, neighbour, node, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::reader::Reader;
-use knowledge::image::dockerfile::Built;
-use knowledge::image::{self, Family};
-use knowledge::script::{Request, ScramUser};
-use model::{Client, Deployment, Neighbour, Node, ProcessRef, Tool, Topic};
-use reading::compose::Problem;
-use reading::container::Variable;
+use model::{Client, Deployment, Form, Model, ProcessRef, Topic, Unread};
 use reading::source::FileId;
-use reading::text::Text;
 
-/// The result of reading a container.
+/// What containers leave for later stages.
 #[derive(Default)]
-pub(super) struct Read {
-    pub(super) node: Option<Node>,
-    pub(super) client: Option<Client>,
-    pub(super) neighbour: Option<Neighbour>,
-    /// The env file that is the only sign of this client.
-    pub(super) only_env_file: Option<FileId>,
-    /// The variables from its Dockerfile, unless it is a node, which has them in its settings.
-    pub(super) of_image: Vec<Variable>,
-    /// Its Dockerfile, if it is no node, but a tool or a known program.
-    pub(super) built: Option<Built>,
-    pub(super) topics: Vec<Topic>,
-    /// It creates topics, and then it ends.
-    pub(super) is_job: bool,
-    pub(super) tools: Vec<Tool>,
-    pub(super) requests: Vec<Request>,
-    pub(super) scram_users: Vec<ScramUser>,
-    /// Its format commands, if it is not a node.
-    pub(super) formats: Option<ScriptFile>,
+pub(crate) struct Containers {
+    /// Those that are neither a node nor a known client, with their names.
+    pub(crate) unknown: Vec<(ProcessRef, String)>,
+    /// The format commands of those that do not run a server themselves.
+    pub(crate) formats: Vec<ScriptFile>,
 }
 
-/// Reads service `at`. Its `environment` has no invisible characters.
-pub(super) fn read(
-    reader: &mut Reader<'_>,
-    deployment: &Deployment,
-    at: ProcessRef,
-    name: &str,
-    environment: &[Variable],
-) -> Read {
-    let Some(process) = deployment.processes.get(at.process).filter(|s| !s.workload().is_template) else {
-        return Read::default();
-    };
-    let container = Container::new(reader, process);
-    let run = program::run(reader, &container);
-    let mut out = Read { topics: topics(&run.script, deployment, at), ..Read::default() };
-    out.is_job = run.ends_with_tool && !out.topics.is_empty();
-    let mut image = container.image(reader.options.images);
-    let (known, is_kafka) = (image.family != Family::Unknown, image.family.is_kafka());
-    if let Some(versions) = reader.options.kafka_version {
-        image.versions = versions;
-    }
-    let environment = container.environment(environment, &run);
-    if !known {
-        let mounts = container.mounts().map(|m| m.target.as_str());
-        let names = environment.iter().filter(|_| process.build.is_none()).map(|v| v.name.as_str());
-        image.family = image::guess(mounts, names).unwrap_or(Family::Unknown);
-    }
-    let could_be_node =
-        !matches!(image.family, Family::NotKafka | Family::Tool) && run.program >= Program::Unknown;
-    if could_be_node {
-        out.node = node(reader, deployment, at, &container, &environment, image, &run, name);
-        if let (Some(node), false) = (&mut out.node, known) {
-            node.unknown_image = container
-                .reference()
-                .filter(|_| run.program != Program::Server && !container.is_foreign(&run))
-                .map(Text::span);
-            node.image_known = false;
-        }
-        if let Some(node) = &mut out.node {
-            reader.log.problems.extend(container.built.as_ref().and_then(Built::gap).map(Problem::NotSeen));
-            node.jaas = jaas_file(reader, &container, &environment).map(Box::new);
-            files::use_bitnamis_jaas_file(reader, &container, node);
-            node.certificate = certificate(reader, &container, node).map(Box::new);
-        }
-    }
-    out.tools = tools::of(reader, &container, at, out.node.as_ref(), &out.topics, run.script.calls);
-    (out.requests, out.scram_users) = (run.script.requests, run.script.scram_users);
-    if out.node.is_none() && !run.script.formats.is_empty() {
-        let script = Commands { formats: run.script.formats, ..Commands::default() };
-        out.formats = Some(ScriptFile { folder: deployment.folder.clone(), script });
-    }
-    if out.node.is_none() {
-        out.of_image = container.of_image(&process.environment).collect();
-        out.neighbour =
-            neighbour::neighbour(reader, &container, run.program, &environment, at, name, &deployment.folder);
-    }
-    if out.node.is_none() && run.program != Program::Idle {
-        out.client = client::client(deployment, at, process, &environment, name, out.neighbour.as_ref());
-        if out.client.is_some() && run.program != Program::Client {
-            out.only_env_file = client::only_env_file(&container, &environment);
-        }
-    }
-    match &mut out.node {
-        Some(node) => node.built = container.built.map(Box::new),
-        None => out.built = container.built.filter(|_| is_kafka || out.neighbour.is_some()),
-    }
-    out
+/// Reads one container after the other into the model.
+pub(super) struct Stage<'s, 'r> {
+    pub(super) reader: &'s mut Reader<'r>,
+    pub(super) model: &'s mut Model,
+    pub(super) found: Containers,
+    /// The clients of the current deployment, each with the env file that is its only sign.
+    pub(super) clients: Vec<(Client, Option<FileId>)>,
 }
 
-fn topics(script: &Commands, deployment: &Deployment, at: ProcessRef) -> Vec<Topic> {
-    script.topics.iter().filter_map(|topic| Topic::of(topic, &deployment.folder, Some(at))).collect()
+impl Stage<'_, '_> {
+    /// Adds what process `at` runs. `is_complete`: all files of its deployment could be parsed, so it lacks nothing.
+    pub(super) fn read(
+        &mut self,
+        deployment: &mut Deployment,
+        at: ProcessRef,
+        name: String,
+        is_complete: bool,
+    ) {
+        let Stage { reader, model, found, clients } = self;
+        let Some(process) = deployment.processes.get(at.process).filter(|one| !one.workload().is_template)
+        else {
+            return;
+        };
+        let (variables, invisible) = invisible::take_out(&process.environment);
+        let container = Container::new(reader, process);
+        let run = program::run(reader, &container);
+        let environment = container.environment(&variables, &run);
+        let node = node::read(reader, deployment, at, &container, &environment, &run, &name);
+        if node.as_ref().is_some_and(|node| deployment.is_kubernetes() && node::is_blank(process, node)) {
+            return reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
+        }
+        if node.as_ref().is_some_and(|node| node::is_template(reader, process, node)) {
+            return deployment
+                .processes
+                .get_mut(at.process)
+                .into_iter()
+                .for_each(|one| one.is_stray_template = true);
+        }
+
+        let (script, folder) = (run.script, &deployment.folder);
+        let topics: Vec<Topic> =
+            script.topics.iter().filter_map(|topic| Topic::of(topic, folder, Some(at))).collect();
+        let is_job = run.ends_with_tool && !topics.is_empty();
+        model.tools.extend(tools::of(reader, &container, at, node.as_ref(), &topics, script.calls));
+        model.topics.extend(topics);
+        model.requests.extend(script.requests.into_iter().map(|request| (Some(at), request)));
+
+        let (mut of_image, mut built) = (Vec::new(), None);
+        if let Some(mut node) = node {
+            node.entry.iter_mut().for_each(|entry| entry.complete &= is_complete);
+            (node.invisible, node.built) = (invisible, container.built.map(Box::new));
+            model.add(node);
+        } else {
+            if !script.formats.is_empty() {
+                let script = Commands { formats: script.formats, ..Commands::default() };
+                found.formats.push(ScriptFile { folder: folder.clone(), script });
+            }
+            let mut neighbour =
+                neighbour::neighbour(reader, &container, run.program, &environment, at, &name, folder);
+            let client = || client::client(deployment, at, process, &environment, &name, neighbour.as_ref());
+            match (run.program != Program::Idle).then(client).flatten() {
+                Some(client) if run.program == Program::Client => clients.push((client, None)),
+                Some(client) => clients.push((client, client::only_env_file(&container, &environment))),
+                None => found.unknown.push((at, name)),
+            }
+            if let Some(neighbour) = neighbour.as_mut().filter(|_| !is_complete) {
+                (neighbour.is_complete, neighbour.is_started_by_image, neighbour.has_other_files) =
+                    (false, false, true);
+            }
+            let is_known = neighbour.is_some() || container.image(reader.options.images).family.is_kafka();
+            of_image.extend(container.of_image(&process.environment));
+            built = container.built.filter(|_| is_known).map(Box::new);
+            model.neighbours.extend(neighbour);
+        }
+        if let Some(process) = deployment.processes.get_mut(at.process) {
+            // A node has the variables of its image in its settings.
+            process.environment.splice(0..0, of_image);
+            (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
+        }
+    }
 }

@@ -8,12 +8,13 @@ use crate::shared::reader::Reader;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint};
 use knowledge::script::{self, Command, Edit, Script, Shell};
 use model::gap;
+use reading::comments;
 use reading::container::{Gap, MountSource};
 use reading::source::path;
 use reading::text::{Holes as _, Text};
 
 /// The maximum depth of scripts that start other scripts.
-const DEPTH: u32 = 4;
+const MAX_SCRIPT_DEPTH: u32 = 4;
 
 /// Reads the container's entrypoint and command.
 pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
@@ -24,7 +25,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         return Run { program: Program::Standard, ..Run::default() };
     }
     let (mut program, seen, more_variables) = Look::all(reader, container, false);
-    let entrypoint = words.iter().position(|w| mentions_entrypoint(w.as_str()));
+    let entrypoint = words.iter().position(|w| mentions_entrypoint(&comments::blank("", w.as_str())));
     if entrypoint.is_some() {
         program = Program::Standard;
     }
@@ -150,7 +151,7 @@ impl Look<'_, '_, '_> {
                 command.words.first().is_some_and(|w| script.functions.contains(w.text.as_str()));
             let mut does = if is_function { Program::Idle } else { of_command(&command) };
             // The user's own script may have any name, even that of a tool.
-            let inner = (does < Program::Standard && depth < DEPTH)
+            let inner = (does < Program::Standard && depth < MAX_SCRIPT_DEPTH)
                 .then(|| in_sight(self.reader, self.container, &command))
                 .flatten();
             if let Some(file) = sourced(&command).filter(|_| inner.is_none()) {
@@ -199,8 +200,8 @@ fn of_command(command: &Command) -> Program {
         // Its file has the address that it connects to, which is usually that of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => Program::Idle,
         "cub" if !command.words.iter().any(|w| w.text.as_str() == "kafka-ready") => Program::Idle,
-        _ if CLIENTS.contains(&name) => Program::Client,
-        _ if UTILITIES.contains(&file) => Program::Idle,
+        _ if CLIENTS.split(' ').any(|known| known == name) => Program::Client,
+        _ if UTILITIES.split(' ').any(|known| known == file) => Program::Idle,
         _ => Program::Unknown,
     }
 }
@@ -240,133 +241,25 @@ fn in_sight(reader: &mut Reader<'_>, container: &Container<'_>, command: &Comman
 }
 
 /// Programs that connect to Kafka, by name without `.sh`: those in its `bin`, and Confluent's.
-const CLIENTS: [&str; 50] = [
-    "connect-distributed",
-    "connect-plugin-path",
-    "connect-standalone",
-    "cub",
-    "kafka-acls",
-    "kafka-avro-console-consumer",
-    "kafka-avro-console-producer",
-    "kafka-broker-api-versions",
-    "kafka-client-metrics",
-    "kafka-cluster",
-    "kafka-configs",
-    "kafka-console-consumer",
-    "kafka-console-producer",
-    "kafka-console-share-consumer",
-    "kafka-consumer-groups",
-    "kafka-consumer-perf-test",
-    "kafka-delegation-tokens",
-    "kafka-delete-records",
-    "kafka-dump-log",
-    "kafka-e2e-latency",
-    "kafka-features",
-    "kafka-get-offsets",
-    "kafka-groups",
-    "kafka-jmx",
-    "kafka-json-schema-console-consumer",
-    "kafka-json-schema-console-producer",
-    "kafka-leader-election",
-    "kafka-log-dirs",
-    "kafka-metadata-quorum",
-    "kafka-metadata-shell",
-    "kafka-producer-perf-test",
-    "kafka-protobuf-console-consumer",
-    "kafka-protobuf-console-producer",
-    "kafka-reassign-partitions",
-    "kafka-replica-verification",
-    "kafka-run-class",
-    "kafka-share-consumer-perf-test",
-    "kafka-share-groups",
-    "kafka-streams-application-reset",
-    "kafka-streams-groups",
-    "kafka-topics",
-    "kafka-transactions",
-    "kafka-verifiable-consumer",
-    "kafka-verifiable-producer",
-    "kafkacat",
-    "kcat",
-    "trogdor",
-    "zookeeper-server-start",
-    "zookeeper-shell",
-    "zookeeper-security-migration",
-];
+const CLIENTS: &str = "\
+    connect-distributed connect-plugin-path connect-standalone cub kafka-acls \
+    kafka-avro-console-consumer kafka-avro-console-producer kafka-broker-api-versions \
+    kafka-client-metrics kafka-cluster kafka-configs kafka-console-consumer kafka-console-producer \
+    kafka-console-share-consumer kafka-consumer-groups kafka-consumer-perf-test kafka-delegation-tokens \
+    kafka-delete-records kafka-dump-log kafka-e2e-latency kafka-features kafka-get-offsets kafka-groups \
+    kafka-jmx kafka-json-schema-console-consumer kafka-json-schema-console-producer \
+    kafka-leader-election kafka-log-dirs kafka-metadata-quorum kafka-metadata-shell \
+    kafka-producer-perf-test kafka-protobuf-console-consumer kafka-protobuf-console-producer \
+    kafka-reassign-partitions kafka-replica-verification kafka-run-class kafka-share-consumer-perf-test \
+    kafka-share-groups kafka-streams-application-reset kafka-streams-groups kafka-topics \
+    kafka-transactions kafka-verifiable-consumer kafka-verifiable-producer kafkacat kcat trogdor \
+    zookeeper-server-start zookeeper-shell zookeeper-security-migration";
 
 /// Programs of shells and images for files, text and waiting, and the command-line clients of databases. On their own, they are
 /// neither servers nor clients.
-const UTILITIES: [&str; 73] = [
-    ":",
-    "[",
-    "[[",
-    "apk",
-    "apt",
-    "apt-get",
-    "awk",
-    "break",
-    "cat",
-    "cd",
-    "chmod",
-    "chown",
-    "continue",
-    "cp",
-    "createdb",
-    "curl",
-    "cut",
-    "date",
-    "declare",
-    "dnf",
-    "dub",
-    "echo",
-    "envsubst",
-    "exit",
-    "export",
-    "false",
-    "find",
-    "grep",
-    "head",
-    "hostname",
-    "keytool",
-    "kill",
-    "ln",
-    "local",
-    "ls",
-    "mariadb",
-    "microdnf",
-    "mkdir",
-    "mongo",
-    "mongosh",
-    "mv",
-    "mysql",
-    "mysqladmin",
-    "nc",
-    "openssl",
-    "pg_dump",
-    "pg_isready",
-    "pg_restore",
-    "printf",
-    "psql",
-    "pwd",
-    "read",
-    "redis-cli",
-    "return",
-    "rm",
-    "sed",
-    "seq",
-    "set",
-    "shift",
-    "sleep",
-    "sqlite3",
-    "tail",
-    "tee",
-    "test",
-    "touch",
-    "tr",
-    "trap",
-    "true",
-    "ub",
-    "ulimit",
-    "unset",
-    "wait",
-    "wget",
-];
+const UTILITIES: &str = "\
+    : [ [[ apk apt apt-get awk break cat cd chmod chown continue cp createdb curl cut date declare dnf \
+    dub echo envsubst exit export false find grep head hostname keytool kill ln local ls mariadb \
+    microdnf mkdir mongo mongosh mv mysql mysqladmin nc openssl pg_dump pg_isready pg_restore printf \
+    psql pwd read redis-cli return rm sed seq set shift sleep sqlite3 tail tee test touch tr trap true \
+    ub ulimit unset wait wget";

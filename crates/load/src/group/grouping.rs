@@ -8,10 +8,10 @@
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::claim::{self, Claim, Entry, Token};
 use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
 use super::scopes::{Scope, Scopes};
 use super::strays;
+use super::view::{self, Entry, QuorumView, Token};
 use crate::options::Options;
 use knowledge::kafka::{address, list};
 use model::copies::names_host;
@@ -43,8 +43,8 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
             clusters.push(declared);
         }
     }
-    let claims = claim::claims(model);
-    let mut grouper = Grouper::new(&model.nodes, &claims);
+    let views = view::views(model);
+    let mut grouper = Grouper::new(&model.nodes, &views);
     let samples = samples(&model.nodes, &free);
     let (apart, own): (Vec<NodeRef>, Vec<NodeRef>) = free.iter().copied().partition(|n| samples.contains(n));
     for stage in stages(&model.nodes, own).chain([apart]) {
@@ -144,10 +144,10 @@ struct Grouper<'m> {
 }
 
 impl<'m> Grouper<'m> {
-    fn new(nodes: &'m Table<NodeRef, Node>, claims: &'m Table<NodeRef, Claim>) -> Grouper<'m> {
+    fn new(nodes: &'m Table<NodeRef, Node>, views: &'m Table<NodeRef, QuorumView>) -> Grouper<'m> {
         let serving = nodes.iter().filter(|n| n.is_broker()).map(|n| n.at);
         Grouper {
-            all: Nodes { nodes, claims },
+            all: Nodes { nodes, views },
             group: nodes.refs().collect(),
             members: HashMap::default(),
             closed: HashSet::default(),
@@ -219,12 +219,12 @@ impl<'m> Grouper<'m> {
 
     /// Does every voter or bootstrap server of `members` have a node among them?
     fn closes(&self, members: &BTreeSet<NodeRef>) -> bool {
-        let claims = || members.iter().filter_map(|n| self.all.claims.get(*n));
-        if claims().any(|c| c.incomplete) || claims().all(|c| c.entries.is_empty()) {
+        let views = || members.iter().filter_map(|n| self.all.views.get(*n));
+        if views().any(|c| c.incomplete) || views().all(|c| c.entries.is_empty()) {
             return false;
         }
         let given = Given::by(self.all, members);
-        claims().flat_map(|c| &c.entries).all(|e| given.answers(e))
+        views().flat_map(|c| &c.entries).all(|e| given.answers(e))
     }
 
     /// The connected components of `nodes`: those that share an address or a list, or refer to each other.
@@ -232,27 +232,27 @@ impl<'m> Grouper<'m> {
         if let [only] = nodes {
             return vec![BTreeSet::from([*only])];
         }
-        let claims = || nodes.iter().enumerate().filter_map(|(i, n)| Some((i, self.all.claims.get(*n)?)));
+        let views = || nodes.iter().enumerate().filter_map(|(i, n)| Some((i, self.all.views.get(*n)?)));
         let mut parts = Union::new(nodes.len());
         let mut keys: HashMap<u32, usize> = HashMap::default();
         // Each address that nodes refer to, and the first node that has it.
         let mut asked: HashMap<Token, Option<usize>> = HashMap::default();
-        for (i, claim) in claims() {
-            let more = if weak { claim.weak.as_slice() } else { &[] };
-            for key in claim.keys.iter().chain(more) {
+        for (i, view) in views() {
+            let more = if weak { view.weak.as_slice() } else { &[] };
+            for key in view.keys.iter().chain(more) {
                 parts.join(i, *keys.entry(*key).or_insert(i));
             }
-            asked.extend(claim.entries.iter().flat_map(Entry::joining).map(|t| (t, None)));
+            asked.extend(view.entries.iter().flat_map(Entry::joining).map(|t| (t, None)));
         }
-        for (i, claim) in claims() {
-            for token in &claim.gives {
+        for (i, view) in views() {
+            for token in &view.gives {
                 if let Some(first) = asked.get_mut(token) {
                     parts.join(i, *first.get_or_insert(i));
                 }
             }
         }
-        for (i, claim) in claims() {
-            for token in claim.entries.iter().flat_map(Entry::joining) {
+        for (i, view) in views() {
+            for token in view.entries.iter().flat_map(Entry::joining) {
                 if let Some(Some(first)) = asked.get(&token) {
                     parts.join(i, *first);
                 }
@@ -347,7 +347,7 @@ impl<'m> Grouper<'m> {
             for group in rest {
                 let clash = group.iter().any(|n| all.id(*n).is_some_and(|id| crowd.has_id(id)));
                 let mut is_double = |n: NodeRef| {
-                    let says_where = all.claims.get(n).is_some_and(|c| !c.hosts.is_empty());
+                    let says_where = all.views.get(n).is_some_and(|c| !c.hosts.is_empty());
                     says_where
                         && doubles.of(all, n).any(|other| {
                             let copies = copies.get_or_insert_with(|| Copies::among(all, &part));

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::claim::{Claim, Entry, Id, Token, Words, names_hosts};
+use super::view::{Entry, Id, QuorumView, Token, Words, names_hosts};
 use model::{Node, NodeRef, Table, copies};
 use reading::hash::{HashMap, HashSet};
 
@@ -10,16 +10,16 @@ use reading::hash::{HashMap, HashSet};
 #[derive(Clone, Copy)]
 pub(crate) struct Nodes<'m> {
     pub(crate) nodes: &'m Table<NodeRef, Node>,
-    pub(crate) claims: &'m Table<NodeRef, Claim>,
+    pub(crate) views: &'m Table<NodeRef, QuorumView>,
 }
 
 impl<'m> Nodes<'m> {
     pub(crate) fn entries(self, n: NodeRef) -> &'m [Entry] {
-        self.claims.get(n).map_or(&[], |c| &c.entries)
+        self.views.get(n).map_or(&[], |c| &c.entries)
     }
 
     pub(crate) fn gives(self, n: NodeRef) -> &'m [Token] {
-        self.claims.get(n).map_or(&[], |c| &c.gives)
+        self.views.get(n).map_or(&[], |c| &c.gives)
     }
 
     pub(crate) fn id(self, n: NodeRef) -> Option<i32> {
@@ -123,13 +123,13 @@ const ALL: u32 = u32::MAX;
 impl Doubles {
     pub(crate) fn add<'n>(&mut self, all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) {
         // If there are many duplicates, a few are enough.
-        const FEW: usize = 4;
+        const MAX_DUPLICATES: usize = 4;
         for n in members {
             let Some((person, hosts)) = person(all, *n) else { continue };
             let none = hosts.is_empty().then_some(None);
             for host in hosts.iter().copied().map(Some).chain(none).chain([Some(ALL)]) {
                 let found = self.by.entry((person, host)).or_default();
-                if found.len() < FEW {
+                if found.len() < MAX_DUPLICATES {
                     found.push(*n);
                 }
             }
@@ -148,7 +148,7 @@ impl Doubles {
 /// The identity of a node, and the hosts that it claims.
 fn person(all: Nodes<'_>, n: NodeRef) -> Option<(Person, &[u32])> {
     let roles = all.nodes.get(n)?.roles().map(|r| (r.broker, r.controller));
-    Some(((all.id(n)?, roles), &all.claims.get(n)?.hosts))
+    Some(((all.id(n)?, roles), &all.views.get(n)?.hosts))
 }
 
 /// Which of some nodes use copies of another node's files, adapted to a different host.

@@ -1,6 +1,5 @@
 //! Brokers that belong to a migration from ZooKeeper, although they do not name its controllers.
 
-use super::claim::migrates;
 use knowledge::kafka::address;
 use model::{Model, Node, NodeRef};
 use reading::hash::{HashMap, HashSet};
@@ -31,4 +30,10 @@ fn place(node: &Node) -> Option<(&str, &str)> {
     let servers = node.lookup("zookeeper.connect").known().filter(|_| node.process.is_none())?;
     let host = servers.split([':', ',', '/']).next()?;
     (!address::is_loopback(host)).then(|| (path::parent(&node.folder), servers))
+}
+
+/// Is the node migrating from ZooKeeper to KRaft?
+pub(crate) fn migrates(node: &Node) -> bool {
+    let flag = node.settings.get("zookeeper.metadata.migration.enable");
+    flag.is_some_and(|s| s.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true")))
 }

@@ -1,12 +1,12 @@
 //! Which nodes form a cluster, and what belongs to it.
 
 mod assign;
-mod claim;
 mod grouping;
 mod members;
 mod migrations;
 mod scopes;
 mod strays;
+mod view;
 
 use crate::shared::commands::ScriptFile;
 use crate::shared::reader::Reader;

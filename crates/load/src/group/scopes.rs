@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
-use super::claim::Token;
 use super::members::Nodes;
+use super::view::Token;
 use model::folders::by_folder;
 use model::{DeploymentRef, NodeRef};
 use reading::hash::{HashMap, HashSet};
@@ -110,17 +110,17 @@ fn meeting<'m>(all: Nodes<'m>, nodes: &[NodeRef]) -> HashSet<&'m str> {
     let (mut texts, mut tokens) = (HashMap::default(), HashMap::default());
     let mut found = HashSet::default();
     for n in nodes {
-        let Some((node, claim)) = all.nodes.get(*n).zip(all.claims.get(*n)) else { continue };
+        let Some((node, view)) = all.nodes.get(*n).zip(all.views.get(*n)) else { continue };
         let here = (*n, node.folder.as_str());
         let mut meet = |last: Option<(NodeRef, &'m str)>| {
             found
                 .extend(last.filter(|(other, _)| other != n).map(|(_, folder)| path::common(folder, here.1)));
         };
-        for text in claim.keys.iter().chain(&claim.weak) {
+        for text in view.keys.iter().chain(&view.weak) {
             meet(texts.insert(*text, here));
         }
-        let given = links(&claim.gives).filter(|t| asked.contains(t));
-        for token in given.chain(claim.entries.iter().flat_map(|e| links(&e.accepts))) {
+        let given = links(&view.gives).filter(|t| asked.contains(t));
+        for token in given.chain(view.entries.iter().flat_map(|e| links(&e.accepts))) {
             meet(tokens.insert(token, here));
         }
     }

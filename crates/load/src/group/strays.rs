@@ -11,8 +11,8 @@ use model::{Cluster, Model, Naming, Node};
 use reading::hash::HashMap;
 use reading::source::Sources;
 
-/// More clusters than this in one place are a collection of examples. The limit also bounds the comparisons.
-const FEW: usize = 16;
+/// More clusters than this in one place are a collection of examples. The limit also bounds the nodes and ports that are compared.
+const MAX_COMPARED: usize = 16;
 
 /// Moves the nodes of incomplete clusters to the cluster that they were meant for.
 pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) {
@@ -31,7 +31,7 @@ pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &S
                 }
             }
         }
-        for near in places.values().filter(|near| (2..=FEW).contains(&near.len())) {
+        for near in places.values().filter(|near| (2..=MAX_COMPARED).contains(&near.len())) {
             for stray in near.keys() {
                 let Some(home) = home(clusters, *stray, near, model) else { continue };
                 let Ok([stray, home]) = clusters.get_disjoint_mut([*stray, home]) else { continue };
@@ -52,7 +52,7 @@ fn may_be_stray(model: &Model, cluster: &Cluster) -> bool {
     let mut controllers = nodes(model, cluster).filter(|node| node.is_controller());
     let may_be_copy =
         controllers.next().is_some_and(|only| !only.is_broker()) && controllers.next().is_none();
-    (1..=FEW).contains(&cluster.nodes.len()) && (!cluster.complete || may_be_copy)
+    (1..=MAX_COMPARED).contains(&cluster.nodes.len()) && (!cluster.complete || may_be_copy)
 }
 
 fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
@@ -100,8 +100,9 @@ fn are_siblings(a: &Node, b: &Node) -> bool {
 /// Are two nodes with one id meant to run side by side? Otherwise they are one node in two configurations.
 fn are_two(a: &Node, b: &Node) -> bool {
     let ports = |node: &Node| -> Option<Vec<u16>> { node.listeners()?.1.iter().map(|l| l.port()).collect() };
-    let has_own_ports =
-        ports(a).zip(ports(b)).is_some_and(|(a, b)| !a.iter().take(FEW).any(|port| b.contains(port)));
+    let has_own_ports = ports(a)
+        .zip(ports(b))
+        .is_some_and(|(a, b)| !a.iter().take(MAX_COMPARED).any(|port| b.contains(port)));
     let has_own_data = a.lookup("log.dirs").known() != b.lookup("log.dirs").known();
     let is_one_project = a.process.zip(b.process).is_some_and(|(a, b)| a.deployment == b.deployment);
     are_siblings(a, b) || has_own_ports && a.roles() == b.roles() && (has_own_data || is_one_project)

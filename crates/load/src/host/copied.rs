@@ -31,7 +31,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             let (built, file) = dockerfiles::read(reader, &build)?;
             let is_ours = image::recognise(&built.base, reader.options.images).family.is_kafka()
                 || built.base.as_str().contains("kafka")
-                || file.is_some_and(|file| installs_kafka(reader.sources.file(file).bytes()));
+                || file.is_some_and(|file| installs_kafka(reader.code(file).as_str()));
             Some(built).filter(|built| is_ours && copies(built))
         });
         let Some(built) = found else { continue };
@@ -88,7 +88,7 @@ fn edit(reader: &mut Reader<'_>, node: &mut Node, name: &str, built: &Built) {
 }
 
 /// Does a Dockerfile install or start Kafka? Many others copy a whole repository, and with it files that only a Kafka server reads.
-fn installs_kafka(dockerfile: &[u8]) -> bool {
+fn installs_kafka(dockerfile: &str) -> bool {
     const SIGNS: [&str; 7] = [
         "kafka_2.",
         "kafka_$",
@@ -98,6 +98,6 @@ fn installs_kafka(dockerfile: &[u8]) -> bool {
         "dist/kafka",
         "kafka.apache.org",
     ];
-    let text = String::from_utf8_lossy(dockerfile).to_ascii_lowercase();
+    let text = dockerfile.to_ascii_lowercase();
     SIGNS.iter().any(|sign| text.contains(sign))
 }

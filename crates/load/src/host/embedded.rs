@@ -5,17 +5,17 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::starts;
-use crate::shared::owner::{self, Owner};
 use crate::shared::reader::Reader;
-use crate::shared::{standalone, template};
-use knowledge::script::{self, Edit, HereDocument, PossibleEdits, Reach, Script, Shell};
-use model::{Document, DocumentKind, Model, NodeRef, gap};
+use crate::shared::yaml_fields::nodes;
+use crate::shared::{owner, standalone, template};
+use knowledge::script::{self, Command, Edit, HereDocument, PossibleEdits, Reach, Script, Shell};
+use model::{Document, Model, NodeRef, gap};
 use reading::container::Gap;
 use reading::jinja::{self, Syntax};
-use reading::properties;
 use reading::source::{Candidate, Content, FileId, Role, Span, path};
 use reading::text::Text;
 use reading::yaml::{Kind, NodeId, Tree};
+use reading::{comments, properties};
 
 /// A file without any of these has no configuration of a server.
 const SIGNS: [&str; 3] = ["process.roles", "controller.quorum.voters", "controller.listener.names"];
@@ -27,7 +27,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     for (candidate, file) in candidates.iter().filter(|(_, file)| !used.contains(file)) {
         let source = reader.sources.file(*file);
         let Content::Text(content) = source.content() else { continue };
-        if !SIGNS.iter().any(|sign| content.contains(sign)) {
+        if !reader.says(*file, &SIGNS) {
             continue;
         }
         let (texts, more, scripts) = match candidate.role {
@@ -50,7 +50,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         overriding.retain(|start| !start.overrides.is_empty());
         let mut found = 0;
         // Such a file has just enough for the storage tool.
-        let only_formats = !["cp ", "mv ", "install "].iter().any(|command| content.contains(command))
+        let only_formats = !scripts.iter().flat_map(|script| &script.commands).any(copies)
             && scripts.iter().any(|script| !script.formats().is_empty() && script.server_starts().is_empty());
         for HereDocument { text, is_appended, command } in texts {
             if is_manifest(text.as_str()) || only_formats && command.contains("/tmp/") {
@@ -60,7 +60,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                 true => template::certain(&text, Syntax::Terraform),
                 false => (properties::parse_text(text.slice()), true),
             };
-            if !matches!(owner::of("", &parsed), Some(Owner::Server)) {
+            if !owner::is_server(&parsed) {
                 continue;
             }
             let place = text.span();
@@ -70,14 +70,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             if let Some((_, node)) = after.next().filter(|(setting, _)| place.contains(**setting)) {
                 // Its lines are checked, although commands have made more of it.
                 if model.node(*node).is_some_and(|node| node.process.is_none()) {
-                    let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
-                    model.documents.push(Document {
-                        file: *file,
-                        properties,
-                        kind,
-                        node: Some(*node),
-                        client: None,
-                    });
+                    model.documents.push(Document::of_node(*file, Arc::new(parsed), *node));
                 }
                 continue;
             }
@@ -115,14 +108,21 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
                 node.is_written_by_script = true;
             }
             reader.log.comments.extend(&parsed.comments);
-            let node = Some(model.add(node));
-            let (properties, kind) = (Arc::new(parsed), DocumentKind::Server);
-            model.documents.push(Document { file: *file, properties, kind, node, client: None });
+            let node = model.add(node);
+            model.documents.push(Document::of_node(*file, Arc::new(parsed), node));
         }
         if found > 0 {
             reader.log.note(&candidate.path, true, "server properties inside");
         }
     }
+}
+
+/// Does the command put a file in another place, also behind `sudo` or `docker`?
+fn copies(command: &Command) -> bool {
+    command
+        .words
+        .iter()
+        .any(|word| matches!(path::file_name(word.text.as_str()), "cp" | "scp" | "mv" | "install"))
 }
 
 /// Does the edit write this here-document?
@@ -135,7 +135,9 @@ fn writes(edit: &Edit, document: &Text) -> bool {
 
 /// Such a text has a node of its own.
 fn writes_server(edit: &Edit) -> bool {
-    edit.content().is_some_and(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))
+    let mut written =
+        edit.content().into_iter().flat_map(|text| properties::parse_text(text.slice()).properties);
+    written.any(|property| SIGNS.contains(&property.key.as_str()))
 }
 
 fn may_change_server(edit: &Edit) -> bool {
@@ -159,19 +161,10 @@ fn places_of_settings(model: &Model) -> BTreeMap<Span, NodeRef> {
         .collect()
 }
 
-/// The values in a YAML file that contain `part`.
+/// The texts in a YAML file that contain `part`.
 fn texts_with(tree: &Tree, part: &str) -> Vec<Text> {
-    let mut out = Vec::new();
-    let mut rest: Vec<NodeId> = tree.documents().to_vec();
-    while let Some(node) = rest.pop() {
-        match tree.kind(node) {
-            Kind::Mapping(pairs) => rest.extend(pairs.iter().map(|pair| pair.1)),
-            Kind::Sequence(items) => rest.extend(items),
-            Kind::Scalar(text) if text.contains(part) => out.extend(tree.text(node)),
-            // What an alias refers to is in the list anyway.
-            _ => {}
-        }
-    }
+    let has_it = |node: &NodeId| matches!(tree.kind(*node), Kind::Scalar(text) if text.contains(part));
+    let mut out: Vec<Text> = nodes(tree).filter(has_it).filter_map(|node| tree.text(node)).collect();
     out.sort_by_key(|text| text.span().start);
     out
 }
@@ -201,6 +194,8 @@ fn appended(tree: &Tree) -> Option<Gap> {
     let appends = |line: &str| {
         !line.contains("<<") && line.split_once(">>").is_some_and(|(_, to)| to.contains(".properties"))
     };
-    let command = texts_with(tree, ">>").into_iter().find(|text| text.as_str().lines().any(appends))?;
+    let command = texts_with(tree, ">>")
+        .into_iter()
+        .find(|text| comments::blank("", text.as_str()).lines().any(appends))?;
     Some(gap(command.span(), "this command adds settings"))
 }

@@ -11,7 +11,7 @@ pub(crate) struct HostMounts(HashSet<String>);
 impl HostMounts {
     pub(crate) fn of_nodes(model: &Model) -> HostMounts {
         // Longer paths are only compared by their end.
-        const DEPTH: usize = 8;
+        const COMPARED_FOLDERS: usize = 8;
         let processes = model
             .nodes
             .iter()
@@ -26,8 +26,9 @@ impl HostMounts {
             }
             _ => None,
         });
-        let ends = written
-            .flat_map(|path| path.rmatch_indices('/').take(DEPTH).filter_map(|(at, _)| path.get(at + 1..)));
+        let ends = written.flat_map(|path| {
+            path.rmatch_indices('/').take(COMPARED_FOLDERS).filter_map(|(at, _)| path.get(at + 1..))
+        });
         // Nearly every setup has a folder with such a name.
         HostMounts(
             ends.filter(|end| !matches!(*end, "config" | "conf" | "server.properties"))

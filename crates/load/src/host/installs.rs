@@ -1,14 +1,14 @@
 //! Scripts that set up nodes on a machine: they write or change a property file, and then format and start Kafka with it.
 
 use super::starts;
-use crate::shared::owner::{self, Owner};
 use crate::shared::reader::Reader;
-use crate::shared::{commands, edited, standalone};
+use crate::shared::{commands, edited, owner, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::{self, Disk, Edit, File, Format, PossibleEdits, Script, ServerStart, Shell};
 use model::{Model, Node, NodeRef, gap};
+use reading::comments;
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::hash::HashSet;
@@ -17,7 +17,7 @@ use reading::source::{FileId, Span, path};
 use reading::text::{HOLE, Text};
 
 /// A script with more nodes is not followed.
-const MOST: usize = 32;
+const MAX_NODES: usize = 32;
 
 /// A property file as Kafka gets it.
 struct Config {
@@ -39,8 +39,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     };
     let name = reader.sources.name(file).to_owned();
     let (folder, shown) = (path::parent(&name), reader.names.of_file(&name));
-    let lines = text.as_str().lines().filter(|line| !line.trim_start().starts_with('#'));
-    let versions = edited::unpacked(lines).map(|unpacked| reader.options.kafka_version.unwrap_or(unpacked));
+    let code = comments::blank("", text.as_str());
+    let versions =
+        edited::unpacked(code.lines()).map(|unpacked| reader.options.kafka_version.unwrap_or(unpacked));
     let mut original = |path: &str| {
         // `$(dirname "$0")/server.properties`
         let beside = path.strip_prefix(HOLE).map_or(Some(path), |rest| rest.strip_prefix('/'));
@@ -167,7 +168,7 @@ fn configs(
             let name = start.config.as_ref().filter(|_| start.host.is_none())?.as_str();
             let (path, file) = (disk.path(name), disk.read(name, original)?);
             // The same file again may be another node, or the same one later.
-            (configs.len() < MOST && configs.iter().all(|other| other.path != path)).then_some(())?;
+            (configs.len() < MAX_NODES && configs.iter().all(|other| other.path != path)).then_some(())?;
             configs.push(Config {
                 path,
                 file,
@@ -186,7 +187,7 @@ fn configs(
     }
     let starts_any = !configs.is_empty();
     for (path, format, formatted_dirs) in formatted {
-        let is_full = starts_any || configs.len() == MOST;
+        let is_full = starts_any || configs.len() == MAX_NODES;
         match configs.iter_mut().find(|config| config.path == path) {
             Some(config) => {
                 config.formats.push(format);
@@ -203,5 +204,5 @@ fn configs(
 }
 
 fn server(text: &Text) -> Option<Properties> {
-    edited::parse(text).filter(|parsed| matches!(owner::of("", parsed), Some(Owner::Server)))
+    edited::parse(text).filter(owner::is_server)
 }

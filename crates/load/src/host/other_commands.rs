@@ -7,8 +7,8 @@ use crate::shared::yaml_fields::items;
 use knowledge::script::{self, CreateTopic, Script};
 use model::{Model, Topic};
 use reading::hash::HashSet;
-use reading::source::{Candidate, Content, FileId, Role, Span, path};
-use reading::text::{Encoding, Text};
+use reading::source::{Candidate, FileId, Role, path};
+use reading::text::Text;
 use reading::yaml::{NodeId, Tree};
 
 /// The keys of commands in YAML files.
@@ -29,8 +29,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     let mut found: Vec<(String, Script)> = Vec::new();
     for (candidate, file) in candidates.iter().filter(|(c, f)| c.role == Role::Yaml && !manifests.contains(f))
     {
-        let source = reader.sources.file(*file);
-        if !matches!(source.content(), Content::Text(text) if text.contains(TOOL)) {
+        if !reader.mentions(*file, &[TOOL]) {
             continue;
         }
         let tree = reader.yaml(*file);
@@ -43,12 +42,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
     let is_for_windows = |name: &str| [".ps1", ".bat", ".cmd"].iter().any(|end| name.ends_with(end));
     for name in reader.files.listed(&is_for_windows) {
-        let Ok(file) = reader.open(&name) else { continue };
-        let Content::Text(content) = reader.sources.file(file).content() else { continue };
-        if !content.contains(TOOL) {
-            continue;
-        }
-        let all = Text::literal(&**content, Span::new(file, 0..content.len()), Encoding::default());
+        let Some(all) = reader.text(&name) else { continue };
         let lines = all.slice().split(b'\n').filter(|line| line.as_str().contains(TOOL));
         let folder = path::parent(&name).to_owned();
         found.extend(lines.map(|line| (folder.clone(), script::parse_words(line))));

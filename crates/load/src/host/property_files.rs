@@ -14,7 +14,7 @@ use crate::shared::reader::Reader;
 use crate::shared::standalone;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::neighbour::{Parser, SPRING, application, connect};
+use knowledge::neighbour::{Parser, SPRING, connect};
 use model::folders::is_for_tests;
 use model::{
     Client, ClientKind, Connector, Document, DocumentKind, Meta, Model, Neighbour, Node, NodeRef, gap, given,
@@ -29,14 +29,8 @@ pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candida
     let mut metas = Vec::new();
     let mut applications = Vec::new();
     // Files that containers mount provide the settings of their nodes.
-    let mut by_file: BTreeMap<FileId, Option<NodeRef>> = BTreeMap::new();
-    for node in &model.nodes {
-        for file in &node.files {
-            if reader.mounted.contains(file) {
-                by_file.insert(*file, Some(node.at));
-            }
-        }
-    }
+    let by_file: BTreeMap<FileId, NodeRef> =
+        model.nodes.iter().flat_map(|node| node.mounted_files.iter().map(|file| (*file, node.at))).collect();
     let mut read: Vec<(FileId, bool)> = by_file.keys().map(|f| (*f, true)).collect();
     let unread: HashSet<&str> =
         model.nodes.iter().filter_map(|node| model.unread_file(node)?.beside()).collect();
@@ -46,8 +40,8 @@ pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candida
         // A script may also start it on the host.
         let starts_it = |(script, file): &(Candidate, FileId)| {
             script.role == Role::Script
-                && reader.mentions(*file, &["kafka-server-start"])
-                && reader.mentions(*file, &[path::file_name(&candidate.path)])
+                && reader.says(*file, &["kafka-server-start"])
+                && reader.says(*file, &[path::file_name(&candidate.path)])
         };
         match unread.contains(candidate.path.as_str())
             && !candidate.named
@@ -64,22 +58,13 @@ pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candida
         let name = reader.sources.name(file).to_owned();
         let parsed = reader.parse(file);
         let owner = if is_mounted { Some(Owner::Server) } else { owner::of(&name, &parsed) };
-        // A file for librdkafka may have no key that only it knows. But clients in Java have no message.max.bytes.
-        let has_limit =
-            || parsed.properties.iter().any(|property| property.key.as_str() == "message.max.bytes");
-        let owner = match owner {
-            Some(Owner::Client(..)) if has_limit() && reader.mentions(file, &["rdkafka"]) => {
-                Some(Owner::Program(&application::LIBRDKAFKA))
-            }
-            other => other,
-        };
         let Some(owner) = owner else {
             reader.log.note(&name, false, "no settings of a Kafka server or client");
             continue;
         };
         let shown = reader.names.of_file(&name);
         let folder = path::parent(&name).to_owned();
-        let mut node = by_file.get(&file).copied().flatten();
+        let mut node = by_file.get(&file).copied();
         let mut client = None;
         let (what, kind) = match owner {
             Owner::Server => {
@@ -218,13 +203,7 @@ fn find_login(files: &dyn Files, client: &mut Client) {
     }
     let is_there = |name: &&str| files.kind(&path::join(&client.folder, name)) == source::Kind::File;
     if NAMES.iter().any(is_there) {
-        client.settings.set(Setting {
-            name: given(key, client.anchor),
-            mapped: None,
-            value: Text::hole(client.anchor),
-            origin: Origin::File,
-            overrides: Vec::new(),
-        });
+        client.settings.set(Setting::new(given(key, client.anchor), Text::hole(client.anchor), Origin::File));
     }
 }
 

@@ -9,6 +9,7 @@ use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::reader::Reader;
 use knowledge::script::{self, Created, Shell};
 use model::{Model, Stack, Topic};
+use reading::comments;
 use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
 
@@ -27,7 +28,6 @@ pub(crate) fn scripts(
         let mut script = Commands::of(&parsed);
         let folder = path::parent(&candidate.path).to_owned();
         created.add(&folder, &parsed);
-        model.scram_users.extend(script.scram_users.iter().cloned());
         if !reader.in_containers.contains(file) {
             model.requests.extend(script.requests.iter().map(|request| (None, request.clone())));
         }
@@ -38,7 +38,7 @@ pub(crate) fn scripts(
             || !script.requests.is_empty()
             || !script.edits.is_empty();
         let possible = match script::is_shell_script(&candidate.path) {
-            _ if script.edits.is_empty() && !reader.mentions(*file, &[".properties"]) => Vec::new(),
+            _ if script.edits.is_empty() && !reader.says(*file, &[".properties"]) => Vec::new(),
             true => {
                 Shell::default().unrolled(script::text_of(*file, content.bytes()).slice()).possible_edits()
             }
@@ -49,11 +49,12 @@ pub(crate) fn scripts(
         reader.log.note(&candidate.path, speaks, what);
         model.scripts.push(row(reader, *file, speaks));
         if !speaks {
-            out.extend((!script.possible_edits.is_empty()).then_some(ScriptFile { folder, script }));
+            let matters = !script.possible_edits.is_empty() || !script.scram_users.is_empty();
+            out.extend(matters.then_some(ScriptFile { folder, script }));
             continue;
         }
         model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
-        model.comments.extend(parsed.comments.iter().copied());
+        reader.log.comments.extend(parsed.comments.iter().copied());
         if script::is_shell_script(&candidate.path) && !reader.in_containers.contains(file) {
             follow(reader, model, &script::text_of(*file, content.bytes()), &mut script);
         }
@@ -65,13 +66,13 @@ pub(crate) fn scripts(
         model.scripts.push(row(reader, file, false));
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-        let lines = cloud_init::commands(&reader.sources, *file, "kafka-");
+        let lines = cloud_init::commands(reader, *file, "kafka-");
         let mut script = lines.as_ref().map(|lines| {
             let parsed = script::parse_words(lines.slice());
             Commands { possible_edits: parsed.possible_edits(), ..Commands::of(&parsed) }
         });
         if let Some((lines, script)) = lines.zip(script.as_mut())
-            && !reader.mentions(*file, &["write_files"])
+            && !reader.says(*file, &["write_files:"])
             && follow(reader, model, &lines, script)
         {
             reader.log.note(&candidate.path, true, "commands for Kafka");
@@ -107,7 +108,7 @@ fn row(reader: &Reader<'_>, file: FileId, is_for_kafka: bool) -> model::ScriptFi
 fn follow(reader: &mut Reader<'_>, model: &mut Model, text: &Text, script: &mut Commands) -> bool {
     let may_install = (!script.starts.is_empty() || !script.formats.is_empty())
         && (script.possible_edits.iter().any(|edit| edit.file.as_str().ends_with(".properties"))
-            || text.as_str().contains(".tgz"));
+            || comments::blank("", text.as_str()).contains(".tgz"));
     let installs = may_install && installs::find(reader, model, text);
     if installs {
         (script.starts, script.formats, script.possible_edits) = Default::default();
@@ -136,7 +137,7 @@ pub(crate) fn prove_hosts(model: &mut Model, scripts: &[ScriptFile]) {
                 continue;
             };
             if own.next().is_none() {
-                model.run_volumes.insert(node.at, run.volumes.clone());
+                node.run_volumes = run.volumes.clone();
             }
             node.stack = Stack::Host(file.folder.clone());
         }

@@ -159,7 +159,7 @@ fn in_script(reader: &Reader<'_>, start: &ServerStart, path: &str) -> Option<Tex
     let mut documents = script::here_documents(start.span.file, bytes).into_iter();
     let document = documents.find(|document| document.command.contains(path) && !document.is_appended)?;
     // Once there, and once in the option for Java.
-    (memchr::memmem::find_iter(bytes, path).count() == 2).then_some(document.text)
+    (reader.code(start.span.file).as_str().matches(path).count() == 2).then_some(document.text)
 }
 
 /// Applies the overrides with which a node is started. If they differ between commands, the value is unknown.
@@ -170,13 +170,7 @@ pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
                 other.value(key.as_str()).is_some_and(|v| v.as_str() == value.as_str())
             };
             let value = if starts.iter().all(same) { value.clone() } else { Text::hole(value.span()) };
-            node.settings.set(Setting {
-                name: key.clone(),
-                mapped: None,
-                value,
-                origin: Origin::Override,
-                overrides: Vec::new(),
-            });
+            node.settings.set(Setting::new(key.clone(), value, Origin::Override));
         }
         node.starts.push((*start).clone());
     }

@@ -2,18 +2,19 @@
 
 use std::sync::Arc;
 
-use crate::shared::owner::{self, Owner};
 use crate::shared::reader::Reader;
-use crate::shared::{standalone, template};
+use crate::shared::yaml_fields::nodes;
+use crate::shared::{owner, standalone, template};
 use knowledge::kafka::setting::Origin;
-use model::{Document, DocumentKind, Model, Node, gap};
+use model::{Document, Model, Node, gap};
 use reading::hash::HashSet;
 use reading::jinja::{self, Syntax};
 use reading::properties::Properties;
 use reading::source::{Candidate, FileId, Role, path};
+use reading::yaml::Tree;
 
-/// Signs of a task that may add settings to the result of a template.
-const EDITS: [&str; 5] = ["lineinfile", "blockinfile", "ini_file", "assemble:", "--override"];
+/// Ansible's modules that may add settings to the result of a template.
+const EDITORS: [&str; 4] = ["lineinfile", "blockinfile", "ini_file", "assemble"];
 
 /// Adds a node for each template. If a finished file may have been made from it, it only counts if the user names it.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
@@ -25,7 +26,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
     let is_edited = candidates
         .iter()
-        .any(|(candidate, file)| candidate.role == Role::Yaml && reader.mentions(*file, &EDITS));
+        .any(|(candidate, file)| candidate.role == Role::Yaml && adds_settings(reader, *file));
     let paths = templates.iter().map(|(candidate, _)| candidate.path.as_str());
     let in_roles: HashSet<&str> = paths.filter(|file| is_in_role(file)).map(path::file_name).collect();
     let settings = model.nodes.iter().flat_map(|node| node.settings.iter());
@@ -35,7 +36,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     for (candidate, file) in templates.into_iter().filter(|(_, file)| !read.contains(file)) {
         let Some(text) = reader.text(&candidate.path) else { continue };
         let (parsed, has_all_keys) = template::certain(&text, Syntax::Jinja);
-        if !matches!(owner::of("", &parsed), Some(Owner::Server)) {
+        if !owner::is_server(&parsed) {
             continue;
         }
         let mut with_files = model.nodes.iter().take(finished).filter(|_| !candidate.named);
@@ -50,18 +51,19 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         if !has_all_keys || is_edited || is_shadowed {
             node.incomplete = Some(gap(node.anchor, "it is a template that another program fills in"));
         }
-        let (node, properties) = (Some(model.add(node)), Arc::new(parsed));
-        model.documents.push(Document {
-            file: *file,
-            properties,
-            kind: DocumentKind::Server,
-            node,
-            client: None,
-        });
+        let node = model.add(node);
+        model.documents.push(Document::of_node(*file, Arc::new(parsed), node));
         // For its comments.
         reader.parse(*file);
         reader.log.note(&candidate.path, true, "a template of server properties");
     }
+}
+
+/// Does a task in this file edit files, or start a server with more settings?
+fn adds_settings(reader: &Reader<'_>, file: FileId) -> bool {
+    let is_editor = |text: &str| text.rsplit('.').next().is_some_and(|module| EDITORS.contains(&module));
+    let has_editor = |tree: &Tree| nodes(tree).filter_map(|node| tree.str(node)).any(is_editor);
+    reader.says(file, &["--override"]) || reader.mentions(file, &EDITORS) && has_editor(&reader.yaml(file))
 }
 
 /// A file that was made from a template has all of its keys, and the values that need no filling in.

@@ -86,6 +86,10 @@ fn process(service: Service) -> Process {
         read_only: service.read_only,
         memory: service.memory,
         is_prepared: service.is_prepared,
+        built: None,
+        is_job: false,
+        is_stray_template: false,
+        scram_users: Vec::new(),
         needs: service.needs,
         parsed: Parsed::default(),
     }

@@ -90,7 +90,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         }
         Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => steps(&reader.yaml(file)),
         Role::Yaml => {
-            cloud_init::commands(&reader.sources, file, " run ").map(|text| vec![text]).into_iter().collect()
+            cloud_init::commands(reader, file, " run ").map(|text| vec![text]).into_iter().collect()
         }
         _ => return Vec::new(),
     };

@@ -22,7 +22,7 @@ use unpacked::Unpacked;
 /// Determines the Kafka release of each node.
 pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     tools::weigh(reader, model);
-    let scripts = Scripts::read(&reader.sources, model, candidates);
+    let scripts = Scripts::read(reader, model, candidates);
     let unpacked = Unpacked::find(reader.files);
     let deployments = &model.deployments;
     for node in &mut model.nodes {
@@ -68,7 +68,7 @@ fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Opti
     built
         .map(|text| (Witness::Dockerfile, text))
         .chain(words.chain(targets).chain(programs).map(|text| (Witness::Path, text)))
-        .find_map(|(witness, text)| of_text(witness, text))
+        .find_map(|(witness, text)| scripts::in_text(witness, text.slice()).next())
         .or_else(|| node.files.iter().find_map(|file| of_path(reader.sources.name(*file), *file)))
 }
 
@@ -153,11 +153,4 @@ pub(crate) fn share(nodes: &mut Table<NodeRef, Node>, clusters: &Clusters) {
 
 fn of_image(witness: Witness, image: &Text, named: Named) -> Evidence {
     Evidence { witness, words: image.as_str().to_owned(), span: Some(image.span()), named }
-}
-
-/// The first release named in a text.
-fn of_text(witness: Witness, text: &Text) -> Option<Evidence> {
-    let Mention { range, named } = mention::releases(text.as_str()).into_iter().next()?;
-    let words = text.slice().range(range);
-    Some(Evidence { witness, words: words.as_str().to_owned(), span: Some(words.span()), named })
 }

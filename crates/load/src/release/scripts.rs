@@ -1,33 +1,23 @@
 //! The releases named in scripts and systemd units, for nodes with files near them.
 
+use crate::shared::reader::Reader;
 use knowledge::kafka::mention;
 use model::{Evidence, Model, Witness};
 use reading::hash::HashMap;
-use reading::source::{Candidate, FileId, Role, Sources, Span, path};
+use reading::source::{Candidate, FileId, Role, path};
+use reading::text::Slice;
 
 /// The releases named in scripts, by folder: the script's own, the one above it, and the next one.
 #[derive(Debug, Default)]
 pub(super) struct Scripts(HashMap<String, [Option<Evidence>; 3]>);
 
 impl Scripts {
-    pub(super) fn read(sources: &Sources, model: &Model, candidates: &[(Candidate, FileId)]) -> Scripts {
+    pub(super) fn read(reader: &Reader<'_>, model: &Model, candidates: &[(Candidate, FileId)]) -> Scripts {
         let mut scripts = Scripts::default();
         for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
-            let Ok(text) = std::str::from_utf8(sources.file(*file).bytes()) else { continue };
-            let mut at = 0;
-            for line in text.split_inclusive('\n') {
-                let start = at;
-                at += line.len();
-                if line.trim_start().starts_with('#') {
-                    continue;
-                }
-                for mention in mention::releases(line) {
-                    let words = line.get(mention.range.clone()).unwrap_or("").to_owned();
-                    let span = Span::new(*file, start + mention.range.start..start + mention.range.end);
-                    let named = mention.named;
-                    let evidence = Evidence { witness: Witness::Path, words, span: Some(span), named };
-                    scripts.add(path::parent(&candidate.path), model.setup(&candidate.path), &evidence);
-                }
+            let code = reader.code(*file);
+            for evidence in code.slice().split(b'\n').flat_map(|line| in_text(Witness::Path, line)) {
+                scripts.add(path::parent(&candidate.path), model.setup(&candidate.path), &evidence);
             }
         }
         scripts
@@ -57,4 +47,12 @@ impl Scripts {
             self.0.get(folder)?.iter().take(3_usize.saturating_sub(up).max(1)).flatten().next().cloned()
         })
     }
+}
+
+/// The releases that a text names.
+pub(super) fn in_text(witness: Witness, text: Slice<'_>) -> impl Iterator<Item = Evidence> {
+    mention::releases(text.as_str()).into_iter().map(move |found| {
+        let words = text.range(found.range);
+        Evidence { witness, words: words.as_str().to_owned(), span: Some(words.span()), named: found.named }
+    })
 }

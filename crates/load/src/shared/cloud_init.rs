@@ -1,18 +1,15 @@
 //! The commands of a machine's first start: `runcmd` in cloud-init's user data.
 
+use super::reader::Reader;
 use super::yaml_fields::{at, items};
-use reading::source::{Content, FileId, Sources};
+use reading::source::FileId;
 use reading::text::Text;
-use reading::yaml::{self, Kind};
+use reading::yaml::Kind;
 
 /// The script that cloud-init makes of `runcmd`, if the file contains `word`.
-pub(crate) fn commands(sources: &Sources, file: FileId, word: &str) -> Option<Text> {
-    let source = sources.file(file);
-    let Content::Text(content) = source.content() else { return None };
-    if !content.contains("runcmd:") || !content.contains(word) {
-        return None;
-    }
-    let tree = yaml::parse(file, source.content(), false);
+pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<Text> {
+    let tree =
+        (reader.mentions(file, &["runcmd"]) && reader.says(file, &[word])).then(|| reader.yaml(file))?;
     let root = *tree.documents().first()?;
     let list = at(&tree, root, &["runcmd"])?;
     let mut lines = Text::at(tree.span(list));

@@ -19,7 +19,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Opt
     let in_lower_case = name.strip_suffix("Dockerfile").map(|folder| format!("{folder}dockerfile"));
     let file = reader.open(&name).ok().or_else(|| reader.open(&in_lower_case?).ok())?;
     let source = reader.sources.file(file);
-    if source.may_address_us() {
+    if source.may_have_directive() {
         reader.log.comments.extend(script::comment_lines(file, source.bytes()));
     }
     Some((dockerfile::read_file(file, source.bytes(), build, &is_folder)?, Some(file)))

@@ -16,7 +16,7 @@ use knowledge::neighbour::{self, Parser, Program, application};
 use model::Model;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::Properties;
-use reading::source::{Candidate, Content, FileId, Role, Sources, Span, path};
+use reading::source::{Candidate, FileId, Role, Sources, Span, path};
 use reading::text::Text;
 use reading::yaml::{Kind, NodeId, Tree};
 
@@ -112,9 +112,8 @@ pub(crate) fn read_yaml(
 ) {
     let used = model.files_of_deployments();
     for (_, file) in candidates.iter().filter(|(c, file)| c.role == Role::Yaml && !used.contains(file)) {
-        let source = reader.sources.file(*file);
         // Most YAML files are for something else.
-        if !matches!(source.content(), Content::Text(text) if text.contains("kafka")) {
+        if !reader.says(*file, &["kafka"]) {
             continue;
         }
         let tree = reader.yaml(*file);

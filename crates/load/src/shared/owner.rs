@@ -74,6 +74,11 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
     by_counting(&name, &keys).or_else(|| names_brokers.then_some(Owner::Program(&application::OTHER)))
 }
 
+/// Are these the settings of a server, whatever their file is called?
+pub(crate) fn is_server(properties: &Properties) -> bool {
+    matches!(of("", properties), Some(Owner::Server))
+}
+
 /// For a file without a decisive key, counts the keys that only one kind of program has.
 fn by_counting(name: &str, keys: &[&str]) -> Option<Owner> {
     // Kafka's own file names, which tell what the file is for.

@@ -61,13 +61,7 @@ pub(crate) fn parts(program: &Program, entries: &[Entry]) -> Vec<(ClientKind, Ka
     for (rank, clients) in program.clients.iter().enumerate() {
         for entry in entries {
             let Some(key) = clients.key(entry.key.as_str(), entry.value.as_str()) else { continue };
-            let setting = Setting {
-                name: entry.key.clone(),
-                mapped: None,
-                value: entry.value.clone(),
-                origin: Origin::File,
-                overrides: Vec::new(),
-            };
+            let setting = Setting::new(entry.key.clone(), entry.value.clone(), Origin::File);
             found.push((ClientSetting { key: key.to_owned(), kinds: clients.kinds, rank }, setting));
         }
     }
@@ -89,7 +83,7 @@ fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
     let is_plain_producer = !entries.iter().any(|entry| is_other(entry.key.as_str()));
     let Entry { key: name, value } = get("message.max.bytes").filter(|_| is_plain_producer)?.clone();
     let of = ClientSetting { key: "max.request.size".to_owned(), kinds: &[Scope::Producer], rank: 0 };
-    Some((of, Setting { name, mapped: None, value, origin: Origin::File, overrides: Vec::new() }))
+    Some((of, Setting::new(name, value, Origin::File)))
 }
 
 /// Gives each kind of client its settings. Those that none of them knows are the program's own.

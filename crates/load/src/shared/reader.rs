@@ -30,15 +30,11 @@ pub(crate) struct Reader<'a> {
     /// The same for the files without their comments.
     codes: RefCell<HashMap<FileId, Text>>,
     scripts: RefCell<HashMap<FileId, Arc<Script>>>,
-    /// Property files that a container mounts, which are not separate nodes.
-    pub(crate) mounted: HashSet<FileId>,
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
     pub(crate) drop_ins: DropIns,
     /// The source files that were searched, and whether each speaks of Kafka.
     pub(crate) searched: HashMap<String, bool>,
-    /// The `server.properties` of the container that is being read, if it is a part of another file.
-    pub(crate) inline: Option<Properties>,
 }
 
 impl<'a> Reader<'a> {
@@ -53,20 +49,15 @@ impl<'a> Reader<'a> {
             trees: RefCell::default(),
             codes: RefCell::default(),
             scripts: RefCell::default(),
-            mounted: HashSet::default(),
             in_containers: HashSet::default(),
             drop_ins: DropIns::default(),
             searched: HashMap::default(),
-            inline: None,
         }
     }
 
     /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.
     pub(crate) fn mentions(&self, file: FileId, words: &[&str]) -> bool {
-        match self.sources.file(file).content() {
-            Content::Text(text) | Content::Utf16(text, _) => words.iter().any(|word| text.contains(word)),
-            Content::Bytes(bytes) => words.iter().any(|word| memmem::find(bytes, word.as_bytes()).is_some()),
-        }
+        has_any(self.sources.file(file).bytes(), words)
     }
 
     pub(crate) fn open(&mut self, name: &str) -> Result<FileId, ReadError> {
@@ -89,7 +80,7 @@ impl<'a> Reader<'a> {
                     .into(),
                 content => content.clone(),
             };
-            Rc::new(yaml::parse(file, &content, source.may_address_us()))
+            Rc::new(yaml::parse(file, &content, source.may_have_directive()))
         };
         Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
     }
@@ -123,19 +114,12 @@ impl<'a> Reader<'a> {
         Some(Text::literal(content, Span::new(file, 0..content.len()), Encoding::default()))
     }
 
-    /// The property file at `name`, parsed; it counts as mounted afterwards.
+    /// The property file at `name`, parsed.
     pub(crate) fn properties(&mut self, name: &str) -> Result<(FileId, Arc<Properties>), ReadError> {
         // The target of a link is not a second file.
         let target = self.files.target(name);
         let file = self.open(target.as_deref().unwrap_or(name))?;
-        self.mounted.insert(file);
         Ok((file, self.parse(file)))
-    }
-
-    /// The same, but without counting it as mounted.
-    pub(crate) fn peek(&mut self, name: &str) -> Option<Arc<Properties>> {
-        let file = self.open(name).ok()?;
-        Some(self.parse(file))
     }
 
     pub(crate) fn parse(&mut self, file: FileId) -> Arc<Properties> {
@@ -144,10 +128,15 @@ impl<'a> Reader<'a> {
         }
         let source = self.sources.file(file);
         let parsed = Arc::new(properties::parse_file(file, source.content()));
-        if source.may_address_us() {
+        if source.may_have_directive() {
             self.log.comments.extend(&parsed.comments);
         }
         self.parsed.insert(file, Arc::clone(&parsed));
         parsed
     }
+}
+
+/// Does the text contain any of these words? This quick look rules out most files.
+pub(crate) fn has_any(text: &[u8], words: &[&str]) -> bool {
+    words.iter().any(|word| memmem::find(text, word.as_bytes()).is_some())
 }

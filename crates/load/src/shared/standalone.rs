@@ -2,11 +2,10 @@
 //! determines which program a file is for.
 
 use super::program::Inside;
-use knowledge::image::{Image, MissingId};
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{placeholder, provider};
-use model::{Client, ClientKind, Known, Meta, Node, Stack, gap};
+use model::{Client, ClientKind, Meta, Node, gap};
 use reading::container::Gap;
 use reading::properties::Properties;
 use reading::source::{FileId, Span};
@@ -16,13 +15,7 @@ use reading::text::Text;
 pub(crate) fn settings(properties: &Properties, value: impl Fn(&Text) -> Text) -> KafkaSettings {
     let mut settings = KafkaSettings::default();
     for property in &properties.properties {
-        settings.set(Setting {
-            name: property.key.clone(),
-            mapped: None,
-            value: value(&property.value),
-            origin: Origin::File,
-            overrides: Vec::new(),
-        });
+        settings.set(Setting::new(property.key.clone(), value(&property.value), Origin::File));
     }
     settings
 }
@@ -80,36 +73,10 @@ pub(crate) fn node(
 ) -> Node {
     let to_fill = to_fill(properties, is_alone);
     Node {
-        at: Default::default(),
-        name: name.to_owned(),
-        anchor: anchor(file, properties),
         files: vec![file],
-        folder: folder.to_owned(),
-        image: Image::unknown(),
-        unknown_image: None,
-        image_known: true,
-        versions,
-        evidence: Vec::new(),
-        process: None,
         settings: settings(properties, if to_fill.is_some() { placeholder::unknown } else { Text::clone }),
         incomplete: incomplete(properties, to_fill),
-        cluster_ids: Vec::new(),
-        provided: Vec::new(),
-        formats: Vec::new(),
-        starts: Vec::new(),
-        sample: None,
-        formatted_dirs: None,
-        is_written_by_script: false,
-        missing_id: MissingId::Unknown,
-        metas: Vec::new(),
-        unformatted: Vec::new(),
-        entry: None,
-        for_scripts: Vec::new(),
-        jaas: None,
-        certificate: None,
-        built: None,
-        stack: Stack::SomeHost,
-        known: Known::default(),
+        ..Node::new(name, anchor(file, properties), folder, versions)
     }
 }
 

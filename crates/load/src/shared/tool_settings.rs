@@ -24,7 +24,7 @@ pub(crate) fn of_options(call: &Call) -> Option<Arc<KafkaSettings>> {
     let mut settings = KafkaSettings::default();
     for (name, value) in &call.properties {
         let (name, value) = (name.clone(), placeholder::unknown(value));
-        settings.set(Setting { name, mapped: None, value, origin: Origin::Override, overrides: Vec::new() });
+        settings.set(Setting::new(name, value, Origin::Override));
     }
     // kcat may find the rest in a file of its own.
     let has_login = match settings.get("security.protocol") {

@@ -55,3 +55,17 @@ pub(crate) fn objects(tree: &Tree) -> impl Iterator<Item = NodeId> {
         }
     })
 }
+
+/// Every key and value in a file, at any depth. What an alias refers to is among them anyway.
+pub(crate) fn nodes(tree: &Tree) -> impl Iterator<Item = NodeId> {
+    let mut rest: Vec<NodeId> = tree.documents().to_vec();
+    std::iter::from_fn(move || {
+        let node = rest.pop()?;
+        match tree.kind(node) {
+            Kind::Mapping(pairs) => rest.extend(pairs.iter().flat_map(|pair| [pair.0, pair.1])),
+            Kind::Sequence(items) => rest.extend(items),
+            _ => {}
+        }
+        Some(node)
+    })
+}

@@ -59,7 +59,7 @@ pub(super) fn find(
         signs::lines(text).find_map(|line| {
             let name = line.pair()?.0.trim_start_matches("export ");
             let is_setting = name.starts_with("KAFKA_") && line.server_keys().next().is_some();
-            let mut folders = path::upwards(path::parent(file)).take(3);
+            let mut folders = path::folders_above(file).take(3);
             (is_setting || folders.any(|folder| used.contains(&(folder.to_owned(), name.to_owned()))))
                 .then(|| line.place(name))
         })

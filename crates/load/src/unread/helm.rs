@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use super::kubernetes;
 use super::signs::{self, names_server};
-use crate::shared::reader::Reader;
+use crate::shared::reader::{Reader, has_any};
 use crate::shared::yaml_fields::at;
 use model::{Form, Unread};
 use reading::hash::HashSet;
@@ -53,7 +53,9 @@ impl<'c> Charts<'c> {
         let mut parts: BTreeMap<&str, Vec<FileId>> =
             charts().map(|(c, _)| (path::parent(&c.path), Vec::new())).collect();
         for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-            if let Some(folder) = folders_above(&candidate.path).find(|folder| parts.contains_key(folder)) {
+            if let Some(folder) =
+                path::folders_above(&candidate.path).find(|folder| parts.contains_key(folder))
+            {
                 parts.entry(folder).or_default().push(*file);
             }
         }
@@ -69,19 +71,15 @@ impl<'c> Charts<'c> {
 
     /// Is the file a part of a chart?
     pub(super) fn have(&self, file: &str) -> bool {
-        folders_above(file).any(|folder| self.folders.contains_key(folder))
+        path::folders_above(file).any(|folder| self.folders.contains_key(folder))
     }
 
     /// Is the file a template or the values of a chart that is reported as a whole?
     pub(super) fn explain(&self, file: &str) -> bool {
         let is_part =
             |folder: &str| is_values(file) || path::is_below(file, &path::child(folder, "templates"));
-        folders_above(file).any(|folder| self.folders.get(folder) == Some(&true) && is_part(folder))
+        path::folders_above(file).any(|folder| self.folders.get(folder) == Some(&true) && is_part(folder))
     }
-}
-
-fn folders_above(file: &str) -> impl Iterator<Item = &str> {
-    path::upwards(path::parent(file))
 }
 
 fn is_values(file: &str) -> bool {
@@ -95,7 +93,7 @@ fn chart(reader: &Reader<'_>, file: FileId, parts: &[FileId]) -> Option<Unread> 
         signs::lines(text(file)).filter_map(|line| Some((line, line.pair().filter(|p| p.0 == "name")?.1)))
     };
     // Jobs use the same image for its tools.
-    let has_set = parts.iter().any(|part| reader.mentions(*part, &["StatefulSet"]));
+    let has_set = parts.iter().any(|part| reader.says(*part, &["StatefulSet"]));
     let deploys = |part: &FileId| {
         let is_server = |(key, value): (&str, &str)| match key {
             "kind" => kubernetes::KINDS.contains(&value),
@@ -116,8 +114,10 @@ fn chart(reader: &Reader<'_>, file: FileId, parts: &[FileId]) -> Option<Unread> 
 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
 pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
-    signs::has_any(text, &["helm", "chart", "Chart"]).then_some(())?;
-    signs::has_any(text, &["kafka", "kraft", "cp-"]).then_some(())?;
+    let says = |words: &[&str]| {
+        has_any(text, words) && signs::lines(text).any(|line| has_any(line.text.as_bytes(), words))
+    };
+    (says(&["helm", "chart", "Chart"]) && says(&["kafka", "kraft", "cp-"])).then_some(())?;
     let mut is_in_command = false;
     signs::lines(text).find_map(|line| {
         let words = || line.text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@']));
@@ -160,9 +160,9 @@ pub(super) fn releases_and_values(
         found.iter().map(|one| path::parent(reader.sources.name(one.span.file))).collect();
     let may_be_values = |(candidate, file): &&(Candidate, FileId)| {
         let text = reader.sources.file(*file).bytes();
-        let has_all = |keys: &&[&str]| keys.iter().all(|key| signs::has_any(text, &[key]));
+        let has_all = |keys: &&[&str]| keys.iter().all(|key| has_any(text, &[key]));
         candidate.role == Role::Yaml
-            && !signs::has_any(text, &["\nkind:"])
+            && !has_any(text, &["\nkind:"])
             && OWN_VALUES.iter().chain(&COMMON_VALUES).any(has_all)
     };
     for (candidate, file) in candidates.iter().filter(may_be_values) {

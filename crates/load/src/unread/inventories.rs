@@ -32,7 +32,7 @@ pub(super) fn find(
         .filter_map(|file| Some(Span::new(file, group_in_ini(reader.sources.file(file).bytes())?)));
     let in_yaml = candidates.iter().filter(|(c, file)| {
         c.role == Role::Yaml
-            && reader.mentions(*file, &["hosts:"])
+            && reader.says(*file, &["hosts:"])
             && is_for_kafka(&c.path, reader.sources.file(*file).bytes())
     });
     let in_yaml = in_yaml.filter_map(|(_, file)| group_in_yaml(&reader.yaml(*file)));

@@ -11,7 +11,7 @@ mod signs;
 use std::cell::LazyCell;
 
 use crate::shared::code_files;
-use crate::shared::reader::Reader;
+use crate::shared::reader::{Reader, has_any};
 use model::file_note::FileNote;
 use model::{Form, Model, Unread};
 use reading::compose::Problem;
@@ -51,8 +51,8 @@ pub(crate) fn find(
         .collect();
     others.extend(open_where(reader, is_for_other_tool, |name, text| {
         // Reports, baselines and dashboards name settings, too.
-        let is_data = extension(name) == "json"
-            && !signs::has_any(text, &["\"apiVersion\"", "\"containerDefinitions\""]);
+        let is_data =
+            extension(name) == "json" && !has_any(text, &["\"apiVersion\"", "\"containerDefinitions\""]);
         !is_used(name)
             && !is_data
             && (signs::server_settings(text).is_some() || helm::release(text).is_some())

@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use crate::shared::reader::has_any;
+
 /// Settings that only a server has.
 const KEYS: [&str; 8] = [
     "process.roles",
@@ -56,11 +58,6 @@ pub(super) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
             Line { text: text.split(" #").next()?.trim_end(), start: start + whole.len() - text.len() };
         (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)
     })
-}
-
-/// A quick look at the whole text, which rules out most files.
-pub(super) fn has_any(text: &[u8], words: &[&str]) -> bool {
-    words.iter().any(|word| memchr::memmem::find(text, word.as_bytes()).is_some())
 }
 
 /// The first setting of a server, if the text names two different ones.

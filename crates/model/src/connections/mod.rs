@@ -7,6 +7,7 @@
 mod onward;
 mod route;
 
+use crate::table::BootstrapRef;
 use crate::{Client, Cluster, Link, Model, Neighbour, Node, ProcessRef, Runner, Tool};
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
@@ -156,7 +157,8 @@ impl<'m> Connection<'m> {
 pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<Connection<'m>> {
     let mut out = Vec::new();
     let own = cluster.clients.iter().flat_map(|i| {
-        (0..model.clients.get(*i).map_or(0, |client| client.bootstrap.len())).map(|setting| (*i, setting))
+        (0..model.clients.get(*i).map_or(0, |client| client.bootstrap.len()))
+            .map(|setting| BootstrapRef { client: *i, setting })
     });
     // Both lists are sorted.
     let own =
@@ -176,11 +178,11 @@ pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<Connection<'m>> {
     out
 }
 
-/// The connections of one setting of a client; see [`Cluster::guests`].
+/// The connections of one setting of a client.
 pub fn of_setting<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
-    (client, setting): (usize, usize),
+    BootstrapRef { client, setting }: BootstrapRef,
 ) -> impl Iterator<Item = Connection<'m>> {
     let found = model.clients.get(client).and_then(|client| Some((client, client.bootstrap.get(setting)?)));
     found.into_iter().flat_map(move |(client, (key, value))| {

@@ -28,11 +28,10 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
         }
     }
     let mut in_variables: Invisible<'_, _> = HashMap::default();
-    for unseen in &model.unseen {
-        in_variables
-            .entry((unseen.node, &unseen.variable))
-            .or_default()
-            .push((unseen.part, unseen.character));
+    for node in &model.nodes {
+        for one in &node.invisible {
+            in_variables.entry((node.at, &one.variable)).or_default().push((one.part, one.character));
+        }
     }
     let in_file = |name: &'m Text| in_files.get(&(name.file(), name.as_str()));
     let read = |s: &'m Setting| setting(s, in_file(&s.name));

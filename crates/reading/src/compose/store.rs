@@ -15,7 +15,7 @@ const SMALL: usize = 64 * 1024;
 
 fn parse(sources: &Sources, file: FileId) -> Parsed {
     let source = sources.file(file);
-    Parsed::new(file, source.content(), source.may_address_us())
+    Parsed::new(file, source.content(), source.may_have_directive())
 }
 
 /// See the module's documentation.
@@ -124,7 +124,7 @@ impl<'a> Store<'a> {
         let source = self.sources.file(file);
         let parse = if raw { dotenv::parse_raw } else { dotenv::parse };
         let parsed = Rc::new(parse(file, source.content()));
-        if source.may_address_us() {
+        if source.may_have_directive() {
             self.comments.extend(&parsed.comments);
         }
         if let Some(slot) = slot {

@@ -226,9 +226,15 @@ impl File {
         self.content.bytes()
     }
 
-    /// False if no comment in it can be for kraftlint, as in nearly every file.
+    #[doc(hidden)]
     #[must_use]
     pub fn may_address_us(&self) -> bool {
+        self.may_have_directive()
+    }
+
+    /// False if no comment in it can be for kraftlint, as in nearly every file.
+    #[must_use]
+    pub fn may_have_directive(&self) -> bool {
         static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(MARK));
         FINDER.find(self.bytes()).is_some()
     }

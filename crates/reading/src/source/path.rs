@@ -86,6 +86,11 @@ pub fn upwards(folder: &str) -> impl Iterator<Item = &str> {
     std::iter::successors(Some(folder), |f| (!matches!(*f, "" | "/")).then(|| parent(f)))
 }
 
+/// The folder of a file, and those above it.
+pub fn folders_above(file: &str) -> impl Iterator<Item = &str> {
+    upwards(parent(file))
+}
+
 /// The deepest folder that both are in; the working directory if there is none.
 #[must_use]
 pub fn common<'a>(a: &'a str, b: &str) -> &'a str {

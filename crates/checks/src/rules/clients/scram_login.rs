@@ -8,7 +8,7 @@ use model::connections::Connection;
 use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    if cx.model.scram_users.is_empty() {
+    if cx.cluster.scram_users.is_empty() {
         return;
     }
     let mut seen = HashSet::default();

@@ -5,7 +5,7 @@ use crate::rules::{Sink, WholeRun};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for process in cx.model.jobs.iter().filter_map(|at| cx.model.process(*at)) {
+    for process in cx.model.processes().map(|(_, process)| process).filter(|process| process.is_job) {
         let always =
             process.restart.as_ref().filter(|r| matches!(r.known(), Some("always" | "unless-stopped")));
         let is_endless = |word: &Text| {

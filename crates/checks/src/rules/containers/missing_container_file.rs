@@ -123,7 +123,7 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Opti
             .mounts
             .iter()
             .any(|m| !std::ptr::eq(m, mount) && path::is_below(&inside, m.target.as_str()));
-        has_own || cx.model.mounted_files.contains(&path::join(source, name))
+        has_own || cx.model.paths.has(&path::join(source, name))
     };
     let known =
         |name: &str| node.variable(name).and_then(|(name, value)| Some((name, value, value.known()?.trim())));
@@ -151,7 +151,7 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<D
         let Some(mount) = mount(process, &inside) else { return false };
         let below = path::relative(&inside, mount.target.as_str().trim_end_matches('/'));
         !below.contains('/')
-            || matches!(&mount.source, MountSource::Bind(_, Some(source)) if cx.model.mounted_files.contains(&path::join(source, &below)))
+            || matches!(&mount.source, MountSource::Bind(_, Some(source)) if cx.model.paths.has(&path::join(source, &below)))
     };
     let (name, value) = SECRETS
         .iter()
@@ -189,10 +189,10 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Diag
     };
     if let Some(mount) = process.mounts.iter().find(covers) {
         let MountSource::Bind(_, Some(source)) = &mount.source else { return None };
-        let is_there = |name: &&&str| cx.model.mounted_files.contains(&path::join(source, name));
+        let is_there = |name: &&&str| cx.model.paths.has(&path::join(source, name));
         let missing = names.iter().find(|name| !is_there(name))?;
         // Otherwise, the files may be created later.
-        let has_others = cx.model.mounted_files.iter().any(|file| path::parent(file) == source.as_str());
+        let has_others = cx.model.paths.below(source).any(|file| path::parent(file) == source.as_str());
         let is_folder = FOLDERS.contains(&mount.target.as_str().trim_end_matches('/'));
         let message =
             format!("the container of {} has no {missing}, which the image needs for TLS", node.name);
@@ -326,7 +326,7 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'
     let below = file.strip_prefix(mount.target.as_str().trim_end_matches('/'))?.strip_prefix('/')?;
     let on_host = path::join(source, below);
     let beside = |f: &&String| path::parent(f) == path::parent(&on_host) && f.ends_with(&format!(".{kind}"));
-    let mut others: Vec<&String> = cx.model.mounted_files.iter().filter(beside).collect();
+    let mut others: Vec<&String> = cx.model.paths.below(source).filter(beside).collect();
     // A key store and a trust store mostly come together.
     // Where scripts make stores, more may come.
     if others.len() == 2 && !cx.is_mentioned_with(process.file, &["keytool", "openssl"]) {

@@ -112,7 +112,7 @@ fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setti
         let kinds = [".jks", ".p12", ".pfx", ".pem", ".crt", ".keystore", ".truststore"];
         path::parent(file) == source && kinds.iter().any(|kind| file.ends_with(kind))
     };
-    let inside = model.mounted_files.iter().find(is_store)?;
+    let inside = model.paths.below(source).find(is_store)?;
     let message = format!("{} of {} names a folder, not a file", store.name.as_str(), neighbour.title());
     Some(
         Diagnostic::at(Code::KL617, store.place(), message)

@@ -31,10 +31,11 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     found.extend(cx.model.nodes.iter().filter_map(|node| {
         Some(copied(cx, &node.name, cx.process_of(node)?, node.built.as_deref()?)?.node(&node.name))
     }));
-    found.extend(cx.model.builds.iter().filter_map(|(at, built)| {
-        let process = cx.model.process(*at)?;
-        copied(cx, process.name.as_str(), process, built)
-    }));
+    found.extend(
+        cx.model
+            .processes()
+            .filter_map(|(_, process)| copied(cx, process.name.as_str(), process, process.built.as_deref()?)),
+    );
     out.extend(
         found.into_iter().filter(|finding| !cx.is_mentioned_with(finding.primary.span.file, &["chmod"])),
     );

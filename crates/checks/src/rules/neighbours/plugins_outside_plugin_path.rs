@@ -118,7 +118,7 @@ fn folders(neighbour: &Neighbour, process: &Process) -> Option<(Vec<String>, boo
 /// A folder called `connectors` often has the requests that create them, and no code. `is_installed`: the worker gets code from elsewhere.
 fn has_requests(cx: &WholeRun<'_>, mount: &Mount, is_installed: bool) -> bool {
     let MountSource::Bind(_, Some(folder)) = &mount.source else { return false };
-    let files = || cx.model.mounted_files.iter().filter(|file| path::is_below(file, folder));
+    let files = || cx.model.paths.below(folder);
     let has_json = files().any(|file| path::parent(file) == folder && file.ends_with(".json"));
     (has_json || is_installed && path::file_name(folder) == "connectors")
         && !files().any(|file| file.ends_with(".jar"))

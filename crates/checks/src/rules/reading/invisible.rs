@@ -34,9 +34,9 @@ struct Unseen<'d> {
 
 /// The invisible characters in containers: one finding for each node.
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for group in cx.model.unseen.chunk_by(|a, b| a.node == b.node) {
-        let Some(node) = group.first().and_then(|u| cx.model.node(u.node)) else { continue };
-        let all: Vec<Unseen<'_>> = group
+    for node in cx.model.nodes.iter().filter(|node| !node.invisible.is_empty()) {
+        let all: Vec<Unseen<'_>> = node
+            .invisible
             .iter()
             .map(|u| {
                 let setting = node.settings.iter().find(|s| s.name.as_str() == u.variable);

@@ -35,6 +35,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let is_started_there = || cx.is_mentioned_around(&deployment.folder, &["--project-directory"]);
             if cx
                 .model
+                .paths
                 .absent
                 .get(path)
                 .is_some_and(|a| a.written || a.seen_from.is_some() && is_started_there())
@@ -99,7 +100,7 @@ fn put<'m>(
 }
 
 fn reference(cx: &WholeRun<'_>, deployment: &Deployment, span: Span, path: &str, what: &str) -> Diagnostic {
-    let absent = cx.model.absent.get(path).cloned().unwrap_or_default();
+    let absent = cx.model.paths.absent.get(path).cloned().unwrap_or_default();
     let env_file = what == "env_file";
     let message = format!("the {what} {path} does not exist");
     let advice = match &absent.seen_from {
@@ -161,7 +162,7 @@ fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Ve
     let mut found = Vec::new();
     for mount in &process.mounts {
         let MountSource::Bind(written, Some(source)) = &mount.source else { continue };
-        let Some(absent) = cx.model.absent.get(source).filter(|a| !a.written) else { continue };
+        let Some(absent) = cx.model.paths.absent.get(source).filter(|a| !a.written) else { continue };
         let target = mount.target.as_str();
         // The command looks whether the file is there.
         if process.words().any(|word| word.as_str().contains(&format!("[ -f {target} ]"))) {

@@ -4,7 +4,9 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for process in cx.model.stray_templates.iter().filter_map(|at| cx.model.process(*at)) {
+    for process in
+        cx.model.processes().map(|(_, process)| process).filter(|process| process.is_stray_template)
+    {
         if !process.workload().profiles.is_empty()
             || process.workload().count.as_ref().is_some_and(|count| count.as_str() == "0")
         {

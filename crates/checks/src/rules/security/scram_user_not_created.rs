@@ -51,7 +51,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// The format commands create users, but not the one with which a node logs in.
 pub(in crate::rules) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
-    if cx.model.scram_users.is_empty() {
+    if cx.cluster.scram_users.is_empty() {
         return;
     }
     let several = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() > 1;

@@ -31,8 +31,7 @@ pub(in crate::rules) fn creating<'a>(
     cx: &'a OneCluster<'_>,
     user: &'a str,
 ) -> impl Iterator<Item = &'a ScramUser> {
-    let all = cx.model.scram_users.iter();
-    all.filter(move |u| may_be(&u.name, user) && cx.nodes(cx.cluster).any(|n| cx.concerns(u.span.file, n)))
+    cx.cluster.scram_users.iter().filter(move |u| may_be(&u.name, user))
 }
 
 /// A command that creates the user in another way, if none may fit the login.

@@ -36,7 +36,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     };
     let Some(setting) = limit.setting.filter(|setting| setting.origin != Origin::Image) else { return };
-    let numbers = cx.cluster.clients.iter().chain(cx.cluster.guests.iter().map(|(client, _)| client));
+    let numbers = cx.cluster.clients.iter().chain(cx.cluster.guests.iter().map(|guest| &guest.client));
     let clients: Vec<&Client> = numbers.filter_map(|i| cx.model.clients.get(*i)).collect();
     if let Some(finding) =
         all.iter().find_map(|node| misplaced(node)).and_then(|set| raised_on_broker(cx, set, &clients))

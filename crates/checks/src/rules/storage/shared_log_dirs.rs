@@ -55,10 +55,7 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
     let Some(at) = node.process else {
         // `docker run` starts it in a container, which has a file system of its own.
         if let Stack::Host(host) = &node.stack {
-            return Some((
-                None,
-                format!("{host} {}", behind_volume(cx.model.run_volumes.get(&node.at)?, dir.path)?),
-            ));
+            return Some((None, format!("{host} {}", behind_volume(&node.run_volumes, dir.path)?)));
         }
         let machine = node.machine().map(str::to_owned).or_else(|| bound_host(node))?;
         return Some((None, format!("{machine} {}", dir.path)));

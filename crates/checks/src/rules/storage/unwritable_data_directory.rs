@@ -171,7 +171,7 @@ fn kind(
             if process.user.is_some() || prepared {
                 return None;
             }
-            let is_new = source.as_ref().is_some_and(|s| cx.model.absent_folders.contains(s));
+            let is_new = source.as_ref().is_some_and(|s| cx.model.paths.new_folders.contains(s));
             // The script that runs the container may make the folder first.
             let is_new = is_new
                 && !(deployment.is_docker_run()

@@ -140,7 +140,7 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
             file.as_str(),
             source.as_str()
         );
-        cx.model.absent_folders.contains(folder).then(|| {
+        cx.model.paths.new_folders.contains(folder).then(|| {
             Diagnostic::at(Code::KL306, source.slice(), message)
                 .label("does not exist yet")
                 .related_text(file, "written here")

@@ -24,7 +24,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 "the image has its programs here",
                 "Docker copies the programs into the new volume once. After an upgrade of the image, the old Kafka still runs.",
             ),
-            MountSource::Bind(_, Some(source)) if cx.model.absent_folders.contains(source) => (
+            MountSource::Bind(_, Some(source)) if cx.model.paths.new_folders.contains(source) => (
                 format!("an empty host folder hides the programs of {} at {target}", node.name),
                 "the image has its programs here",
                 "The container does not start, because its start script is not there.",
@@ -52,7 +52,7 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Diagnostic> {
         .iter()
         .any(|other| path::is_below(other.target.as_str(), "/etc/kafka/docker"));
     start_scripts(mount, mount.beside()?)
-        .filter(|folder| is_apaches && !is_restored && cx.model.absent_folders.contains(folder))?;
+        .filter(|folder| is_apaches && !is_restored && cx.model.paths.new_folders.contains(folder))?;
     let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node.name);
     Some(
         Diagnostic::at(Code::KL307, mount.target.slice(), message)

@@ -150,12 +150,10 @@ fn names_registry(key: &str) -> bool {
 }
 
 fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
-    if name.ends_with(".properties") {
-        return reader
-            .peek(name)
-            .map_or_else(Vec::new, |properties| binding::keys(program::entries(&properties)));
-    }
     let Ok(file) = reader.open(name) else { return Vec::new() };
+    if name.ends_with(".properties") {
+        return binding::keys(program::entries(&reader.parse(file)));
+    }
     let source = reader.sources.file(file);
     match source.content() {
         Content::Text(text)

@@ -5,7 +5,7 @@
 
 use crate::group::grouping;
 use knowledge::kafka::address;
-use model::folders::is_for_tests;
+use model::folders::{is_for_tests, is_test};
 use model::{Cluster, Model, Node};
 use reading::hash::HashMap;
 use reading::source::{Files, Kind, Sources, path};
@@ -51,9 +51,9 @@ impl<'m> Guesses<'m> {
         servers: impl Iterator<Item = &'t Text>,
     ) -> bool {
         // The nodes of a large cluster are laid out alike.
-        const FEW: usize = 16;
+        const SAMPLED_NODES: usize = 16;
         let model = self.model;
-        let nodes = || cluster.nodes.iter().take(FEW).filter_map(|at| model.node(*at));
+        let nodes = || cluster.nodes.iter().take(SAMPLED_NODES).filter_map(|at| model.node(*at));
         // Brokers on machines of their own are not just for developers, so a wrong name is a fault there.
         let is_named = |host: &str| {
             !address::is_loopback(host)
@@ -75,14 +75,15 @@ impl<'m> Guesses<'m> {
             return true;
         }
         let [own, other] = [folder, &node.folder].map(|whole| whole.get(common.len()..).unwrap_or_default());
-        let file = || path::file_name(self.sources.name(node.anchor.file)).split(['.', '-', '_']);
+        let file = path::file_name(self.sources.name(node.anchor.file));
         let profiles = || profile.into_iter().flat_map(|all| all.split([',', '|'])).map(str::trim);
         // `application-sasl.yml` is for `compose.sasl.yml`.
-        if profiles().any(|name| other.split('/').chain(file()).any(|word| word == name)) {
+        if profiles().any(|name| other.split('/').chain(file.split(['.', '-', '_'])).any(|word| word == name))
+        {
             return false;
         }
         profile.is_some() && !profiles().any(|name| AT_HOME.contains(&name))
-            || is_for_tests(own) != (is_for_tests(other) || !own.is_empty() && file().any(is_for_tests))
+            || is_for_tests(own) != (is_for_tests(other) || !own.is_empty() && is_test(file))
             || other.split('/').any(|name| EXAMPLES.contains(&name))
     }
 

@@ -4,6 +4,8 @@
 mod formats;
 mod guesses;
 
+use std::collections::BTreeSet;
+
 use super::grouping;
 use crate::shared::commands::{self, ScriptFile};
 use formats::{Formats, Target};
@@ -11,8 +13,8 @@ use guesses::Guesses;
 use knowledge::kafka::{address, hosted};
 use model::folders::home;
 use model::{
-    Client, Cluster, ClusterRef, Clusters, DeploymentRef, Model, Neighbour, Node, NodeRef, ProcessRef,
-    Resolved, Runner, Table, Through, Topic, cluster_of,
+    BootstrapRef, Client, Cluster, ClusterRef, Clusters, DeploymentRef, Model, Neighbour, Node, NodeRef,
+    ProcessRef, Resolved, Runner, Table, Through, Topic, cluster_of,
 };
 use reading::hash::HashMap;
 use reading::source::{Files, Sources, path};
@@ -79,7 +81,7 @@ pub(crate) fn assign(
         for (setting, (_, value)) in client.bootstrap.iter().enumerate() {
             let named = search.named(std::iter::once(value), client.process, &client.folder);
             let other = named.filter(|other| *other != home && meets(*other, client.process));
-            visits.extend(other.map(|other| ((i, setting), home, other)));
+            visits.extend(other.map(|other| (BootstrapRef { client: i, setting }, home, other)));
         }
     }
     let mut neighbour = |neighbour: &Neighbour| {
@@ -142,6 +144,13 @@ pub(crate) fn assign(
         })
         .collect();
     let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
+    let of_processes = model.processes().flat_map(|(_, process)| &process.scram_users);
+    for user in of_processes.chain(scripts.iter().flat_map(|file| &file.script.scram_users)) {
+        let nodes = model.nodes_near(sources.name(user.span.file));
+        for at in nodes.filter_map(|node| *cluster_of.get(node.at)?).collect::<BTreeSet<_>>() {
+            clusters.get_mut(at).into_iter().for_each(|cluster| cluster.scram_users.push(user.clone()));
+        }
+    }
     let mut homeless = Cluster::default();
     for (client, home) in homes.into_iter().enumerate() {
         match home.and_then(|c| clusters.get_mut(c)) {
@@ -449,8 +458,8 @@ impl<'m> Near<'m> {
         servers: impl Iterator<Item = &'t Text>,
     ) -> Option<ClusterRef> {
         // A folder with more has many setups.
-        const FEW: usize = 16;
-        (nodes.len() <= FEW).then_some(())?;
+        const MAX_NODES_OF_SETUP: usize = 16;
+        (nodes.len() <= MAX_NODES_OF_SETUP).then_some(())?;
         let (host, port) = servers.flat_map(grouping::servers).next()?;
         let port = port.filter(|_| host.is_some_and(|host| address::is_loopback(&host)))?;
         let may_answer =

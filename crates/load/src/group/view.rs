@@ -6,6 +6,7 @@
 
 use std::borrow::Cow;
 
+use super::migrations::{self, migrates};
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::{address, voter};
 use model::{DeploymentRef, Model, Node, NodeRef, Resolved, Stack, Table, copies};
@@ -77,7 +78,7 @@ impl Entry {
 
 /// What one node says about its quorum.
 #[derive(Debug, Default)]
-pub(crate) struct Claim {
+pub(crate) struct QuorumView {
     /// The entries of the voter list or the bootstrap servers.
     pub(crate) entries: Vec<Entry>,
     /// The numbers of what nodes of the same cluster share: outside addresses, whole lists.
@@ -126,34 +127,34 @@ impl<'m> Numbers<'m> {
     }
 }
 
-/// The claims of all nodes.
-pub(crate) fn claims(model: &Model) -> Table<NodeRef, Claim> {
-    let mut reader = Reader { model, numbers: Numbers::default(), asked: HashMap::default() };
-    reader.numbers.0.reserve(4 * model.nodes.len());
-    let mut claims: Table<_, _> = model.nodes.iter().map(|node| reader.claim(node)).collect();
-    for (broker, node) in super::migrations::left_out(model) {
-        let key = reader.numbers.of(Common::ZooKeeper(format!("of node {node}")));
+/// The views of all nodes.
+pub(crate) fn views(model: &Model) -> Table<NodeRef, QuorumView> {
+    let mut viewer = Viewer { model, numbers: Numbers::default(), asked: HashMap::default() };
+    viewer.numbers.0.reserve(4 * model.nodes.len());
+    let mut views: Table<_, _> = model.nodes.iter().map(|node| viewer.view(node)).collect();
+    for (broker, node) in migrations::left_out(model) {
+        let key = viewer.numbers.of(Common::ZooKeeper(format!("of node {node}")));
         for at in [broker, node] {
-            claims.get_mut(at).into_iter().for_each(|claim| claim.keys.push(key));
+            views.get_mut(at).into_iter().for_each(|view| view.keys.push(key));
         }
     }
-    for (host, ports) in &reader.asked {
-        reader.answer(host, ports, &mut claims);
+    for (host, ports) in &viewer.asked {
+        viewer.answer(host, ports, &mut views);
     }
-    claims
+    views
 }
 
-struct Reader<'m> {
+struct Viewer<'m> {
     model: &'m Model,
     numbers: Numbers<'m>,
     /// Outside hosts that nodes refer to: the number of the address for each port.
     asked: HashMap<Cow<'m, str>, HashMap<Option<u16>, u32>>,
 }
 
-impl<'m> Reader<'m> {
-    fn claim(&mut self, node: &'m Node) -> Claim {
+impl<'m> Viewer<'m> {
+    fn view(&mut self, node: &'m Node) -> QuorumView {
         let hosts = hosts(node).map(|h| self.numbers.of(Common::Host(h))).collect();
-        let mut claim = Claim { hosts, ..Claim::default() };
+        let mut view = QuorumView { hosts, ..QuorumView::default() };
         let in_quorum = may_join_quorum(node);
         if let Some(setting) = node.settings.get("zookeeper.connect")
             && let Some(text) = setting.value.known().map(str::trim).filter(|t| !t.is_empty())
@@ -165,58 +166,58 @@ impl<'m> Reader<'m> {
                 Some(at) => format!("in {} ", at.deployment),
                 None => format!("below {} ", node.folder),
             };
-            claim.keys.push(self.numbers.of(Common::ZooKeeper(scope + &text.to_lowercase())));
+            view.keys.push(self.numbers.of(Common::ZooKeeper(scope + &text.to_lowercase())));
         }
-        claim.gives.push(Token::Node(node.at));
+        view.gives.push(Token::Node(node.at));
         if !in_quorum {
-            return claim;
+            return view;
         }
         if node.roles().is_none_or(|r| r.controller) {
-            claim.gives.extend(node.id().map(Token::Id));
+            view.gives.extend(node.id().map(Token::Id));
         }
         if let Some(machine) = self.machine(node) {
             let ids = [node.id().map_or(Id::Unknown, Id::Of), Id::Every];
             let ports = opened(node).into_iter().chain([Port::Every]);
-            claim.gives.extend(ports.flat_map(|p| ids.map(|id| Token::Local(machine, p, id))));
+            view.gives.extend(ports.flat_map(|p| ids.map(|id| Token::Local(machine, p, id))));
         }
         if let Some((setting, voters)) = node.voters() {
-            claim.incomplete |= voters.incomplete;
+            view.incomplete |= voters.incomplete;
             let (mut spelled, mut ids) = (Vec::new(), Vec::new());
             for v in voters.iter() {
-                claim.entries.push(self.entry(node, v.id, v.host(), v.port()));
+                view.entries.push(self.entry(node, v.id, v.host(), v.port()));
                 spelled.push(address::lower(v.entry.as_str()));
                 ids.extend(v.id);
             }
             spelled.sort();
             ids.sort();
-            let outside = claim.entries.iter().all(|e| e.outside.is_some());
+            let outside = view.entries.iter().all(|e| e.outside.is_some());
             // A list with a single loopback voter is in every example, and names in one project mean nothing in
             // another.
             if !setting.value.slice().has_hole() {
                 if outside || spelled.len() > 1 {
                     let deployment = node.process.filter(|_| !outside).map(|at| at.deployment);
-                    claim.keys.push(self.numbers.of(Common::List(deployment, spelled)));
+                    view.keys.push(self.numbers.of(Common::List(deployment, spelled)));
                 }
             } else if let Some(at) = node.process {
-                claim.keys.push(self.numbers.of(Common::OpenList(at.deployment, spelled)));
+                view.keys.push(self.numbers.of(Common::OpenList(at.deployment, spelled)));
             }
             // Every example has the voters 1, 2 and 3, so this only counts for neighbours.
             if ids.len() > 1 {
                 let ids = self.numbers.of(Common::Ids(ids));
                 let unit = node.process.map(|at| Common::IdsIn(ids, at.deployment));
                 let near = copies::patterns(&node.name).map(|p| Common::IdsNear(ids, p));
-                claim.weak.extend(unit.into_iter().chain(near).map(|key| self.numbers.of(key)));
+                view.weak.extend(unit.into_iter().chain(near).map(|key| self.numbers.of(key)));
             }
         } else if let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {
-            claim.incomplete |= setting.value.slice().has_hole();
+            view.incomplete |= setting.value.slice().has_hole();
             for server in voter::bootstrap_servers(setting.value.slice()) {
                 if let Some(a) = server.address {
-                    claim.entries.push(self.entry(node, None, a.host.known(), a.port()));
+                    view.entries.push(self.entry(node, None, a.host.known(), a.port()));
                 }
             }
         }
-        claim.keys.extend(claim.entries.iter().filter_map(|e| e.outside));
-        claim
+        view.keys.extend(view.entries.iter().filter_map(|e| e.outside));
+        view
     }
 
     /// The number of the host whose ports the node uses, if other nodes may use them too.
@@ -264,16 +265,16 @@ impl<'m> Reader<'m> {
     }
 
     /// Records by which of the requested addresses nodes that claim `host` are found.
-    fn answer(&self, host: &str, asked: &HashMap<Option<u16>, u32>, claims: &mut Table<NodeRef, Claim>) {
+    fn answer(&self, host: &str, asked: &HashMap<Option<u16>, u32>, views: &mut Table<NodeRef, QuorumView>) {
         let claimed = self.model.claimed(host).iter().filter_map(|n| self.model.node(*n));
         let claimed: Vec<&Node> = claimed.filter(|node| may_join_quorum(node)).collect();
         for node in &claimed {
-            let Some(claim) = claims.get_mut(node.at) else { continue };
+            let Some(view) = views.get_mut(node.at) else { continue };
             let opened = opened(node);
             // If only one node claims the host, it matches even if its port is wrong; otherwise the port
             // decides.
             if claimed.len() == 1 || opened.contains(&Port::Unknown) {
-                claim.gives.extend(asked.values().copied().map(Token::Address));
+                view.gives.extend(asked.values().copied().map(Token::Address));
                 continue;
             }
             let mut found: Vec<u32> = asked.get(&None).copied().into_iter().collect();
@@ -293,7 +294,7 @@ impl<'m> Reader<'m> {
             }
             found.sort();
             found.dedup();
-            claim.gives.extend(found.into_iter().map(Token::Address));
+            view.gives.extend(found.into_iter().map(Token::Address));
         }
     }
 }
@@ -322,12 +323,6 @@ fn listens(node: &Node, port: Option<u16>) -> bool {
 fn may_join_quorum(node: &Node) -> bool {
     let is_set = |key: &str| node.settings.get(key).is_some_and(|s| !s.value.as_str().trim().is_empty());
     is_set("process.roles") || !is_set("zookeeper.connect") || migrates(node)
-}
-
-/// Is the node migrating from ZooKeeper to KRaft?
-pub(crate) fn migrates(node: &Node) -> bool {
-    let flag = node.settings.get("zookeeper.metadata.migration.enable");
-    flag.is_some_and(|s| s.value.known().is_none_or(|v| v.trim().eq_ignore_ascii_case("true")))
 }
 
 /// Does the voter list name several hosts, so that a copy of the files is for another one of them?

@@ -1,4 +1,4 @@
-//! Files that are referred to but missing: is there a sign that they are missing on purpose?
+//! What is at the paths that deployments refer to. If files are missing, is there a sign that they are missing on purpose?
 
 use crate::shared::code_files;
 use crate::shared::reader::Reader;
@@ -6,18 +6,22 @@ use knowledge::image::Family;
 use knowledge::image::scripts::start_scripts;
 use knowledge::neighbour::connect;
 use knowledge::script::Created;
-use model::{Absent, Model, Neighbour, Node, Process};
+use model::{Absent, Model, Neighbour, Node, Paths, Process};
 use reading::compose::Problem;
 use reading::container::{Mount, MountKind, MountSource};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Files, Glob, Kind, path};
 
-/// Records which of the files and folders that the model refers to are missing. Scripts have `created` some of them.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, created: &Created) {
-    model.absent = referred_to(reader.files, model, created);
-    model.absent_folders = folders(reader.files, model);
-    open_readmes(reader, model);
-    model.mounted_files = mounted(reader.files, model);
+/// Looks at these paths. Scripts have `created` some of them.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &Model, created: &Created) -> Paths {
+    let files = reader.files;
+    let paths = Paths {
+        absent: referred_to(files, model, created),
+        new_folders: folders(files, model),
+        files: mounted(files, model),
+    };
+    open_readmes(reader, model, &paths);
+    paths
 }
 
 /// Checks the surroundings of every missing file that the projects and the nodes' mounts refer to.
@@ -65,9 +69,9 @@ fn seen_from(files: &dyn Files, deployment: &str, missing: &str) -> Option<(Stri
 }
 
 /// A README may say how to start Compose, or how to prepare a host folder that is not there yet.
-fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
+fn open_readmes(reader: &mut Reader<'_>, model: &Model, paths: &Paths) {
     let mut folders: Vec<&String> =
-        model.absent.values().filter_map(|a| Some(&a.seen_from.as_ref()?.0)).collect();
+        paths.absent.values().filter_map(|a| Some(&a.seen_from.as_ref()?.0)).collect();
     folders.sort();
     for folder in folders {
         _ = reader.open(&path::child(folder, "README.md"));
@@ -77,7 +81,7 @@ fn open_readmes(reader: &mut Reader<'_>, model: &Model) {
             .mounts
             .iter()
             .filter_map(|mount| mount.beside())
-            .any(|folder| model.absent_folders.contains(folder))
+            .any(|folder| paths.new_folders.contains(folder))
     };
     for node in model
         .nodes

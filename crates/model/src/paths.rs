@@ -1,0 +1,47 @@
+//! What is at the paths that deployments refer to.
+
+use reading::hash::{HashMap, HashSet};
+use reading::source::path;
+
+/// The paths that are mounted or included, as far as a check needs to know them.
+#[derive(Debug, Default)]
+pub struct Paths {
+    /// The files that are missing.
+    pub absent: HashMap<String, Absent>,
+    /// The folders that nodes mount and that Docker has to create.
+    pub new_folders: HashSet<String>,
+    /// The files in the mounted folders of Connect workers, and of nodes and programs that name a file there. Sorted.
+    pub files: Vec<String>,
+}
+
+impl Paths {
+    /// Is this one of the files in mounted folders?
+    #[must_use]
+    pub fn has(&self, file: &str) -> bool {
+        self.below(file).next().is_some_and(|first| first == file)
+    }
+
+    /// The files in a mounted folder, at any depth.
+    pub fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
+        path::all_below(&self.files, folder)
+    }
+}
+
+/// What is known about a missing file.
+#[derive(Debug, Clone, Default)]
+pub struct Absent {
+    /// A `.gitignore` keeps it out of the repository.
+    pub ignored: bool,
+    /// A file next to it that is meant to be copied: `.env.example`.
+    pub sample: Option<String>,
+    /// The files belong to a repository: there is a `.gitignore` or `.git` above it.
+    pub repository: bool,
+    /// A script of the repository creates it.
+    pub written: bool,
+    /// The only file with the same name, in another folder.
+    pub elsewhere: Option<String>,
+    /// The folder above the project from which the same relative path leads to a file, and the right way to that file.
+    pub seen_from: Option<(String, String)>,
+    /// The path leaves the repository, so it depends on where that is checked out.
+    pub is_outside: bool,
+}

@@ -1,0 +1,64 @@
+//! Looks up the processes of all deployments, and what they run.
+
+use crate::built_from::BuiltFrom;
+use crate::client::Client;
+use crate::deployment::Process;
+use crate::table::ProcessRef;
+use crate::tables::Model;
+use knowledge::image;
+use knowledge::image::reference::Reference;
+use knowledge::neighbour::variables::bare;
+use reading::hash::HashSet;
+use reading::source::path;
+
+impl Model {
+    /// Every process.
+    pub fn processes(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
+        self.deployments.entries().flat_map(|(deployment, own)| {
+            own.processes
+                .iter()
+                .enumerate()
+                .map(move |(process, one)| (ProcessRef { deployment, process }, one))
+        })
+    }
+
+    /// The containers with mounts that have to do with Kafka, but are no nodes: clients, known programs, and those with Kafka's tools.
+    pub fn programs(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
+        let clients: HashSet<ProcessRef> = self.clients.iter().filter_map(|client| client.process).collect();
+        self.processes()
+            .filter(|(at, process)| !process.mounts.is_empty() && self.node_of(*at).is_none())
+            .filter(move |(at, process)| {
+                let has_tools = || {
+                    process.image.as_ref().is_some_and(|name| image::recognise(name, &[]).family.is_kafka())
+                };
+                clients.contains(at) || self.neighbour_of(*at).is_some() || has_tools()
+            })
+    }
+
+    /// Is this client a tool or an application that a script runs? Such a script is only a client if it runs on the host.
+    pub fn is_script(&self, client: &Client) -> bool {
+        client.process.is_none() && self.scripts.get(client.anchor.file).is_some()
+    }
+
+    /// Does Compose build an image from this folder, or run one with its name? Jib and Spring Boot build `shop/auth-service:1` from
+    /// `auth_service/src/main` without Compose. The program then runs in a container, where variables override its file.
+    pub fn is_built(&self, folder: &str) -> bool {
+        let BuiltFrom { contexts, images } = self.built_from.get_or_init(|| self.find_built());
+        let module = folder.split_once("/src/main").map(|(top, _)| bare(path::file_name(top)));
+        path::upwards(folder).any(|above| contexts.contains(above) && path::is_below(folder, above))
+            || module.is_some_and(|module| images.contains(&module))
+    }
+
+    fn find_built(&self) -> BuiltFrom {
+        let mut found = BuiltFrom::default();
+        for (at, process) in self.processes().filter(|(at, _)| self.node_of(*at).is_none()) {
+            if let Some(context) = process.build.as_ref().and_then(|build| build.folder.clone()) {
+                found.contexts.insert(context);
+            } else if self.neighbour_of(at).is_none_or(|n| !n.is_started_by_image) {
+                let name = process.image.as_ref().map(|image| Reference::parse(image.as_str()).name);
+                found.images.extend(name.map(|name| bare(path::file_name(name))));
+            }
+        }
+        found
+    }
+}
