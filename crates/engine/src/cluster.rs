@@ -10,7 +10,12 @@ pub use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 pub use knowledge::kubernetes::{POD_LABELS, is_dropped};
 pub use knowledge::neighbour::connect::has_own_clients;
 pub use knowledge::neighbour::proxy::may_be_proxy;
-pub use model::{DeploymentRef as ProjectRef, Invisible as Unseen, ProcessRef as ServiceRef, *};
+pub use model::{
+    DeploymentRef as ProjectRef, Invisible as Unseen, ProcessRef as ServiceRef,
+    StrimziClient as OperatedClient, StrimziCluster as Operated, StrimziConnector as OperatedConnector,
+    StrimziListener as OperatedListener, StrimziMirror as OperatedMirror, StrimziWorker as OperatedWorker,
+    TopicOrUser as Managed, VolumeClaim as Claim, *,
+};
 
 /// Reads everything below `roots` and builds the model.
 #[must_use]

@@ -2,8 +2,11 @@
 
 use crate::kafka::version::VersionSet;
 
+/// Each pod of a StatefulSet has its name in this label.
+pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
+
 /// By these labels, each pod can have a Service of its own.
-pub const POD_LABELS: [&str; 2] = ["statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"];
+pub const POD_LABELS: [&str; 2] = [POD_NAME_LABEL, "apps.kubernetes.io/pod-index"];
 
 /// Does Strimzi leave this setting out, because it makes it itself?
 #[must_use]

@@ -1,8 +1,7 @@
 //! The stages of loading, and why they run in this order.
 
 use crate::options::Options;
-use crate::platform::kubernetes::{network_policies, pods, service_links, strimzi, strimzi_clients};
-use crate::platform::{self, Platforms};
+use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::reader::Reader;
 use crate::{application, container, discover, doubts, group, host, paths, release, unread};
@@ -15,25 +14,28 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let mut reader = Reader::new(files, *options, Names::new(&normalised));
     let found = discover::files(&mut reader, roots);
-    let Platforms { mut model, pods, other_files } = platform::read(&mut reader, &found.files);
+    let Platforms { mut model, manifests, other_files } = platform::read(&mut reader, &found.files);
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
     let containers = container::read(&mut reader, &mut model, 0);
-    pods::place(&mut reader, &mut model, pods);
-    let scripts = host::read(&mut reader, &mut model, &found.files, &other_files, containers.formats);
-    strimzi::find(&mut reader, &mut model, &other_files);
+    kubernetes::note_used(&mut reader, &model);
+    let scripts = host::read(
+        &mut reader,
+        &mut model,
+        &found.files,
+        &other_files,
+        &manifests.objects,
+        containers.formats,
+    );
     // An image only counts on its own if no node is near it.
     let first_image = platform::add_lone_images(&mut reader, &mut model, &found.dockerfiles);
     container::read(&mut reader, &mut model, first_image);
-    strimzi_clients::find(&reader, &mut model, &other_files);
-    service_links::find(&reader, &mut model, &found.files);
 
     // All nodes are there now. Their final settings hint at their releases, and give them their names.
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(&reader, &mut model, &found.files);
     application::find_inline(&mut model, &containers.unknown);
     model.places = Places::new(&model);
-    network_policies::find(&reader, &mut model, &other_files);
 
     // An application is recognised by an address that leads to a node.
     application::read(&mut reader, &mut model, containers.unknown);
@@ -41,7 +43,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // What is missing or unread is known once every other stage has had its turn.
     model.paths = paths::find(&mut reader, &model, &scripts.created);
     let notes = reader.log.take_notes();
-    model.unread = unread::find(&mut reader, &model, &other_files, &notes);
+    model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &notes);
 
     // A node that names no release runs that of its cluster.
     let clusters = group::clusters(&reader, &mut model, &scripts.commands);

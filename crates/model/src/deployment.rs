@@ -4,6 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::doubt::Doubt;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
+use crate::kubernetes::resources::Resources;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
@@ -18,7 +19,7 @@ pub enum Platform {
     /// `docker compose`, or Swarm.
     Compose,
     /// Kubernetes.
-    Kubernetes,
+    Kubernetes(Box<Resources>),
     /// A script or a unit with `docker run`.
     DockerRun,
     /// A job of a CI workflow.
@@ -37,7 +38,7 @@ impl Platform {
     #[must_use]
     pub fn units(&self) -> reading::size::Units {
         match self {
-            Platform::Kubernetes => reading::size::Units::Kubernetes,
+            Platform::Kubernetes(_) => reading::size::Units::Kubernetes,
             _ => reading::size::Units::Docker,
         }
     }
@@ -159,7 +160,7 @@ impl Deployment {
     /// Does Kubernetes run it?
     #[must_use]
     pub fn is_kubernetes(&self) -> bool {
-        matches!(self.platform, Platform::Kubernetes)
+        matches!(self.platform, Platform::Kubernetes(_))
     }
 
     /// Does a job of a CI workflow run it?
@@ -309,7 +310,7 @@ impl Process {
     #[must_use]
     pub fn networking(&self) -> &Networking {
         match &self.instance.networking {
-            Networking::Own if self.phase == Phase::Sidecar => &Networking::Sidecar,
+            Networking::Own | Networking::Flat if self.phase == Phase::Sidecar => &Networking::Sidecar,
             networking => networking,
         }
     }
@@ -317,7 +318,7 @@ impl Process {
     /// Does it have addresses of its own, on the networks of its instance?
     #[must_use]
     pub fn has_own_addresses(&self) -> bool {
-        matches!(self.networking(), Networking::Own)
+        matches!(self.networking(), Networking::Own | Networking::Flat)
     }
 
     /// The name of the process in its deployment whose addresses it has, if that is another one.

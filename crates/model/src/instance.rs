@@ -51,6 +51,8 @@ pub struct Instance {
 pub enum Networking {
     /// Its own, on its networks.
     Own,
+    /// Its own, on one network with all other instances of its platform, as in Kubernetes.
+    Flat,
     /// Its own, on Docker's default bridge, which knows no names.
     Bridge(Text),
     /// It only has `localhost`.
@@ -128,6 +130,12 @@ impl Instance {
             extra_hosts: Vec::new(),
             links: Vec::new(),
         }
+    }
+
+    /// Is it on one network with all other instances of its platform?
+    #[must_use]
+    pub fn is_on_flat_network(&self) -> bool {
+        matches!(self.networking, Networking::Flat)
     }
 
     /// Its names of one kind.

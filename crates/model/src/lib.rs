@@ -30,7 +30,6 @@ mod release;
 mod saved;
 mod scripts;
 mod stack;
-mod strimzi;
 mod table;
 mod tables;
 mod unread;
@@ -49,11 +48,14 @@ pub use in_doubt::Deployed;
 pub use instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use jaas_file::JaasFile;
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
-pub use kubernetes::pod::{
-    EmptyService, Hiding, MissingKey, Pod, PodCommand, PodPort, PodService, StatefulSet,
+pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
+pub use kubernetes::resources::Resources;
+pub use kubernetes::service::{Service, ServiceLink, ServicePort};
+pub use kubernetes::strimzi::{
+    Pool, Resource, Strimzi, StrimziClient, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror,
+    StrimziWorker, TopicOrUser,
 };
-pub use kubernetes::service::{ServiceLink, ServicePort};
-pub use kubernetes::volume::{Claim, PodVolume};
+pub use kubernetes::volume::{PodVolume, VolumeClaim};
 pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
 pub use naming::Naming;
 pub use neighbour::{Link, Neighbour};
@@ -64,10 +66,6 @@ pub use probe::{Action, Probe};
 pub use saved::{Invisible, Saved};
 pub use scripts::{ScriptFile, Scripts};
 pub use stack::Stack;
-pub use strimzi::{
-    Managed, Operated, OperatedClient, OperatedConnector, OperatedListener, OperatedMirror, OperatedWorker,
-    Pool, Resource,
-};
 pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
 pub use tables::{
     Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,

@@ -1,5 +1,6 @@
 //! The probes of a container in Kubernetes.
 
+use knowledge::script::Script;
 use reading::container::Words;
 use reading::text::Text;
 
@@ -8,6 +9,8 @@ use reading::text::Text;
 pub struct Probe {
     /// What it does.
     pub action: Action,
+    /// The commands that it runs, if any.
+    pub script: Script,
     /// `timeoutSeconds`.
     pub timeout: Option<Text>,
 }

@@ -8,17 +8,12 @@ use crate::client::{Client, ClientKind, Tool, Topic};
 use crate::connector::{Connector, OldSetting};
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
-use crate::kubernetes::network_policy::NetworkPolicy;
-use crate::kubernetes::pod::Pod;
-use crate::kubernetes::service::{ServiceLink, ServicePort};
+use crate::kubernetes::lookup;
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::paths::Paths;
 use crate::place::Places;
 use crate::scripts::Scripts;
-use crate::strimzi::{
-    Managed, Operated, OperatedClient, OperatedConnector, OperatedMirror, OperatedWorker, Pool,
-};
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
@@ -56,36 +51,8 @@ pub struct Model {
     pub documents: Vec<Document>,
     /// Every node.
     pub nodes: Table<NodeRef, Node>,
-    /// The pods of Kubernetes manifests with a node.
-    pub pods: Vec<Pod>,
-    /// The clusters that Strimzi runs.
-    pub operated: Vec<Operated>,
-    /// The programs that connect to them.
-    pub operated_clients: Vec<OperatedClient>,
-    /// The Connect workers that Strimzi runs.
-    pub operated_workers: Vec<OperatedWorker>,
-    /// Their connectors.
-    pub operated_connectors: Vec<OperatedConnector>,
-    /// The MirrorMakers that Strimzi runs.
-    pub operated_mirrors: Vec<OperatedMirror>,
-    /// The node pools of its clusters.
-    pub pools: Vec<Pool>,
-    /// The topics and users that Strimzi creates.
-    pub managed: Vec<Managed>,
-    /// Containers in Kubernetes that do not start because of the name of a Service.
-    pub service_links: Vec<ServiceLink>,
-    /// The ports of Kubernetes' Services that lead to nodes.
-    pub service_ports: Vec<ServicePort>,
-    /// The names of all Services in manifests.
-    pub service_names: HashSet<String>,
-    /// The labels that pods have in any manifest.
-    pub pod_labels: HashSet<(String, String)>,
-    /// The pods that have no node.
-    pub program_pods: HashMap<ProcessRef, Pod>,
-    /// A broker among the pods in each folder or below it. Empty until someone asks.
-    pub(crate) broker_pods: OnceLock<HashMap<String, NodeRef>>,
-    /// The NetworkPolicies of each setup.
-    pub network_policies: HashMap<String, Vec<NetworkPolicy>>,
+    /// The resources of Kubernetes by their names. Empty until someone asks.
+    pub(crate) kubernetes: OnceLock<lookup::Index>,
     /// Every client.
     pub clients: Vec<Client>,
     /// Every known program beside the brokers.

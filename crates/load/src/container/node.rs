@@ -84,7 +84,9 @@ pub(super) fn read(
 
 fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
     match process.networking() {
-        Networking::Own | Networking::Bridge(_) | Networking::Isolated(_) => Stack::Container,
+        Networking::Own | Networking::Flat | Networking::Bridge(_) | Networking::Isolated(_) => {
+            Stack::Container
+        }
         Networking::Host(_) => Stack::HostOfProject(at.deployment),
         _ => process
             .joined()

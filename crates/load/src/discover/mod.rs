@@ -3,11 +3,11 @@
 mod leftovers;
 
 use crate::shared::dockerfiles::is_dockerfile;
-use crate::shared::reader::Reader;
+use crate::shared::reader::{Reader, has_any};
 use reading::compose::Problem;
 use reading::hash::HashSet;
 use reading::source::{
-    Candidate, FileId, ReadError, Role, is_cloud_config, is_user_data, path, role_of_named,
+    Candidate, Content, FileId, ReadError, Role, is_cloud_config, is_user_data, path, role_of_named,
 };
 
 /// The files below the roots.
@@ -56,6 +56,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
             candidates.push((Candidate { path: name, role: Role::Yaml, named: true }, file));
         }
     }
+    candidates.extend(json_manifests(reader, roots).into_iter().filter(|(_, file)| seen.insert(*file)));
     candidates.sort_by(|a, b| a.0.path.cmp(&b.0.path));
     let is_for_image =
         |(candidate, _): &mut (Candidate, FileId)| is_dockerfile(path::file_name(&candidate.path));
@@ -63,6 +64,24 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
         candidates.extract_if(.., is_for_image).map(|(candidate, _)| candidate.path).collect();
     leftovers::set_aside(reader, &mut candidates, &named);
     Found { files: candidates, dockerfiles }
+}
+
+/// The manifests of Kubernetes that are written in JSON, which is YAML, too. Most JSON is data, and is neither parsed nor kept.
+fn json_manifests(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
+    let (files, roots) =
+        (reader.files, roots.iter().map(|root| path::normalise(root)).collect::<HashSet<_>>());
+    let is_manifest =
+        |content: Content| ["\"apiVersion\"", "\"kind\""].iter().all(|key| has_any(content.bytes(), &[key]));
+    let mut names = files.listed(&|name| name.ends_with(".json"));
+    names.retain(|name| {
+        path::upwards(name).any(|folder| roots.contains(folder))
+            && files.read(name).is_ok_and(|bytes| is_manifest(bytes.into()))
+            && !files.is_ignored(name)
+    });
+    let open = |path: String| {
+        reader.open(&path).ok().map(|file| (Candidate { path, role: Role::Yaml, named: false }, file))
+    };
+    names.into_iter().filter_map(open).collect()
 }
 
 fn unreadable(reader: &mut Reader<'_>, name: String, reason: ReadError) {

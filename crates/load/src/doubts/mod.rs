@@ -1,5 +1,6 @@
 //! Finds the reasons why a deployment may differ from its files, with one file for each aspect or kind of source.
 
+mod kubernetes;
 mod reach;
 mod search;
 
@@ -9,7 +10,7 @@ pub(crate) use reach::{Found, Whom, give};
 use search::Search;
 
 /// Each finder adds the doubts of its kind.
-const FINDERS: &[fn(&Search<'_>, &mut Found)] = &[];
+const FINDERS: &[fn(&Search<'_>, &mut Found)] = &[kubernetes::find];
 
 /// All doubts, each with whom it concerns.
 pub(crate) fn find(reader: &Reader<'_>, model: &Model) -> Found {

@@ -78,7 +78,7 @@ fn what(doubt: &Doubt) -> impl Ord {
 
 fn runs_on(deployment: &Deployment, whom: &Whom) -> bool {
     match deployment.platform {
-        Platform::Kubernetes => !matches!(whom, Whom::Docker | Whom::Host),
+        Platform::Kubernetes(_) => !matches!(whom, Whom::Docker | Whom::Host),
         Platform::Host => !matches!(whom, Whom::Docker | Whom::Kubernetes),
         _ => !matches!(whom, Whom::Kubernetes | Whom::Host),
     }

@@ -1,47 +1,58 @@
 //! Property files inside other files: in a script's here-document, in cloud-init's `write_files`, in a Kubernetes ConfigMap, in an Ansible
 //! task. Each of them configures a node.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::starts;
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::reader::Reader;
-use crate::shared::yaml_fields::nodes;
+use crate::shared::value::Value;
 use crate::shared::{owner, standalone, template};
 use knowledge::script::{self, Command, Edit, HereDocument, PossibleEdits, Reach, Script, Shell};
 use model::{Document, Model, NodeRef, gap};
 use reading::container::Gap;
 use reading::jinja::{self, Syntax};
-use reading::source::{Candidate, Content, FileId, Role, Span, path};
+use reading::source::{Candidate, FileId, Role, Span, path};
 use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Tree};
 use reading::{comments, properties};
 
 /// A file without any of these has no configuration of a server.
 const SIGNS: [&str; 3] = ["process.roles", "controller.quorum.voters", "controller.listener.names"];
 
 /// Adds the nodes that scripts and YAML files contain.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+pub(crate) fn find(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    objects: &Objects,
+) {
     let used = model.files_of_deployments();
     let mut read = None;
     for (candidate, file) in candidates.iter().filter(|(_, file)| !used.contains(file)) {
-        let source = reader.sources.file(*file);
-        let Content::Text(content) = source.content() else { continue };
         if !reader.says(*file, &SIGNS) {
             continue;
         }
+        let content = reader.sources.file(*file).content().clone();
         let (texts, more, scripts) = match candidate.role {
             Role::Script => (
-                script::here_documents(*file, content.as_bytes()),
+                script::here_documents(*file, content.bytes()),
                 None,
-                vec![Shell::default().unrolled(script::text_of(*file, content.as_bytes()).slice())],
+                vec![Shell::default().unrolled(script::text_of(*file, content.bytes()).slice())],
             ),
             Role::Yaml => {
-                let tree = reader.yaml(*file);
-                let scripts = texts_with(&tree, ".properties")
-                    .into_iter()
-                    .map(|text| Shell::default().unrolled(text.slice()));
-                (long_texts(&tree), in_kubernetes(&tree).or_else(|| appended(&tree)), scripts.collect())
+                let values = objects.values(reader, *file);
+                let commands = match objects.of(*file) {
+                    [] => texts_with(&values, ".properties"),
+                    _ => texts_with(&objects.used_with(reader, *file), ".properties"),
+                };
+                let scripts = commands.iter().map(|text| Shell::default().unrolled(text.slice()));
+                (
+                    long_texts(&values),
+                    in_kubernetes(objects, *file).or_else(|| appended(&values)),
+                    scripts.collect(),
+                )
             }
             _ => continue,
         };
@@ -161,40 +172,38 @@ fn places_of_settings(model: &Model) -> BTreeMap<Span, NodeRef> {
         .collect()
 }
 
-/// The texts in a YAML file that contain `part`.
-fn texts_with(tree: &Tree, part: &str) -> Vec<Text> {
-    let has_it = |node: &NodeId| matches!(tree.kind(*node), Kind::Scalar(text) if text.contains(part));
-    let mut out: Vec<Text> = nodes(tree).filter(has_it).filter_map(|node| tree.text(node)).collect();
-    out.sort_by_key(|text| text.span().start);
+/// The values in a YAML file that contain `part`.
+fn texts_with(values: &[Cow<'_, Value>], part: &str) -> Vec<Text> {
+    let mut out: Vec<Text> = values.iter().flat_map(|value| value.texts_with(part)).cloned().collect();
+    // Aliases repeat them.
+    out.sort_by_key(Text::place);
+    out.dedup_by_key(|text| text.place());
     out
 }
 
 /// The texts of several lines in a YAML file. Of a script, only the here-documents count.
-fn long_texts(tree: &Tree) -> Vec<HereDocument> {
+fn long_texts(values: &[Cow<'_, Value>]) -> Vec<HereDocument> {
     let contents = |text: Text| match script::here_documents_in(text.slice()) {
         inside if inside.is_empty() => {
             vec![HereDocument { text, is_appended: false, command: String::new() }]
         }
         inside => inside,
     };
-    texts_with(tree, "\n").into_iter().flat_map(contents).collect()
+    texts_with(values, "\n").into_iter().flat_map(contents).collect()
 }
 
 /// In Kubernetes, the pods of one ConfigMap get an id of their own from a start script.
-fn in_kubernetes(tree: &Tree) -> Option<Gap> {
-    let has =
-        |root: &NodeId, key: &str| tree.entries(*root).iter().any(|entry| tree.str(entry.key) == Some(key));
-    let root = tree.documents().iter().find(|root| has(root, "apiVersion") && has(root, "kind"))?;
-    let place: Span = tree.span(*root);
+fn in_kubernetes(objects: &Objects, file: FileId) -> Option<Gap> {
+    let place = objects.of(file).first()?.root.place()?;
     Some(gap(Span { end: place.start, ..place }, "in Kubernetes, the start script of a pod may add settings"))
 }
 
 /// A command such as `echo key=value >> server.properties` adds to what the file has.
-fn appended(tree: &Tree) -> Option<Gap> {
+fn appended(values: &[Cow<'_, Value>]) -> Option<Gap> {
     let appends = |line: &str| {
         !line.contains("<<") && line.split_once(">>").is_some_and(|(_, to)| to.contains(".properties"))
     };
-    let command = texts_with(tree, ">>")
+    let command = texts_with(values, ">>")
         .into_iter()
         .find(|text| comments::blank("", text.as_str()).lines().any(appends))?;
     Some(gap(command.span(), "this command adds settings"))

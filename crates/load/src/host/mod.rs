@@ -13,6 +13,7 @@ mod spring_boot;
 mod starts;
 mod templates;
 
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::ScriptFile;
 use crate::shared::reader::Reader;
 use knowledge::script::Created;
@@ -33,6 +34,7 @@ pub(crate) fn read(
     model: &mut Model,
     files: &[(Candidate, FileId)],
     other_files: &[(Candidate, FileId)],
+    objects: &Objects,
     formats: Vec<ScriptFile>,
 ) -> Scripts {
     // A finished file counts before the template, script or other file that it may have been made from.
@@ -41,8 +43,8 @@ pub(crate) fn read(
     lookalikes::look(reader, files);
     templates::find(reader, model, files);
     let (commands, created) = scripts::scripts(reader, model, other_files, formats);
-    other_commands::find(reader, model, files);
-    embedded::find(reader, model, files);
+    other_commands::find(reader, model, files, objects);
+    embedded::find(reader, model, files, objects);
     // With all of these nodes there: where and how they are started.
     scripts::prove_hosts(model, &commands);
     copied::find(reader, &mut model.nodes);

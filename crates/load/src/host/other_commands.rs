@@ -1,15 +1,14 @@
 //! Topics that commands outside shell scripts create: in jobs of Kubernetes, CI workflows, hooks of Compose, and scripts for Windows.
 
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::Commands;
 use crate::shared::reader::Reader;
 use crate::shared::references::without_references;
-use crate::shared::yaml_fields::items;
+use crate::shared::value::Value;
 use knowledge::script::{self, CreateTopic, Script};
 use model::{Model, Topic};
-use reading::hash::HashSet;
 use reading::source::{Candidate, FileId, Role, path};
 use reading::text::Text;
-use reading::yaml::{NodeId, Tree};
 
 /// The keys of commands in YAML files.
 const KEYS: [&str; 7] = ["run", "script", "before_script", "command", "args", "shell", "cmd"];
@@ -17,26 +16,26 @@ const KEYS: [&str; 7] = ["run", "script", "before_script", "command", "args", "s
 const TOOL: &str = "kafka-topics";
 
 /// Adds these topics to the model.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+pub(crate) fn find(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+    objects: &Objects,
+) {
     let deployments = model.files_of_deployments();
-    // The containers of pods are services.
-    let manifests: HashSet<FileId> = model
-        .deployments
-        .iter()
-        .filter(|p| p.is_kubernetes())
-        .flat_map(|p| p.files.iter().copied())
-        .collect();
     let mut found: Vec<(String, Script)> = Vec::new();
-    for (candidate, file) in candidates.iter().filter(|(c, f)| c.role == Role::Yaml && !manifests.contains(f))
+    for (candidate, file) in
+        candidates.iter().filter(|(c, f)| c.role == Role::Yaml && reader.mentions(*f, &[TOOL]))
     {
-        if !reader.mentions(*file, &[TOOL]) {
-            continue;
-        }
-        let tree = reader.yaml(*file);
         let mut scripts = Vec::new();
         // The commands of services are known already, but not their hooks.
         let is_compose = deployments.contains(file) && !candidate.path.contains("/workflows/");
-        tree.documents().iter().for_each(|root| in_yaml(&tree, *root, !is_compose, &mut scripts));
+        // So are the containers of pods.
+        let is_workload = |at: usize| objects.of(*file).get(at).is_some_and(|object| object.pod().is_some());
+        for (_, root) in objects.values(reader, *file).iter().enumerate().filter(|(at, _)| !is_workload(*at))
+        {
+            in_yaml(root, !is_compose, &mut scripts);
+        }
         let folder = path::parent(&candidate.path).to_owned();
         found.extend(scripts.into_iter().map(|script| (folder.clone(), script)));
     }
@@ -62,21 +61,21 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
 }
 
 /// Adds the commands below a node. With `all` unset, only those of `post_start`.
-fn in_yaml(tree: &Tree, node: NodeId, all: bool, out: &mut Vec<Script>) {
-    for item in items(tree, Some(node)) {
-        in_yaml(tree, item, all, out);
+fn in_yaml(node: &Value, all: bool, out: &mut Vec<Script>) {
+    for item in node.list() {
+        in_yaml(item, all, out);
     }
-    for entry in tree.entries(node) {
-        let key = tree.str(entry.key).unwrap_or_default();
+    for (key, value) in node.entries() {
+        let key = key.as_str();
         let is_hook = key == "post_start" || key == "postStart";
         if !all || !KEYS.contains(&key) {
-            in_yaml(tree, entry.value, all || is_hook, out);
+            in_yaml(value, all || is_hook, out);
             continue;
         }
         // Ansible and GitHub fill in `{{ … }}` before a shell sees it.
-        let text = |node: NodeId| Some(without_references(&tree.text(node)?, "{{", "}}"));
-        let words: Vec<Text> = items(tree, Some(entry.value)).iter().filter_map(|item| text(*item)).collect();
-        match text(entry.value) {
+        let text = |node: &Value| Some(without_references(node.scalar()?, "{{", "}}"));
+        let words: Vec<Text> = value.list().iter().filter_map(text).collect();
+        match text(value) {
             Some(text) => out.push(script::parse_words(text.slice())),
             // A list is one command, or in CI one command per item.
             None if words.iter().any(|word| word.as_str().trim_start().contains(' '))
@@ -85,7 +84,7 @@ fn in_yaml(tree: &Tree, node: NodeId, all: bool, out: &mut Vec<Script>) {
                 out.extend(words.iter().map(|word| script::parse_words(word.slice())));
             }
             None if !words.is_empty() => out.push(script::parse_argv(&words)),
-            None => in_yaml(tree, entry.value, all, out),
+            None => in_yaml(value, all, out),
         }
     }
 }

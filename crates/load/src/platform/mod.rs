@@ -11,17 +11,17 @@ mod workflows;
 
 use crate::shared::reader::Reader;
 use knowledge::script;
-use kubernetes::manifests;
-use model::{Deployment, Model, Platform, Pod, ProcessRef};
+use kubernetes::Manifests;
+use model::{Deployment, Model, Platform};
 use reading::compose;
 use reading::source::{Candidate, FileId, Role};
 
 /// What the platforms have found.
 pub(crate) struct Platforms {
-    /// It has deployments, and nothing else yet.
+    /// It only has deployments yet, and the nodes of operators.
     pub(crate) model: Model,
-    /// What only pods have, for each of their containers.
-    pub(crate) pods: Vec<(ProcessRef, Pod)>,
+    /// The objects of Kubernetes, and their overlays.
+    pub(crate) manifests: Manifests,
     /// The files that are not for Compose.
     pub(crate) other_files: Vec<(Candidate, FileId)>,
 }
@@ -40,8 +40,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     {
         model.deployments.push(deployment);
     }
-    let pods = manifests::find(reader, &mut model, &other_files);
-    Platforms { model, pods, other_files }
+    let manifests = kubernetes::read(reader, &mut model, &other_files);
+    Platforms { model, manifests, other_files }
 }
 
 /// Adds the images that no deployment builds and no node may run, and returns the number of the first one. `named`: the Dockerfiles that the

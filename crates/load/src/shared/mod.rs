@@ -18,4 +18,5 @@ pub(crate) mod settings_files;
 pub(crate) mod standalone;
 pub(crate) mod template;
 pub(crate) mod tool_settings;
+pub(crate) mod value;
 pub(crate) mod yaml_fields;

@@ -23,7 +23,7 @@ impl<'a> Names<'a> {
     /// The name of what a file configures: its path without the extension.
     pub(crate) fn of_file(self, name: &str) -> String {
         let shown = self.below_root(name);
-        let extensions = [".properties", ".yml", ".yaml"];
+        let extensions = [".properties", ".yml", ".yaml", ".json"];
         extensions.iter().find_map(|e| shown.strip_suffix(e)).unwrap_or(shown).to_owned()
     }
 

@@ -12,7 +12,7 @@ use memchr::memmem;
 use reading::comments;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
-use reading::source::{Content, FileId, Files, ReadError, Sources, Span};
+use reading::source::{FileId, Files, ReadError, Sources, Span};
 use reading::text::{Encoding, Text};
 use reading::yaml::{self, Tree};
 
@@ -70,18 +70,7 @@ impl<'a> Reader<'a> {
     /// The file as YAML.
     pub(crate) fn yaml(&self, file: FileId) -> Rc<Tree> {
         let source = self.sources.file(file);
-        let parse = || {
-            let content = match source.content() {
-                // kubectl replaces bytes that are not UTF-8. One character for each byte keeps the spans right.
-                Content::Bytes(bytes) if self.mentions(file, &["apiVersion"]) => bytes
-                    .iter()
-                    .map(|byte| if byte.is_ascii() { *byte } else { b'_' })
-                    .collect::<Vec<_>>()
-                    .into(),
-                content => content.clone(),
-            };
-            Rc::new(yaml::parse(file, &content, source.may_have_directive()))
-        };
+        let parse = || Rc::new(yaml::parse(file, source.content(), source.may_have_directive()));
         Rc::clone(self.trees.borrow_mut().entry(file).or_insert_with(parse))
     }
 

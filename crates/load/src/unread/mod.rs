@@ -10,6 +10,7 @@ mod signs;
 
 use std::cell::LazyCell;
 
+use crate::platform::kubernetes::Manifests;
 use crate::shared::code_files;
 use crate::shared::reader::{Reader, has_any};
 use model::file_note::FileNote;
@@ -31,6 +32,7 @@ pub(crate) fn find(
     reader: &mut Reader<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
+    manifests: &Manifests,
     notes: &[FileNote],
 ) -> Vec<Unread> {
     let options = reader.options;
@@ -51,15 +53,14 @@ pub(crate) fn find(
         .collect();
     others.extend(open_where(reader, is_for_other_tool, |name, text| {
         // Reports, baselines and dashboards name settings, too.
-        let is_data =
-            extension(name) == "json" && !has_any(text, &["\"apiVersion\"", "\"containerDefinitions\""]);
+        let is_data = extension(name) == "json" && !has_any(text, &["\"containerDefinitions\""]);
         !is_used(name)
             && !is_data
             && (signs::server_settings(text).is_some() || helm::release(text).is_some())
     }));
 
     let charts = helm::Charts::find(reader, candidates);
-    let mut found = kubernetes::find(reader, model, candidates, &charts);
+    let mut found = kubernetes::find(reader, model, &manifests.objects, &charts);
     found.append(&mut reader.log.unread);
     found.extend(helm::releases_and_values(reader, candidates, &others));
     found.extend(inventories::find(reader, candidates, &others));
@@ -80,7 +81,7 @@ pub(crate) fn find(
         found.extend(env_files.into_iter().filter(|one| !of_nodes.contains(&one.span.file)));
     }
     found.retain(|one| !charts.explain(reader.sources.name(one.span.file)));
-    found.splice(0..0, kubernetes::overlays(reader, model, candidates, &found));
+    found.splice(0..0, kubernetes::overlays(reader, model, manifests, &found));
     found.extend(charts.unread);
     // The first sign in a file is the most telling one.
     let told =

@@ -1,6 +1,9 @@
 //! What only Kubernetes has.
 
+pub(crate) mod lookup;
 pub(crate) mod network_policy;
 pub(crate) mod pod;
+pub(crate) mod resources;
 pub(crate) mod service;
+pub(crate) mod strimzi;
 pub(crate) mod volume;

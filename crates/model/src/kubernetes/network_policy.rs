@@ -2,9 +2,6 @@
 
 use std::ops::RangeInclusive;
 
-use crate::node::Node;
-use crate::tables::Model;
-use reading::source::path;
 use reading::text::Text;
 
 /// The labels of a pod, or those that a selector asks for.
@@ -69,12 +66,4 @@ impl NetworkPolicy {
 
 fn fits(wanted: &Labels, labels: &Labels) -> bool {
     wanted.iter().all(|label| labels.contains(label))
-}
-
-impl Model {
-    /// The policies that may be applied together with a node.
-    pub fn network_policies<'m>(&'m self, node: &'m Node) -> impl Iterator<Item = &'m NetworkPolicy> {
-        let setups = path::upwards(&node.folder).filter(|folder| !folder.is_empty()).chain([""]);
-        setups.filter_map(|setup| self.network_policies.get(setup)).flatten()
-    }
 }

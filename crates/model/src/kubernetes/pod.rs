@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
+use super::service::{Service, ServiceLink, ServicePort};
 use super::volume::PodVolume;
 use crate::node::Node;
 use crate::probe::{Action, Probe};
-use crate::table::{NodeRef, ProcessRef};
-use crate::tables::Model;
+use knowledge::script::Script;
 use reading::source::{Span, path};
 use reading::text::Text;
 
@@ -28,16 +28,14 @@ pub struct MissingKey {
 /// A pod, seen from its main container.
 #[derive(Debug)]
 pub struct Pod {
-    /// Its node, if it has one.
-    pub node: NodeRef,
+    /// The place of that container among the processes of its deployment.
+    pub process: usize,
     /// Its host name, unless Kubernetes makes one up.
     pub hostname: Option<Text>,
     /// Its readiness probe.
     pub readiness: Option<Span>,
     /// The port that its readiness probe asks, if each pod waits until the one before is ready.
     pub awaited_port: Option<Text>,
-    /// The Services beside it that only lead to pods that are ready.
-    pub hiding: Arc<[Hiding]>,
     /// How many pods there are.
     pub count: Option<Text>,
     /// Its `command` and `args`, if it has any.
@@ -54,14 +52,16 @@ pub struct Pod {
     pub name_variables: Vec<String>,
     /// The pod may change who owns its disks: with `fsGroup`, as root, or in an init container.
     pub is_prepared: bool,
+    /// One of its commands deals with the folder `lost+found` of a new disk.
+    pub removes_lost_found: bool,
     /// The file that its container starts, if it comes from a ConfigMap and so is not executable.
     pub plain_file: Option<Text>,
     /// By which Services select it; empty if another container in it may answer.
     pub labels: Vec<(String, String)>,
-    /// The Services beside it that select no pod.
-    pub empty_services: Vec<EmptyService>,
-    /// The Services beside it that select it, if it runs a known program beside the brokers.
-    pub services: Vec<PodService>,
+    /// The Services beside it that select it.
+    pub services: Vec<Arc<Service>>,
+    /// The Services whose names keep its containers from starting.
+    pub service_links: Vec<ServiceLink>,
     /// The keys that its variables take from a ConfigMap or Secret which does not have them.
     pub missing_keys: Vec<MissingKey>,
     /// What is mounted in the node's container.
@@ -87,19 +87,20 @@ impl Pod {
         node.entry.is_some() || !self.may_change(node)
     }
 
-    /// Can a Service select it by this label? Each pod of a StatefulSet also has one with its name.
-    pub fn has_label(&self, label: &(String, String)) -> bool {
-        let (key, value) = label;
-        let is_own =
-            |set: &StatefulSet| value.rsplit_once('-').is_some_and(|(name, _)| name == set.name.as_str());
-        self.labels.contains(label)
-            || key == "statefulset.kubernetes.io/pod-name"
-                && !self.labels.is_empty()
-                && self.set.as_ref().is_some_and(is_own)
+    /// Does each of its copies have a Service of its own?
+    #[must_use]
+    pub fn has_own_services(&self) -> bool {
+        self.services.iter().any(|service| service.is_for_one_pod())
+    }
+
+    /// The ports of the Services with an address of their own that lead to its main container.
+    pub fn service_ports(&self) -> impl Iterator<Item = (&Service, &ServicePort)> + Clone {
+        let services = self.services.iter().filter(|service| !service.is_headless && !self.labels.is_empty());
+        services.flat_map(|service| service.ports.iter().map(|port| (&**service, port)))
     }
 
     /// The ports to which its probes only connect.
-    pub fn knocks(&self) -> impl Iterator<Item = &Text> {
+    pub fn tcp_probe_ports(&self) -> impl Iterator<Item = &Text> {
         self.probes
             .iter()
             .filter_map(|probe| if let Action::Connect(port) = &probe.action { Some(port) } else { None })
@@ -111,41 +112,6 @@ impl Pod {
     }
 }
 
-/// A Service that leads to a pod.
-#[derive(Debug)]
-pub struct PodService {
-    /// Its name.
-    pub name: Text,
-    /// It has no address of its own, so its ports do not count.
-    pub is_headless: bool,
-    /// Its ports.
-    pub ports: Vec<PodPort>,
-}
-
-/// A port of such a Service.
-#[derive(Debug)]
-pub struct PodPort {
-    /// The one that others ask.
-    pub own: u16,
-    /// The one of the pod, as it is written.
-    pub target: Text,
-    /// Its number, unless it has a name.
-    pub number: Option<u16>,
-}
-
-/// A Service whose selector fits no pod beside it.
-#[derive(Debug, Clone)]
-pub struct EmptyService {
-    /// Its name.
-    pub name: Text,
-    /// The place of its selector.
-    pub place: Span,
-    /// The labels in its selector.
-    pub selector: Vec<(String, String)>,
-    /// Its ports.
-    pub ports: Vec<u16>,
-}
-
 /// Pods that are numbered from 0 on, each with a name of its own.
 #[derive(Debug)]
 pub struct StatefulSet {
@@ -155,62 +121,13 @@ pub struct StatefulSet {
     pub service: Text,
 }
 
-/// A Service that only leads to pods that are ready.
-#[derive(Debug, Clone)]
-pub struct Hiding {
-    /// Its name.
-    pub name: Text,
-    /// It has no address of its own, so the name is unknown until then.
-    pub is_headless: bool,
-}
-
-impl Model {
-    /// The pod that is this node.
-    #[must_use]
-    pub fn pod(&self, node: &Node) -> Option<&Pod> {
-        // They are in the order of their nodes.
-        self.pods.get(self.pods.binary_search_by_key(&node.at, |pod| pod.node).ok()?)
-    }
-
-    /// The pod whose main container is this service.
-    #[must_use]
-    pub fn pod_of(&self, at: ProcessRef) -> Option<&Pod> {
-        self.program_pods.get(&at).or_else(|| self.pod(self.node_of(at)?))
-    }
-
-    /// A broker among the pods of the nearest folder that has any, going up.
-    #[must_use]
-    pub fn broker_pod_near(&self, folder: &str) -> Option<&Node> {
-        let all = || {
-            let brokers =
-                self.pods.iter().filter_map(|pod| self.node(pod.node)).filter(|node| node.is_broker());
-            brokers
-                .flat_map(|node| path::upwards(&node.folder).map(|folder| (folder.to_owned(), node.at)))
-                .collect()
-        };
-        let below = self.broker_pods.get_or_init(all);
-        self.node(*path::upwards(folder).find_map(|folder| below.get(folder))?)
-    }
-
-    /// Is this node a pod?
-    #[must_use]
-    pub fn is_pod(&self, node: &Node) -> bool {
-        node.process
-            .and_then(|at| self.deployments.get(at.deployment))
-            .is_some_and(|deployment| deployment.is_kubernetes())
-    }
-
-    /// Do the manifests of one folder have this node and this program?
-    pub fn are_pods(&self, node: &Node, program: ProcessRef) -> bool {
-        self.is_pod(node) && node.process.is_some_and(|at| at.deployment == program.deployment)
-    }
-}
-
 /// The command of one container.
 #[derive(Debug)]
 pub struct PodCommand {
     /// `command` and `args`.
     pub words: Vec<Text>,
+    /// The commands in them.
+    pub script: Script,
     /// Where volumes are mounted, and whether each is a ConfigMap or a Secret.
     pub mounts: Vec<(Text, bool)>,
 }

@@ -10,7 +10,7 @@ pub struct PodVolume {
     /// `subPath`: only a folder of the volume is mounted.
     pub is_part: bool,
     /// The claim for a disk behind it, which survives the pod.
-    pub claim: Option<Claim>,
+    pub claim: Option<VolumeClaim>,
     /// The folder of the machine behind it, if Kubernetes creates that when it is missing.
     pub new_folder: Option<Text>,
     /// It is a ConfigMap or a Secret, which is always read-only.
@@ -27,7 +27,9 @@ impl PodVolume {
 
 /// A `PersistentVolumeClaim`.
 #[derive(Debug, Default)]
-pub struct Claim {
-    /// `storageClassName`, if it is in the same file.
+pub struct VolumeClaim {
+    /// `storageClassName`, if it is in the manifests.
     pub class: Option<Text>,
+    /// That class has no provisioner, so somebody prepares its volumes by hand.
+    pub is_by_hand: bool,
 }

@@ -29,7 +29,7 @@ impl Model {
             // The file that includes this one declares it.
             None => deployment.fragment && name != "default",
         };
-        process.instance.networks.iter().any(|name| shared(name))
+        process.instance.is_on_flat_network() || process.instance.networks.iter().any(|name| shared(name))
     }
 
     /// Does this container have its own network stack, without any other service in it?

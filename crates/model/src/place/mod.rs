@@ -87,8 +87,8 @@ pub struct Places {
     /// By project.
     deployments: Table<DeploymentRef, Names>,
     claims: HashMap<String, Vec<NodeRef>>,
-    /// For each network that several projects use, the services with each name, ordered by the folder of their project.
-    networks: HashMap<u32, HashMap<Box<str>, Vec<(DeploymentRef, Option<usize>)>>>,
+    /// For each network that several projects use, the services with each name, ordered by the folder of their project. `None` is the flat one.
+    networks: HashMap<Option<u32>, HashMap<Box<str>, Vec<(DeploymentRef, Option<usize>)>>>,
 }
 
 impl Places {

@@ -239,5 +239,5 @@ impl Model {
 /// Do two services share a network? If `on` is given, it must be that one.
 fn meets(a: &Process, b: &Process, on: Option<&str>) -> bool {
     let mut shared = a.instance.networks.iter().filter(|n| b.instance.networks.contains(n));
-    shared.any(|n| on.is_none_or(|on| n == on))
+    b.instance.is_on_flat_network() || shared.any(|n| on.is_none_or(|on| n == on))
 }

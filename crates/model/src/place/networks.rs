@@ -27,14 +27,17 @@ impl Places {
         }
         for ((p, deployment), names) in deployments.entries().zip(&mut self.deployments) {
             names.shared.retain(|(_, index)| users.get(*index as usize).is_some_and(|(count, _)| *count > 1));
-            for Called { name, process, on } in names.processes.iter().filter(|_| !names.shared.is_empty()) {
+            let is_open = !names.shared.is_empty() || deployment.is_kubernetes();
+            for Called { name, process, on } in names.processes.iter().filter(|_| is_open) {
                 let at = (p, *process);
-                let networks = match process.and_then(|process| deployment.processes.get(process)) {
-                    Some(process) => process.instance.networks.iter().map(String::as_str).collect(),
-                    None => Vec::from_iter(deployment.networks.iter().map(|network| network.name.as_str())),
-                };
-                let networks = networks.into_iter().filter(|key| on.as_deref().is_none_or(|on| on == *key));
-                for index in networks.filter_map(|key| names.shared(key)) {
+                let instance =
+                    process.and_then(|process| deployment.processes.get(process)).map(|own| &own.instance);
+                let keys = instance.into_iter().flat_map(|instance| &instance.networks);
+                let shared = keys
+                    .filter(|key| on.as_deref().is_none_or(|on| on == *key))
+                    .filter_map(|key| names.shared(key));
+                let flat = instance.is_none_or(|instance| instance.is_on_flat_network()).then_some(None);
+                for index in shared.map(Some).chain(flat) {
                     let network = self.networks.entry(index).or_default();
                     match network.get_mut(name) {
                         Some(called) if called.last() == Some(&at) => {}
@@ -53,10 +56,12 @@ impl Places {
 impl Model {
     /// What `name` refers to on networks that the service shares with other projects: the nearest service with that name.
     pub(super) fn in_other_deployment(&self, at: ProcessRef, name: &str) -> Option<Resolved<'_, 'static>> {
-        let names = self.places.deployments.get(at.deployment).filter(|n| !n.shared.is_empty())?;
+        let names = self.places.deployments.get(at.deployment)?;
         let folder = |(deployment, _): &(DeploymentRef, _)| folder_of(&self.deployments, *deployment);
-        self.process(at)?.instance.networks.iter().find_map(|network| {
-            let called = self.places.networks.get(&names.shared(network)?)?.get(name)?;
+        let instance = &self.process(at)?.instance;
+        let shared = instance.networks.iter().filter_map(|key| names.shared(key)).map(Some);
+        shared.chain(instance.is_on_flat_network().then_some(None)).find_map(|network| {
+            let called = self.places.networks.get(&network)?.get(name)?;
             path::upwards(folder_of(&self.deployments, at.deployment)).find_map(|above| {
                 let first = called.partition_point(|other| by_folder(folder(other), above).is_lt());
                 let mut below = called

@@ -75,7 +75,7 @@ impl Model {
     pub fn maps_ports(&self, at: ProcessRef) -> Option<bool> {
         let (deployment, process) = (self.deployments.get(at.deployment)?, self.process(at)?);
         if process.instance.networks.is_empty() {
-            return Some(true);
+            return (!process.instance.is_on_flat_network()).then_some(true);
         }
         let mut out = Some(false);
         for key in &process.instance.networks {

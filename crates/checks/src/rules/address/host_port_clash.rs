@@ -94,7 +94,7 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let is_ours = node.is_some() || cx.model.neighbour_of(at).is_some() && !cx.deployment.fragment;
         let who = Who { node, process: Some(process), name: process.name.as_str(), is_ours };
         match process.networking() {
-            Networking::Own | Networking::Bridge(_) => {
+            Networking::Own | Networking::Flat | Networking::Bridge(_) => {
                 let leads = cx.model.maps_ports(at);
                 if leads == Some(false) {
                     continue;

@@ -70,8 +70,8 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
         let published =
             published.map(|p| (&p.text, format!("localhost:{}", p.published.map_or(number, |p| p.start))));
         let by_service = || {
-            let mut ways = cx.model.service_ports_of(node).iter().filter(|way| way.is_public);
-            let way = ways.find(|way| way.target.as_str().parse() == Ok(number))?;
+            let mut ways = cx.model.pod(node)?.service_ports();
+            let (_, way) = ways.find(|(service, way)| service.is_public && way.number() == Some(number))?;
             let port =
                 way.node_port.as_ref().map_or_else(|| way.port.to_string(), |port| port.as_str().to_owned());
             Some((&way.target, format!("kafka.example.com:{port}")))

@@ -144,21 +144,23 @@ fn is_private(deployment: &Deployment, process: &Process) -> bool {
         .networks
         .iter()
         .all(|key| declared(key).is_none_or(|n| !n.shared && n.maps_ports == Some(true)))
+        && !process.instance.is_on_flat_network()
         && !process.mounts.iter().any(|m| m.target.as_str() == "/etc/hosts")
 }
 
 /// Is it certain that the container does not have this address?
 fn lacks(deployment: &Deployment, process: &Process, address: Ipv4Addr) -> bool {
-    process.instance.networks.iter().all(|key| {
-        if let Some(own) = process.instance.address_on(key) {
-            return own
-                .known()
-                .and_then(|own| own.trim().parse().ok())
-                .is_some_and(|own: Ipv4Addr| own != address);
-        }
-        let declared = deployment.networks.iter().find(|n| n.name.as_str() == key);
-        declared.map_or_else(|| !is_dynamic(address), |network| is_outside(network, address))
-    })
+    !process.instance.is_on_flat_network()
+        && process.instance.networks.iter().all(|key| {
+            if let Some(own) = process.instance.address_on(key) {
+                return own
+                    .known()
+                    .and_then(|own| own.trim().parse().ok())
+                    .is_some_and(|own: Ipv4Addr| own != address);
+            }
+            let declared = deployment.networks.iter().find(|n| n.name.as_str() == key);
+            declared.map_or_else(|| !is_dynamic(address), |network| is_outside(network, address))
+        })
 }
 
 /// Is the address certainly not on this network?

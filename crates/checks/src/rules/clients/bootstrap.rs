@@ -5,7 +5,7 @@ use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::neighbour::variables::names_servers;
 use model::connections::{Answer, Connection, Onward, Place, Route};
-use model::{Client, Networking, Node, ProcessRef, Resolved, Stack};
+use model::{Aspect, Client, Networking, Node, ProcessRef, Resolved, Stack};
 use reading::hash::{HashMap, HashSet};
 use reading::text::Slice;
 
@@ -108,27 +108,23 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
     }
     // A Service in another folder may lead anywhere.
     let host = address::host_of(asked);
-    let is_in_pod = matches!(first.place, Place::Container(at) if cx.model.deployments.get(at.deployment).is_some_and(|p| p.is_kubernetes()));
-    let is_exposed = || {
-        let kinds =
-            ["deployment ", "deployment/", "deploy ", "deploy/", "pod ", "pod/", "--name ", "--name="];
-        cx.mentions(&["kubectl expose"]) && kinds.iter().any(|kind| cx.mentions(&[&format!("{kind}{host}")]))
-    };
+    let is_in_pod = |at| cx.model.deployments.get(at).is_some_and(|deployment| deployment.is_kubernetes());
     // `kubectl apply -n` gives a namespace to manifests that name none.
     let may_be_there = |node: &Node| {
         let deployment = node.process.and_then(|at| cx.model.deployments.get(at.deployment));
         deployment.is_some_and(|deployment| deployment.is_kubernetes() && deployment.namespace.is_none())
             && host.split_once('.').is_some_and(|(name, rest)| {
-                cx.model.service_names.contains(name)
+                cx.model.has_service(name)
                     && !matches!(rest.split('.').next(), Some("default" | "svc" | "cluster"))
             })
     };
-    let may_exist = || {
-        cx.model.service_names.contains(host) && cx.is_mentioned(&["ExternalName"])
-            || is_exposed()
+    let may_exist = |at| {
+        cx.model.services_named(host).iter().any(|service| service.is_external)
+            || cx.model.is_in_doubt(at, Aspect::Names, host)
             || cx.nodes(cx.cluster).any(may_be_there)
     };
-    if matches!(first.route, Route::Nobody) && is_in_pod && may_exist() {
+    if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && may_exist(at))
+    {
         return None;
     }
     let message = match first.route {

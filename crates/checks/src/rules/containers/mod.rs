@@ -23,7 +23,7 @@ mod missing_program_file;
 mod missing_script;
 pub(super) mod mounted_scripts;
 mod moved_config_file;
-mod name_hidden_by_healthcheck;
+pub(super) mod name_hidden_by_healthcheck;
 mod option_behind_image;
 mod program_healthcheck;
 mod read_only_config_folder;

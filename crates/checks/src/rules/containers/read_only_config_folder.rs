@@ -6,12 +6,11 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::mounts::is_at_or_below;
 use crate::rules::{OneNode, Sink, join_names};
 use knowledge::image::Family;
-use knowledge::script;
 
 /// A command in a pod that changes a file of a ConfigMap.
 pub(in crate::rules) fn in_pod(cx: &OneNode<'_>, out: &mut Sink) {
     for command in cx.model.pod(cx.node).into_iter().flat_map(|pod| &pod.commands) {
-        let edits = script::parse_argv(&command.words).edits();
+        let edits = command.script.edits();
         let Some((file, mount)) =
             edits.iter().find_map(|edit| Some((&edit.file, command.read_only_mount(edit.file.known()?)?)))
         else {

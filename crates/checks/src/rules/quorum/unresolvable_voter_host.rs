@@ -53,6 +53,7 @@ fn by_luck(
     // Docker's own range. A machine may have such an address, too, but then the port is published.
     let is_dockers = first == 172 && (17..32).contains(&second);
     let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
+        || process.instance.is_on_flat_network()
         || process.instance.names(EndpointKind::Address).next().is_some();
     let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
     if !is_dockers

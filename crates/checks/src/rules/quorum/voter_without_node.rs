@@ -6,7 +6,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::voter_lists::leads_to;
 use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::kafka::voter::Voter;
-use model::{Cluster, Node, Resolved};
+use model::{Aspect, Cluster, Node, Resolved};
 use reading::compose::Problem;
 use reading::hash::HashSet;
 
@@ -98,7 +98,7 @@ fn has_no_pod(cx: &Context<'_>, from: &Node, voter: &Voter<'_>) -> bool {
             .strip_prefix('-')?;
         Some(count > 0 && number.parse::<u32>().ok()? >= count)
     };
-    is_beyond() == Some(true) && !cx.is_mentioned(&["kind: Kustomization", "kubectl scale"])
+    is_beyond() == Some(true) && !cx.model.is_in_doubt(from, Aspect::Count, None)
 }
 
 /// How many nodes list the entries.

@@ -27,8 +27,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.push(finding);
         }
     }
-    for pod in &cx.model.pods {
-        let Some((file, node)) = pod.plain_file.as_ref().zip(cx.model.node(pod.node)) else { continue };
+    for (node, pod) in cx.model.pods() {
+        let Some(file) = &pod.plain_file else { continue };
         let message = format!(
             "{} cannot start {}, because files from a ConfigMap are not executable",
             node.name,

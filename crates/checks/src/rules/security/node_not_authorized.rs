@@ -10,7 +10,7 @@ use crate::rules::calls::{Call, Side};
 use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::{placeholder, principal};
-use model::{Lookup, Node};
+use model::{Aspect, Lookup, Node};
 
 const SUPER: &str = "super.users";
 
@@ -60,7 +60,7 @@ fn shows_rights(cx: &OneCluster<'_>, node: &Node) -> bool {
     };
     node.is_complete()
         || node.settings.get(SUPER).is_some()
-            && !(cx.model.is_pod(node) && cx.is_mentioned(&["patches"]))
+            && !cx.model.is_in_doubt(node, Aspect::Settings, SUPER)
             && ![
                 "allow.everyone.if.no.acl.found",
                 "principal.builder.class",

@@ -56,12 +56,9 @@ fn claimed_disk(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnosti
     let is_at = |dir: &Dir, disk: &PodVolume| {
         dir.path.trim_end_matches('/') == disk.target.as_str().trim_end_matches('/')
     };
-    let mut disks = cx.model.pod(node)?.disks();
+    let mut disks = cx.model.pod(node).filter(|pod| !pod.removes_lost_found)?.disks();
     let (disk, dir) = disks.find_map(|disk| Some((disk, dirs.iter().find(|dir| is_at(dir, disk))?)))?;
-    let manifest = String::from_utf8_lossy(cx.sources.file(node.anchor.file).bytes());
-    let is_removed =
-        manifest.lines().any(|line| line.contains("lost+found") && !line.trim_start().starts_with('#'));
-    if is_removed || disk.class().is_some_and(is_folder) {
+    if disk.class().is_some_and(is_folder) {
         return None;
     }
     let path = disk.target.as_str().trim_end_matches('/');
@@ -73,7 +70,7 @@ fn claimed_disk(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnosti
     );
     let finding =
         Diagnostic::at(Code::KL308, disk.target.slice(), message).label("the top of the disk").help(help);
-    Some(finding.severity(severity_on(cx, disk)))
+    Some(finding.severity(severity_on(cx, node, disk)))
 }
 
 /// Does this storage class, by its name, provide folders of a machine or a server?

@@ -18,8 +18,7 @@ use reading::container::MountSource;
 use reading::text::Text;
 
 pub(in crate::rules) fn of_pods(cx: &WholeRun<'_>, out: &mut Sink) {
-    for pod in &cx.model.pods {
-        let Some(node) = cx.model.node(pod.node) else { continue };
+    for (node, pod) in cx.model.pods() {
         out.extend(disk_of_root(cx, pod, node).map(|mut finding| {
             cx.about(node, &mut finding);
             finding
@@ -80,7 +79,7 @@ fn disk_of_root(cx: &Context<'_>, pod: &Pod, node: &Node) -> Option<Diagnostic> 
     );
     (!pod.is_prepared).then(|| {
         let finding = Diagnostic::at(Code::KL306, disk.slice(), message).label("a new disk");
-        finding.severity(severity_on(cx, volume)).key("log.dirs").help(format!(
+        finding.severity(severity_on(cx, node, volume)).key("log.dirs").help(format!(
             "This image runs Kafka as user {user}, so it stops with `AccessDeniedException` on most kinds of disks. Add securityContext: \
              {{fsGroup: {user}}} to the spec of the pod."
         ))

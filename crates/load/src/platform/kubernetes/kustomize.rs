@@ -1,61 +1,175 @@
-//! The manifests that Kustomize may change before they are applied.
+//! What Kustomize, Flux and Argo CD may change in the manifests that they include.
 
-use std::rc::Rc;
+use std::collections::BTreeMap;
 
+use super::objects::{Object, Objects, is_kustomization};
 use crate::shared::reader::Reader;
-use crate::shared::yaml_fields::{at, items, words};
+use crate::shared::value::Value;
 use reading::hash::{HashMap, HashSet};
-use reading::source::{Candidate, FileId, Span, path};
+use reading::source::{Content, FileId, Span, path};
 use reading::text::Text;
-use reading::yaml::{NodeId, Tree};
+use reading::yaml;
 
-/// The keys of a kustomization that name other files and folders.
-const LISTS: [&str; 2] = ["resources", "bases"];
-
-/// Further namespaces of a folder are not looked at.
-const MOST: usize = 16;
-
-/// The keys that leave the containers as they are.
-const HARMLESS: [&str; 7] =
-    ["apiVersion", "kind", "metadata", "namespace", "labels", "commonLabels", "commonAnnotations"];
-
-/// The keys that name what they change.
-const AIMED: [&str; 7] = [
-    "images",
-    "replicas",
-    "patches",
-    "patchesStrategicMerge",
-    "configMapGenerator",
-    "secretGenerator",
-    "generatorOptions",
+/// The keys of a kustomization that leave the containers as they are.
+const HARMLESS: [&str; 9] = [
+    "apiVersion",
+    "kind",
+    "metadata",
+    "resources",
+    "bases",
+    "namespace",
+    "labels",
+    "commonLabels",
+    "commonAnnotations",
 ];
 
-/// What the kustomizations that reach a folder do to its manifests.
-#[derive(Default)]
-pub(crate) struct Overlays {
-    /// Of those that do more than list files and set a namespace.
-    pub(crate) patches: Vec<Patch>,
-    /// Each namespace that one of them sets.
-    pub(crate) namespaces: Vec<String>,
-    /// The files that the kustomization of the folder itself puts into a namespace. An overlay is only one way to apply them.
-    pub(crate) in_namespace: HashSet<String>,
+/// The keys that neither patch nor rename anything.
+const GENERATING: [&str; 3] = ["configMapGenerator", "generatorOptions", "images"];
+
+/// The other keys that name what they change.
+const AIMED: [&str; 4] = ["replicas", "patches", "patchesStrategicMerge", "secretGenerator"];
+
+/// The keys with which Flux changes what it applies.
+const OF_FLUX: [&str; 9] = [
+    "commonMetadata",
+    "components",
+    "images",
+    "namePrefix",
+    "nameSuffix",
+    "patches",
+    "patchesStrategicMerge",
+    "postBuild",
+    "targetNamespace",
+];
+
+/// What one kustomization does.
+pub(crate) struct Overlay {
+    /// Its folder; `None` for a resource of Flux or Argo CD.
+    pub(crate) folder: Option<String>,
+    pub(super) namespace: Option<String>,
+    pub(super) adds_labels: bool,
+    pub(super) adds_annotations: bool,
+    /// A key that changes the names of Services, or adds unknown ones.
+    pub(super) renames: Option<Span>,
+    /// Its first key that may change a container.
+    pub(crate) patches: Option<Span>,
+    targets: Vec<Target>,
+    /// It may change any container.
+    is_open: bool,
+    /// What it changes has to do with Kafka, or is an existing ConfigMap.
+    may_change_kafka: bool,
+    /// The data of the ConfigMaps that it makes of `literals`, if it does not patch them.
+    pub(super) generated: HashMap<String, Vec<(Text, Text)>>,
 }
 
-/// The data of each ConfigMap.
-type Generated = HashMap<String, Vec<(Text, Text)>>;
+/// The objects that a patch or a generator is for. An empty kind or name stands for any.
+struct Target {
+    kind: String,
+    name: String,
+    sets_replicas: bool,
+}
 
-impl Overlays {
-    /// The data of a generated ConfigMap that nothing changes.
-    pub(crate) fn generated(&self, name: &str) -> Option<&Vec<(Text, Text)>> {
-        let [patch] = self.patches.as_slice() else { return None };
-        patch.generated.get(name)
+impl Target {
+    fn new(kind: &str, name: &str, sets_replicas: bool) -> Target {
+        // A regular expression may match any.
+        let plain =
+            |text: &str| if text.contains(['*', '|', '[', '(', '+', '^']) { "" } else { text }.to_owned();
+        Target { kind: plain(kind), name: plain(name), sets_replicas }
+    }
+
+    fn fits(&self, object: &Object) -> bool {
+        ["", object.kind.as_str()].contains(&self.kind.as_str())
+            && ["", object.name()].contains(&self.name.as_str())
     }
 }
 
-fn generated(tree: &Tree, root: NodeId) -> Generated {
-    const KEYS: [&str; 3] = ["configMapGenerator", "generatorOptions", "images"];
-    let mut keys = tree.entries(root).into_iter().filter_map(|entry| tree.str(entry.key));
-    let is_final = keys.all(|key| LISTS.contains(&key) || HARMLESS.contains(&key) || KEYS.contains(&key));
+impl Overlay {
+    /// `keys` are those of a kustomization, which Flux has, too.
+    fn new(reader: &Reader<'_>, objects: &Objects, keys: &Value, folder: Option<&str>) -> Overlay {
+        let is_change =
+            |key: &str| if folder.is_some() { !HARMLESS.contains(&key) } else { OF_FLUX.contains(&key) };
+        let changes = || keys.entries().iter().filter(|(key, _)| is_change(key.as_str()));
+        let are_all = |lists: &[&[&str]]| {
+            changes().all(|(key, _)| lists.iter().any(|list| list.contains(&key.as_str())))
+        };
+        let mut may_change_kafka = changes()
+            .any(|(_, value)| value.says_kafka() || value.list().iter().any(|one| one.has("behavior")));
+        let named = |key: &str, kind: &'static str| {
+            keys.items(key).iter().map(move |one| Target::new(kind, one.str("name"), one.has("count")))
+        };
+        let mut targets: Vec<Target> = named("replicas", "")
+            .chain(named("configMapGenerator", "ConfigMap"))
+            .chain(named("secretGenerator", "Secret"))
+            .collect();
+        for patch in ["patches", "patchesStrategicMerge", "patchesJson6902"]
+            .into_iter()
+            .flat_map(|key| keys.items(key))
+        {
+            for body in bodies(reader, objects, folder.unwrap_or(""), patch) {
+                may_change_kafka |= body.says_kafka();
+                let sets_replicas = body.has("spec.replicas")
+                    || body.list().iter().any(|step| step.str("path") == "/spec/replicas");
+                targets.push(match patch.at("target") {
+                    Value::Missing => Target::new(body.str("kind"), body.str("metadata.name"), sets_replicas),
+                    target => Target::new(target.str("kind"), target.str("name"), sets_replicas),
+                });
+            }
+        }
+        targets.extend(
+            ["components", "replacements", "transformers"]
+                .iter()
+                .filter(|key| keys.has(key))
+                .map(|_| Target::new("", "", false)),
+        );
+        Overlay {
+            folder: folder.map(str::to_owned),
+            namespace: keys.text("namespace").map(|name| name.as_str().to_owned()),
+            adds_labels: keys.has("commonLabels")
+                || keys
+                    .items("labels")
+                    .iter()
+                    .any(|one| one.is_true("includeSelectors") || one.is_true("includeTemplates")),
+            adds_annotations: keys.has("commonAnnotations") || keys.has("commonMetadata"),
+            renames: ["namePrefix", "nameSuffix", "helmCharts"].iter().find_map(|key| keys.span(key)),
+            patches: changes().next().map(|(key, _)| key.place()),
+            is_open: !are_all(&[&GENERATING, &AIMED]) || targets.iter().any(|target| target.name.is_empty()),
+            targets,
+            may_change_kafka,
+            generated: keys
+                .items("configMapGenerator")
+                .iter()
+                .filter(|_| are_all(&[&GENERATING]))
+                .filter_map(generated)
+                .collect(),
+        }
+    }
+
+    /// May one of its patches or generators be for this object?
+    pub(super) fn may_edit(&self, object: &Object) -> bool {
+        self.targets.iter().any(|target| target.fits(object))
+    }
+
+    pub(super) fn may_scale(&self, workload: &Object) -> bool {
+        self.targets.iter().any(|target| target.sets_replicas && target.fits(workload))
+    }
+
+    /// May it change the pods with this name, which run Kafka?
+    pub(crate) fn may_change_node(&self, name: &str) -> bool {
+        self.is_open || self.may_change_kafka || self.targets.iter().any(|target| target.name == name)
+    }
+}
+
+/// The documents of a patch, which is written out or in a file. One that cannot be read is missing.
+fn bodies(reader: &Reader<'_>, objects: &Objects, folder: &str, patch: &Value) -> Vec<Value> {
+    let text = [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(Value::scalar);
+    let found = text.map(|text| match reader.sources.find(&path::join(folder, text.as_str())) {
+        Some(file) => objects.values(reader, file).into_iter().map(|value| value.into_owned()).collect(),
+        None => Value::documents(&yaml::parse(text.file(), &Content::Text(text.as_str().into()), false)),
+    });
+    found.filter(|all: &Vec<Value>| !all.is_empty()).unwrap_or_else(|| vec![Value::Missing])
+}
+
+fn generated(entry: &Value) -> Option<(String, Vec<(Text, Text)>)> {
     let pair = |literal: &Text| {
         let (key, value) = literal.slice().split_once(b'=')?;
         let text = value.as_str();
@@ -64,132 +178,86 @@ fn generated(tree: &Tree, root: NodeId) -> Generated {
         );
         Some((key.to_text(), value.range(quotes..text.len() - quotes).to_text()))
     };
-    let one = |entry: NodeId| {
-        let is_whole =
-            ["envs", "env", "files", "behavior"].iter().all(|key| at(tree, entry, &[key]).is_none());
-        let data: Option<_> = words(tree, entry, &["literals"])
-            .filter(|_| is_whole && is_final)?
-            .words
-            .iter()
-            .map(pair)
+    let is_whole = !["envs", "env", "files", "behavior"].iter().any(|key| entry.has(key));
+    let data: Option<_> = entry.words("literals").filter(|_| is_whole)?.words.iter().map(pair).collect();
+    Some((entry.str("name").to_owned(), data?))
+}
+
+/// All overlays, and the files that each one includes.
+#[derive(Default)]
+pub(crate) struct Overlays {
+    all: Vec<Overlay>,
+    by_file: HashMap<FileId, Vec<usize>>,
+}
+
+impl Overlays {
+    pub(super) fn find(reader: &Reader<'_>, objects: &Objects) -> Overlays {
+        let name = |object: &Object| reader.sources.name(object.file());
+        let files: BTreeMap<&str, FileId> =
+            objects.all.iter().map(|object| (name(object), object.file())).collect();
+        let kustomizations = objects.all.iter().filter(|object| is_kustomization(name(object)));
+        let listed: HashMap<&str, Vec<String>> = kustomizations
+            .map(|object| (path::parent(name(object)), entries(path::parent(name(object)), &object.root)))
             .collect();
-        Some((tree.str(at(tree, entry, &["name"])?)?.to_owned(), data?))
+        let mut found = Overlays::default();
+        for object in &objects.all {
+            let (root, folder) = (&object.root, path::parent(name(object)));
+            // Flux and Argo CD name folders from the top of the repository, which may be any folder above.
+            let from_top =
+                |named: &str| path::upwards(folder).chain([""]).map(|top| path::join(top, named)).collect();
+            let (overlay, mut open): (Overlay, Vec<String>) = if is_kustomization(name(object)) {
+                (Overlay::new(reader, objects, root, Some(folder)), vec![folder.to_owned()])
+            } else if root.str("apiVersion").starts_with("kustomize.toolkit.fluxcd.io/") {
+                (Overlay::new(reader, objects, root.at("spec"), None), from_top(root.str("spec.path")))
+            } else if let Some(keys) = root.span("spec.source.kustomize") {
+                let overlay = Overlay::new(reader, objects, root.at("spec.source.kustomize"), None);
+                (
+                    Overlay { patches: Some(keys), is_open: true, ..overlay },
+                    from_top(root.str("spec.source.path")),
+                )
+            } else {
+                continue;
+            };
+            let mut seen = HashSet::default();
+            while let Some(entry) = open.pop() {
+                if !seen.insert(entry.clone()) {
+                    continue;
+                }
+                if let Some(file) = files.get(entry.as_str()) {
+                    found.by_file.entry(*file).or_default().push(found.all.len());
+                } else if let Some(entries) = listed.get(entry.as_str()) {
+                    open.extend(entries.iter().cloned());
+                } else {
+                    // Without a kustomization, Flux takes all that is below the folder.
+                    let start = path::child(&entry, "");
+                    let below = files
+                        .range(start.as_str()..)
+                        .map(|(name, _)| *name)
+                        .take_while(|name| name.starts_with(&start));
+                    open.extend(below.map(str::to_owned));
+                }
+            }
+            found.all.push(overlay);
+        }
+        found
+    }
+
+    /// Those that include any of these files, in their order.
+    pub(crate) fn of(&self, files: impl IntoIterator<Item = FileId>) -> Vec<&Overlay> {
+        let files: HashSet<FileId> = files.into_iter().collect();
+        let mut found: Vec<usize> =
+            files.iter().filter_map(|file| self.by_file.get(file)).flatten().copied().collect();
+        found.sort_unstable();
+        found.dedup();
+        found.into_iter().filter_map(|at| self.all.get(at)).collect()
+    }
+}
+
+/// The files and folders that a kustomization names. Patches look like manifests, so they count, too.
+fn entries(folder: &str, root: &Value) -> Vec<String> {
+    let is_entry = |(key, value): &(&str, &Value)| {
+        value.scalar().is_some()
+            && ["resources", "bases", "components", "path", "patchesStrategicMerge"].contains(key)
     };
-    items(tree, at(tree, root, &["configMapGenerator"])).into_iter().filter_map(one).collect()
-}
-
-/// What one kustomization changes.
-#[derive(Clone, Default)]
-pub(crate) struct Patch {
-    /// Its entries and patch files in lower case; `None` if it may change anything.
-    text: Option<Rc<str>>,
-    /// The ConfigMaps that it makes of `literals`, if it does not patch them.
-    generated: Rc<Generated>,
-    /// Its first key that changes something, if there is one.
-    pub(crate) place: Option<Span>,
-}
-
-impl Patch {
-    /// May it set the number of the pods with this name?
-    pub(crate) fn may_scale(&self, name: &str) -> bool {
-        self.text.as_ref().is_some_and(|text| {
-            text.contains(name) && ["count:", "replicas"].iter().any(|key| text.contains(key))
-        })
-    }
-
-    /// May it change or make something with this name?
-    pub(crate) fn may_change(&self, name: &str) -> bool {
-        self.text.as_ref().is_none_or(|text| text.contains(name))
-    }
-
-    /// May it change the pods with this name, which run Kafka?
-    pub(crate) fn may_change_node(&self, name: &str) -> bool {
-        self.text
-            .as_ref()
-            .is_none_or(|text| ["kafka", "behavior", "*", name].iter().any(|word| text.contains(word)))
-    }
-}
-
-fn changes(reader: &Reader<'_>, folder: &str, tree: &Tree, root: NodeId) -> Option<Rc<str>> {
-    let mut text = String::new();
-    for entry in tree.entries(root) {
-        let key = tree.str(entry.key)?;
-        if LISTS.contains(&key) || HARMLESS.contains(&key) {
-            continue;
-        }
-        AIMED.iter().find(|aimed| **aimed == key)?;
-        text.push_str(&reader.sources.text(tree.span(entry.value)));
-        for item in items(tree, Some(entry.value)) {
-            if let Some(target) = at(tree, item, &["target"]) {
-                at(tree, target, &["name"])?;
-            }
-            if let Some(file) = tree.str(at(tree, item, &["path"]).unwrap_or(item)) {
-                let file = reader.sources.find(&path::join(folder, file))?;
-                text.push_str(&String::from_utf8_lossy(reader.sources.file(file).bytes()));
-            }
-        }
-    }
-    Some(text.to_lowercase().into())
-}
-
-/// Those of each folder.
-pub(crate) fn overlays(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> HashMap<String, Overlays> {
-    let mut listed: HashMap<&str, Vec<String>> = HashMap::default();
-    let mut found: HashMap<String, Overlays> = HashMap::default();
-    let mut open = Vec::new();
-    for (candidate, file) in
-        candidates.iter().filter(|(c, _)| path::file_name(&c.path).starts_with("kustomization."))
-    {
-        let (tree, folder) = (reader.yaml(*file), path::parent(&candidate.path));
-        let Some(root) = tree.documents().first().copied() else { continue };
-        let entries = LISTS
-            .iter()
-            .flat_map(|key| items(&tree, at(&tree, root, &[key])))
-            .filter_map(|entry| tree.str(entry));
-        // Patches look like manifests, too.
-        let words =
-            tree.source().split_whitespace().map(|word| word.trim_matches(['"', '\'', '[', ']', ',']));
-        let files = words.filter(|word| word.ends_with(".yaml") || word.ends_with(".yml")).map(path::parent);
-        listed.entry(folder).or_default().extend(entries.chain(files).map(|entry| path::join(folder, entry)));
-        let is_patch = |key: &str| !LISTS.contains(&key) && !HARMLESS.contains(&key);
-        let first = tree.entries(root).into_iter().find(|entry| tree.str(entry.key).is_some_and(is_patch));
-        let patch = first.map(|first| Patch {
-            place: Some(tree.span(first.key)),
-            text: changes(reader, folder, &tree, root),
-            generated: Rc::new(generated(&tree, root)),
-        });
-        let namespace = at(&tree, root, &["namespace"]).and_then(|name| tree.str(name)).map(str::to_owned);
-        if patch.is_some() || namespace.is_some() {
-            let files = listed.get(folder).into_iter().flatten().filter(|_| namespace.is_some());
-            found.entry(folder.to_owned()).or_default().in_namespace.extend(files.cloned());
-            open.push((folder.to_owned(), patch, namespace));
-        }
-    }
-    // Flux and Argo CD name folders from the top of the repository, which may be any folder above.
-    for (candidate, file) in candidates.iter().filter(|_| !listed.is_empty()) {
-        let keys: &[&str] = match () {
-            () if reader.mentions(*file, &["kustomize.toolkit.fluxcd.io"]) => &["spec", "path"],
-            () if reader.mentions(*file, &["kustomize:"]) => &["spec", "source", "path"],
-            () => continue,
-        };
-        let tree = reader.yaml(*file);
-        for named in tree.documents().iter().filter_map(|root| tree.str(at(&tree, *root, keys)?)) {
-            open.extend(
-                path::upwards(&candidate.path)
-                    .map(|top| (path::join(top, named), Some(Patch::default()), None)),
-            );
-        }
-    }
-    for (start, patch, namespace) in &open {
-        let (mut next, mut seen) = (vec![start], HashSet::default());
-        while let Some(folder) = next.pop() {
-            if seen.insert(folder) {
-                next.extend(listed.get(folder.as_str()).into_iter().flatten());
-                let overlays = found.entry(folder.clone()).or_default();
-                overlays.patches.extend(patch.clone());
-                overlays.namespaces.extend(namespace.clone().filter(|_| overlays.namespaces.len() < MOST));
-            }
-        }
-    }
-    found
+    root.walk().filter(is_entry).map(|(_, value)| path::join(folder, value.as_str())).collect()
 }

@@ -1,15 +1,68 @@
-//! Manifests, kustomizations and the resources of Strimzi.
+//! Kubernetes. Manifests are decoded into one list of objects (`objects`). Those that are applied together (`groups`) become a
+//! deployment with typed resources (`deployment`), with one file for each kind of them.
 
-pub(crate) mod config_maps;
-pub(crate) mod kustomize;
-pub(crate) mod manifests;
-pub(crate) mod network_policies;
-pub(crate) mod pod_commands;
-pub(crate) mod pod_volumes;
-pub(crate) mod pods;
-pub(crate) mod probes;
-pub(crate) mod selectors;
-pub(crate) mod service_links;
-pub(crate) mod strimzi;
-pub(crate) mod strimzi_clients;
-pub(crate) mod strimzi_connect;
+pub(crate) mod commands;
+mod deployment;
+mod groups;
+mod kustomize;
+mod network_policies;
+pub(crate) mod objects;
+mod pods;
+mod processes;
+mod service_links;
+mod services;
+mod strimzi;
+mod strimzi_clients;
+mod variables;
+mod volumes;
+mod workload;
+
+use crate::shared::reader::Reader;
+use commands::Commands;
+use groups::Everywhere;
+use kustomize::Overlays;
+use model::{Deployment, Model, Platform};
+use objects::Objects;
+use reading::source::{Candidate, FileId};
+
+/// What later stages need of the manifests.
+pub(crate) struct Manifests {
+    pub(crate) objects: Objects,
+    pub(crate) overlays: Overlays,
+}
+
+/// Adds the deployments in the manifests among the `candidates`, and a node for each cluster of Strimzi.
+pub(crate) fn read(
+    reader: &mut Reader<'_>,
+    model: &mut Model,
+    candidates: &[(Candidate, FileId)],
+) -> Manifests {
+    let objects = Objects::decode(reader, candidates);
+    let (overlays, commands) =
+        (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
+    let all = Everywhere::new(reader, &objects, &overlays, &commands);
+    let mut deployments: Vec<Deployment> =
+        groups::of(&all, &objects).iter().map(|group| deployment::read(group, model)).collect();
+    let clusters = deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {
+        Platform::Kubernetes(resources) => resources.strimzi.clusters.as_mut_slice(),
+        _ => &mut [],
+    });
+    strimzi_clients::add(reader, &objects, candidates, clusters.collect());
+    deployments.into_iter().for_each(|deployment| _ = model.deployments.push(deployment));
+    Manifests { objects, overlays }
+}
+
+/// Notes the files that gave a node or a known program.
+pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model) {
+    let nodes = model.nodes.iter().map(|node| (node.process, node.anchor));
+    for (process, anchor) in
+        nodes.chain(model.neighbours.iter().map(|program| (program.process, program.anchor)))
+    {
+        if process.is_some_and(|at| model.pod_of(at).is_some()) {
+            reader.log.note(reader.sources.name(anchor.file), true, "Kubernetes manifests");
+        }
+    }
+    for cluster in model.strimzi().flat_map(|strimzi| &strimzi.clusters) {
+        reader.log.note(reader.sources.name(cluster.name.file()), true, "a cluster of Strimzi");
+    }
+}

@@ -1,162 +1,211 @@
-//! Clusters that the operator Strimzi runs: the resource `Kafka`, and its node pools, topics and users, in Kubernetes manifests.
+//! The resources of the operator Strimzi.
 
-use super::{kustomize, strimzi_connect};
-use crate::shared::reader::Reader;
+use super::groups::Group;
+use super::objects::Object;
 use crate::shared::standalone;
-use crate::shared::yaml_fields::{at, items, objects};
+use crate::shared::value::Value;
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kubernetes::is_dropped;
-use model::{Managed, Model, Operated, OperatedListener, Pool, Stack, gap};
+use model::{
+    Model, Node, Pool, Stack, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror,
+    StrimziWorker, TopicOrUser, gap,
+};
 use reading::jinja;
 use reading::properties::Properties;
-use reading::source::{Candidate, FileId, Role, path};
+use reading::source::path;
 use reading::text::Text;
-use reading::yaml::{NodeId, Tree};
 
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-        if !reader.mentions(*file, &["kafka.strimzi.io/"]) {
-            continue;
-        }
-        let tree = reader.yaml(*file);
-        let folder = path::parent(reader.sources.name(*file)).to_owned();
-        for root in objects(&tree) {
-            let str = |keys: &[&str]| at(&tree, root, keys).and_then(|node| tree.str(node)).unwrap_or("");
-            if !str(&["apiVersion"]).starts_with("kafka.strimzi.io/") {
-                continue;
-            }
-            match str(&["kind"]) {
-                "KafkaNodePool" => model.pools.extend(pool(&tree, root, &folder)),
-                "KafkaTopic" | "KafkaUser" => model.managed.extend(managed(&tree, root, &folder)),
-                _ if tree.has_braces() && str(&["kind"]) != "Kafka" => {}
-                "KafkaConnect" => model.operated_workers.extend(strimzi_connect::worker(&tree, root)),
-                "KafkaConnector" => model.operated_connectors.extend(strimzi_connect::connector(&tree, root)),
-                "KafkaMirrorMaker2" => model.operated_mirrors.push(strimzi_connect::mirror(&tree, root)),
-                "Kafka" => {
-                    let shown = path::parent(&reader.names.of_file(reader.sources.name(*file))).to_owned();
-                    let found = cluster(reader, model, &tree, root, (&folder, &shown));
-                    if found.is_some() {
-                        reader.log.note(&candidate.path, true, "a cluster of Strimzi");
-                    }
-                    model.operated.extend(found);
-                }
-                _ => {}
-            }
-        }
-        reader.log.comments.extend(tree.comments());
-    }
-    if !model.operated.is_empty() {
-        let overlays = kustomize::overlays(reader, candidates);
-        for operated in &mut model.operated {
-            operated.is_final &= overlays.get(&operated.folder).is_none_or(|own| own.patches.is_empty());
+/// Reads those of a group, and adds one node for each cluster.
+pub(super) fn read(group: &Group<'_>, model: &mut Model) -> Strimzi {
+    let mut found = Strimzi::default();
+    for object in group.own.iter().filter(|object| is_resource(object)) {
+        let resource =
+            Resource { group, object, root: &object.root, is_patched: group.all.is_patched(object) };
+        match object.kind.as_str() {
+            "Kafka" => found.clusters.extend(resource.cluster(model)),
+            "KafkaNodePool" => found.pools.extend(resource.pool()),
+            "KafkaTopic" | "KafkaUser" => found.topics_and_users.extend(resource.topic_or_user()),
+            "KafkaConnect" => found.workers.push(resource.worker()),
+            "KafkaConnector" => found.connectors.extend(resource.connector()),
+            "KafkaMirrorMaker2" => found.mirrors.push(resource.mirror()),
+            _ => {}
         }
     }
+    found
 }
 
-fn pool(tree: &Tree, root: NodeId, folder: &str) -> Option<Pool> {
-    let text = |keys: &[&str]| tree.text(at(tree, root, keys)?);
-    let roles = at(tree, root, &["spec", "roles"])?;
-    Some(Pool {
-        name: text(&["metadata", "name"])?,
-        cluster: text(&["metadata", "labels", "strimzi.io/cluster"])?,
-        folder: folder.to_owned(),
-        replicas: text(&["spec", "replicas"]),
-        roles: tree.items(roles).iter().filter_map(|role| tree.text(*role)).collect(),
-        ephemeral: text(&["spec", "storage", "type"]).filter(|kind| kind.as_str() == "ephemeral"),
-        second_disk: items(tree, at(tree, root, &["spec", "storage", "volumes"]))
-            .get(1)
-            .and_then(|disk| tree.text(at(tree, *disk, &["id"])?)),
-    })
+/// The items of a typed list need no `apiVersion`.
+pub(super) fn is_resource(object: &Object) -> bool {
+    let version = object.root.str("apiVersion");
+    version.starts_with("kafka.strimzi.io/") || version.is_empty() && object.root.has("spec")
 }
 
-fn managed(tree: &Tree, root: NodeId, folder: &str) -> Option<Managed> {
-    let text = |keys: &[&str]| tree.text(at(tree, root, keys)?);
-    let has_acls =
-        at(tree, root, &["spec", "authorization", "acls"]).is_some_and(|acls| !tree.items(acls).is_empty());
-    Some(Managed {
-        name: text(&["spec", "topicName"]).or_else(|| text(&["metadata", "name"]))?,
-        namespace: text(&["metadata", "namespace"]).map(|name| name.as_str().to_owned()),
-        cluster: text(&["metadata", "labels", "strimzi.io/cluster"])?,
-        folder: folder.to_owned(),
-        replicas: text(&["spec", "replicas"]),
-        acls: text(&["spec", "authorization", "type"]).filter(|_| has_acls),
-    })
+struct Resource<'m> {
+    group: &'m Group<'m>,
+    object: &'m Object,
+    root: &'m Value,
+    is_patched: bool,
 }
 
-fn cluster(
-    reader: &Reader<'_>,
-    model: &mut Model,
-    tree: &Tree,
-    root: NodeId,
-    (folder, shown): (&str, &str),
-) -> Option<Operated> {
-    let text = |keys: &[&str]| tree.text(at(tree, root, keys)?);
-    let name = text(&["metadata", "name"])?;
-    let config = at(tree, root, &["spec", "kafka", "config"]);
-    let entries = config.map(|config| tree.entries(config)).unwrap_or_default();
-    let mut config: Vec<(Text, Text)> =
-        entries.iter().filter_map(|e| Some((tree.text(e.key)?, tree.text(e.value)?))).collect();
-    // Helm fills these in.
-    config.iter_mut().for_each(|(_, value)| *value = jinja::with_holes(value));
-    let release = text(&["spec", "kafka", "version"]).map(|version| VersionSet::parse(version.as_str()));
-    let release = release.filter(|versions| !versions.is_empty()).unwrap_or_else(VersionSet::all);
-    let versions = reader.options.kafka_version.unwrap_or(release);
-    let shown = path::join(shown, name.as_str());
-    let mut node = standalone::node(tree.file(), &shown, folder, &Properties::default(), versions, false);
-    for (key, value) in config.iter().filter(|(key, _)| !is_dropped(key.as_str(), versions)) {
-        node.settings.set(Setting {
-            name: key.clone(),
-            mapped: None,
-            value: value.clone(),
-            origin: Origin::File,
-            overrides: Vec::new(),
-        });
+impl Resource<'_> {
+    fn namespace(&self) -> Option<String> {
+        self.root.text("metadata.namespace").map(|name| name.as_str().to_owned())
     }
-    node.anchor = name.span();
-    node.stack = Stack::Unknown;
-    node.incomplete = Some(gap(name.span(), "Strimzi adds ids, voters and listeners"));
-    let annotation = |name: &str| text(&["metadata", "annotations", name]).is_some();
-    let authorization = at(tree, root, &["spec", "kafka", "authorization"]);
-    let super_users = items(tree, authorization.and_then(|part| at(tree, part, &["superUsers"])));
-    Some(Operated {
-        node: model.add(node),
-        namespace: text(&["metadata", "namespace"]).map(|name| name.as_str().to_owned()),
-        folder: folder.to_owned(),
-        config,
-        is_final: !tree.has_braces(),
-        is_annotated: annotation("strimzi.io/kraft") && annotation("strimzi.io/node-pools"),
-        has_zookeeper: at(tree, root, &["spec", "zookeeper"]).is_some(),
-        listeners: listeners(tree, root),
-        mode: text(&["metadata", "annotations", "strimzi.io/kraft"]),
-        authorization: authorization.map(|part| {
-            at(tree, part, &["type"])
-                .and_then(|kind| tree.text(kind))
-                .unwrap_or_else(|| Text::hole(name.span()))
-        }),
-        super_users: super_users.into_iter().filter_map(|user| tree.text(user)).collect(),
-        name,
-    })
-}
 
-fn listeners(tree: &Tree, root: NodeId) -> Option<Vec<OperatedListener>> {
-    let listener = |item: &NodeId| {
-        let text = |keys: &[&str]| tree.text(at(tree, *item, keys)?);
-        let port = text(&["port"])?;
-        let configuration = at(tree, *item, &["configuration"]);
-        let below = |key: &str| at(tree, configuration?, &[key]);
-        let parts = configuration.into_iter().chain(below("bootstrap")).chain(items(tree, below("brokers")));
-        let entries = parts.flat_map(|part| tree.entries(part).to_vec());
-        Some(OperatedListener {
-            name: text(&["name"]),
-            kind: text(&["type"])?,
-            options: entries.filter_map(|entry| tree.text(entry.key)).collect(),
-            number: port.as_str().parse().ok()?,
-            port,
-            has_tls: text(&["tls"])?.as_str().parse().ok()?,
-            authentication: text(&["authentication", "type"]),
+    /// The name of the resource that it belongs to.
+    fn owner(&self) -> Option<Text> {
+        self.root.at("metadata.labels").get("strimzi.io/cluster").scalar().cloned()
+    }
+
+    fn annotation(&self, name: &str) -> Option<&Text> {
+        self.root.at("metadata.annotations").get(name).scalar()
+    }
+
+    fn is_final(&self) -> bool {
+        !self.is_patched && !self.object.is_template
+    }
+
+    fn may_get_annotations(&self) -> bool {
+        let all = self.group.all;
+        all.overlays.of([self.object.file()]).iter().any(|overlay| overlay.adds_annotations)
+            || all.commands.have(&["annotate"], self.object)
+    }
+
+    fn cluster(&self, model: &mut Model) -> Option<StrimziCluster> {
+        let (name, kafka) = (self.root.text("metadata.name")?, self.root.at("spec.kafka"));
+        // Helm fills these in.
+        let config: Vec<_> =
+            kafka.pairs("config").into_iter().map(|(key, value)| (key, jinja::with_holes(&value))).collect();
+        let listeners: Option<Vec<_>> = kafka.items("listeners").iter().map(listener).collect();
+        Some(StrimziCluster {
+            node: model.add(self.node(&name, &config)),
+            folder: self.group.folder.to_owned(),
+            namespace: self.namespace(),
+            config,
+            is_annotated: ["strimzi.io/kraft", "strimzi.io/node-pools"]
+                .iter()
+                .all(|name| self.annotation(name).is_some()),
+            may_get_annotations: !self.is_final() || self.may_get_annotations(),
+            has_zookeeper: self.root.has("spec.zookeeper"),
+            listeners: listeners.filter(|all| !all.is_empty()),
+            mode: self.annotation("strimzi.io/kraft").cloned(),
+            authorization: kafka
+                .has("authorization")
+                .then(|| kafka.text("authorization.type").unwrap_or_else(|| Text::hole(name.span()))),
+            super_users: kafka.texts("authorization.superUsers"),
+            operator: self.group.all.commands.operator(self.group.folder).cloned(),
+            clients: Default::default(),
+            is_patched: self.is_patched,
+            is_final: self.is_final(),
+            name,
         })
-    };
-    let all = tree.items(at(tree, root, &["spec", "kafka", "listeners"])?);
-    all.iter().map(listener).collect::<Option<Vec<_>>>().filter(|all| !all.is_empty())
+    }
+
+    /// The node that stands for all nodes of a cluster.
+    fn node(&self, name: &Text, config: &[(Text, Text)]) -> Node {
+        let reader = self.group.all.reader;
+        let release = self.root.text("spec.kafka.version").map(|version| VersionSet::parse(version.as_str()));
+        let versions = reader
+            .options
+            .kafka_version
+            .or(release.filter(|versions| !versions.is_empty()))
+            .unwrap_or_else(VersionSet::all);
+        let shown = path::join(
+            path::parent(reader.names.below_root(reader.sources.name(name.file()))),
+            name.as_str(),
+        );
+        let mut node =
+            standalone::node(name.file(), &shown, self.group.folder, &Properties::default(), versions, false);
+        for (key, value) in config.iter().filter(|(key, _)| !is_dropped(key.as_str(), versions)).cloned() {
+            node.settings.set(Setting::new(key, value, Origin::File));
+        }
+        node.anchor = name.span();
+        node.stack = Stack::Unknown;
+        node.incomplete = Some(gap(name.span(), "Strimzi adds ids, voters and listeners"));
+        node
+    }
+
+    fn pool(&self) -> Option<Pool> {
+        let spec = Some(self.root.at("spec")).filter(|spec| spec.has("roles"))?;
+        Some(Pool {
+            name: self.root.text("metadata.name")?,
+            cluster: self.owner()?,
+            folder: self.group.folder.to_owned(),
+            replicas: spec.text("replicas"),
+            roles: spec.texts("roles"),
+            ephemeral: spec.text("storage.type").filter(|kind| kind.as_str() == "ephemeral"),
+            second_disk: spec.items("storage.volumes").get(1).and_then(|disk| disk.text("id")),
+            is_patched: self.is_patched,
+        })
+    }
+
+    fn topic_or_user(&self) -> Option<TopicOrUser> {
+        let spec = self.root.at("spec");
+        Some(TopicOrUser {
+            name: spec.text("topicName").or_else(|| self.root.text("metadata.name"))?,
+            cluster: self.owner()?,
+            folder: self.group.folder.to_owned(),
+            namespace: self.namespace(),
+            replicas: spec.text("replicas"),
+            acls: spec.text("authorization.type").filter(|_| !spec.items("authorization.acls").is_empty()),
+            is_patched: self.is_patched,
+        })
+    }
+
+    fn worker(&self) -> StrimziWorker {
+        let config = |key: &str| self.root.at("spec.config").get(key).scalar().cloned();
+        let keys = ["config", "offset", "status"].map(|topic| format!("{topic}.storage.replication.factor"));
+        let takes_resources = self
+            .annotation("strimzi.io/use-connector-resources")
+            .is_some_and(|value| value.as_str() != "false");
+        StrimziWorker {
+            name: self.object.title(),
+            namespace: self.namespace(),
+            servers: self.root.text("spec.bootstrapServers"),
+            takes_resources: takes_resources || self.may_get_annotations(),
+            factors: keys.into_iter().map(|key| (key.clone(), config(&key))).collect(),
+            group: self.root.text("spec.groupId").or_else(|| config("group.id")),
+            is_final: self.is_final(),
+        }
+    }
+
+    fn connector(&self) -> Option<StrimziConnector> {
+        Some(StrimziConnector {
+            name: self.root.text("metadata.name")?,
+            worker: self.owner()?,
+            is_final: self.is_final(),
+        })
+    }
+
+    fn mirror(&self) -> StrimziMirror {
+        let spec = self.root.at("spec");
+        let each =
+            |list: &str, key: &'static str| spec.items(list).iter().filter_map(move |item| item.text(key));
+        let used = spec
+            .text("connectCluster")
+            .into_iter()
+            .chain(each("mirrors", "sourceCluster"))
+            .chain(each("mirrors", "targetCluster"));
+        StrimziMirror {
+            aliases: each("clusters", "alias").collect(),
+            used: used.collect(),
+            is_final: self.is_final(),
+        }
+    }
+}
+
+fn listener(item: &Value) -> Option<StrimziListener> {
+    let configuration = item.at("configuration");
+    let parts =
+        [configuration, configuration.at("bootstrap")].into_iter().chain(configuration.items("brokers"));
+    Some(StrimziListener {
+        name: item.text("name"),
+        kind: item.text("type")?,
+        options: parts.flat_map(Value::entries).map(|(key, _)| key.clone()).collect(),
+        number: item.port("port")?,
+        port: item.text("port")?,
+        has_tls: item.str("tls").parse().ok()?,
+        authentication: item.text("authentication.type"),
+    })
 }

@@ -1,40 +1,61 @@
-//! Programs in manifests that connect to a cluster of Strimzi. They are found by the name of its Service: `shop-kafka-bootstrap:9092`.
+//! Programs that connect to a cluster of Strimzi. They are found by the name of its Service: `shop-kafka-bootstrap:9092`.
 
+use std::sync::Arc;
+
+use super::objects::Objects;
 use crate::shared::reader::Reader;
-use crate::shared::yaml_fields::{at, objects};
-use model::{Model, OperatedClient, Resource};
-use reading::source::{Candidate, FileId, Role, Span};
-use reading::text::{Encoding, Text};
-use reading::yaml::{NodeId, Tree};
+use crate::shared::value::Value;
+use model::{Resource, StrimziClient, StrimziCluster};
+use reading::hash::HashMap;
+use reading::source::{Candidate, FileId, Role};
+use reading::text::Text;
 
 /// How the name of the Service for the internal listeners ends.
 const SERVICE: &str = "-kafka-bootstrap";
 
-pub(crate) fn find(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
-    if model.operated.is_empty() {
-        return;
-    }
-    for (_, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
+/// Gives each cluster the addresses with its name, from manifests and other YAML files. The only cluster gets all of them.
+pub(super) fn add(
+    reader: &Reader<'_>,
+    objects: &Objects,
+    candidates: &[(Candidate, FileId)],
+    clusters: Vec<&mut StrimziCluster>,
+) {
+    let mut named: HashMap<String, Vec<StrimziClient>> = HashMap::default();
+    let is_only = clusters.len() == 1;
+    let key = |name: &str| if is_only { "" } else { name }.to_owned();
+    for (_, file) in candidates.iter().filter(|(c, file)| {
+        !clusters.is_empty() && c.role == Role::Yaml && reader.mentions(*file, &[SERVICE])
+    }) {
         // Strimzi's own operators have the certificates for its inner ports.
-        if !reader.mentions(*file, &[SERVICE]) || reader.mentions(*file, &["STRIMZI_"]) {
-            continue;
+        for root in
+            objects.values(reader, *file).iter().filter(|root| root.texts_with("STRIMZI_").next().is_none())
+        {
+            clients(root).for_each(|client| named.entry(key(&client.cluster)).or_default().push(client));
         }
-        let tree = reader.yaml(*file);
-        let (text, objects) = (tree.source(), objects(&tree).collect::<Vec<_>>());
-        for (end, _) in text.match_indices(SERVICE) {
-            let Some(mut client) = address_at(*file, text, end) else { continue };
-            let place = client.address.span();
-            let around = objects.get(objects.partition_point(|root| tree.span(*root).end <= place.start));
-            client.resource = around.and_then(|root| resource(&tree, *root, place));
-            model.operated_clients.push(client);
-        }
+    }
+    let named: HashMap<String, Arc<[StrimziClient]>> =
+        named.into_iter().map(|(name, all)| (name, all.into())).collect();
+    for cluster in clusters {
+        cluster.clients = named.get(&key(cluster.name.as_str())).cloned().unwrap_or_default();
     }
 }
 
-/// The address whose cluster's name ends at `end`, unless it is in a comment or has an unknown part.
-fn address_at(file: FileId, text: &str, end: usize) -> Option<OperatedClient> {
+fn clients(root: &Value) -> impl Iterator<Item = StrimziClient> {
+    let variables = root.walk().filter_map(|(_, entry)| Some((entry.span("value")?, entry.str("name"))));
+    let names: HashMap<_, &str> = variables.collect();
+    let texts = root.walk().filter_map(|(key, value)| Some((key, value.scalar()?)));
+    texts.flat_map(move |(key, text)| {
+        let key = names.get(&text.place()).copied().unwrap_or(key);
+        let found =
+            text.as_str().match_indices(SERVICE).filter_map(move |(end, _)| address_at(key, text, end));
+        found.map(move |client| StrimziClient { resource: resource(root, text), ..client })
+    })
+}
+
+/// The address whose cluster's name ends at `end`, unless it is in a comment of an embedded file or has an unknown part.
+fn address_at(key: &str, text: &Text, end: usize) -> Option<StrimziClient> {
     let is_name = |c: char| c.is_ascii_alphanumeric() || c == '-';
-    let (before, rest) = text.split_at_checked(end)?;
+    let (before, rest) = text.as_str().split_at_checked(end)?;
     let start = before.trim_end_matches(is_name).len();
     let domain = rest.strip_prefix(SERVICE).filter(|rest| rest.starts_with([':', '.']))?;
     let digits = domain.trim_start_matches(|c| is_name(c) || c == '.').strip_prefix(':')?;
@@ -44,32 +65,26 @@ fn address_at(file: FileId, text: &str, end: usize) -> Option<OperatedClient> {
     if line.contains('#') || line.ends_with(['}', ')']) {
         return None;
     }
-    let range = start..text.len() - behind.len();
-    let address = Text::literal(text.get(range.clone())?, Span::new(file, range), Encoding::default());
-    // The name of a variable is on the line before its value.
-    let lines = if line.trim_start().starts_with("value:") { 2 } else { 1 };
-    let mut keys = before.get(..start)?.rsplit('\n').take(lines).map(str::to_ascii_lowercase);
-    let is_bootstrap =
-        keys.any(|key| ["bootstrap", "broker", "kafka.server"].iter().any(|word| key.contains(word)));
-    Some(OperatedClient {
-        address,
+    // An embedded file has its own keys.
+    let keys =
+        if text.as_str().trim_end().contains('\n') { line.to_owned() } else { format!("{key} {line}") }
+            .to_ascii_lowercase();
+    Some(StrimziClient {
+        address: text.slice().range(start..text.as_str().len() - behind.len()).to_text(),
         cluster: before.get(start..)?.to_owned(),
         port,
-        is_bootstrap,
+        is_bootstrap: ["bootstrap", "broker", "kafka.server"].iter().any(|word| keys.contains(word)),
         resource: None,
     })
 }
 
-/// The document, if it is a resource of Strimzi with this address as its bootstrap server.
-fn resource(tree: &Tree, root: NodeId, address: Span) -> Option<Resource> {
-    let text = |keys: &[&str]| tree.text(at(tree, root, keys)?);
-    let servers = text(&["spec", "bootstrapServers"])?.span();
-    let is_it = text(&["apiVersion"])?.as_str().starts_with("kafka.strimzi.io/")
-        && servers.range().contains(&address.range().start);
-    let name = text(&["metadata", "name"])?.as_str().to_owned();
-    is_it.then(|| Resource {
-        name,
-        has_tls: at(tree, root, &["spec", "tls"]).is_some(),
-        authentication: text(&["spec", "authentication", "type"]),
+/// The object, if it is a resource of Strimzi with these bootstrap servers.
+fn resource(root: &Value, servers: &Text) -> Option<Resource> {
+    (root.str("apiVersion").starts_with("kafka.strimzi.io/")
+        && root.span("spec.bootstrapServers") == Some(servers.place()))
+    .then(|| Resource {
+        name: root.str("metadata.name").to_owned(),
+        has_tls: root.has("spec.tls"),
+        authentication: root.text("spec.authentication.type"),
     })
 }

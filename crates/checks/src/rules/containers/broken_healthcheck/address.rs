@@ -112,7 +112,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command, asked: &Asked<
 
 /// What the node advertises to a tool in its container, if no broker can be reached there at that address. A listener for the host often
 /// advertises a port that only the host has.
-pub(in crate::rules::containers) fn only_on_host<'n>(
+pub(in crate::rules) fn only_on_host<'n>(
     cx: &Context<'_>,
     node: &'n Node,
     command: &Command,

@@ -118,7 +118,7 @@ fn in_script(cx: &Context<'_>, node: &Node, process: &Process, test: &Words) -> 
 }
 
 /// The command without whose success the check fails.
-pub(super) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {
+pub(in crate::rules) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {
     if is_one_command(test) {
         return only(script);
     }
@@ -244,7 +244,7 @@ fn contents(process: &Process, node: &Node) -> Option<&'static Contents> {
 }
 
 /// The name of a Kafka tool, without `.sh`.
-pub(super) fn tool(command: &Command) -> Option<&str> {
+pub(in crate::rules) fn tool(command: &Command) -> Option<&str> {
     let name = path::file_name(command.words.first()?.text.as_str());
     let name = name.strip_suffix(".sh").unwrap_or(name);
     TOOLS.contains(&name).then_some(name)

@@ -9,8 +9,8 @@ use crate::rules::containers::health_command::is_one_command;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::address::is_loopback;
-use knowledge::script;
-use model::{Action, Node, Pod, Probe, Process};
+use knowledge::script::Script;
+use model::{Action, Aspect, Node, Pod, Probe, Process};
 use reading::container::Words;
 use reading::text::Text;
 
@@ -18,7 +18,7 @@ pub(super) fn check(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let pod = cx.model.pod(node)?;
     let process = cx.model.process(node.process?)?;
     let fails = pod.probes.iter().find_map(|probe| match &probe.action {
-        Action::Run(words) => command(cx, node, (pod, process), words),
+        Action::Run(words) => command(cx, node, (pod, process), (words, &probe.script)),
         Action::Connect(port) => knock(cx, node, (pod, process), port),
         Action::Get(port) => http(node, port),
     });
@@ -54,14 +54,13 @@ fn command(
     cx: &Context<'_>,
     node: &Node,
     (pod, process): (&Pod, &Process),
-    probe: &Words,
+    (probe, script): (&Words, &Script),
 ) -> Option<Diagnostic> {
     if let [line] = probe.words.as_slice()
         && line.known().is_some_and(|line| line.trim().contains(' '))
     {
         return Some(whole_line(node, line));
     }
-    let script = script::parse_argv(&probe.words);
     let first = script.commands.iter().find(|command| !command.delegates)?;
     if let Some(found) = inherited::port(cx, node, probe, first) {
         return Some(found);
@@ -72,7 +71,7 @@ fn command(
     if let Some(found) = form::dev_tcp(node, probe, contents).filter(|_| is_vendors) {
         return Some(with_socket(found));
     }
-    let deciding = deciding(probe, &script).filter(|_| is_vendors)?;
+    let deciding = deciding(probe, script).filter(|_| is_vendors)?;
     if let Some(found) = missing_program(process, (node, contents), &process.environment, deciding) {
         return Some(if tool(deciding).is_some() { found } else { with_socket(found) });
     }
@@ -90,14 +89,11 @@ fn with_socket(finding: Diagnostic) -> Diagnostic {
 /// A tool of Kafka, with the one second that a probe has by default.
 fn too_short(cx: &Context<'_>, node: &Node, probe: &Probe) -> Option<Diagnostic> {
     let Action::Run(command) = &probe.action else { return None };
-    let script = script::parse_argv(&command.words);
-    let name = tool(only(&script)?)?;
+    let name = tool(only(&probe.script)?)?;
     let (place, label) = match &probe.timeout {
         Some(timeout) if timeout.as_str() == "1" => (timeout.span(), "the time for the whole probe"),
         // A patch may set it.
-        None if !cx
-            .is_mentioned_near(node, &["Probe/timeoutSeconds", "patchesStrategicMerge", "patches:"]) =>
-        {
+        None if !cx.model.is_in_doubt(node, Aspect::Settings, "timeoutSeconds") => {
             (command.span, "has one second, because timeoutSeconds is not set")
         }
         _ => return None,

@@ -17,11 +17,13 @@ pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for policy in policies(cx) {
         let Some(key) = key_of_nodes(&policy.key) else { continue };
-        let operated = cx.model.operated_of(node);
+        let of_strimzi = cx.model.strimzi_cluster(node);
         // Strimzi's one node stands for all of them, and it leaves most defaults alone.
-        let roles = operated.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
+        let roles = of_strimzi.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
         let lookup = |key: &str| match node.lookup(key) {
-            Lookup::Unknown(_) if operated.is_some_and(|o| o.is_final) && !is_dropped(key, node.versions) => {
+            Lookup::Unknown(_)
+                if of_strimzi.is_some_and(|o| o.is_final) && !is_dropped(key, node.versions) =>
+            {
                 Lookup::default_of(Scope::Server, key, node.versions)
             }
             lookup => lookup,

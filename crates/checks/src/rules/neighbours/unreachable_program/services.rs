@@ -4,39 +4,40 @@ use super::Web;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::Context;
 use crate::rules::platform::kubernetes::service_names::may_exist;
-use model::PodService;
+use model::Service;
 use reading::text::Slice;
 
-fn services<'m>(cx: &Context<'m>, web: &Web<'_>) -> &'m [PodService] {
-    cx.model.pod_of(web.at).map_or(&[], |pod| &pod.services)
+/// Those that lead to the program, as far as they are certain.
+fn services<'m>(cx: &Context<'m>, web: &Web<'_>) -> impl Iterator<Item = &'m Service> + Clone + use<'m> {
+    let all = cx.model.pod_of(web.at).into_iter().flat_map(|pod| &pod.services).map(|service| &**service);
+    all.filter(|service| service.is_final && service.has_all_ports && !service.is_for_one_pod())
 }
 
 /// The ports at which pods reach the program under the name of this Service. Without an address of its own, it leads straight to the pod.
-fn ports(web: &Web<'_>, service: &PodService) -> Vec<u16> {
+fn ports(web: &Web<'_>, service: &Service) -> Vec<u16> {
     let leading =
-        service.ports.iter().filter(|port| port.number.is_none_or(|target| web.ports.contains(&target)));
-    if service.is_headless { web.ports.clone() } else { leading.map(|port| port.own).collect() }
+        service.ports.iter().filter(|port| port.number().is_none_or(|target| web.ports.contains(&target)));
+    if service.is_headless { web.ports.clone() } else { leading.map(|port| port.port).collect() }
 }
 
 /// The name and a port of a Service that leads to the program.
 pub(super) fn address<'m>(cx: &Context<'m>, web: &Web<'_>) -> Option<(&'m str, u16)> {
-    services(cx, web).iter().find_map(|service| Some((service.name.as_str(), *ports(web, service).first()?)))
+    services(cx, web).find_map(|service| Some((service.name.as_str(), *ports(web, service).first()?)))
 }
 
 /// Does this port of a Service lead to the program, or has that Service a finding of its own?
 pub(super) fn explains(cx: &Context<'_>, web: &Web<'_>, port: u16) -> bool {
-    services(cx, web).iter().any(|service| ports(web, service).contains(&port))
-        || leads_elsewhere(cx, web).is_some()
+    services(cx, web).any(|service| ports(web, service).contains(&port)) || leads_elsewhere(cx, web).is_some()
 }
 
 /// None of the ports of its Service leads to that on which it listens.
 pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Diagnostic> {
-    let [service] = services(cx, web) else { return None };
+    let [service] = Vec::from_iter(services(cx, web))[..] else { return None };
     let [port] = service.ports.as_slice() else { return None };
-    let (target, own) = (port.number.filter(|target| web.lacks(*target))?, web.ports.first()?);
+    let (target, own) = (port.number().filter(|target| web.lacks(*target))?, web.ports.first()?);
     let (name, title) = (service.name.as_str(), web.neighbour.title());
     let message =
-        format!("the Service {name} sends port {} to {target}, but {title} listens at {own}", port.own);
+        format!("the Service {name} sends port {} to {target}, but {title} listens at {own}", port.port);
     let finding = Diagnostic::at(Code::KL820, port.target.slice(), message)
         .label("nothing listens there")
         .related(web.neighbour.anchor, "this program")
@@ -52,22 +53,23 @@ pub(super) fn astray(
     url: Slice<'_>,
     (host, port): (&str, u16),
 ) -> Option<Diagnostic> {
-    let mut all = here.iter().flat_map(|web| services(cx, web).iter().map(move |service| (web, service)));
+    let mut all = here.iter().flat_map(|web| services(cx, web).map(move |service| (web, service)));
     let called = all.clone().find(|(_, service)| service.name.as_str() == host);
-    let is_unknown = || !host.contains('.') && !host.contains("connector") && !may_exist(cx, host);
+    let is_unknown =
+        |web: &Web<'_>| !host.contains('.') && !host.contains("connector") && !may_exist(cx, web.at, host);
     let (web, service) = called.or_else(|| {
         all.find(|(web, service)| {
             web.is_like(host)
                 && web.ports.contains(&port)
                 && ports(web, service).contains(&port)
-                && is_unknown()
+                && is_unknown(web)
         })
     })?;
     let (name, title, right) = (service.name.as_str(), web.neighbour.title(), *ports(web, service).first()?);
     let is_open = if service.is_headless {
         !web.lacks(port)
     } else {
-        service.ports.iter().any(|other| other.own == port)
+        service.ports.iter().any(|other| other.port == port)
     };
     let (message, label) = match called {
         Some(_) if is_open => return None,

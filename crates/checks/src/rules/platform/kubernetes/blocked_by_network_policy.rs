@@ -7,18 +7,8 @@ use model::connections::Place;
 use model::{Labels, NetworkPolicy, Node, Stack};
 use reading::source::Span;
 
-/// Signs of further labels, or of other policies that may allow a connection.
-const SIGNS: [&str; 6] = [
-    "commonLabels",
-    "includeSelectors",
-    "includeTemplates",
-    "cilium.io",
-    "AdminNetworkPolicy",
-    "GlobalNetworkPolicy",
-];
-
 /// Further nodes are not looked at as callers.
-const FEW: usize = 16;
+const MAX_CALLERS: usize = 16;
 
 /// Somebody who connects to a listener.
 struct Caller<'m> {
@@ -43,15 +33,17 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .network_policies(node)
             .filter(|policy| !is_elsewhere(policy) && policy.selects(labels) != Some(false))
             .collect();
+        let own = cx.model.resources_of(node).map_or(&[][..], |resources| &resources.network_policies);
+        let is_beside = |policy: &NetworkPolicy| own.iter().any(|own| std::ptr::eq(own, policy));
         // Without a namespace, one for all pods may be applied to another namespace.
         let is_certain = |policy: &&&NetworkPolicy| {
             policy.selects(labels).is_some()
                 && (policy.namespace == namespace.unwrap_or("")
                     || policy.namespace.is_empty() && !policy.is_for_all())
-                && (namespace.is_some() || !policy.is_for_all() || policy.name.file() == node.anchor.file)
+                && (namespace.is_some() || !policy.is_for_all() || is_beside(policy))
         };
         let nearest = policies.iter().filter(is_certain).min_by_key(|policy| policy.is_for_all());
-        let Some(policy) = nearest.filter(|_| !cx.is_mentioned_near(node, &SIGNS)) else { continue };
+        let Some(policy) = nearest else { continue };
         for mut caller in nodes(cx, node).into_iter().chain(clients(cx, node)) {
             caller.namespace = caller.namespace.filter(|its| namespace.is_some_and(|own| own != *its));
             let Some(port) = caller.listener.port() else { continue };
@@ -99,7 +91,7 @@ fn labels<'m>(cx: &OneCluster<'m>, node: &Node) -> Option<&'m Labels> {
 /// The other nodes, and the other pods of this one. A pod always reaches itself.
 fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
     let has_copies = cx.model.copies(node).is_some_and(|copies| copies > 1);
-    let others = cx.nodes(cx.cluster).take(FEW).filter(|other| {
+    let others = cx.nodes(cx.cluster).take(MAX_CALLERS).filter(|other| {
         if *other == node {
             has_copies
         } else {

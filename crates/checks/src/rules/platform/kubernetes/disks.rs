@@ -2,7 +2,7 @@
 
 use crate::diagnostic::Severity;
 use crate::rules::Context;
-use model::PodVolume;
+use model::{Node, PodVolume};
 
 /// Does this storage class, by its name, provide folders of the machine or of a file server? Everybody may write to them.
 pub(in crate::rules) fn is_local_folder(class: &str) -> bool {
@@ -10,22 +10,9 @@ pub(in crate::rules) fn is_local_folder(class: &str) -> bool {
 }
 
 /// How likely a fault of a new disk is. On a developer's machine, the default class of Kubernetes provides folders instead.
-pub(in crate::rules) fn severity_on(cx: &Context<'_>, disk: &PodVolume) -> Severity {
-    const LOCAL: [&str; 11] = [
-        "imagePullPolicy: Never",
-        "minikube",
-        "Minikube",
-        "kind create cluster",
-        "kind.x-k8s.io",
-        "k3d cluster",
-        "docker-desktop",
-        "Docker Desktop",
-        "kind load ",
-        "k3s",
-        "K3s",
-    ];
+pub(in crate::rules) fn severity_on(cx: &Context<'_>, node: &Node, disk: &PodVolume) -> Severity {
+    let is_local = cx.model.resources_of(node).is_some_and(|resources| resources.is_local);
     let is_default = disk.class().is_none_or(|class| class == "standard");
-    // Without a provisioner, somebody has prepared the volumes by hand.
-    let is_by_hand = !is_default && cx.is_mentioned(&["kubernetes.io/no-provisioner"]);
-    if is_by_hand || is_default && cx.is_mentioned(&LOCAL) { Severity::Info } else { Severity::Warning }
+    let is_by_hand = disk.claim.as_ref().is_some_and(|claim| claim.is_by_hand);
+    if is_by_hand || is_default && is_local { Severity::Info } else { Severity::Warning }
 }

@@ -5,30 +5,14 @@
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::{OneDeployment, Sink};
 use knowledge::spelling;
-use model::ProcessRef;
-
-/// Signs that something adds keys.
-const ADDING: [&str; 6] = [
-    "create secret",
-    "create configmap",
-    " patch secret",
-    " patch configmap",
-    "ExternalSecret",
-    "autogenerate",
-];
 
 pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
-    for (process, container) in
-        cx.deployment.processes.iter().enumerate().filter(|_| cx.deployment.is_kubernetes())
-    {
-        let at = ProcessRef { deployment: cx.at, process };
+    for (at, container) in cx.processes().filter(|_| cx.deployment.is_kubernetes()) {
         let is_ours = cx.model.node_of(at).is_some()
             || cx.model.neighbour_of(at).is_some_and(|n| n.is_started_by_image);
         for missing in cx.model.pod_of(at).into_iter().flat_map(|pod| &pod.missing_keys) {
             let (key, kind, name) = (missing.key.as_str(), missing.kind, missing.name.as_str());
-            if !is_ours && !missing.variable.as_str().to_ascii_uppercase().contains("KAFKA")
-                || cx.is_mentioned_with(container.file, &ADDING)
-            {
+            if !is_ours && !missing.variable.as_str().to_ascii_uppercase().contains("KAFKA") {
                 continue;
             }
             let advice = match missing.keys.iter().find(|other| spelling::is_near(other, key)) {

@@ -3,6 +3,7 @@
 mod blocked_by_network_policy;
 pub(in crate::rules) mod disks;
 mod missing_key;
+mod never_ready;
 mod pod_name_as_id;
 mod pod_names;
 mod service_link;
@@ -26,4 +27,5 @@ pub(in crate::rules) const CHECKS: &[Check] = &[
     cluster_or_clients(pod_names::check, &[KL119, KL226, KL227, KL801]),
     cluster(blocked_by_network_policy::check, &[KL251]),
     run(service_link::check, &[KL612]),
+    node(never_ready::check, &[KL616]),
 ];

@@ -2,7 +2,6 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneNode, Sink};
-use knowledge::script;
 use reading::source::Span;
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -20,7 +19,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         (is_it && pod.script.is_none()).then(|| variable.name.span())
     };
     let in_script = || {
-        let script = script::parse_argv(&pod.commands.last()?.words);
+        let script = &pod.commands.last()?.script;
         let mut ids =
             script.commands.iter().flat_map(|c| &c.assignments).filter(|(name, _)| is_id(name.as_str()));
         let (name, value) = ids.next().filter(|_| ids.next().is_none())?;

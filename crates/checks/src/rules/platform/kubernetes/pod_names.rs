@@ -6,9 +6,8 @@ use super::service_names::may_exist;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
-use knowledge::kubernetes::POD_LABELS;
 use model::connections::{Connection, Place, Route};
-use model::{AdvertisedListener, Node, Pod};
+use model::{AdvertisedListener, Aspect, Networking, Node, Pod};
 use reading::hash::HashSet;
 use reading::text::{Holes as _, Slice};
 
@@ -109,7 +108,7 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagno
             "Clients and the other brokers get an UnknownHostException. Write {name}.{}.",
             set.service.as_str()
         ));
-    (!cx.mentions(&POD_LABELS)).then(|| finding.key(setting.key()))
+    (!pod.has_own_services()).then(|| finding.key(setting.key()))
 }
 
 /// `$(POD_NAME).kafka:9092` with another Service than that of the StatefulSet, or with a port that the pod does not open.
@@ -122,7 +121,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
             rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
         // Each pod may have a Service of its own, in a namespace of this name.
         let name =
-            service.known().filter(|_| more.split('.').next() != Some("svc") && !cx.mentions(&POD_LABELS))?;
+            service.known().filter(|_| more.split('.').next() != Some("svc") && !pod.has_own_services())?;
         // `….kafka.example.com` is a public name.
         let is_full = more.split('.').nth(1) == Some("svc");
         let space = node.process.and_then(|at| cx.model.namespace(at));
@@ -144,7 +143,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
             ))
         } else {
             let is_service = is_full || names(cx, node).any(|own| own == name);
-            (is_service && !cx.is_mentioned_near(node, &["namePrefix", "nameSuffix"])).then_some(())?;
+            (is_service && !cx.model.is_in_doubt(node, Aspect::Names, name)).then_some(())?;
             Diagnostic::at(
                 Code::KL227,
                 service,
@@ -165,8 +164,9 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
 
 /// The manifests have Services, but not the one whose name a broker advertises.
 fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
-    let (setting, listeners) =
-        node.advertised().filter(|_| node.is_broker() && !cx.model.service_names.is_empty())?;
+    let (setting, listeners) = node.advertised().filter(|_| {
+        node.is_broker() && cx.model.kubernetes().any(|resources| !resources.services.is_empty())
+    })?;
     let workload = cx.process_of(node)?.name.as_str();
     let of_set = pod.set.as_ref().and_then(|set| set.service.known());
     let (host, name) = listeners.iter().find_map(|listener| {
@@ -175,7 +175,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnosti
             host == *name || host.contains(".svc") && host.split('.').take(2).any(|part| part == *name)
         };
         let name = of_set.filter(is_inside).or_else(|| Some(workload).filter(|name| host == *name))?;
-        (!may_exist(cx, name)).then_some((listener.host, name))
+        (!may_exist(cx, node.process?, name)).then_some((listener.host, name))
     })?;
     let message = format!(
         "{} advertises a name that needs a Service called {name}, but the manifests have none",
@@ -195,18 +195,18 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnosti
 
 /// A short name that nothing in the manifests has, often one that is left from a compose file.
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
-    let right =
-        names(cx, node).find(|name| cx.model.service_names.contains(*name)).filter(|_| node.is_complete())?;
-    let workload = cx.process_of(node)?.name.as_str();
+    let right = names(cx, node).find(|name| cx.model.has_service(*name)).filter(|_| node.is_complete())?;
+    let process =
+        cx.process_of(node).filter(|process| !matches!(process.networking(), Networking::Host(_)))?;
+    let (at, workload) = (node.process?, process.name.as_str());
     let is_unknown = |host: &Slice<'_>| {
         host.known().is_some_and(|host| {
             host.bytes().all(|b| b.is_ascii_lowercase() || b == b'-')
                 && !host.is_empty()
                 && !address::is_loopback(host)
                 && !host.starts_with(workload)
-                && !may_exist(cx, host)
+                && !may_exist(cx, at, host)
                 && !cx.model.pod(node).is_some_and(|pod| pod.is_called(host))
-                && !cx.is_mentioned(&["hostNetwork", "patches"])
         })
     };
     let (setting, voters) = node.voters()?;
@@ -251,7 +251,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
     let name = host.as_str();
     let is_meant =
         name.contains("kafka") || cx.process_of(broker).is_some_and(|own| own.name.as_str() == name);
-    let right = names(cx, broker).find(|name| cx.model.service_names.contains(*name))?;
+    let right = names(cx, broker).find(|name| cx.model.has_service(*name))?;
     let right = cx
         .model
         .missing_namespace(at, broker, "")
@@ -260,7 +260,13 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
     let may_be_of_chart =
         name.ends_with("-kafka") && broker.process.is_some_and(|own| own.deployment != at.deployment);
     let what = match name.split_once('.') {
-        None if is_meant && !may_be_of_chart && !may_exist(cx, name) => "Service",
+        None if is_meant
+            && !may_be_of_chart
+            && !may_exist(cx, at, name)
+            && !may_exist(cx, broker.process?, name) =>
+        {
+            "Service"
+        }
         Some((pod, rest)) if is_missing_pod(cx, broker, pod, rest) => "pod",
         _ => return None,
     };
@@ -288,6 +294,6 @@ fn is_missing_pod(cx: &Context<'_>, broker: &Node, pod: &str, rest: &str) -> boo
         && has(rest)
         && !has(&format!("{pod}.{rest}"))
         && cx.model.copies(broker).is_some()
-        && !cx.model.service_names.contains(pod)
-        && !cx.is_mentioned_near(broker, &["kubectl scale"])
+        && !cx.model.has_service(pod)
+        && !cx.model.is_in_doubt(broker, Aspect::Count, None)
 }

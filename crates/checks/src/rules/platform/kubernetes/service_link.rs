@@ -5,7 +5,8 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::image::reference::Reference;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for link in &cx.model.service_links {
+    for link in cx.model.kubernetes().flat_map(|resources| &resources.pods).flat_map(|pod| &pod.service_links)
+    {
         let (variable, service) = (&link.variable, link.service.as_str());
         let image = Reference::parse(link.image.as_str()).name;
         let why = match link.is_port {

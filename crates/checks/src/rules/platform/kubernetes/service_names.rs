@@ -1,19 +1,19 @@
 //! The names that Services in Kubernetes may have.
 
 use crate::rules::Context;
+use model::{Aspect, Deployed, ProcessRef};
 
-/// Is there a Service with this name, or a sign that something else makes one?
-pub(in crate::rules) fn may_exist(cx: &Context<'_>, name: &str) -> bool {
-    const SIGNS: [&str; 7] = [
-        "namePrefix",
-        "nameSuffix",
-        "kubectl expose",
-        "hostAliases",
-        "helm install",
-        "helm upgrade",
-        ".Values",
-    ];
-    cx.model.service_names.contains(name)
+/// May a pod find something under this name?
+pub(in crate::rules) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {
+    let mut aliases = cx.model.process(from).into_iter().flat_map(|process| &process.instance.extra_hosts);
+    aliases.any(|(alias, _)| alias.as_str() == name)
         || ["-kafka-bootstrap", "-connect-api"].iter().any(|of_strimzi| name.ends_with(of_strimzi))
-        || cx.is_mentioned(&SIGNS)
+        || is_defined(cx, from, name)
+}
+
+/// Is there a Service with this name, or may an overlay, a chart or a command make one?
+pub(super) fn is_defined(cx: &Context<'_>, near: impl Deployed, name: &str) -> bool {
+    let mut doubts = cx.model.doubts(near, Aspect::Names);
+    cx.model.has_service(name)
+        || doubts.any(|doubt| doubt.subject.as_ref().is_none_or(|start| name.starts_with(start)))
 }

@@ -6,26 +6,29 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::address::unbindable_listener;
 use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::kafka::address;
-use model::{AdvertisedListener, Node, ServicePort};
+use model::{AdvertisedListener, Node, Service, ServicePort};
 
 /// Those that Kubernetes allows by default.
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
 
+/// A port that leads to the pod of a node, and its Service.
+type Way<'m> = (&'m Service, &'m ServicePort);
+
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for way in &cx.model.service_ports {
-        let Some(node) = cx.model.node(way.node) else { continue };
+    let ways = cx.model.pods().flat_map(|(node, pod)| pod.service_ports().map(move |way| (node, way)));
+    for (node, (service, way)) in ways {
         let Some((_, listeners)) = node.listeners() else { continue };
-        let Ok(target) = way.target.as_str().trim().parse::<u16>() else { continue };
+        let Some(target) = way.number() else { continue };
         if listeners.iter().any(|listener| listener.port().is_none_or(|port| port == target)) {
             continue;
         }
-        let name = way.service.as_str();
+        let name = service.name.as_str();
         let advertised = node.advertised_listeners().into_iter().find(|advertised| {
             let host = advertised.listener.host().unwrap_or_default();
             address::is_name_of_service(host, name) && advertised.listener.port() == Some(way.port)
         });
         let Some(advertised) = advertised else {
-            out.extend(beside_listener(cx, node, way));
+            out.extend(beside_listener(cx, node, (service, way)));
             continue;
         };
         let message = format!(
@@ -45,10 +48,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// A Service has the port of a listener, and sends it to a port that no listener has.
-fn beside_listener(cx: &WholeRun<'_>, node: &Node, way: &ServicePort) -> Option<Diagnostic> {
+fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> Option<Diagnostic> {
     let is_alone = node.is_complete() && cx.model.alone_in_stack(node) && way.node_port.is_none();
     let listener = node.broker_listeners()?.into_iter().find(|l| is_alone && l.port() == Some(way.port))?;
-    let (name, port) = (way.service.as_str(), way.port);
+    let (name, port) = (service.name.as_str(), way.port);
     let message = format!(
         "the Service {name} sends port {port} to {}, where {} does not listen",
         way.target.as_str(),
@@ -66,37 +69,29 @@ fn beside_listener(cx: &WholeRun<'_>, node: &Node, way: &ServicePort) -> Option<
 /// A pod that uses the name of its Service for itself.
 pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let ways = cx.model.service_ports_of(node);
-    let is_renamed = || {
-        let manifest = String::from_utf8_lossy(cx.sources.file(node.anchor.file).bytes());
-        ["hostname:", "hostAliases:", "{{"].iter().any(|sign| manifest.contains(sign))
-    };
+    // With a host name or aliases, the pod may find itself under the name of its Service.
+    let has_aliases = cx.process_of(node).is_some_and(|process| !process.instance.extra_hosts.is_empty());
+    let Some(pod) = cx.model.pod(node).filter(|pod| pod.hostname.is_none() && !has_aliases) else { return };
+    let ways: Vec<Way<'_>> = pod.service_ports().collect();
     // The pods of a StatefulSet may have Services with their own names.
-    let ways_to = |host: &str| -> Vec<&ServicePort> {
-        let is_pod = |name: &str| {
-            name.rsplit('-').next().is_some_and(|end| end.parse::<u8>().is_ok())
-                && cx.model.pod(node).is_some_and(|pod| pod.set.is_some())
-        };
-        ways.iter()
-            .filter(|way| {
-                address::is_name_of_service(host, way.service.as_str()) && !is_pod(way.service.as_str())
-            })
-            .collect()
+    let is_pod = |name: &str| {
+        pod.set.is_some() && name.rsplit('-').next().is_some_and(|end| end.parse::<u8>().is_ok())
     };
-    if ways.is_empty() || is_renamed() {
-        return;
-    }
-    let mut outer = ways.iter().filter(|way| way.node_port.is_some());
+    let ways_to = |host: &str| -> Vec<Way<'_>> {
+        let is_it = |name: &str| address::is_name_of_service(host, name) && !is_pod(name);
+        ways.iter().copied().filter(|(service, _)| is_it(service.name.as_str())).collect()
+    };
+    let mut outer = ways.iter().filter(|(_, way)| way.node_port.is_some());
     // All ports of such a Service are open, also those that are meant for pods.
     let is_only = outer.clone().count() == 1;
-    out.extend(outer.find_map(|way| from_outside(cx, way, is_only)));
-    out.extend(ways.iter().find_map(|way| to_inner_listener(node, ways, way)));
+    out.extend(outer.find_map(|way| from_outside(cx, *way, is_only)));
+    out.extend(ways.iter().find_map(|way| to_inner_listener(node, &ways, *way)));
     for listener in node.listeners().iter().flat_map(|(_, all)| all.iter()) {
-        if let Some(way) = ways_to(listener.host.as_str()).first() {
+        if let Some((service, _)) = ways_to(listener.host.as_str()).first() {
             let finding =
                 unbindable_listener::finding(node, &listener, "the name of a Service, not of the pod");
             out.push(
-                finding.severity(Severity::Warning).related_text(&way.service, "has an address of its own"),
+                finding.severity(Severity::Warning).related_text(&service.name, "has an address of its own"),
             );
         }
     }
@@ -105,9 +100,9 @@ pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     }
     for voter in node.voters().iter().flat_map(|(_, all)| all.iter()).filter(|_| node.is_controller()) {
         let ways = ways_to(voter.address.host.as_str());
-        let Some((first, port)) = ways.first().zip(voter.port()) else { continue };
-        if ways.iter().all(|way| way.port != port) {
-            let name = first.service.as_str();
+        let Some(((first, _), port)) = ways.first().zip(voter.port()) else { continue };
+        if first.has_all_ports && ways.iter().all(|(_, way)| way.port != port) {
+            let name = first.name.as_str();
             let message = format!(
                 "{} looks for its controller at {name}:{port}, but the Service {name} has no port {port}",
                 node.title()
@@ -120,7 +115,7 @@ pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
                 .severity(Severity::Warning);
             out.push(
                 finding
-                    .related_text(&first.service, "forwards only the ports that it lists")
+                    .related_text(&first.name, "forwards only the ports that it lists")
                     .help(help)
                     .key("controller.quorum.voters"),
             );
@@ -132,20 +127,26 @@ pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 fn not_in_service(
     cx: &OneNode<'_>,
     advertised: &AdvertisedListener<'_>,
-    ways: &[&ServicePort],
+    ways: &[Way<'_>],
 ) -> Option<Diagnostic> {
     let node = cx.node;
     // Another port than that of the listener has a finding already.
     let port = advertised.listener.port().filter(|port| advertised.opened.port() == Some(*port))?;
-    let name = &ways.first().filter(|_| ways.iter().all(|way| way.port != port))?.service;
+    let (service, _) = ways.first().filter(|_| ways.iter().all(|(_, way)| way.port != port))?;
+    let name = &service.name;
     // `kafka.local` is a name outside of Kubernetes.
     let namespace =
         cx.model.deployments.get(node.process?.deployment)?.namespace.as_deref().unwrap_or("default");
     let is_inner =
         advertised.listener.host.as_str().split('.').nth(1).is_none_or(|second| second == namespace);
     // A patch, a template or another variant of the Service may have the port.
-    let (own, outer) = (format!("port: {port}"), format!("nodePort: {port}"));
-    if !is_inner || cx.is_mentioned_near(node, &[&own, &outer, "port: {{", "port: $", "/ports/"]) {
+    let may_have_it = |other: &Service| {
+        !other.is_final || !other.has_all_ports || other.ports.iter().any(|own| own.port == port)
+    };
+    if !is_inner
+        || cx.model.has_machine_port(port)
+        || cx.model.services_named(name.as_str()).iter().any(|other| may_have_it(other))
+    {
         return None;
     }
     let message = format!(
@@ -162,21 +163,19 @@ fn not_in_service(
 }
 
 /// A load balancer has the advertised port of the listener for the outside, and leads to the listener for pods.
-fn to_inner_listener(node: &Node, ways: &[ServicePort], way: &ServicePort) -> Option<Diagnostic> {
-    let target =
-        way.target.as_str().parse::<u16>().ok().filter(|_| way.is_public && way.node_port.is_none())?;
+fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> Option<Diagnostic> {
+    let target = way.number().filter(|_| service.is_public && way.node_port.is_none())?;
     let is_inner = |a: &&AdvertisedListener<'_>| {
         let host = a.listener.host.as_str();
-        is_for_pods(host) || ways.iter().any(|way| host == way.service.as_str())
+        is_for_pods(host) || ways.iter().any(|(service, _)| host == service.name.as_str())
     };
     let advertised = node.advertised_listeners();
     let reached = advertised.iter().filter(is_inner).find(|a| a.opened.port() == Some(target))?;
     let meant = advertised.iter().find(|a| !is_inner(a) && a.listener.port() == Some(way.port))?;
     let right = meant.opened.port()?;
     // A name for the port may be that of the right one.
-    let may_lead_there = |other: &ServicePort| {
-        other.is_public && other.target.as_str().parse::<u16>().ok().is_none_or(|own| own == right)
-    };
+    let may_lead_there =
+        |(service, other): &Way<'_>| service.is_public && other.number().is_none_or(|own| own == right);
     if meant.listener.host().is_none_or(|host| !host.contains('.') || address::is_loopback(host))
         || ways.iter().any(may_lead_there)
     {
@@ -184,7 +183,7 @@ fn to_inner_listener(node: &Node, ways: &[ServicePort], way: &ServicePort) -> Op
     }
     let message = format!(
         "the Service {} forwards port {} to targetPort {target}, but the listener {} is at {right}",
-        way.service.as_str(),
+        service.name.as_str(),
         way.port,
         meant.opened.name
     );
@@ -192,7 +191,7 @@ fn to_inner_listener(node: &Node, ways: &[ServicePort], way: &ServicePort) -> Op
         .label(format!("the port of the listener {}", reached.opened.name))
         .related_value(meant.listener.entry, "meant for clients outside")
         .related_value(reached.listener.entry, "where they are sent instead");
-    let is_for_both = reached.listener.host.as_str().split('.').next() == Some(way.service.as_str());
+    let is_for_both = reached.listener.host.as_str().split('.').next() == Some(service.name.as_str());
     let advice = match is_for_both {
         true => format!(
             "Pods need this port, so add port {right} to the Service, and advertise that port for {}.",
@@ -209,9 +208,9 @@ fn is_for_pods(host: &str) -> bool {
 }
 
 /// A `nodePort` that leads to no listener, or to one that sends clients to an address inside of Kubernetes.
-fn from_outside(cx: &OneNode<'_>, way: &ServicePort, is_only: bool) -> Option<Diagnostic> {
-    let (node, service) = (cx.node, way.service.as_str());
-    let (outer, target) = (way.node_port.as_ref()?, way.target.as_str().parse::<u16>().ok()?);
+fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<Diagnostic> {
+    let (node, service) = (cx.node, own.name.as_str());
+    let (outer, target) = (way.node_port.as_ref()?, way.number()?);
     let port = outer.as_str().parse::<u16>().ok()?;
     let (setting, listeners) =
         node.listeners().filter(|(_, all)| !all.incomplete && all.iter().all(|l| l.port().is_some()))?;
@@ -248,9 +247,7 @@ fn from_outside(cx: &OneNode<'_>, way: &ServicePort, is_only: bool) -> Option<Di
     let told = advertised.iter().find(|a| a.opened.port() == Some(target))?;
     let host = told.listener.host.as_str();
     // By a Service in another folder, by kind, or by a patch.
-    let is_opened = |port: u16| {
-        ["nodePort", "hostPort", "value"].iter().any(|key| cx.is_mentioned(&[&format!("{key}: {port}")]))
-    };
+    let is_opened = |port: u16| cx.model.has_machine_port(port) || !own.is_final;
     if let Some(other) = told.listener.port().filter(|other| {
         is_only && NODE_PORTS.contains(other) && !address::is_loopback(host) && !is_opened(*other)
     }) {

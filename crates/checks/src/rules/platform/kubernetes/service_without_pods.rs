@@ -8,14 +8,14 @@ use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
-    for pod in &cx.model.pods {
-        let Some(node) = cx.model.node(pod.node) else { continue };
+    for (node, pod) in cx.model.pods() {
         let has_port =
             |port: &u16| node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(*port));
-        for service in &pod.empty_services {
+        let services = cx.model.resources_of(node).into_iter().flat_map(|resources| &resources.services);
+        for service in services.filter(|service| !service.stray_labels.is_empty()) {
             let name = service.name.as_str();
             let is_its = pod.set.as_ref().is_some_and(|set| set.service.as_str() == name)
-                || service.ports.iter().any(has_port);
+                || service.ports.iter().any(|port| has_port(&port.port));
             // A key that the pod does not have is one that Kubernetes or an operator adds, or is for other pods.
             let own = |key: &String| pod.labels.iter().find(|(own, _)| own == key).map(|(_, value)| value);
             let labels: Option<Vec<_>> =
@@ -26,9 +26,8 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             };
             // The pods that it is for may be in another folder.
-            if cx.model.pod_labels.contains(&(key.clone(), value.clone()))
-                || cx.is_mentioned(&["commonLabels", "includeSelectors"])
-                || !seen.insert(service.place)
+            if !service.stray_labels.contains(&(key.clone(), value.clone()))
+                || !seen.insert(service.selector_place)
             {
                 continue;
             }
@@ -36,7 +35,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 "the Service {name} selects {key}: {value}, but the pods of {} have {key}: {own}",
                 node.name
             );
-            let mut finding = Diagnostic::new(Code::KL250, service.place, message)
+            let mut finding = Diagnostic::new(Code::KL250, service.selector_place, message)
                 .label("fits no pod")
                 .related(node.anchor, "these pods")
                 .help(format!(

@@ -7,10 +7,8 @@ use crate::rules::{Sink, WholeRun};
 use reading::source::Span;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for pod in &cx.model.pods {
-        let Some((node, (span, written))) = cx.model.node(pod.node).zip(pod.shell_variables.first()) else {
-            continue;
-        };
+    for (node, pod) in cx.model.pods() {
+        let Some((span, written)) = pod.shell_variables.first() else { continue };
         if pod.may_change(node) {
             continue;
         }

@@ -5,19 +5,18 @@
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::voter_lists::Listed;
 use crate::rules::{OneCluster, Sink};
-use knowledge::kubernetes::POD_LABELS;
 use knowledge::script::Shell;
 use model::{Pod, StatefulSet};
 use reading::text::Text;
 
 /// Further pods are not looked at.
-const MOST: u32 = 1000;
+const MAX_PODS: u32 = 1000;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
         let Some(pod) = cx.model.pod(list.node) else { continue };
         let Some(set) = &pod.set else { continue };
-        let found = number(cx, list, pod, set).into_iter().chain(name(cx, list, pod, set));
+        let found = number(cx, list, pod, set).into_iter().chain(name(list, pod, set));
         out.extend(found.map(|found| found.node(&list.node.name).key("controller.quorum.voters")));
     }
 }
@@ -26,7 +25,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn number(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Diagnostic> {
     let first = first_id(pod, set)?;
     let voters: Vec<i32> = list.voters.iter().map(|voter| voter.id).collect::<Option<_>>()?;
-    let count = cx.model.copies(list.node).map_or(1, |copies| copies.min(MOST));
+    let count = cx.model.copies(list.node).map_or(1, |copies| copies.min(MAX_PODS));
     let mut ids = (0..count).zip(first..);
     let (name, is_controller) = (set.name.as_str(), list.node.roles()?.controller);
     let (number, id) =
@@ -79,7 +78,7 @@ fn first_id(pod: &Pod, set: &StatefulSet) -> Option<i32> {
 }
 
 /// A voter has the name of a pod, but not that of the Service with which pods find each other.
-fn name(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Diagnostic> {
+fn name(list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Diagnostic> {
     let (own, service) = (set.name.known()?, set.service.known()?);
     let is_only = pod.count.as_ref().is_none_or(|count| count.as_str().trim() == "1");
     let (voter, host) = list.voters.iter().find_map(|voter| {
@@ -94,7 +93,7 @@ fn name(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) ->
         };
         (is_pod && !is_known).then_some((voter, host))
     })?;
-    if cx.mentions(&POD_LABELS) {
+    if pod.has_own_services() {
         return None;
     }
     let pod = host.split('.').next()?;

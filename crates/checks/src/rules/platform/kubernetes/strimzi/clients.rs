@@ -2,10 +2,13 @@
 //!
 //! Source: `KafkaCluster.getServicePorts` and `ListenersUtils.internalListeners` of strimzi-kafka-operator.
 
+use super::resources::clusters;
 use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::platform::kubernetes::service_names::is_defined;
 use crate::rules::{OneCluster, Sink, WholeRun};
 use model::connections::Place;
-use model::{Operated, OperatedClient, OperatedListener, Resource};
+use model::{Resource, StrimziClient, StrimziCluster, StrimziListener};
+use reading::hash::HashMap;
 use reading::text::Text;
 
 /// The port over which the brokers talk to each other.
@@ -15,34 +18,40 @@ const REPLICATION: u16 = 9091;
 const METRICS: u16 = 9404;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for client in
-        cx.model.operated_clients.iter().filter(|client| client.is_bootstrap || client.port != METRICS)
-    {
-        // Several environments and overlays often use the same name. The program only has to fit one of them.
-        let named = cx.model.operated.iter().filter(|operated| operated.name.as_str() == client.cluster);
-        let found: Option<Vec<Diagnostic>> = named.map(|operated| judge(cx, client, operated)).collect();
-        out.extend(found.into_iter().flatten().next().or_else(|| other_name(cx, client)));
+    // Several environments and overlays often use the same name. A program only has to fit one of them.
+    let mut named: HashMap<&str, Vec<&StrimziCluster>> = HashMap::default();
+    clusters(cx).for_each(|cluster| named.entry(cluster.name.as_str()).or_default().push(cluster));
+    for (name, all) in named {
+        let Some(first) = all.first() else { continue };
+        for client in first.clients.iter().filter(|client| client.is_bootstrap || client.port != METRICS) {
+            if client.cluster == name {
+                let found: Option<Vec<Diagnostic>> = all.iter().map(|one| judge(cx, client, one)).collect();
+                out.extend(found.into_iter().flatten().next());
+            } else {
+                out.extend(other_name(cx, client, first));
+            }
+        }
     }
 }
 
 /// A program in a pod of its own, whose protocol is known.
 pub(in crate::rules) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
-    for connection in cx.connections().iter().filter(|_| !cx.model.operated_clients.is_empty()) {
+    for connection in cx.connections() {
         let Some((name, rest)) = connection.asked.as_str().split_once("-kafka-bootstrap") else { continue };
         let own = connection.credentials(cx.model, cx.cluster);
         let (Some(speaks), Some((_, port))) = (own.protocol.known(), rest.rsplit_once(':')) else { continue };
-        let mut named = cx.model.operated.iter().filter(|operated| operated.is_at(connection.asked.as_str()));
-        let (Some(operated), None, Place::Container(_)) = (named.next(), named.next(), connection.place)
+        let mut named = clusters(cx).filter(|cluster| cluster.is_at(connection.asked.as_str()));
+        let (Some(cluster), None, Place::Container(_)) = (named.next(), named.next(), connection.place)
         else {
             continue;
         };
         let listener =
-            operated.listeners.iter().flatten().find(|l| l.is_internal() && port.parse() == Ok(l.number));
+            cluster.listeners.iter().flatten().find(|l| l.is_internal() && port.parse() == Ok(l.number));
         let Some((listener, wanted)) = listener.and_then(|listener| Some((listener, protocol(listener)?)))
         else {
             continue;
         };
-        if speaks.eq_ignore_ascii_case(wanted) || cx.is_mentioned(&["/spec/kafka/listeners"]) {
+        if speaks.eq_ignore_ascii_case(wanted) || cluster.is_patched {
             continue;
         }
         let (caller, setting) = (connection.caller, own.protocol.setting());
@@ -56,7 +65,7 @@ pub(in crate::rules) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
-fn protocol(listener: &OperatedListener) -> Option<&'static str> {
+fn protocol(listener: &StrimziListener) -> Option<&'static str> {
     Some(match (listener.authentication.as_ref().map(Text::as_str), listener.has_tls) {
         (None, false) => "PLAINTEXT",
         (None | Some("tls"), true) => "SSL",
@@ -67,50 +76,43 @@ fn protocol(listener: &OperatedListener) -> Option<&'static str> {
 }
 
 /// The only cluster here is in the namespace that the address names, but has another name.
-fn other_name(cx: &WholeRun<'_>, client: &OperatedClient) -> Option<Diagnostic> {
-    let [operated] = cx.model.operated.as_slice() else { return None };
-    let (name, space) = (operated.name.known()?, operated.namespace.as_deref()?);
+fn other_name(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluster) -> Option<Diagnostic> {
+    let (name, space) = (cluster.name.known()?, cluster.namespace.as_deref()?);
     let (_, domain) = client.address.as_str().rsplit_once(':')?.0.split_once('.')?;
     let is_there = matches!(domain.strip_prefix(space), Some("" | ".svc" | ".svc.cluster.local"));
-    // A patch, a chart, a download or a Service of its own may have the other name.
-    let signs = [
-        "namePrefix",
-        "nameSuffix",
-        "/metadata/name",
-        "strimzi.io/examples",
-        ".Values",
-        ".Release",
-        &format!("name: {}", client.cluster),
-    ];
-    (is_there && name != client.cluster && !name.contains(['$', '{']) && !cx.is_mentioned(&signs)).then(|| {
+    // An overlay, a chart or a Service of its own may have the other name.
+    let service = format!("{}-kafka-bootstrap", client.cluster);
+    let is_free = cluster.is_final
+        && !is_defined(cx, cx.model.strimzi_deployment(cx.model.node(cluster.node)?)?, &service);
+    (is_there && is_free && !name.contains(['$', '{'])).then(|| {
         let message = format!("the cluster in the namespace {space} is called {name}, not {}", client.cluster);
         Diagnostic::at(Code::KL801, client.address.slice(), message)
             .label("no Service has this name")
-            .related_text(&operated.name, "Strimzi names its Services after this")
+            .related_text(&cluster.name, "Strimzi names its Services after this")
             .help(format!("The program stops, or keeps trying: `No resolvable bootstrap urls`. Write {name}-kafka-bootstrap."))
             .key("bootstrap.servers")
     })
 }
 
-fn judge(cx: &WholeRun<'_>, client: &OperatedClient, operated: &Operated) -> Option<Diagnostic> {
-    let listeners = operated.listeners.as_deref()?;
+fn judge(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluster) -> Option<Diagnostic> {
+    let listeners = cluster.listeners.as_deref()?;
     let mut finding = match listeners.iter().find(|listener| listener.number == client.port) {
         Some(listener) if listener.is_internal() => {
-            misfit(client, client.resource.as_ref()?, operated, listener)?
+            misfit(client, client.resource.as_ref()?, cluster, listener)?
         }
         // An overlay may add it.
-        _ if cx.is_mentioned(&["/spec/kafka/listeners"]) => return None,
+        _ if cluster.is_patched => return None,
         other => closed_port(client, listeners, other),
     };
-    cx.about(cx.model.node(operated.node)?, &mut finding);
+    cx.about(cx.model.node(cluster.node)?, &mut finding);
     Some(finding.key("bootstrap.servers"))
 }
 
 /// `external` is the listener that has the port, but another Service.
 fn closed_port(
-    client: &OperatedClient,
-    listeners: &[OperatedListener],
-    external: Option<&OperatedListener>,
+    client: &StrimziClient,
+    listeners: &[StrimziListener],
+    external: Option<&StrimziListener>,
 ) -> Diagnostic {
     let (cluster, port) = (&client.cluster, client.port);
     let label = match external {
@@ -130,10 +132,10 @@ fn closed_port(
 }
 
 fn misfit(
-    client: &OperatedClient,
+    client: &StrimziClient,
     resource: &Resource,
-    operated: &Operated,
-    listener: &OperatedListener,
+    cluster: &StrimziCluster,
+    listener: &StrimziListener,
 ) -> Option<Diagnostic> {
     let name = &resource.name;
     let there = format!("the listener at port {} of {}", client.port, client.cluster);
@@ -168,7 +170,7 @@ fn misfit(
                 )),
         ),
         // A certificate that nobody asks for does no harm as long as everybody may do everything.
-        (Some(own), None) if own.as_str() != "tls" || operated.authorization.is_some() => {
+        (Some(own), None) if own.as_str() != "tls" || cluster.authorization.is_some() => {
             let effect = match own.as_str() {
                 "tls" => {
                     "The program is the user ANONYMOUS there, so the rights of its own user do not count."

@@ -2,13 +2,12 @@
 //!
 //! Source: strimzi-kafka-operator `KafkaClusterSpec.java` and its documentation about node pools.
 
-use std::cell::LazyCell;
-
+use super::resources::{all, clusters};
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun, count, join_names};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kubernetes::is_dropped;
-use model::{Managed, Operated, OperatedWorker, Pool};
+use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::Text;
@@ -17,7 +16,7 @@ use reading::text::Text;
 struct ByCluster<'m, T>(HashMap<(&'m str, Option<&'m str>), Vec<&'m T>>);
 
 impl<'m, T> ByCluster<'m, T> {
-    fn new(all: &'m [T], key: impl Fn(&'m T) -> (&'m Text, &'m str)) -> Self {
+    fn new(all: impl Iterator<Item = &'m T>, key: impl Fn(&'m T) -> (&'m Text, &'m str)) -> Self {
         let mut found: HashMap<_, Vec<_>> = HashMap::default();
         for one in all {
             let (name, folder) = key(one);
@@ -28,56 +27,51 @@ impl<'m, T> ByCluster<'m, T> {
         ByCluster(found)
     }
 
-    fn anywhere(&self, cluster: &'m Operated) -> &[&'m T] {
+    fn anywhere(&self, cluster: &'m StrimziCluster) -> &[&'m T] {
         self.0.get(&(cluster.name.as_str(), None)).map_or(&[], Vec::as_slice)
     }
 
-    fn beside(&self, cluster: &'m Operated) -> &[&'m T] {
+    fn beside(&self, cluster: &'m StrimziCluster) -> &[&'m T] {
         self.0.get(&(cluster.name.as_str(), Some(&cluster.folder))).map_or(&[], Vec::as_slice)
     }
 }
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let clusters = ByCluster::new(&cx.model.operated, |one| (&one.name, &one.folder));
-    let all_pools = ByCluster::new(&cx.model.pools, |one| (&one.cluster, &one.folder));
-    let all_managed = ByCluster::new(&cx.model.managed, |one| (&one.cluster, &one.folder));
-    let old_releases = LazyCell::new(|| old_releases(cx));
-    for operated in &cx.model.operated {
-        let pools = match all_pools.beside(operated) {
-            [] => all_pools.anywhere(operated),
+    let named = ByCluster::new(clusters(cx), |one| (&one.name, &one.folder));
+    let all_pools = ByCluster::new(all(cx, |strimzi| &strimzi.pools), |one| (&one.cluster, &one.folder));
+    let topics_and_users = all(cx, |strimzi| &strimzi.topics_and_users);
+    let by_cluster = ByCluster::new(topics_and_users.clone(), |one| (&one.cluster, &one.folder));
+    // The topics of workers may exist already.
+    let has_offsets = topics_and_users.clone().any(|topic| topic.name.as_str().contains("offset"));
+    let workers: Vec<_> =
+        all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final && !has_offsets).collect();
+    for cluster in clusters(cx) {
+        let pools = match all_pools.beside(cluster) {
+            [] => all_pools.anywhere(cluster),
             beside => beside,
         };
+        let is_patched = cluster.is_patched || pools.iter().any(|pool| pool.is_patched);
+        let is_only = named.anywhere(cluster).len() == 1;
         // An overlay may also change the size of the pools in its base, and another cluster with this name may own them.
-        let has = |name: &str| cx.sources.find(&path::child(&operated.folder, name)).is_some();
-        let has_unknown_size = pools.iter().any(|p| p.folder != operated.folder)
-            && (has("kustomization.yaml")
-                || has("kustomization.yml")
-                || clusters.anywhere(operated).len() > 1);
-        let is_patched = may_be_patched(cx);
-        let workers = cx
-            .model
-            .operated_workers
-            .iter()
-            .filter(|_| !is_patched && clusters.anywhere(operated).len() == 1)
-            // The topics may exist already.
-            .filter(|_| !cx.model.managed.iter().any(|topic| topic.name.as_str().contains("offset")));
-        let managed = if is_patched { Vec::new() } else { managed(operated, &clusters, &all_managed) };
-        let versions = cx.model.node(operated.node).map_or_else(VersionSet::all, |node| node.versions);
-        let found = dropped(operated, versions)
+        let has_unknown_size = pools.iter().any(|p| p.folder != cluster.folder) && (is_patched || !is_only);
+        let workers = workers.iter().filter(|_| !is_patched && is_only);
+        let created = if is_patched { Vec::new() } else { topics_and_users_of(cluster, &named, &by_cluster) };
+        let versions = cx.model.node(cluster.node).map_or_else(VersionSet::all, |node| node.versions);
+        let found = dropped(cluster, versions)
             .into_iter()
-            .chain(copies(operated, pools).into_iter().filter(|_| !has_unknown_size))
-            .chain(single_copy(operated, pools).filter(|_| !has_unknown_size))
-            .chain(copies_of_topics(operated, pools, &managed))
-            .chain(workers.filter_map(|worker| copies_of_worker(operated, pools, worker)))
-            .chain(acls_without_authorization(operated, &managed))
-            .chain(several_disks(operated, pools, versions).filter(|_| !is_patched))
-            .chain(without_role(operated, pools))
-            .chain(stray_pool(cx, operated, pools))
-            .chain(unknown_mode(operated))
-            .chain(without_annotations(cx, operated, pools, &old_releases))
+            .chain(copies(cluster, pools).into_iter().filter(|_| !has_unknown_size))
+            .chain(single_copy(cluster, pools).filter(|_| !has_unknown_size))
+            .chain(copies_of_topics(cluster, pools, &created))
+            .chain(workers.filter_map(|worker| copies_of_worker(cluster, pools, worker)))
+            .chain(acls_without_authorization(cluster, &created))
+            .chain(several_disks(cluster, pools, versions).filter(|_| !is_patched))
+            .chain(without_role(cluster, pools))
+            .chain(stray_pool(cx, cluster, pools))
+            .chain(unknown_mode(cluster))
+            .chain(without_annotations(cluster, pools, versions))
             .chain(pools.iter().filter_map(|pool| ephemeral(pool)));
         for mut finding in found {
-            if let Some(node) = cx.model.node(operated.node) {
+            if let Some(node) = cx.model.node(cluster.node) {
                 cx.about(node, &mut finding);
             }
             out.push(finding);
@@ -85,17 +79,12 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-/// A kustomization may patch any resource.
-pub(in crate::rules) fn may_be_patched(cx: &WholeRun<'_>) -> bool {
-    cx.is_mentioned(&["patches:", "patchesStrategicMerge", "patchesJson6902", "replacements:"])
-}
-
 /// The topics of a Connect worker have three replicas unless it says otherwise.
-fn copies_of_worker(operated: &Operated, pools: &[&Pool], worker: &OperatedWorker) -> Option<Diagnostic> {
-    let cluster = operated.name.as_str();
+fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziWorker) -> Option<Diagnostic> {
+    let name = cluster.name.as_str();
     let servers = worker.servers.as_ref()?.as_str();
-    let is_beside = servers.contains('.') || worker.namespace == operated.namespace;
-    (operated.is_at(servers) && is_beside).then_some(())?;
+    let is_beside = servers.contains('.') || worker.namespace == cluster.namespace;
+    (cluster.is_at(servers) && is_beside).then_some(())?;
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
     let number =
         |value: &Option<Text>| value.as_ref().map_or(Some(3), |value| value.as_str().parse::<u32>().ok());
@@ -103,7 +92,7 @@ fn copies_of_worker(operated: &Operated, pools: &[&Pool], worker: &OperatedWorke
         worker.factors.iter().filter(|(_, value)| number(value).is_some_and(|n| n > brokers)).collect();
     let ((key, value), has) = (too_high.first()?, count(usize::try_from(brokers).ok()?, "broker"));
     let message = format!(
-        "{} creates topics with {} replicas, but {cluster} has only {has}",
+        "{} creates topics with {} replicas, but {name} has only {has}",
         worker.name.as_str(),
         number(value)?
     );
@@ -118,11 +107,10 @@ fn copies_of_worker(operated: &Operated, pools: &[&Pool], worker: &OperatedWorke
 }
 
 /// Settings that Strimzi makes itself.
-fn dropped(operated: &Operated, versions: VersionSet) -> Option<Diagnostic> {
-    let mut keys =
-        operated.config.iter().map(|(key, _)| key).filter(|key| is_dropped(key.as_str(), versions));
+fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Diagnostic> {
+    let mut keys = cluster.config.iter().map(|(key, _)| key).filter(|key| is_dropped(key.as_str(), versions));
     let first = keys.next()?;
-    let name = operated.name.as_str();
+    let name = cluster.name.as_str();
     let mut finding =
         Diagnostic::at(Code::KL631, first.slice(), format!("Strimzi ignores {} in the configuration of {name}", first.as_str()))
             .label("never reaches Kafka")
@@ -144,7 +132,7 @@ fn having(pools: &[&Pool], role: &str) -> Option<u32> {
 }
 
 /// Internal topics that never get as many copies as they should.
-fn copies(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
+fn copies(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
     const KEYS: [&str; 3] = [
         "offsets.topic.replication.factor",
         "transaction.state.log.replication.factor",
@@ -155,11 +143,11 @@ fn copies(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
         let factor = value.known().and_then(|value| value.trim().parse::<u32>().ok());
         KEYS.contains(&key.as_str()) && factor.is_some_and(|factor| factor > brokers)
     };
-    let mut all = operated.config.iter().filter(is_too_high);
+    let mut all = cluster.config.iter().filter(is_too_high);
     let (key, value) = all.next()?;
     let has = count(usize::try_from(brokers).ok()?, "broker");
     let message =
-        format!("{} is {}, but {} has only {has}", key.as_str(), value.as_str(), operated.name.as_str());
+        format!("{} is {}, but {} has only {has}", key.as_str(), value.as_str(), cluster.name.as_str());
     let mut finding = Diagnostic::at(Code::KL310, value.slice(), message)
         .label("more copies than brokers")
         .help(format!("Kafka cannot create the topic, so consumer groups or transactions do not work. Set it to {brokers}, or add brokers."))
@@ -171,34 +159,39 @@ fn copies(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
 }
 
 /// The topics and users of a cluster: those in its folder, or also below it, if no other cluster has its name.
-fn managed<'m>(
-    operated: &'m Operated,
-    clusters: &ByCluster<'m, Operated>,
-    managed: &ByCluster<'m, Managed>,
-) -> Vec<&'m Managed> {
-    let near = match (clusters.anywhere(operated), clusters.beside(operated)) {
-        ([_], _) => managed.anywhere(operated),
-        (_, [_]) => managed.beside(operated),
+fn topics_and_users_of<'m>(
+    cluster: &'m StrimziCluster,
+    clusters: &ByCluster<'m, StrimziCluster>,
+    created: &ByCluster<'m, TopicOrUser>,
+) -> Vec<&'m TopicOrUser> {
+    let near = match (clusters.anywhere(cluster), clusters.beside(cluster)) {
+        ([_], _) => created.anywhere(cluster),
+        (_, [_]) => created.beside(cluster),
         _ => &[],
     };
-    let is_its = |one: &&Managed| {
-        path::is_below(&one.folder, &operated.folder)
-            && one.namespace.as_ref().zip(operated.namespace.as_ref()).is_none_or(|(a, b)| a == b)
+    let is_its = |one: &&TopicOrUser| {
+        !one.is_patched
+            && path::is_below(&one.folder, &cluster.folder)
+            && one.namespace.as_ref().zip(cluster.namespace.as_ref()).is_none_or(|(a, b)| a == b)
     };
     near.iter().copied().filter(is_its).collect()
 }
 
 /// Topics with more replicas than there are brokers.
-fn copies_of_topics(operated: &Operated, pools: &[&Pool], managed: &[&Managed]) -> Option<Diagnostic> {
+fn copies_of_topics(
+    cluster: &StrimziCluster,
+    pools: &[&Pool],
+    created: &[&TopicOrUser],
+) -> Option<Diagnostic> {
     let brokers = having(pools, "broker").filter(|brokers| *brokers > 0)?;
-    let topics = managed.iter().filter_map(|topic| Some((topic.name.as_str(), topic.replicas.as_ref()?)));
+    let topics = created.iter().filter_map(|topic| Some((topic.name.as_str(), topic.replicas.as_ref()?)));
     let mut all = topics.filter(|(_, replicas)| replicas.as_str().parse().is_ok_and(|n: u32| n > brokers));
     let (name, replicas) = all.next()?;
     let has = count(usize::try_from(brokers).ok()?, "broker");
     let message = format!(
         "the topic {name} has {} replicas, but {} has only {has}",
         replicas.as_str(),
-        operated.name.as_str()
+        cluster.name.as_str()
     );
     let finding = Diagnostic::at(Code::KL310, replicas.slice(), message)
         .label("more copies than brokers")
@@ -208,24 +201,24 @@ fn copies_of_topics(operated: &Operated, pools: &[&Pool], managed: &[&Managed]) 
 }
 
 /// Users with ACLs in a cluster that does not check any.
-fn acls_without_authorization(operated: &Operated, managed: &[&Managed]) -> Option<Diagnostic> {
-    let mut users = managed.iter().filter(|_| operated.authorization.is_none());
+fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]) -> Option<Diagnostic> {
+    let mut users = created.iter().filter(|_| cluster.authorization.is_none());
     let (user, acls) = users.find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
-    let message = format!("the user {user} has ACLs, but {} has no authorization", operated.name.as_str());
+    let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name.as_str());
     Some(
         Diagnostic::at(Code::KL721, acls.slice(), message)
             .label("nothing checks these rights")
-            .related_text(&operated.name, "has no spec.kafka.authorization")
+            .related_text(&cluster.name, "has no spec.kafka.authorization")
             .help("Whoever can connect may do everything. Add `authorization: {type: simple}` to spec.kafka, and give each user its ACLs.")
             .key("authorization"),
     )
 }
 
 /// Somebody counts on several copies, but new topics get one.
-fn single_copy(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
+fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
     const FACTOR: &str = "default.replication.factor";
     let get =
-        |name: &str| operated.config.iter().find(|(key, _)| key.as_str() == name).map(|(_, value)| value);
+        |name: &str| cluster.config.iter().find(|(key, _)| key.as_str() == name).map(|(_, value)| value);
     let value = get("min.insync.replicas").filter(|_| get(FACTOR).is_none())?;
     let wanted: u32 = value.known()?.trim().parse().ok().filter(|wanted| *wanted > 1)?;
     let brokers = having(pools, "broker").filter(|brokers| *brokers > wanted)?;
@@ -243,9 +236,9 @@ fn single_copy(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
 }
 
 /// KRaft mode has had several log directories since Kafka 3.7.
-fn several_disks(operated: &Operated, pools: &[&Pool], versions: VersionSet) -> Option<Diagnostic> {
+fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet) -> Option<Diagnostic> {
     let is_old =
-        versions.within(VersionSet::before((3, 7, 0))) && operated.is_annotated && !operated.has_zookeeper;
+        versions.within(VersionSet::before((3, 7, 0))) && cluster.is_annotated && !cluster.has_zookeeper;
     let (pool, disk) =
         pools.iter().filter(|_| is_old).find_map(|pool| Some((pool, pool.second_disk.as_ref()?)))?;
     let message = format!(
@@ -263,15 +256,15 @@ fn several_disks(operated: &Operated, pools: &[&Pool], versions: VersionSet) -> 
 }
 
 /// Every cluster needs both roles.
-fn without_role(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
+fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
     let is_known = |pool: &&Pool| {
         !pool.roles.is_empty() && pool.roles.iter().all(|r| r.known().is_some_and(|role| !role.is_empty()))
     };
-    let first = pools.first().filter(|_| !operated.has_zookeeper && pools.iter().all(is_known))?;
+    let first = pools.first().filter(|_| !cluster.has_zookeeper && pools.iter().all(is_known))?;
     let has = |role: &str| pools.iter().any(|pool| pool.roles.iter().any(|r| r.as_str() == role));
     let role = ["controller", "broker"].into_iter().find(|role| !has(role))?;
     let names: Vec<&str> = pools.iter().map(|pool| pool.name.as_str()).collect();
-    let message = format!("no node pool of {} has the role {role}", operated.name.as_str());
+    let message = format!("no node pool of {} has the role {role}", cluster.name.as_str());
     Some(
         Diagnostic::at(Code::KL632, first.roles.first()?.slice(), message)
             .label(format!("the pools are {}", join_names(&names)))
@@ -283,20 +276,20 @@ fn without_role(operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
 }
 
 /// A pool in the same folder belongs to a cluster that does not exist, and this one has none.
-fn stray_pool(cx: &WholeRun<'_>, operated: &Operated, pools: &[&Pool]) -> Option<Diagnostic> {
-    let exists = |name: &Text| cx.model.operated.iter().any(|o| o.name.as_str() == name.as_str());
+fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
+    let exists = |name: &Text| clusters(cx).any(|o| o.name.as_str() == name.as_str());
     let is_plain = |text: &Text| text.known().is_some_and(|text| !text.contains(['{', '$']));
     if !pools.is_empty() {
         return None;
     }
-    let mut strays = cx.model.pools.iter().filter(|pool| {
-        pool.folder == operated.folder
+    let mut strays = all(cx, |strimzi| &strimzi.pools).filter(|pool| {
+        pool.folder == cluster.folder
             && !exists(&pool.cluster)
             && is_plain(&pool.cluster)
-            && is_plain(&operated.name)
+            && is_plain(&cluster.name)
     });
     let pool = strays.next()?;
-    let (name, own) = (operated.name.as_str(), pool.name.as_str());
+    let (name, own) = (cluster.name.as_str(), pool.name.as_str());
     let message = format!(
         "the node pool {own} belongs to {}, but the cluster here is called {name}",
         pool.cluster.as_str()
@@ -304,7 +297,7 @@ fn stray_pool(cx: &WholeRun<'_>, operated: &Operated, pools: &[&Pool]) -> Option
     Some(
         Diagnostic::at(Code::KL632, pool.cluster.slice(), message)
             .label("no cluster has this name")
-            .related_text(&operated.name, "has no pool")
+            .related_text(&cluster.name, "has no pool")
             .help(format!(
                 "Strimzi finds the pools of a cluster by this label. Write strimzi.io/cluster: {name}."
             ))
@@ -313,9 +306,9 @@ fn stray_pool(cx: &WholeRun<'_>, operated: &Operated, pools: &[&Pool]) -> Option
 }
 
 /// The annotation for KRaft has a value that Strimzi does not know, on a cluster that is to leave ZooKeeper.
-fn unknown_mode(operated: &Operated) -> Option<Diagnostic> {
+fn unknown_mode(cluster: &StrimziCluster) -> Option<Diagnostic> {
     const MODES: [&str; 4] = ["disabled", "enabled", "migration", "rollback"];
-    let mode = operated.mode.as_ref().filter(|_| operated.has_zookeeper)?;
+    let mode = cluster.mode.as_ref().filter(|_| cluster.has_zookeeper)?;
     let value = mode.known().filter(|value| value.chars().all(char::is_alphabetic))?;
     (!MODES.iter().any(|known| known.eq_ignore_ascii_case(value))).then(|| {
         Diagnostic::at(Code::KL632, mode.slice(), format!("Strimzi does not know the value {value} of strimzi.io/kraft"))
@@ -327,51 +320,32 @@ fn unknown_mode(operated: &Operated) -> Option<Diagnostic> {
 
 /// Strimzi up to 0.45 takes a cluster without annotations for one with ZooKeeper.
 fn without_annotations(
-    cx: &WholeRun<'_>,
-    operated: &Operated,
+    cluster: &StrimziCluster,
     pools: &[&Pool],
-    releases: &HashMap<&str, &str>,
+    versions: VersionSet,
 ) -> Option<Diagnostic> {
-    if operated.is_annotated || operated.has_zookeeper || pools.is_empty() {
+    if cluster.is_annotated || cluster.may_get_annotations || cluster.has_zookeeper || pools.is_empty() {
         return None;
     }
-    let own = cx.sources.name(operated.name.file());
     // Strimzi 0.46 dropped Kafka 3.8.
-    let is_old =
-        cx.model.node(operated.node).is_some_and(|node| node.versions.within(VersionSet::before((3, 9, 0))));
-    let by_kafka =
-        (is_old && !may_be_patched(cx) && !cx.is_mentioned(&["commonAnnotations", " annotate ", "{{"]))
-            .then_some("up to 0.45");
-    let release = path::upwards(own).find_map(|folder| releases.get(folder).copied()).or(by_kafka)?;
+    let by_kafka = versions.within(VersionSet::before((3, 9, 0))).then_some("up to 0.45");
+    let release = cluster.operator.as_deref().filter(|release| is_old(release)).or(by_kafka)?;
     let message = format!(
         "Strimzi {release} looks for ZooKeeper, because {} lacks an annotation for KRaft",
-        operated.name.as_str()
+        cluster.name.as_str()
     );
     Some(
-        Diagnostic::at(Code::KL632, operated.name.slice(), message)
+        Diagnostic::at(Code::KL632, cluster.name.slice(), message)
             .label("without annotations")
             .help("Up to 0.45, KRaft and node pools have to be switched on: add the annotations strimzi.io/kraft: enabled and strimzi.io/node-pools: enabled.")
             .key("annotations"),
     )
 }
 
-/// The old releases of Strimzi that files install, by the folder that they are about.
-fn old_releases<'m>(cx: &WholeRun<'m>) -> HashMap<&'m str, &'m str> {
-    let found = cx.sources.ids().map(|id| cx.sources.file(id)).filter_map(|file| {
-        let text = std::str::from_utf8(file.bytes()).ok()?;
-        let release = text.lines().filter(|line| line.contains("strimzi")).find_map(old_release)?;
-        Some((cx.model.setup(file.name()), release))
-    });
-    found.collect()
-}
-
-/// The release that a line installs, if it is one of 0.36 to 0.45, which know node pools.
-fn old_release(line: &str) -> Option<&str> {
-    let after =
-        ["--version ", "--version=", "/download/"].into_iter().find_map(|w| Some(line.split_once(w)?.1))?;
-    let release = after.split(|c: char| !c.is_ascii_digit() && c != '.').next()?;
-    let minor: u32 = release.strip_prefix("0.")?.split('.').next()?.parse().ok()?;
-    (36..=45).contains(&minor).then_some(release)
+/// Is it one of the releases 0.36 to 0.45, which know node pools?
+fn is_old(release: &str) -> bool {
+    let minor = release.strip_prefix("0.").and_then(|rest| rest.split('.').next()?.parse().ok());
+    minor.is_some_and(|minor: u32| (36..=45).contains(&minor))
 }
 
 /// The data of a pool is lost with its pods.
@@ -385,24 +359,4 @@ fn ephemeral(pool: &Pool) -> Option<Diagnostic> {
             .help("That is fine for tests. Otherwise write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
             .key("storage"),
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::old_release;
-
-    #[test]
-    fn reads_releases() {
-        for (line, release) in [
-            ("helm install strimzi strimzi/strimzi-kafka-operator --version 0.43.0 -n kafka", Some("0.43.0")),
-            (
-                "kubectl apply -f https://github.com/strimzi/x/releases/download/0.45.1/strimzi-0.45.1.yaml",
-                Some("0.45.1"),
-            ),
-            ("helm install strimzi strimzi/strimzi-kafka-operator --version 0.46.0", None),
-            ("helm install strimzi strimzi/strimzi-kafka-operator", None),
-        ] {
-            assert_eq!(old_release(line), release, "{line}");
-        }
-    }
 }

@@ -2,11 +2,11 @@
 //!
 //! Source: strimzi-kafka-operator `ListenersValidator.java`.
 
-use super::clusters::may_be_patched;
+use super::resources::clusters;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun, join_names};
 use knowledge::neighbour::variables::bare;
-use model::OperatedListener;
+use model::StrimziListener;
 use reading::text::Text;
 
 const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
@@ -26,8 +26,8 @@ const OPTIONS: [(&str, &[&str]); 7] = [
 type Fault<'m> = (&'m Text, String, String);
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for operated in &cx.model.operated {
-        let listeners = operated.listeners.as_deref().unwrap_or_default();
+    for cluster in clusters(cx) {
+        let listeners = cluster.listeners.as_deref().unwrap_or_default();
         for (i, listener) in listeners.iter().enumerate() {
             let Some(name) = listener.name.as_ref().filter(|name| is_plain(name) && is_plain(&listener.kind))
             else {
@@ -37,15 +37,15 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let found =
                 in_name(name, before).or_else(|| in_port(listener, before)).or_else(|| in_type(listener));
             let Some((place, what, advice)) = found else { continue };
-            let message = format!("the listener {} of {} {what}", name.as_str(), operated.name.as_str());
+            let message = format!("the listener {} of {} {what}", name.as_str(), cluster.name.as_str());
             let mut finding = Diagnostic::at(Code::KL643, place.slice(), message)
                 .label("refused by Strimzi")
                 .help(format!("Strimzi neither creates nor changes the cluster. {advice}"))
                 .key("listeners");
-            if may_be_patched(cx) {
+            if cluster.is_patched {
                 finding = finding.severity(Severity::Warning);
             }
-            if let Some(node) = cx.model.node(operated.node) {
+            if let Some(node) = cx.model.node(cluster.node) {
                 cx.about(node, &mut finding);
             }
             out.push(finding);
@@ -57,7 +57,7 @@ fn is_plain(text: &Text) -> bool {
     text.known().is_some_and(|text| !text.contains(['{', '$', '<']))
 }
 
-fn in_name<'m>(name: &'m Text, before: &[OperatedListener]) -> Option<Fault<'m>> {
+fn in_name<'m>(name: &'m Text, before: &[StrimziListener]) -> Option<Fault<'m>> {
     let text = name.as_str();
     if text.len() > 11 || !text.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit()) {
         return Some((
@@ -71,7 +71,7 @@ fn in_name<'m>(name: &'m Text, before: &[OperatedListener]) -> Option<Fault<'m>>
         .then(|| (name, "has the name of another listener".into(), "Give each listener its own name.".into()))
 }
 
-fn in_port<'m>(listener: &'m OperatedListener, before: &[OperatedListener]) -> Option<Fault<'m>> {
+fn in_port<'m>(listener: &'m StrimziListener, before: &[StrimziListener]) -> Option<Fault<'m>> {
     let port = listener.number;
     if port < 9092 || [9404, 9999].contains(&port) {
         let advice = "Use a port from 9092 on. Strimzi keeps 9404 for metrics and 9999 for JMX.";
@@ -83,7 +83,7 @@ fn in_port<'m>(listener: &'m OperatedListener, before: &[OperatedListener]) -> O
     })
 }
 
-fn in_type(listener: &OperatedListener) -> Option<Fault<'_>> {
+fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
     const KINDS: [&str; 7] =
         ["cluster-ip", "ingress", "internal", "loadbalancer", "nodeport", "route", "tlsroute"];
     let kind = listener.kind.as_str();

@@ -4,6 +4,7 @@ mod clients;
 mod clusters;
 mod connector_without_worker;
 mod invalid_listener;
+mod resources;
 mod shared_group;
 mod unknown_alias;
 mod users;

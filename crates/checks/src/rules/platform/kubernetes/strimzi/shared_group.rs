@@ -2,11 +2,13 @@
 //!
 //! Source: Strimzi's documentation, "Configuring Kafka Connect for multiple instances".
 
-use super::clusters::may_be_patched;
+use std::cmp::Reverse;
+
+use super::resources::all;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::placeholder;
-use model::OperatedWorker;
+use model::StrimziWorker;
 use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::Text;
@@ -15,8 +17,11 @@ use reading::text::Text;
 const DEFAULT: &str = "connect-cluster";
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let mut first: HashMap<_, &OperatedWorker> = HashMap::default();
-    for worker in &cx.model.operated_workers {
+    let mut first: HashMap<_, &StrimziWorker> = HashMap::default();
+    let mut workers: Vec<_> = all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final).collect();
+    // The order of the manifests does not decide which one is reported.
+    workers.sort_by_key(|worker| Reverse(worker.name.as_str()));
+    for worker in workers {
         let Some(servers) = &worker.servers else { continue };
         let group = worker.group.as_ref().map_or(DEFAULT, Text::as_str);
         let folder = path::parent(cx.sources.name(worker.name.file()));
@@ -25,12 +30,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let (name, others) = (worker.name.as_str(), other.name.as_str());
         let is_for_stage =
             |name: &str| name.split('-').any(|word| matches!(word, "dev" | "prod" | "staging" | "test"));
-        if name == others
-            || is_for_stage(name)
-            || is_for_stage(others)
-            || placeholder::is_in(group)
-            || may_be_patched(cx)
-        {
+        if name == others || is_for_stage(name) || is_for_stage(others) || placeholder::is_in(group) {
             continue;
         }
         let message =

@@ -1,15 +1,15 @@
 //! KL874: a `KafkaMirrorMaker2` that uses the alias of a cluster which is not in its list.
 
-use super::clusters::may_be_patched;
+use super::resources::all;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun, join_names};
-use model::OperatedMirror;
+use model::StrimziMirror;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    out.extend(cx.model.operated_mirrors.iter().filter_map(finding).filter(|_| !may_be_patched(cx)));
+    out.extend(all(cx, |strimzi| &strimzi.mirrors).filter(|mirror| mirror.is_final).filter_map(finding));
 }
 
-fn finding(mirror: &OperatedMirror) -> Option<Diagnostic> {
+fn finding(mirror: &StrimziMirror) -> Option<Diagnostic> {
     let all: Vec<&str> = mirror.aliases.iter().map(|alias| alias.as_str()).collect();
     let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
     // Flux or envsubst fill these in.

@@ -2,19 +2,19 @@
 //!
 //! Source: Strimzi's documentation, "Authorization": it applies to all listeners.
 
-use super::clusters::may_be_patched;
+use super::resources::{all, clusters};
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
-use model::{Operated, OperatedListener};
+use model::{StrimziCluster, StrimziListener};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for operated in &cx.model.operated {
-        let kind = operated.authorization.as_ref().filter(|kind| kind.as_str() == "simple");
-        let (Some(kind), Some(listeners)) = (kind, operated.listeners.as_deref()) else { continue };
-        let found = [without_certificates(operated, listeners), anonymous(cx, operated, listeners, kind)];
-        for mut finding in found.into_iter().flatten().filter(|_| !may_be_patched(cx)) {
-            if let Some(node) = cx.model.node(operated.node) {
+    for cluster in clusters(cx) {
+        let kind = cluster.authorization.as_ref().filter(|kind| kind.as_str() == "simple");
+        let (Some(kind), Some(listeners)) = (kind, cluster.listeners.as_deref()) else { continue };
+        let found = [without_certificates(cluster, listeners), anonymous(cx, cluster, listeners, kind)];
+        for mut finding in found.into_iter().flatten().filter(|_| !cluster.is_patched) {
+            if let Some(node) = cx.model.node(cluster.node) {
                 cx.about(node, &mut finding);
             }
             out.push(finding);
@@ -23,17 +23,17 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// All super users have the names of certificates, but users log in with SCRAM.
-fn without_certificates(operated: &Operated, listeners: &[OperatedListener]) -> Option<Diagnostic> {
+fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener]) -> Option<Diagnostic> {
     let mut logins = listeners.iter().filter_map(|listener| listener.authentication.as_ref());
     let login = logins.clone().next().filter(|_| logins.all(|kind| kind.as_str() == "scram-sha-512"))?;
-    let user = operated
+    let user = cluster
         .super_users
         .first()
-        .filter(|_| operated.super_users.iter().all(|user| user.as_str().starts_with("CN=")))?;
+        .filter(|_| cluster.super_users.iter().all(|user| user.as_str().starts_with("CN=")))?;
     let name = user.known()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
     let message = format!(
         "the super user CN={name} is the name of a certificate, but no listener of {} asks for one",
-        operated.name.as_str()
+        cluster.name.as_str()
     );
     Some(
         Diagnostic::at(Code::KL705, user.slice(), message)
@@ -49,14 +49,14 @@ fn without_certificates(operated: &Operated, listeners: &[OperatedListener]) -> 
 /// A program asks a listener without authentication, where it may do nothing.
 fn anonymous(
     cx: &WholeRun<'_>,
-    operated: &Operated,
-    listeners: &[OperatedListener],
+    cluster: &StrimziCluster,
+    listeners: &[StrimziListener],
     kind: &Text,
 ) -> Option<Diagnostic> {
-    let mut clients = cx.model.operated_clients.iter().filter(|client| {
+    let mut clients = cluster.clients.iter().filter(|client| {
         // KL803 reports those that try to log in.
         client.is_bootstrap
-            && operated.is_at(client.address.as_str())
+            && cluster.is_at(client.address.as_str())
             && client.resource.as_ref().is_none_or(|own| own.authentication.is_none())
     });
     let (client, listener) = clients.find_map(|client| {
@@ -66,9 +66,12 @@ fn anonymous(
         Some((client, listener))
     })?;
     // Another environment may have a cluster with this name.
-    let is_only =
-        cx.model.operated.iter().filter(|other| other.name.as_str() == operated.name.as_str()).count() == 1;
-    if !is_only || cx.is_mentioned(&["ANONYMOUS", "allow.everyone.if.no.acl.found"]) {
+    let is_only = clusters(cx).filter(|other| other.name.as_str() == cluster.name.as_str()).count() == 1;
+    let mut users =
+        cluster.super_users.iter().chain(all(cx, |strimzi| &strimzi.topics_and_users).map(|user| &user.name));
+    let has_rights = users.any(|user| user.as_str().ends_with("ANONYMOUS"))
+        || cluster.config.iter().any(|(key, _)| key.as_str() == "allow.everyone.if.no.acl.found");
+    if !is_only || has_rights {
         return None;
     }
     let message = format!(

@@ -1,13 +1,30 @@
 //! The resources of the operator Strimzi.
 
-use crate::node::Node;
+use std::sync::Arc;
+
 use crate::table::NodeRef;
-use crate::tables::Model;
 use reading::text::Text;
+
+/// The resources for Strimzi in one deployment.
+#[derive(Debug, Default)]
+pub struct Strimzi {
+    /// Its clusters.
+    pub clusters: Vec<StrimziCluster>,
+    /// Their node pools.
+    pub pools: Vec<Pool>,
+    /// The topics and users that it creates.
+    pub topics_and_users: Vec<TopicOrUser>,
+    /// Its Connect workers.
+    pub workers: Vec<StrimziWorker>,
+    /// Their connectors.
+    pub connectors: Vec<StrimziConnector>,
+    /// Its MirrorMakers.
+    pub mirrors: Vec<StrimziMirror>,
+}
 
 /// A cluster that Strimzi makes of a resource `Kafka`.
 #[derive(Debug)]
-pub struct Operated {
+pub struct StrimziCluster {
     /// Stands for all of its nodes.
     pub node: NodeRef,
     /// Its name, which its pools have as label.
@@ -20,29 +37,29 @@ pub struct Operated {
     pub config: Vec<(Text, Text)>,
     /// Has it the annotations with which releases up to 0.45 use KRaft and node pools?
     pub is_annotated: bool,
+    /// A template, an overlay or a command may add them.
+    pub may_get_annotations: bool,
     /// It still has a part for ZooKeeper.
     pub has_zookeeper: bool,
     /// `spec.kafka.listeners`, if all of them are known.
-    pub listeners: Option<Vec<OperatedListener>>,
+    pub listeners: Option<Vec<StrimziListener>>,
     /// The value of the annotation `strimzi.io/kraft`.
     pub mode: Option<Text>,
     /// `spec.kafka.authorization.type`.
     pub authorization: Option<Text>,
     /// `spec.kafka.authorization.superUsers`.
     pub super_users: Vec<Text>,
-    /// No template or overlay adds to its `config`.
+    /// The release of Strimzi that a script installs for it.
+    pub operator: Option<String>,
+    /// The addresses with its name in the settings of programs. The only cluster also has those with other names.
+    pub clients: Arc<[StrimziClient]>,
+    /// A patch may change it.
+    pub is_patched: bool,
+    /// No template or patch changes it.
     pub is_final: bool,
 }
 
-impl Model {
-    /// The cluster of Strimzi that this node stands for.
-    pub fn operated_of(&self, node: &Node) -> Option<&Operated> {
-        // They are in the order of their nodes.
-        self.operated.get(self.operated.binary_search_by_key(&node.at, |one| one.node).ok()?)
-    }
-}
-
-impl Operated {
+impl StrimziCluster {
     /// Is this the address of its Service for clients? Without a namespace of its own, it may be in `kafka`, as in Strimzi's guides.
     #[must_use]
     pub fn is_at(&self, address: &str) -> bool {
@@ -55,7 +72,7 @@ impl Operated {
 
 /// A listener of such a cluster.
 #[derive(Debug)]
-pub struct OperatedListener {
+pub struct StrimziListener {
     /// Its port, as written.
     pub port: Text,
     /// Its port.
@@ -72,7 +89,7 @@ pub struct OperatedListener {
     pub authentication: Option<Text>,
 }
 
-impl OperatedListener {
+impl StrimziListener {
     /// Does it have the type `internal`?
     #[must_use]
     pub fn is_internal(&self) -> bool {
@@ -97,11 +114,13 @@ pub struct Pool {
     pub ephemeral: Option<Text>,
     /// The id of its second volume, if it has several.
     pub second_disk: Option<Text>,
+    /// A patch may change it.
+    pub is_patched: bool,
 }
 
 /// A resource `KafkaTopic` or `KafkaUser`.
 #[derive(Debug)]
-pub struct Managed {
+pub struct TopicOrUser {
     /// Its name in Kafka.
     pub name: Text,
     /// The label with the name of its cluster.
@@ -114,11 +133,13 @@ pub struct Managed {
     pub replicas: Option<Text>,
     /// `spec.authorization.type` of a user who has ACLs.
     pub acls: Option<Text>,
+    /// A patch may change it.
+    pub is_patched: bool,
 }
 
 /// An address of a cluster that Strimzi runs, in the settings of a program.
 #[derive(Debug)]
-pub struct OperatedClient {
+pub struct StrimziClient {
     /// The address.
     pub address: Text,
     /// The name of the cluster in it.
@@ -144,35 +165,41 @@ pub struct Resource {
 
 /// A resource `KafkaConnect`.
 #[derive(Debug)]
-pub struct OperatedWorker {
+pub struct StrimziWorker {
     /// Its name.
     pub name: Text,
     /// Its namespace, if the manifest names one.
     pub namespace: Option<String>,
     /// `spec.bootstrapServers`.
     pub servers: Option<Text>,
-    /// It has the annotation with which Strimzi gives it the resources `KafkaConnector`.
+    /// It has or may get the annotation with which Strimzi gives it the resources `KafkaConnector`.
     pub takes_resources: bool,
     /// The keys for the replicas of its three topics, each with its value, if it is set.
     pub factors: Vec<(String, Option<Text>)>,
     /// Its `group.id`, if it sets one.
     pub group: Option<Text>,
+    /// No template or patch changes it.
+    pub is_final: bool,
 }
 
 /// A resource `KafkaConnector`.
 #[derive(Debug)]
-pub struct OperatedConnector {
+pub struct StrimziConnector {
     /// Its name.
     pub name: Text,
     /// The label with the name of its `KafkaConnect`.
     pub worker: Text,
+    /// No template or patch changes it.
+    pub is_final: bool,
 }
 
 /// A resource `KafkaMirrorMaker2`.
 #[derive(Debug)]
-pub struct OperatedMirror {
+pub struct StrimziMirror {
     /// The aliases in `spec.clusters`.
     pub aliases: Vec<Text>,
     /// `connectCluster`, and the sources and targets of its mirrors.
     pub used: Vec<Text>,
+    /// No template or patch changes it.
+    pub is_final: bool,
 }

@@ -1,0 +1,16 @@
+//! The resources of Strimzi in all deployments.
+
+use crate::rules::Context;
+use model::{Strimzi, StrimziCluster};
+
+/// The resources of one kind in all deployments.
+pub(super) fn all<'m, T: 'm>(
+    cx: &Context<'m>,
+    kind: fn(&Strimzi) -> &Vec<T>,
+) -> impl Iterator<Item = &'m T> + Clone + use<'m, T> {
+    cx.model.strimzi().flat_map(kind)
+}
+
+pub(super) fn clusters<'m>(cx: &Context<'m>) -> impl Iterator<Item = &'m StrimziCluster> + Clone + use<'m> {
+    all(cx, |strimzi| &strimzi.clusters)
+}

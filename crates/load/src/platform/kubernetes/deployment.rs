@@ -1,0 +1,92 @@
+//! A group of objects as a deployment.
+
+use std::sync::Arc;
+
+use super::groups::Group;
+use super::services::Services;
+use super::workload::{Workload, is_kafka};
+use super::{network_policies, pods, processes, strimzi};
+use knowledge::neighbour;
+use model::{Aspect, Deployment, Doubt, Model, Phase, Platform, Resources};
+use reading::hash::HashSet;
+
+pub(super) fn read<'m>(group: &'m Group<'m>, model: &mut Model) -> Deployment {
+    let services = Services::new(group);
+    let mut workloads: Vec<Workload<'_>> =
+        group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
+    let is_known = |workload: &Workload<'_>| {
+        is_kafka(group, workload.main) || neighbour::of_image(workload.main.str("image")).is_some()
+    };
+    workloads.retain(|workload| group.is_for_kafka || is_known(workload));
+    let scaled: HashSet<&str> =
+        group.visible.iter().map(|object| object.root.str("spec.scaleTargetRef.name")).collect();
+    let machine_ports = group
+        .own
+        .iter()
+        .flat_map(|object| object.root.walk())
+        .filter(|(key, _)| matches!(*key, "nodePort" | "hostPort"));
+    let mut resources = Resources {
+        pods: Vec::new(),
+        services: services.iter().map(|(_, service)| Arc::clone(service)).collect(),
+        network_policies: network_policies::of(group),
+        strimzi: strimzi::read(group, model),
+        machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
+        is_local: group.all.commands.is_local(group.folder),
+    };
+    let mut deployment =
+        Deployment { folder: group.folder.to_owned(), fragment: true, ..Deployment::default() };
+    for workload in &workloads {
+        let processes = processes::of(workload, &services, scaled.contains(workload.name.as_str()));
+        let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);
+        resources.pods.push(pods::read(workload, &services, &processes, deployment.processes.len() + main));
+        deployment.processes.extend(processes);
+        deployment.files.push(workload.object.file());
+    }
+    deployment.files.dedup();
+    if !workloads.is_empty() {
+        deployment.other_endpoints = services.other_endpoints();
+        deployment.namespace = namespace(group, &workloads);
+    }
+    deployment.doubts.extend(Some(doubts(group, &workloads)).filter(|all| !all.is_empty()).map(Arc::from));
+    deployment.platform = Platform::Kubernetes(Box::new(resources));
+    deployment
+}
+
+/// The namespace of all workloads, if it is certain and decides which names they know.
+fn namespace(group: &Group<'_>, workloads: &[Workload<'_>]) -> Option<String> {
+    let space = group.namespace_of(workloads.first()?.object);
+    let is_there = |Workload { object, spec, .. }: &Workload<'_>| {
+        group.namespace_of(object) == space
+            && !object.is_template
+            && !spec.has("dnsConfig")
+            && !spec.has("hostAliases")
+    };
+    let is_only =
+        group.overlays.iter().filter_map(|overlay| overlay.namespace.as_ref()).all(|other| other == space);
+    (is_only && workloads.iter().all(is_there) && !space.is_empty() && !space.contains('$'))
+        .then(|| space.to_owned())
+}
+
+/// What overlays may do to the workloads and to the resources of Strimzi.
+fn doubts(group: &Group<'_>, workloads: &[Workload<'_>]) -> Vec<Doubt> {
+    let changeable = || {
+        workloads
+            .iter()
+            .map(|workload| workload.object)
+            .chain(group.own.iter().copied().filter(|object| strimzi::is_resource(object)))
+    };
+    let mut found = Vec::new();
+    for overlay in group.patches() {
+        found.extend(overlay.renames.map(|key| Doubt::new(Aspect::Names, key)));
+        for object in changeable().filter(|object| overlay.may_edit(object)) {
+            let aspects =
+                [Aspect::Settings].into_iter().chain(overlay.may_scale(object).then_some(Aspect::Count));
+            found.extend(
+                aspects.filter_map(|about| {
+                    Some(Doubt::new(about, overlay.patches?).workload(Some(object.name())))
+                }),
+            );
+        }
+    }
+    found
+}

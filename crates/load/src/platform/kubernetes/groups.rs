@@ -1,0 +1,212 @@
+//! Which objects are applied together, and how they find each other.
+
+use std::collections::BTreeMap;
+
+use super::commands::Commands;
+use super::kustomize::{Overlay, Overlays};
+use super::objects::{Object, Objects};
+use crate::shared::reader::Reader;
+use reading::hash::{HashMap, HashSet};
+use reading::source::{FileId, path};
+use reading::text::Text;
+
+/// Objects by kind and name.
+type Named<'m> = HashMap<(&'m str, &'m str), Vec<&'m Object>>;
+
+fn by_name<'m>(objects: impl Iterator<Item = &'m Object>) -> Named<'m> {
+    let mut named = Named::default();
+    objects.for_each(|object| named.entry((object.kind.as_str(), object.name())).or_default().push(object));
+    named
+}
+
+/// What counts beyond one folder.
+pub(super) struct Everywhere<'m> {
+    pub(super) reader: &'m Reader<'m>,
+    pub(super) commands: &'m Commands,
+    pub(super) overlays: &'m Overlays,
+    /// Without those in samples, which are not applied as they are.
+    named: Named<'m>,
+    /// The Secrets that an operator fills.
+    filled: HashSet<&'m str>,
+    /// The labels that any pod has.
+    pub(super) labels: HashSet<(String, String)>,
+}
+
+impl<'m> Everywhere<'m> {
+    pub(super) fn new(
+        reader: &'m Reader<'m>,
+        objects: &'m Objects,
+        overlays: &'m Overlays,
+        commands: &'m Commands,
+    ) -> Everywhere<'m> {
+        let is_sample = |object: &Object| {
+            let name = path::file_name(reader.sources.name(object.file()));
+            ["example.", "sample.", "template."].iter().any(|word| name.contains(word))
+        };
+        let external = objects.all.iter().filter(|object| object.is("ExternalSecret"));
+        Everywhere {
+            reader,
+            commands,
+            overlays,
+            named: by_name(objects.all.iter().filter(|object| !is_sample(object))),
+            filled: external
+                .flat_map(|object| [object.name(), object.root.str("spec.target.name")])
+                .collect(),
+            labels: objects
+                .all
+                .iter()
+                .filter_map(Object::pod)
+                .flat_map(|pod| pod.labels("metadata.labels"))
+                .collect(),
+        }
+    }
+
+    /// The only object of this kind and name, unless a script or an operator makes another.
+    pub(super) fn only(&self, kind: &'m str, name: &'m str) -> Option<&'m Object> {
+        let [object] = self.named.get(&(kind, name))?.as_slice() else { return None };
+        let is_filled = self.commands.have(&["create", "patch"], object)
+            || kind == "Secret" && self.filled.contains(name);
+        (!is_filled).then_some(*object)
+    }
+
+    /// May a patch or a command change the object?
+    pub(super) fn is_patched(&self, object: &Object) -> bool {
+        self.overlays.of([object.file()]).iter().any(|overlay| overlay.may_edit(object))
+            || self.commands.have(&["patch"], object)
+    }
+}
+
+/// Objects of one folder that are applied together.
+pub(super) struct Group<'m> {
+    pub(super) all: &'m Everywhere<'m>,
+    pub(super) folder: &'m str,
+    /// Some object of the folder speaks of Kafka.
+    pub(super) is_for_kafka: bool,
+    pub(super) own: Vec<&'m Object>,
+    /// Its own, and those of the folder that may be applied with any of its groups.
+    pub(super) visible: Vec<&'m Object>,
+    /// Those that include one of its files.
+    pub(super) overlays: Vec<&'m Overlay>,
+    named: Named<'m>,
+    /// The namespaces that its workloads name.
+    spaces: HashSet<&'m str>,
+}
+
+/// The groups of all folders.
+pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group<'m>> {
+    let mut groups = Vec::new();
+    for (folder, objects) in
+        split(&Vec::from_iter(&objects.all), |object| path::parent(all.reader.sources.name(object.file())))
+    {
+        let is_for_kafka = objects.iter().any(|object| object.root.says_kafka());
+        for (own, beside) in alternatives(&objects) {
+            // Objects without a namespace belong to the only one that the others name.
+            let has_several =
+                split(&own, Object::namespace).keys().filter(|space| !space.is_empty()).count() > 1;
+            let spaces = split(&own, |object| if has_several { object.namespace() } else { "" });
+            for (space, own) in &spaces {
+                let fits = |object: &&&Object| space.is_empty() || ["", *space].contains(&object.namespace());
+                let open = spaces.get("").into_iter().flatten().filter(|_| !space.is_empty());
+                let shared = open.chain(beside.iter().filter(fits)).copied();
+                groups.push(Group::new(all, (folder, is_for_kafka), own.clone(), shared));
+            }
+        }
+    }
+    groups
+}
+
+fn split<'m, K: Ord>(objects: &[&'m Object], key: impl Fn(&'m Object) -> K) -> BTreeMap<K, Vec<&'m Object>> {
+    let mut parts: BTreeMap<K, Vec<&Object>> = BTreeMap::new();
+    objects.iter().for_each(|object| parts.entry(key(object)).or_default().push(object));
+    parts
+}
+
+/// Files that define the same workload cannot be applied together, so each is a part of its own. The other files form one more part, which
+/// is beside each of them.
+fn alternatives<'m>(objects: &[&'m Object]) -> Vec<(Vec<&'m Object>, Vec<&'m Object>)> {
+    let workloads: Vec<&Object> = objects.iter().copied().filter(|object| object.pod().is_some()).collect();
+    let same = split(&workloads, |object| (object.namespace(), object.name())).into_values();
+    let files: HashSet<FileId> = same.filter(|same| same.len() > 1).flatten().map(Object::file).collect();
+    let mut parts = split(objects, |object| Some(object.file()).filter(|file| files.contains(file)));
+    let rest = parts.remove(&None).unwrap_or_default();
+    let mut found: Vec<_> = parts.into_values().map(|own| (own, rest.clone())).collect();
+    found.push((rest, Vec::new()));
+    found
+}
+
+impl<'m> Group<'m> {
+    fn new(
+        all: &'m Everywhere<'m>,
+        (folder, is_for_kafka): (&'m str, bool),
+        own: Vec<&'m Object>,
+        shared: impl Iterator<Item = &'m Object>,
+    ) -> Group<'m> {
+        let has = by_name(own.iter().copied());
+        let shared = shared.filter(|object| {
+            object.pod().is_none() && !has.contains_key(&(object.kind.as_str(), object.name()))
+        });
+        let visible: Vec<&Object> = own.iter().copied().chain(shared).collect();
+        let spaces = own.iter().filter(|object| object.pod().is_some()).map(|object| object.namespace());
+        Group {
+            all,
+            folder,
+            is_for_kafka,
+            overlays: all.overlays.of(own.iter().map(|object| object.file())),
+            named: by_name(visible.iter().copied()),
+            spaces: spaces.filter(|space| !space.is_empty()).collect(),
+            own,
+            visible,
+        }
+    }
+
+    pub(super) fn of_kind(&self, kind: &str) -> impl Iterator<Item = &'m Object> {
+        self.visible.iter().copied().filter(move |object| object.is(kind))
+    }
+
+    /// The first object of this kind and name.
+    pub(super) fn get(&self, kind: &'m str, name: &'m str) -> Option<&'m Object> {
+        self.named.get(&(kind, name))?.first().copied()
+    }
+
+    /// The overlays that may change containers.
+    pub(super) fn patches(&self) -> impl Iterator<Item = &'m Overlay> {
+        self.overlays.iter().copied().filter(|overlay| overlay.patches.is_some())
+    }
+
+    pub(super) fn has_patches(&self) -> bool {
+        self.patches().next().is_some()
+    }
+
+    /// Empty if neither the object nor the kustomization beside it names one. An overlay is only one way to apply it.
+    pub(super) fn namespace_of(&self, object: &'m Object) -> &'m str {
+        let beside = || {
+            self.all
+                .overlays
+                .of([object.file()])
+                .into_iter()
+                .find(|overlay| overlay.folder.as_deref() == Some(self.folder))
+        };
+        match object.namespace() {
+            "" => beside().and_then(|overlay| overlay.namespace.as_deref()).unwrap_or(""),
+            own => own,
+        }
+    }
+
+    /// The data of a ConfigMap, or of a Secret that is written in plain text. It may be in another folder, or be generated.
+    pub(super) fn data(&self, kind: &'m str, name: &'m str) -> Option<Vec<(Text, Text)>> {
+        let fits = |object: &&Object| {
+            let space = object.namespace();
+            (space.is_empty() || self.spaces.iter().all(|own| *own == space))
+                && !self.patches().any(|overlay| overlay.may_edit(object))
+        };
+        let key = if kind == "Secret" { "stringData" } else { "data" };
+        match (
+            self.get(kind, name).or_else(|| self.all.only(kind, name).filter(fits)),
+            Vec::from_iter(self.patches()).as_slice(),
+        ) {
+            (Some(object), _) => (object.root.has(key) && !object.is_broken).then(|| object.root.pairs(key)),
+            (None, [only]) if kind == "ConfigMap" => only.generated.get(name).cloned(),
+            _ => None,
+        }
+    }
+}

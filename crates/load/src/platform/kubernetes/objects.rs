@@ -1,0 +1,239 @@
+//! Decodes manifests into one list of objects. Nothing else knows their encoding, their syntax, or the lists around them.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use crate::shared::reader::Reader;
+use crate::shared::value::Value;
+use reading::hash::HashMap;
+use reading::parallel;
+use reading::source::{Candidate, Content, File, FileId, Role, Span, path};
+use reading::text::{Encoding, Text};
+use reading::yaml::{self, Problem, Tree};
+
+/// A resource of Kubernetes, or a kustomization.
+pub(crate) struct Object {
+    pub(crate) kind: Text,
+    /// Missing if a syntax error has left only the kind.
+    pub(crate) root: Value,
+    /// A template fills in a part of it.
+    pub(super) is_template: bool,
+    /// It has a syntax error, behind which anything may follow.
+    pub(super) is_broken: bool,
+}
+
+impl Object {
+    fn new(kind: Text, root: Value, is_broken: bool) -> Object {
+        let is_open =
+            |(_, value): (_, &Value)| matches!(value, Value::Unknown(_)) || value.as_str().contains("{{");
+        let is_template = root.walk().any(is_open);
+        Object { kind, root, is_template, is_broken }
+    }
+
+    pub(crate) fn file(&self) -> FileId {
+        self.kind.file()
+    }
+
+    pub(super) fn is(&self, kind: &str) -> bool {
+        self.kind.as_str() == kind
+    }
+
+    /// Empty if it is unknown.
+    pub(super) fn name(&self) -> &str {
+        self.root.str("metadata.name")
+    }
+
+    /// Its name with its place; a hole if it is unknown.
+    pub(crate) fn title(&self) -> Text {
+        self.root.text("metadata.name").unwrap_or_else(|| Text::hole(self.kind.span()))
+    }
+
+    /// Empty if it names none.
+    pub(super) fn namespace(&self) -> &str {
+        self.root.str("metadata.namespace")
+    }
+
+    /// Is all of it written out?
+    pub(super) fn is_whole(&self) -> bool {
+        !self.is_template && !self.is_broken
+    }
+
+    /// The `metadata` and `spec` of its pods, if it is a workload.
+    pub(crate) fn pod(&self) -> Option<&Value> {
+        let places =
+            [self.root.at("spec.template"), self.root.at("spec.jobTemplate.spec.template"), &self.root];
+        places.into_iter().find(|pod| pod.has("spec.containers"))
+    }
+}
+
+/// A fault at which kubectl's parser stops.
+pub(crate) struct SyntaxError {
+    pub(crate) span: Span,
+    pub(crate) message: String,
+    /// The construct around it.
+    pub(crate) inside: Option<Span>,
+}
+
+/// The objects of all manifests, in the order of their paths.
+#[derive(Default)]
+pub(crate) struct Objects {
+    pub(crate) all: Vec<Object>,
+    /// The first of each manifest that has any.
+    pub(crate) errors: Vec<SyntaxError>,
+    by_file: HashMap<FileId, Range<usize>>,
+    /// Each ConfigMap and the workloads that mount it, by their folder and its name.
+    by_config_map: HashMap<String, Vec<usize>>,
+}
+
+impl Objects {
+    pub(super) fn decode(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Objects {
+        let may_be_manifest = |(candidate, file): &&(Candidate, FileId)| {
+            candidate.role == Role::Yaml
+                && (is_kustomization(&candidate.path) || reader.mentions(*file, &["apiVersion"]))
+        };
+        let files: Vec<FileId> = candidates.iter().filter(may_be_manifest).map(|(_, file)| *file).collect();
+        let sources = &reader.sources;
+        let decoded = parallel::map(&files, |file| {
+            let tree = parse(*file, sources.file(*file));
+            (
+                objects(&tree, sources.file(*file).name()),
+                syntax_errors(&tree).next(),
+                tree.comments().to_vec(),
+            )
+        });
+        let mut found = Objects::default();
+        for (file, (objects, error, comments)) in files.into_iter().zip(decoded) {
+            found.errors.extend(error);
+            if !objects.is_empty() {
+                reader.log.note(sources.name(file), false, "Kubernetes manifests without a node");
+                reader.log.comments.extend(comments);
+                found.by_file.insert(file, found.all.len()..found.all.len() + objects.len());
+                found.all.extend(objects);
+            }
+        }
+        for (at, object) in found.all.iter().enumerate() {
+            let folder = path::parent(sources.name(object.file()));
+            config_maps(object)
+                .for_each(|name| found.by_config_map.entry(path::child(folder, name)).or_default().push(at));
+        }
+        found
+    }
+
+    pub(crate) fn of(&self, file: FileId) -> &[Object] {
+        self.by_file.get(&file).and_then(|range| self.all.get(range.clone())).unwrap_or_default()
+    }
+
+    /// The objects in a manifest, the workloads beside it that mount them, and the other ConfigMaps that these mount.
+    pub(crate) fn used_with(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, Value>> {
+        let folder = path::parent(reader.sources.name(file));
+        let linked = |object| {
+            config_maps(object)
+                .filter_map(|name| self.by_config_map.get(&path::child(folder, name)))
+                .flatten()
+        };
+        let mut found: BTreeSet<usize> = self.by_file.get(&file).cloned().unwrap_or_default().collect();
+        let users = self.of(file).iter().flat_map(linked).filter_map(|at| self.all.get(*at));
+        found.extend(users.flat_map(linked));
+        found.into_iter().filter_map(|at| Some(Cow::Borrowed(&self.all.get(at)?.root))).collect()
+    }
+
+    /// The objects in a YAML file, or its documents if it is not a manifest.
+    pub(crate) fn values(&self, reader: &Reader<'_>, file: FileId) -> Vec<Cow<'_, Value>> {
+        match self.of(file) {
+            [] => Value::documents(&reader.yaml(file)).into_iter().map(Cow::Owned).collect(),
+            objects => objects.iter().map(|object| Cow::Borrowed(&object.root)).collect(),
+        }
+    }
+}
+
+/// The name of a ConfigMap, or of those that a workload mounts.
+fn config_maps(object: &Object) -> impl Iterator<Item = &str> {
+    let volumes = object.pod().into_iter().flat_map(|pod| pod.items("spec.volumes"));
+    volumes
+        .map(|volume| volume.str("configMap.name"))
+        .chain(object.is("ConfigMap").then(|| object.name()))
+        .filter(|name| !name.is_empty())
+}
+
+pub(crate) fn is_kustomization(file: &str) -> bool {
+    path::file_name(file).starts_with("kustomization.")
+}
+
+fn parse(file: FileId, source: &File) -> Tree {
+    let content = match source.content() {
+        // kubectl replaces bytes that are not UTF-8. One character for each byte keeps the spans right.
+        Content::Bytes(bytes) => {
+            Vec::from_iter(bytes.iter().map(|byte| if byte.is_ascii() { *byte } else { b'_' })).into()
+        }
+        content => content.clone(),
+    };
+    yaml::parse(file, &content, source.may_have_directive())
+}
+
+fn objects(tree: &Tree, name: &str) -> Vec<Object> {
+    let documents = Value::documents(tree);
+    if is_kustomization(name) {
+        let kind = Text::decoded("Kustomization", Span::new(tree.file(), 0..0));
+        return Vec::from_iter(documents.into_iter().next().map(|root| Object::new(kind, root, false)));
+    }
+    // Each error breaks the document that starts last before it.
+    let broken: Vec<usize> = syntax_errors(tree)
+        .map(|error| tree.documents().partition_point(|root| tree.span(*root).start <= error.span.start))
+        .collect();
+    let mut found = Vec::new();
+    for (document, number) in
+        documents.into_iter().zip(1..).filter(|(document, _)| document.has("apiVersion"))
+    {
+        unpack(document, None, broken.binary_search(&number).is_ok(), &mut found);
+    }
+    if !broken.is_empty() {
+        let lost = lost_kinds(tree, &found);
+        found.extend(lost.into_iter().map(|kind| Object::new(kind, Value::Missing, true)));
+    }
+    found
+}
+
+/// Adds an object, or the items of a list. Those of a typed list, such as `ServiceList`, need no kind of their own.
+fn unpack(value: Value, implied: Option<&Text>, is_broken: bool, out: &mut Vec<Object>) {
+    let Some(kind) = value.text("kind").or_else(|| implied.cloned()) else { return };
+    match (kind.as_str().strip_suffix("List").filter(|_| value.has("items")), value) {
+        (Some(of_items), Value::Map(entries, _)) => {
+            for (_, items) in entries.into_iter().filter(|(key, _)| key.as_str() == "items") {
+                let Value::List(items, _) = items else { continue };
+                for item in items {
+                    let implied = item.place().map(|place| Text::decoded(of_items, place));
+                    unpack(item, implied.as_ref(), is_broken, out);
+                }
+            }
+        }
+        (_, value) => out.push(Object::new(kind, value, is_broken)),
+    }
+}
+
+/// The kinds of the documents that did not parse that far, as in a template with `{{ if … }}` around it.
+fn lost_kinds(tree: &Tree, found: &[Object]) -> Vec<Text> {
+    let source = tree.source();
+    let all = Text::literal(source, Span::new(tree.file(), 0..source.len()), Encoding::default());
+    let lines = all.slice().split(b'\n').filter(|line| line.as_str().starts_with("kind:"));
+    let kinds = lines.filter_map(|line| Some(line.split_once(b':')?.1.trim().to_text()));
+    let is_lost = |kind: &Text| {
+        found.binary_search_by_key(&kind.span().start, |known| known.kind.place().start).is_err()
+    };
+    kinds.filter(is_lost).collect()
+}
+
+fn syntax_errors(tree: &Tree) -> impl Iterator<Item = SyntaxError> {
+    tree.problems().iter().filter_map(|problem| {
+        let (message, inside) = match problem {
+            Problem::Syntax { message, inside, .. } => (message.as_str(), *inside),
+            Problem::UnknownAlias { .. } => ("there is no anchor before this alias", None),
+            // Only Compose refuses the rest, such as an empty document.
+            Problem::Refused { message, .. } if message.starts_with("there is a tab") => {
+                (message.as_str(), None)
+            }
+            _ => return None,
+        };
+        Some(SyntaxError { span: tree.place(problem), message: message.to_owned(), inside })
+    })
+}

@@ -1,0 +1,146 @@
+//! The containers of a workload, as the processes of one instance.
+
+use std::sync::Arc;
+
+use super::services::Services;
+use super::workload::{Workload, is_kafka};
+use super::{variables, volumes};
+use crate::shared::value::Value;
+use knowledge::certificate;
+use knowledge::image::reference::Reference;
+use knowledge::image::scripts::only_leads_to_entrypoint;
+use model::{Endpoint, EndpointKind, Instance, Networking, Phase, Process, gap};
+use reading::container::{MountSource, Words};
+use reading::jinja;
+use reading::text::Text;
+
+/// `is_scaled`: an autoscaler changes the number of its pods.
+pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Vec<Process> {
+    let Workload { group, object, name, spec, main, .. } = workload;
+    let instance = Arc::new(instance(workload, services, is_scaled));
+    let own_name = |container: &Value| container.text("name").filter(|own| own.as_str() != name.as_str());
+    let running = workload.containers.iter().filter_map(|container| {
+        let (name, phase) = if std::ptr::eq(*container, *main) {
+            (name.clone(), Phase::Main)
+        } else {
+            (own_name(container)?, Phase::Sidecar)
+        };
+        Some(process(workload, container, Process::named(name, object.file(), Arc::clone(&instance), phase)))
+    });
+    // The init containers that ask Kafka. A sidecar may answer on `localhost`, and a patch may change the address.
+    let first = spec.items("initContainers");
+    let may_ask = (object.kind.as_str().ends_with("Job") || !is_kafka(group, main))
+        && !first.iter().any(|container| container.has("restartPolicy"))
+        && !group.has_patches();
+    let tools = first.iter().filter(|_| may_ask).filter_map(|container| {
+        // Many pods have one with the same name.
+        let name = own_name(container)
+            .map(|own| Text::decoded(format!("{}/{}", object.name(), own.as_str()), own.span()))?;
+        let tool = process(
+            workload,
+            container,
+            Process::named(name, object.file(), Arc::clone(&instance), Phase::Init),
+        );
+        let asks = tool.words().any(|word| word.as_str().contains("--bootstrap-server"))
+            && !tool.words().any(|word| word.as_str() == "exec");
+        asks.then_some(tool)
+    });
+    running.chain(tools).collect()
+}
+
+fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Instance {
+    let Workload { group, object, name, spec, main, .. } = workload;
+    let may_scale =
+        group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
+    let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
+    // A Service decides which ports others see.
+    let mut instance =
+        Instance { ports_incomplete: true, ..Instance::of(model::Workload::new(name.clone(), count)) };
+    if spec.is_true("hostNetwork") {
+        instance.networking = Networking::Host(Text::decoded("host", name.span()));
+    } else {
+        instance.networking = Networking::Flat;
+        instance.endpoints = services.endpoints(object, name);
+    }
+    instance.endpoints.push(Endpoint { host: name.clone(), kind: EndpointKind::Workload, network: None });
+    for alias in spec.items("hostAliases") {
+        instance
+            .extra_hosts
+            .extend(alias.texts("hostnames").into_iter().filter_map(|host| Some((host, alias.text("ip")?))));
+    }
+    instance
+}
+
+/// Fills in what a container says.
+fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Process) -> Process {
+    let is_kafka = is_kafka(workload.group, container);
+    let words = |key: &str| {
+        container
+            .words(key)
+            .map(|all| Words { words: all.words.iter().map(jinja::with_holes).collect(), ..all })
+    };
+    process.image = container.text("image");
+    (process.entrypoint, process.command) = (words("command"), words("args"));
+    process.mounts = volumes::of(workload, container).flat_map(volumes::Mounted::mounts).collect();
+    process.memory = container.text("resources.limits.memory");
+    process.user = user(workload.spec, container);
+    process.read_only = container.text("securityContext.readOnlyRootFilesystem");
+    process.is_prepared = workload.spec.has("initContainers");
+    let (mut environment, is_all) = variables::environment(workload.group, container, is_kafka);
+    // The script may give each pod another value.
+    for variable in &mut environment {
+        let set = format!("{}=", variable.name.as_str());
+        if process.words().any(|word| word.as_str().contains(&set)) {
+            variable.value = Some(Text::hole(variable.name.span()));
+        }
+    }
+    process.environment = environment;
+    if !is_all || may_have_hidden_settings(workload, &process, is_kafka) {
+        let why = match workload.object.is_broken && !workload.object.is_template {
+            true => "its file is not valid YAML",
+            false => "in Kubernetes, a start script or an operator may add settings",
+        };
+        process.environment_incomplete = container.span("image").map(|place| gap(place, why));
+    }
+    process
+}
+
+/// The user of a container, with its group unless it may also be in others.
+fn user(pod: &Value, container: &Value) -> Option<Text> {
+    let get = |key: &str| {
+        [container, pod]
+            .into_iter()
+            .map(|place| place.at("securityContext").at(key))
+            .find(|value| value.place().is_some())
+    };
+    let user = get("runAsUser")?.scalar()?;
+    let has_more =
+        get("supplementalGroups").is_some() || get("fsGroup").is_some_and(|group| group.as_str() == "0");
+    Some(match get("runAsGroup").and_then(Value::scalar).filter(|_| !has_more) {
+        Some(group) => Text::decoded(format!("{}:{}", user.as_str(), group.as_str()), user.span()),
+        None => user.clone(),
+    })
+}
+
+/// May a container have more settings than its manifest shows?
+fn may_have_hidden_settings(workload: &Workload<'_>, process: &Process, is_kafka: bool) -> bool {
+    let is_plain = || {
+        process.image.as_ref().is_some_and(|image| Reference::parse(image.as_str()).is_official())
+            && (!process.has_command() || only_leads_to_entrypoint(process.script()))
+            && !mounts_files(process)
+    };
+    // A patch reaches another program through its ConfigMaps, too.
+    let is_patched =
+        workload.group.patches().any(|overlay| !is_kafka || overlay.may_change_node(process.name.as_str()));
+    !workload.object.is_whole() || is_patched || is_kafka && !is_plain()
+}
+
+/// Whether the image may find its configuration in a mounted file that is not here.
+fn mounts_files(process: &Process) -> bool {
+    const PARTS: [&str; 7] = ["config", "conf", "/etc", "/mnt", "script", "/opt/kafka", "secret"];
+    process.mounts.iter().any(|mount| {
+        !matches!(mount.source, MountSource::Content(_))
+            && PARTS.iter().any(|part| mount.target.as_str().contains(part))
+            && !certificate::is_store(mount.target.as_str())
+    })
+}

@@ -1,0 +1,120 @@
+//! What is mounted in a container.
+
+use super::workload::Workload;
+use crate::shared::value::{MISSING, Value};
+use model::{PodVolume, VolumeClaim};
+use reading::container::{Mount, MountKind, MountSource};
+use reading::jinja;
+use reading::text::Text;
+
+/// An entry of `volumeMounts`, with its volume.
+pub(super) struct Mounted<'m> {
+    workload: &'m Workload<'m>,
+    name: Text,
+    pub(super) target: Text,
+    mount: &'m Value,
+    /// The entry of `volumes`, which is missing for a claim of a StatefulSet.
+    volume: &'m Value,
+    /// The claim behind it, which is missing if it is not in the files.
+    claim: Option<&'m Value>,
+}
+
+pub(super) fn of<'m>(workload: &'m Workload<'m>, container: &'m Value) -> impl Iterator<Item = Mounted<'m>> {
+    container.items("volumeMounts").iter().filter_map(move |mount| {
+        let name = mount.text("name")?;
+        let named = |all: &'m [Value], key: &str| all.iter().find(|one| one.str(key) == name.as_str());
+        let volume = named(workload.spec.items("volumes"), "name").unwrap_or(&MISSING);
+        let claimed = volume.has("persistentVolumeClaim").then(|| {
+            let object =
+                workload.group.get("PersistentVolumeClaim", volume.str("persistentVolumeClaim.claimName"));
+            object.map_or(&MISSING, |object| &object.root)
+        });
+        let claim =
+            named(workload.object.root.items("spec.volumeClaimTemplates"), "metadata.name").or(claimed);
+        Some(Mounted { workload, target: mount.text("mountPath")?, name, mount, volume, claim })
+    })
+}
+
+impl<'m> Mounted<'m> {
+    /// Its options, if it is a ConfigMap or a Secret.
+    pub(super) fn config(&self) -> Option<&'m Value> {
+        ["configMap", "secret"].into_iter().find(|key| self.volume.has(key)).map(|key| self.volume.at(key))
+    }
+
+    /// The paths and contents of its files, if it is a ConfigMap that is known.
+    pub(super) fn files(&self) -> Option<Vec<(Text, Text)>> {
+        let data =
+            self.workload.group.data("ConfigMap", self.volume.at("configMap.name").scalar()?.as_str())?;
+        let file = |item: &Value| {
+            let (_, text) = data.iter().find(|(key, _)| key.as_str() == item.str("key"))?;
+            Some((item.text("path")?, text.clone()))
+        };
+        match self.volume.items("configMap.items") {
+            [] => Some(data),
+            items => Some(items.iter().filter_map(file).collect()),
+        }
+    }
+
+    /// What the process sees: each file of a ConfigMap, or the volume as a whole.
+    pub(super) fn mounts(self) -> Vec<Mount> {
+        let Some(files) = self.files() else {
+            let (source, kind) = match () {
+                () if self.claim.is_some() => (MountSource::Volume(self.name), "volume"),
+                () if self.volume.has("hostPath") => (MountSource::Named(self.name), "bind"),
+                () if self.volume.has("emptyDir") => (MountSource::Other, "emptyDir"),
+                () => (MountSource::Other, "files"),
+            };
+            return vec![Mount {
+                target: self.target,
+                source,
+                kind: MountKind::Volume(Some(kind)),
+                read_only: self.mount.is_true("readOnly"),
+            }];
+        };
+        let mount = |(file, content): (Text, Text)| {
+            let (file, folder) = (file.as_str(), self.target.as_str().trim_end_matches('/'));
+            let target = match self.mount.text("subPath") {
+                Some(part) => (part.as_str() == file).then(|| self.target.clone())?,
+                None => Text::decoded(format!("{folder}/{file}"), self.target.span()),
+            };
+            let source = MountSource::Content(if file.ends_with(".sh") {
+                jinja::with_holes(&content)
+            } else {
+                content
+            });
+            Some(Mount { target, source, kind: MountKind::Config, read_only: true })
+        };
+        files.into_iter().filter_map(mount).collect()
+    }
+
+    pub(super) fn volume(self) -> PodVolume {
+        let class = self.claim.and_then(|claim| claim.at("spec.storageClassName").scalar());
+        let bound = class.and_then(|class| self.host_path_of(class.as_str()));
+        let host_path = bound.unwrap_or(self.volume).at("hostPath");
+        let definition = class.and_then(|class| self.workload.group.all.only("StorageClass", class.as_str()));
+        let is_by_hand =
+            definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner");
+        PodVolume {
+            is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
+            claim: (self.claim.is_some() && bound.is_none())
+                .then(|| VolumeClaim { class: class.cloned(), is_by_hand }),
+            // Without a type, the container's runtime makes it.
+            new_folder: host_path
+                .text("path")
+                .filter(|_| matches!(host_path.str("type"), "" | "DirectoryOrCreate")),
+            is_config: self.config().is_some(),
+            target: self.target,
+        }
+    }
+
+    /// The `spec` of a PersistentVolume of this class that is a folder of the machine.
+    fn host_path_of(&self, class: &str) -> Option<&'m Value> {
+        let specs = self.workload.group.of_kind("PersistentVolume").map(|volume| volume.root.at("spec"));
+        let mut of_class =
+            specs.filter(|spec| spec.has("storageClassName") && spec.str("storageClassName") == class);
+        // With several of them, or one that is reserved, it is unclear which claim gets which.
+        of_class
+            .next()
+            .filter(|spec| of_class.next().is_none() && spec.has("hostPath") && !spec.has("claimRef"))
+    }
+}

@@ -1,0 +1,152 @@
+//! A YAML or JSON value that owns its parts. Each scalar knows its own place, so the parts may come from different files.
+
+use reading::container::Words;
+use reading::source::Span;
+use reading::text::Text;
+use reading::yaml::{Kind, NodeId, Tree};
+
+/// Anything that is nested deeper is unknown.
+const MAX_DEPTH: usize = 64;
+
+/// Lookups never fail: what is not there is [`Value::Missing`].
+#[derive(Debug, Clone)]
+pub(crate) enum Value {
+    Missing,
+    /// Such as `{{ .Values.port }}` without quotes.
+    Unknown(Span),
+    Scalar(Text),
+    List(Vec<Value>, Span),
+    Map(Vec<(Text, Value)>, Span),
+}
+
+pub(crate) static MISSING: Value = Value::Missing;
+
+impl Value {
+    /// The documents of a file.
+    pub(crate) fn documents(tree: &Tree) -> Vec<Value> {
+        tree.documents().iter().map(|root| Value::of(tree, *root, MAX_DEPTH)).collect()
+    }
+
+    fn of(tree: &Tree, node: NodeId, depth: usize) -> Value {
+        let (span, below) = (tree.span(node), |node| Value::of(tree, node, depth - 1));
+        let value = match tree.resolve(node).filter(|_| depth > 0).map(|node| tree.kind(node)) {
+            Some(Kind::Sequence(items)) => {
+                Some(Value::List(items.iter().copied().map(below).collect(), span))
+            }
+            Some(Kind::Mapping(_)) => {
+                let entries =
+                    tree.entries(node).into_iter().map(|e| Some((tree.text(e.key)?, below(e.value))));
+                entries.collect::<Option<_>>().map(|entries| Value::Map(entries, span))
+            }
+            _ => tree.text(node).map(Value::Scalar),
+        };
+        value.unwrap_or(Value::Unknown(span))
+    }
+
+    /// The value of one key, which may have dots.
+    pub(crate) fn get(&self, key: &str) -> &Value {
+        self.entries().iter().find(|(own, _)| own.as_str() == key).map_or(&MISSING, |(_, value)| value)
+    }
+
+    /// The value at a path such as `spec.replicas`.
+    pub(crate) fn at(&self, path: &str) -> &Value {
+        path.split('.').fold(self, Value::get)
+    }
+
+    pub(crate) fn has(&self, path: &str) -> bool {
+        self.span(path).is_some()
+    }
+
+    pub(crate) fn span(&self, path: &str) -> Option<Span> {
+        self.at(path).place()
+    }
+
+    pub(crate) fn text(&self, path: &str) -> Option<Text> {
+        self.at(path).scalar().cloned()
+    }
+
+    /// Empty unless there is a scalar.
+    pub(crate) fn str(&self, path: &str) -> &str {
+        self.at(path).as_str()
+    }
+
+    pub(crate) fn port(&self, path: &str) -> Option<u16> {
+        self.str(path).parse().ok()
+    }
+
+    /// kubectl reads YAML 1.1, which has several words for it.
+    pub(crate) fn is_true(&self, path: &str) -> bool {
+        ["true", "yes", "on"].iter().any(|word| self.str(path).eq_ignore_ascii_case(word))
+    }
+
+    pub(crate) fn items(&self, path: &str) -> &[Value] {
+        self.at(path).list()
+    }
+
+    /// The scalars in a list.
+    pub(crate) fn texts(&self, path: &str) -> Vec<Text> {
+        self.items(path).iter().filter_map(Value::scalar).cloned().collect()
+    }
+
+    /// A command.
+    pub(crate) fn words(&self, path: &str) -> Option<Words> {
+        Some(Words { words: self.texts(path), span: self.span(path)? }).filter(|all| !all.words.is_empty())
+    }
+
+    /// The scalars in a mapping, with their keys.
+    pub(crate) fn pairs(&self, path: &str) -> Vec<(Text, Text)> {
+        let entries = self.at(path).entries().iter();
+        entries.filter_map(|(key, value)| Some((key.clone(), value.scalar()?.clone()))).collect()
+    }
+
+    /// The same without places.
+    pub(crate) fn labels(&self, path: &str) -> Vec<(String, String)> {
+        self.pairs(path).iter().map(|(key, value)| (key.as_str().into(), value.as_str().into())).collect()
+    }
+
+    pub(crate) fn place(&self) -> Option<Span> {
+        match self {
+            Value::Missing => None,
+            Value::Scalar(text) => Some(text.place()),
+            Value::Unknown(span) | Value::List(_, span) | Value::Map(_, span) => Some(*span),
+        }
+    }
+
+    pub(crate) fn scalar(&self) -> Option<&Text> {
+        if let Value::Scalar(text) = self { Some(text) } else { None }
+    }
+
+    pub(crate) fn as_str(&self) -> &str {
+        self.scalar().map_or("", Text::as_str)
+    }
+
+    pub(crate) fn list(&self) -> &[Value] {
+        if let Value::List(items, _) = self { items } else { &[] }
+    }
+
+    pub(crate) fn entries(&self) -> &[(Text, Value)] {
+        if let Value::Map(entries, _) = self { entries } else { &[] }
+    }
+
+    /// Itself and all values below it, in their order, each with the nearest key above it.
+    pub(crate) fn walk(&self) -> impl Iterator<Item = (&str, &Value)> {
+        let mut open = vec![("", self)];
+        std::iter::from_fn(move || {
+            let (key, value) = open.pop()?;
+            open.extend(value.list().iter().rev().map(|item| (key, item)));
+            open.extend(value.entries().iter().rev().map(|(key, value)| (key.as_str(), value)));
+            Some((key, value))
+        })
+    }
+
+    /// All scalars below it that contain `part`.
+    pub(crate) fn texts_with(&self, part: &str) -> impl Iterator<Item = &Text> {
+        self.walk().filter_map(|(_, value)| value.scalar()).filter(move |text| text.as_str().contains(part))
+    }
+
+    /// Does a key or a scalar below it speak of Kafka?
+    pub(crate) fn says_kafka(&self) -> bool {
+        let says = |text: &str| text.as_bytes().windows(5).any(|part| part.eq_ignore_ascii_case(b"kafka"));
+        self.walk().any(|(key, value)| says(key) || says(value.as_str()))
+    }
+}

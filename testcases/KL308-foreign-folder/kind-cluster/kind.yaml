@@ -1,0 +1,2 @@
+apiVersion: kind.x-k8s.io/v1alpha4
+kind: Cluster
