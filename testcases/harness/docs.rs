@@ -37,6 +37,7 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 /// A Markdown file.
+#[derive(Default)]
 struct Document {
     path: PathBuf,
     /// The 1-based line and the target of each link.
@@ -73,13 +74,7 @@ impl Block {
 
 fn read(path: &Path) -> Document {
     let text = fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
-    let mut document = Document {
-        path: path.to_owned(),
-        links: Vec::new(),
-        anchors: BTreeSet::new(),
-        headings: Vec::new(),
-        blocks: Vec::new(),
-    };
+    let mut document = Document { path: path.to_owned(), ..Document::default() };
     let mut open: Option<(String, Block)> = None;
     let mut in_code = false;
     for (n, line) in text.lines().enumerate() {

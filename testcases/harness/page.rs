@@ -19,7 +19,7 @@ pub(super) struct Page {
 }
 
 /// The contents under a heading that starts with Example or Fixed.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(super) struct Example {
     pub(super) heading: String,
     /// The files of its fenced blocks.
@@ -98,14 +98,7 @@ fn parse(stem: String, text: &str) -> Page {
             page.headings.push(line.to_owned());
             inside = title.starts_with("Example") || title.starts_with("Fixed");
             if inside {
-                page.examples.push(Example {
-                    heading: title.to_owned(),
-                    files: MemoryFiles::default(),
-                    args: vec![],
-                    also: vec![],
-                    case: None,
-                    faults: vec![],
-                });
+                page.examples.push(Example { heading: title.to_owned(), ..Example::default() });
             }
         } else if let Some(example) = page.examples.last_mut().filter(|_| inside)
             && let Some(note) = line.trim().strip_prefix("<!--").and_then(|l| l.strip_suffix("-->"))

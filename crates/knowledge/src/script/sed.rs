@@ -6,6 +6,7 @@ use reading::text::{Base, Encoding, Holes as _, Slice, Text};
 use regex::{Captures, Regex, RegexBuilder};
 
 /// A call of `sed`.
+#[derive(Default)]
 pub(super) struct Sed<'w> {
     /// `-i`
     pub(super) in_place: bool,
@@ -18,13 +19,7 @@ pub(super) struct Sed<'w> {
 
 impl<'w> Sed<'w> {
     pub(super) fn new(words: &[&'w Text]) -> Sed<'w> {
-        let mut sed = Sed {
-            in_place: false,
-            files: Vec::new(),
-            scripts: Vec::new(),
-            is_extended: false,
-            is_special: false,
-        };
+        let mut sed = Sed::default();
         let mut words = words.iter().copied();
         while let Some(word) = words.next() {
             match word.as_str() {

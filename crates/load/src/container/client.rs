@@ -55,7 +55,7 @@ fn without_json(value: Text) -> Text {
     let mut list = Text::at(value.place());
     for (i, address) in value.slice().split(b'"').skip(1).step_by(2).enumerate() {
         list.push_decoded(if i > 0 { "," } else { "" }, address.span());
-        list.push_slice(address, |encoding| encoding);
+        list.push(address);
     }
     list
 }

@@ -47,7 +47,7 @@ fn without(text: &Text, part: Part, see: &mut dyn FnMut(Part, Span, char)) -> Te
     for (at, character) in text.as_str().char_indices().filter(|(_, c)| invisible::name(*c).is_some()) {
         let end = at + character.len_utf8();
         let span = text.slice().range(at..end).span();
-        out.push_slice(text.slice().range(from..at), |e| e);
+        out.push(text.slice().range(from..at));
         if part == Part::Value {
             out.push_decoded(invisible::replacement(character), span);
         }
@@ -57,6 +57,6 @@ fn without(text: &Text, part: Part, see: &mut dyn FnMut(Part, Span, char)) -> Te
     if from == 0 {
         return text.clone();
     }
-    out.push_slice(text.slice().range(from..text.as_str().len()), |e| e);
+    out.push(text.slice().range(from..text.as_str().len()));
     out
 }

@@ -19,7 +19,7 @@ pub(crate) fn commands(reader: &Reader<'_>, file: FileId, word: &str) -> Option<
             _ => tree.text(item).into_iter().collect::<Vec<Text>>(),
         };
         for word in words {
-            lines.push_slice(word.slice(), |encoding| encoding);
+            lines.push(word.slice());
             lines.push_decoded(" ", word.place());
         }
         lines.push_decoded("\n", tree.span(item));

@@ -259,7 +259,7 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Ent
                     if i > 0 {
                         list.push_decoded(",", item.place());
                     }
-                    list.push_slice(item.slice(), |encoding| encoding);
+                    list.push(item.slice());
                 }
                 Some(list)
             }

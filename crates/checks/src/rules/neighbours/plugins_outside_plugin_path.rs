@@ -45,16 +45,14 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some((place, target, put)) = mounted.or_else(installed) else { continue };
         let variable = neighbour.program.variable("plugin.path");
         let message = format!("{} does not look for connectors in {target}", neighbour.title());
-        let mut finding = Diagnostic::at(Code::KL821, place, message)
+        let finding = Diagnostic::at(Code::KL821, place, message)
             .label(format!("not below {}", join_names(&folders)))
             .help(format!(
                 "A request to create such a connector fails: `Failed to find any class that implements Connector`. {put} \
                  below one of these, or add {target} to {variable}."
             ))
-            .key(variable.as_str());
-        if let Some(setting) = neighbour.get("plugin.path").filter(|_| is_set) {
-            finding = finding.related_value(setting.place(), "the folders with connectors");
-        }
+            .key(variable.as_str())
+            .related_if(neighbour.get("plugin.path").filter(|_| is_set), "the folders with connectors");
         out.push(finding);
     }
 }

@@ -87,16 +87,15 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Diagnost
             format!("only enables {}", list.join(", "))
         }
     );
-    let mut finding = match node.settings.get(KEY) {
+    let finding = match node.settings.get(KEY) {
         Some(setting) => {
             Diagnostic::at(Code::KL701, setting.value.slice().trim(), message).label("not enabled")
         }
         None => Diagnostic::at(Code::KL701, evidence.value.slice().trim(), message)
             .label(format!("{KEY} is not set and defaults to {wanted}")),
     };
-    finding =
-        finding.related_if(enabled.map(|setting| setting.value.slice().trim()), "the enabled mechanisms");
     let finding = finding
+        .related_if(enabled.map(|setting| setting.value.slice().trim()), "the enabled mechanisms")
         .help(format!(
             "Kafka refuses to start. Set {KEY} to a mechanism that is listed in {ENABLED}; letter case matters. If the brokers should \
              use {wanted}, add it to that list, and give it a login."

@@ -121,20 +121,15 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Diagnostic> {
         node.title(),
         service.name.as_str()
     );
-    let mut finding = finding(asked.place, message)
+    let finding = finding(asked.place, message)
         .label(if sent.is_some() {
             "the tool is sent to the Service from here"
         } else {
             "refuses connections"
         })
         .related_text(&service.name, "only leads to pods that are ready")
-        .help(format!(
-            "The pod never becomes ready. Replace `exec` by `tcpSocket` with port {}.",
-            asked.port
-        ));
-    if let Some(listener) = sent {
-        finding = finding.related_value(listener.entry, "the advertised address");
-    }
+        .help(format!("The pod never becomes ready. Replace `exec` by `tcpSocket` with port {}.", asked.port))
+        .related_if(sent.map(|listener| listener.entry), "the advertised address");
     Some(finding)
 }
 
