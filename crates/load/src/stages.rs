@@ -34,11 +34,11 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // All nodes are there now. Their final settings hint at their releases, and give them their names.
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(&reader, &mut model, &found.files);
-    application::find_inline(&mut model, &containers.unknown);
+    model.neighbours.extend(application::find_inline(&model, &containers.unknown));
     model.places = Places::new(&model);
 
     // An application is recognised by an address that leads to a node.
-    application::read(&mut reader, &mut model, containers.unknown);
+    application::read(&mut reader, &mut model, &containers.unknown);
 
     // What is missing or unread is known once every other stage has had its turn.
     model.paths = paths::find(&mut reader, &model, &scripts.created);

@@ -1,15 +1,25 @@
-//! What the code and the build files of applications say.
+//! What the code and the build files of programs say.
 
-use crate::table::ProcessRef;
 use knowledge::neighbour::library::{Library, Misplaced};
-use reading::source::FileId;
+use reading::source::Span;
 use reading::text::Text;
+
+/// What the code and the build files of a client say.
+#[derive(Debug, Default)]
+pub struct Application {
+    /// Its libraries for Kafka. Outside containers, only Spring Boot counts.
+    pub libraries: Vec<UsedLibrary>,
+    /// A container is built from its files.
+    pub is_built: bool,
+    /// It reads the brokers' address from another variable than the one that it gets.
+    pub misnamed: Option<Box<Misnamed>>,
+    /// The code that makes it speak as Kafka before 0.11 did.
+    pub old_protocol: Option<Span>,
+}
 
 /// A library of an application.
 #[derive(Debug)]
 pub struct UsedLibrary {
-    /// The service; `None` for Spring Boot in an application that none builds.
-    pub process: Option<ProcessRef>,
     /// The facts about the library.
     pub facts: &'static Library,
     /// Its release, or its name if the release is open.
@@ -18,16 +28,16 @@ pub struct UsedLibrary {
     pub is_exact: bool,
     /// The program seems to try again if Kafka does not answer yet.
     pub is_patient: bool,
+    /// A scheme before the brokers' address that it does not accept, with the key of that address.
+    pub refused_scheme: Option<(Text, Text)>,
 }
 
-/// A variable with the brokers' address that a program reads, and the one that its service sets instead.
+/// A variable with the brokers' address that a program reads, and the one that its container sets instead.
 #[derive(Debug)]
 pub struct Misnamed {
-    /// The service.
-    pub process: ProcessRef,
     /// The name in the code.
     pub read: Text,
-    /// The name in the service.
+    /// The name in the container.
     pub set: Text,
 }
 
@@ -40,35 +50,44 @@ pub struct ForeignSetting {
     pub facts: &'static Misplaced,
 }
 
+/// Whom a process asks over HTTP or JMX, apart from the addresses in its own variables and command.
+#[derive(Debug, Default)]
+pub struct Outgoing {
+    /// The addresses from which it collects metrics.
+    pub scrapes: Vec<Scrape>,
+    /// The addresses of Schema Registry in its image, each with its key.
+    pub registries: Vec<(Text, Text)>,
+}
+
 /// An address from which a program collects metrics.
 #[derive(Debug)]
 pub struct Scrape {
-    /// The program.
-    pub process: ProcessRef,
     /// Host and port.
     pub address: Text,
     /// It asks over HTTP, not over JMX.
     pub is_http: bool,
 }
 
+/// What the code that a neighbour runs says: that of a Spring application, or the statements for ksqlDB.
+#[derive(Debug, Default)]
+pub struct OwnCode {
+    /// The listeners that may lack a setting. Only the first file of an application has them.
+    pub listeners: Vec<SpringListener>,
+    /// The class of a serializer that needs a schema registry and is given none.
+    pub without_registry: Option<Text>,
+    /// If it defines topics: their numbers of replicas, in classes without profiles and conditions.
+    pub replicas: Option<Vec<Text>>,
+    /// A statement creates or lists connectors.
+    pub manages_connectors: bool,
+}
+
 /// A method of a Spring application that gets messages.
 #[derive(Debug)]
 pub struct SpringListener {
-    /// The file with the application's settings.
-    pub settings: FileId,
     /// `@KafkaListener`.
     pub annotation: Text,
     /// Neither the code nor the settings name a consumer group.
     pub lacks_group: bool,
     /// The class of the messages and its package, if it is one of the application's own.
     pub class: Option<(Text, String)>,
-}
-
-/// An application whose code defines topics.
-#[derive(Debug)]
-pub struct TopicMaker {
-    /// A file with its settings.
-    pub settings: FileId,
-    /// The numbers of replicas that the code has, in classes without profiles and conditions.
-    pub replicas: Vec<Text>,
 }

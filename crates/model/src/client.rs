@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::application::Application;
 use crate::deployment::{Deployment, Process};
 use crate::table::ProcessRef;
 use knowledge::kafka::catalog::Scope;
@@ -83,6 +84,8 @@ pub struct Client {
     pub versions: VersionSet,
     /// The profile that somebody has to choose for these settings to count.
     pub profile: Option<String>,
+    /// What its code and its build files say.
+    pub application: Application,
 }
 
 impl Client {
@@ -109,6 +112,7 @@ impl Client {
             process: Some(at),
             versions: VersionSet::NONE,
             profile: None,
+            application: Application::default(),
         }
     }
 

@@ -2,7 +2,8 @@
 
 use crate::table::ProcessRef;
 use knowledge::kafka::class;
-use knowledge::neighbour::connect::has_own_clients;
+use knowledge::neighbour::connect::{RENAMED_IN_DEBEZIUM_2, has_own_clients};
+use knowledge::script::Envelope;
 use reading::json_object::Object;
 use reading::properties::Properties;
 use reading::text::Text;
@@ -16,6 +17,10 @@ pub struct Connector {
     pub settings: Object,
     /// The container of the worker that runs it, if that is known.
     pub worker: Option<ProcessRef>,
+    /// The configuration providers that its values refer to, each with the key of the value.
+    pub providers: Vec<(Text, String)>,
+    /// How its file is arranged, if that is a JSON file with nothing else.
+    pub envelope: Option<Envelope>,
 }
 
 impl Connector {
@@ -28,7 +33,8 @@ impl Connector {
         };
         let members = parsed.properties.iter().map(|p| (p.key.clone(), value(&p.value))).collect();
         let settings = Object { members, is_complete: true };
-        Some(Connector { class: settings.get("connector.class")?.clone(), settings, worker: None })
+        let class = settings.get("connector.class")?.clone();
+        Some(Connector { class, settings, worker: None, providers: Vec::new(), envelope: None })
     }
 
     /// Does it read from Kafka? Nearly all such classes say so in their name.
@@ -45,21 +51,30 @@ impl Connector {
         (is_debezium || class.ends_with("SourceConnector")) && !has_own_clients(class)
     }
 
+    /// Does it read this key? Debezium's connectors for PostgreSQL and MongoDB keep no history of schemas.
+    #[must_use]
+    pub fn reads(&self, key: &str) -> bool {
+        let kind = self
+            .class
+            .as_str()
+            .strip_prefix("io.debezium.connector.")
+            .and_then(|rest| rest.split('.').next());
+        !key.contains(".history.") || !matches!(kind, Some("postgresql" | "mongodb"))
+    }
+
+    /// Its settings that only have the name of Debezium 1, each with its name from release 2 on.
+    pub fn old_settings(&self) -> impl Iterator<Item = (&Text, &'static str)> {
+        let is_debezium = self.class.as_str().contains("io.debezium.");
+        let lacking = RENAMED_IN_DEBEZIUM_2
+            .iter()
+            .filter(move |(old, now)| is_debezium && self.reads(old) && self.settings.get(now).is_none());
+        lacking.filter_map(|(old, now)| Some((&self.settings.member(old)?.0, *now)))
+    }
+
     /// The classes that its worker must have, each with its key.
     pub fn classes(&self) -> impl Iterator<Item = (&'static str, &Text)> {
         const KEYS: [&str; 3] = ["connector.class", "key.converter", "value.converter"];
         let found = KEYS.into_iter().filter_map(|key| Some((key, self.settings.get(key)?)));
         found.filter(|(_, value)| value.known().is_some_and(class::is_name))
     }
-}
-
-/// A setting of Debezium's connectors with the name that it had up to release 1.
-#[derive(Debug)]
-pub struct OldSetting {
-    /// The setting.
-    pub key: Text,
-    /// Its name from release 2 on.
-    pub now: &'static str,
-    /// The worker that runs the connector.
-    pub worker: ProcessRef,
 }

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 use crate::doubt::Doubt;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use crate::kubernetes::resources::Resources;
+use crate::application::Outgoing;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
@@ -133,6 +134,8 @@ pub struct Process {
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
+    /// Whom it asks over HTTP or JMX.
+    pub outgoing: Outgoing,
     /// Its commands, once someone has asked for them.
     pub parsed: Parsed,
 }
@@ -249,6 +252,7 @@ impl Process {
             is_stray_template: false,
             scram_users: Vec::new(),
             needs: Vec::new(),
+            outgoing: Outgoing::default(),
             parsed: Parsed::default(),
         }
     }

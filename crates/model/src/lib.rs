@@ -37,9 +37,11 @@ mod unread_files;
 mod witness;
 mod workflow;
 
-pub use application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMaker, UsedLibrary};
+pub use application::{
+    Application, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
+};
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
-pub use connector::{Connector, OldSetting};
+pub use connector::Connector;
 pub use copies::names_host;
 pub use deployment::{Deployment, Parsed, Phase, Platform, Process};
 pub use doubt::{Aspect, Doubt};

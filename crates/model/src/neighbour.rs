@@ -1,5 +1,6 @@
 //! The programs beside the brokers, each with all settings that reach it, whether they are variables, options or files.
 
+use crate::application::OwnCode;
 use crate::deployment::Process;
 use crate::table::ProcessRef;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
@@ -41,6 +42,8 @@ pub struct Neighbour {
     pub build_steps: Vec<Text>,
     /// The profile that somebody has to choose for these settings to count.
     pub profile: Option<String>,
+    /// What the code that it runs says.
+    pub code: OwnCode,
 }
 
 /// One of its connections to Kafka.
@@ -85,6 +88,11 @@ impl Neighbour {
                 (!kind.is_some_and(is_other)).then_some(Link { connection, servers, base })
             })
         })
+    }
+
+    /// The settings with the brokers' addresses of its connections, by name.
+    pub fn servers(&self) -> impl Iterator<Item = (Text, Text)> {
+        self.links().map(|link| (link.servers.name.clone(), link.servers.value.clone()))
     }
 
     /// Is `address` in a setting that it does not use: of a part that is turned off, or one that an argument overrides (`-E key=value`)?

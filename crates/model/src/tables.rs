@@ -2,10 +2,10 @@
 
 use std::sync::{Arc, OnceLock};
 
-use crate::application::{ForeignSetting, Misnamed, Scrape, SpringListener, TopicMaker, UsedLibrary};
+use crate::application::ForeignSetting;
 use crate::built_from::BuiltFrom;
 use crate::client::{Client, ClientKind, Tool, Topic};
-use crate::connector::{Connector, OldSetting};
+use crate::connector::Connector;
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
 use crate::kubernetes::lookup;
@@ -57,30 +57,12 @@ pub struct Model {
     pub clients: Vec<Client>,
     /// Every known program beside the brokers.
     pub neighbours: Vec<Neighbour>,
-    /// The addresses from which programs collect metrics.
-    pub scrapes: Vec<Scrape>,
     /// The connectors that Connect workers run.
     pub connectors: Vec<Connector>,
     /// The requests that create them, each with the container that sends it, if one does.
     pub requests: Vec<(Option<ProcessRef>, Request)>,
-    /// The JSON files with these connectors.
-    pub connector_files: Vec<FileId>,
-    /// Settings of these connectors with old names.
-    pub old_settings: Vec<OldSetting>,
-    /// Variables that programs read under another name.
-    pub misnamed: Vec<Misnamed>,
-    /// Listeners in the code of Spring applications that may lack a setting.
-    pub spring_listeners: Vec<SpringListener>,
-    /// The classes of serializers in Spring applications that need a schema registry and are given none.
-    pub without_registry: Vec<Text>,
-    /// Settings in code that belong to another client.
+    /// Settings that belong to another client, in code and commands of which nothing else may be known.
     pub foreign_settings: Vec<ForeignSetting>,
-    /// Spring applications whose code defines topics.
-    pub topic_makers: Vec<TopicMaker>,
-    /// The addresses of Schema Registry in the images of applications, each with its key.
-    pub built_in_urls: Vec<(ProcessRef, Text, Text)>,
-    /// Libraries of applications that Compose builds.
-    pub libraries: Vec<UsedLibrary>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
     /// The tools that containers run against a broker.

@@ -42,6 +42,9 @@ const DIRECTIVE: &str = "// indirect";
 /// How many blanks may be between a value and what takes it.
 const LONGEST_GAP: usize = 1024;
 
+/// Stands for the name of a file whose format is unknown.
+pub const ANY_FORMAT: &str = ".conf";
+
 impl Syntax {
     fn of(name: &str) -> &'static Syntax {
         match path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension) {

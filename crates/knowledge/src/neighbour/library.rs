@@ -111,14 +111,13 @@ pub static LIBRARIES: [Library; 21] = [
     known(SPRING_BOOT, ("pom.xml", "<artifactId>spring-boot-dependencies", IN_POM), &[2, 2]),
 ];
 
-/// The libraries that a file with this name and text has, each with the place of its exact release, or of its name if the release is open.
+/// The libraries that a file with this name and text (without comments) has, each with the place of its exact release, or of its name if the release is open.
 pub fn find<'t>(
     file: &'t str,
     text: &'t str,
 ) -> impl Iterator<Item = (&'static Library, std::ops::Range<usize>, bool)> + 't {
     LIBRARIES.iter().filter(move |row| row.file == file).filter_map(move |library| {
-        let start =
-            text.match_indices(library.mark).map(|(start, _)| start).find(|start| is_line(text, *start))?;
+        let start = text.find(library.mark)?;
         let end = start + library.mark.len();
         // Only another module needs it.
         if text.get(end..)?.lines().next().is_some_and(|line| line.ends_with("// indirect")) {
@@ -235,7 +234,7 @@ static MISPLACED: [Misplaced; 7] = [
     },
 ];
 
-/// The settings in a file with code that its client does not know, each with its place between quotes.
+/// The settings in code (without comments) that its client does not know, each with its place between quotes.
 pub fn misplaced(text: &str) -> impl Iterator<Item = (&'static Misplaced, std::ops::Range<usize>)> + '_ {
     let has = |words: &[&str]| words.iter().any(|word| text.contains(word));
     let used = MISPLACED.iter().filter(move |row| has(row.signs) && !has(row.unless));
@@ -256,7 +255,7 @@ pub fn misplaced(text: &str) -> impl Iterator<Item = (&'static Misplaced, std::o
         };
         let places = text.match_indices(row.key).map(|(start, _)| start);
         let mut places = places.filter(|start| row.key != UNDERSCORED || !is_own(*start));
-        let start = places.find(|start| is_quoted(*start) == Some(true) && is_line(text, *start))?;
+        let start = places.find(|start| is_quoted(*start) == Some(true))?;
         Some((row, start..start + row.key.len()))
     })
 }
@@ -280,6 +279,7 @@ mod tests {
     #[test]
     fn finds_libraries() {
         let all = |file: &str, text: &str| -> String {
+            let text = &reading::comments::blank(file, text);
             let found = find(file, text).map(|(l, at, exact)| format!("{} {} {exact}", l.name, &text[at]));
             found.collect::<Vec<_>>().join(", ")
         };

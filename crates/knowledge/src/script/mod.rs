@@ -44,7 +44,7 @@ pub use kafka_tools::{ClusterId, CreateTopic, Format, ServerStart, server_start}
 pub use keytool::Certificate;
 pub use paths::{fits, may_be_same};
 pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
-pub use requests::Request;
+pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
 pub use scram::ScramUser;
 pub use writes::Created;

@@ -17,8 +17,29 @@ pub struct Request {
     pub method: Option<Text>,
     /// The value of `-d`: a text, or `@FILE`. Unknown if the script writes that file.
     pub body: Text,
+    /// Its envelope, if that text is a connector.
+    pub envelope: Option<Envelope>,
     /// It certainly has no header `Content-Type`.
     pub lacks_type: bool,
+}
+
+/// How the JSON text of a connector is arranged.
+#[derive(Debug, Clone, Copy)]
+pub struct Envelope {
+    /// The settings are under `config`.
+    pub is_wrapped: bool,
+    /// It has a `name` at the top.
+    pub has_name: bool,
+}
+
+impl Envelope {
+    /// `None` if this is not a connector.
+    #[must_use]
+    pub fn of(json: &str) -> Option<Envelope> {
+        let body: serde_json::Value = serde_json::from_str(json).ok()?;
+        body.get("config").unwrap_or(&body).get("connector.class")?;
+        Some(Envelope { is_wrapped: body.get("config").is_some(), has_name: body.get("name").is_some() })
+    }
 }
 
 impl Script {
@@ -79,5 +100,12 @@ fn request(command: &Command) -> Option<Request> {
     let method =
         if is_other_form { Some(Text::hole(command.span)) } else { method.map(|method| method.to_text()) };
     let only_asks = words().any(|word| matches!(word, "-G" | "--get" | "GET" | "-XGET"));
-    (!only_asks).then(|| Request { url, is_for_config, method, body: body.to_text(), lacks_type })
+    (!only_asks).then(|| Request {
+        url,
+        is_for_config,
+        method,
+        body: body.to_text(),
+        envelope: Envelope::of(body.as_str()),
+        lacks_type,
+    })
 }

@@ -9,7 +9,7 @@ use reading::text::Text;
 const MOST_NODES: usize = 16;
 
 /// Does a broker's listener answer there, as seen from the service?
-pub(crate) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     match model.resolve_from(Some(at), host) {
         Resolved::Node(node) => opens(node, port),
@@ -30,7 +30,7 @@ pub(crate) fn leads_to_broker(model: &Model, at: ProcessRef, address: &Text) -> 
 }
 
 /// Is this the name and a port of a broker with which the service shares no network?
-pub(crate) fn is_on_other_network(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn is_on_other_network(model: &Model, at: ProcessRef, address: &Text) -> bool {
     // Another file may put both on one network.
     let is_beside = |node: &Node| model.process(at).is_some_and(|process| process.file == node.anchor.file);
     host_and_port(address.as_str()).is_some_and(|(host, port)| {
@@ -39,7 +39,7 @@ pub(crate) fn is_on_other_network(model: &Model, at: ProcessRef, address: &Text)
 }
 
 /// Is this `localhost` in a container of its own, with the port at which the host reaches a broker?
-pub(crate) fn looks_at_itself(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn looks_at_itself(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let reaches = |node: &Node| match model.through(node, port) {
         Through::To(_, target) => opens(node, target),
@@ -55,14 +55,14 @@ pub(crate) fn looks_at_itself(model: &Model, at: ProcessRef, address: &Text) -> 
 }
 
 /// Is this the name of a broker's container with the port that is published on the host?
-pub(crate) fn asks_host_port(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn asks_host_port(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let Resolved::Node(node) = model.resolve_from(Some(at), host) else { return false };
     matches!(model.through(node, port), Through::To(_, target) if opens(node, target)) && !opens(node, port)
 }
 
 /// Is one half of the address that of a broker in the project, and the other half wrong?
-pub(crate) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let has_port = || model.nodes_of(at.deployment).take(MOST_NODES).any(|node| opens(node, port));
     let is_like_service = |host: &str| {
@@ -99,14 +99,14 @@ pub(crate) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool
 }
 
 /// Is this a node's container with the port of its controller listener?
-pub(crate) fn asks_controller(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn asks_controller(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, port)) = host_and_port(address.as_str()) else { return false };
     let Resolved::Node(node) = model.resolve_from(Some(at), host) else { return false };
     node.controller_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
 }
 
 /// Is this a node's container with ZooKeeper's port?
-pub(crate) fn asks_zookeeper(model: &Model, at: ProcessRef, address: &Text) -> bool {
+pub(super) fn asks_zookeeper(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let Some((host, 2181)) = host_and_port(address.as_str()) else { return false };
     matches!(model.resolve_from(Some(at), host), Resolved::Node(node) if !opens(node, 2181))
 }

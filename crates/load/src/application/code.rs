@@ -4,43 +4,40 @@
 //! Only for services about which nothing else shows that they use Kafka, and only in the file that the container starts, in those that
 //! it imports, or in the only file of the image that has such an address.
 
-use std::cell::LazyCell;
-
 use super::broker_addresses::{leads_to_broker, looks_at_itself};
-use super::code_comments;
+use super::clients;
 use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
 use crate::shared::code_files::{is_code, is_own};
-use crate::shared::program::Inside;
+use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
-use crate::shared::{dockerfiles, standalone};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
-use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::SPRING;
 use model::folders::is_test;
 use model::{Client, Deployment, Form, Model, Node, Process, ProcessRef, Unread};
+use reading::comments;
 use reading::compose::Build;
 use reading::container::{Mount, MountSource, Words};
 use reading::hash::HashSet;
-use reading::source::{Content, Kind, Span, path};
-use reading::text::{Encoding, Text};
+use reading::source::{Kind, Span, path};
+use reading::text::Text;
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
-const MANY: usize = 64;
+const SMALL_PROGRAM: usize = 64;
 
 /// How many source files are searched for that in one run.
 const MOST_SEARCHED: usize = 20_000;
 
 /// Larger files are generated.
-pub(crate) const LARGEST: usize = 128 * 1024;
+pub(super) const LARGEST: usize = 128 * 1024;
 
-/// Adds a client for each of `others` whose code has the address of a broker.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ProcessRef, String)]) {
+/// A client for each of the `unknown` containers whose code has the address of a broker.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Client> {
     let mut found = Vec::new();
     let mut listed: Option<Vec<String>> = None;
     let known: HashSet<ProcessRef> = model.clients.iter().filter_map(|client| client.process).collect();
-    for (at, name) in others {
+    for (at, name) in unknown {
         let (Some(process), Some(deployment)) = (model.process(*at), model.deployments.get(at.deployment))
         else {
             continue;
@@ -78,7 +75,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(Proces
         inside.dedup();
         let commands = process.start_words(built.as_ref());
         let bootstrap = in_code(reader, &inside, commands, shares_code(deployment, process), |file, text| {
-            let all = || addresses_in(file, text).filter(|a| !is_set_by_spring(model, file, text, a));
+            let all = || addresses_in(model, file, text);
             // Beside the right address, `localhost` is for a run on the host.
             let right = all().find(|a| leads_to_broker(model, *at, a));
             right
@@ -86,24 +83,14 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(Proces
                 .filter(|a| !is_replaced(text, a, process))
         });
         let bootstrap = bootstrap.or_else(|| by_default(reader, &inside, process));
-        if let Some(bootstrap) = bootstrap {
-            found.push(Client::of_process(name.clone(), *at, (deployment, process), vec![bootstrap]));
-        }
+        found.extend(clients::of_process(model, *at, name, Vec::from_iter(bootstrap)));
     }
-    model.clients.extend(found);
+    found
 }
 
-/// The addresses in the file called `name`, without those in its comments.
-fn addresses_in<'t>(name: &'t str, code: &'t Text) -> impl Iterator<Item = Text> + 't {
-    let comments = LazyCell::new(move || code_comments::find(name, code.as_str()));
-    let is_in_comment = move |at: usize| {
-        comments
-            .get(comments.partition_point(|comment| comment.end <= at))
-            .is_some_and(|next| next.start <= at)
-    };
-    addresses(code.slice(), true)
-        .filter(move |a| !is_in_comment(a.span().start as usize))
-        .map(|a| a.to_text())
+/// The addresses in the code of the file `name`, unless settings replace them.
+fn addresses_in(model: &Model, name: &str, code: &Text) -> impl Iterator<Item = Text> {
+    addresses(code.slice()).map(|a| a.to_text()).filter(|a| !is_set_by_spring(model, name, code, a))
 }
 
 /// Does one Dockerfile build several programs, with another argument for each? It is unknown which code belongs to which.
@@ -118,18 +105,19 @@ fn is_chosen_by_argument(deployment: &Deployment, process: &Process) -> bool {
 }
 
 /// The file or folder of the host that a mount provides.
-fn source(mount: &Mount) -> Option<&str> {
+pub(super) fn source(mount: &Mount) -> Option<&str> {
     match &mount.source {
         MountSource::Bind(_, Some(source)) => Some(source),
         _ => None,
     }
 }
 
-/// Adds a client for each file with code that runs on the host and asks for a broker on `localhost`.
-pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model) {
+/// A client for each file with code that runs on the host and asks for a broker on `localhost`.
+pub(super) fn on_host(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
+    let mut found = Vec::new();
     let is_broker = |node: &&Node| node.is_broker() && node.process.is_some();
     if !model.nodes.iter().any(|node| is_broker(&node)) {
-        return;
+        return found;
     }
     let processes = || model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let contexts = processes()
@@ -160,18 +148,13 @@ pub(crate) fn on_host(reader: &mut Reader<'_>, model: &mut Model) {
                     .filter(is_broker)
                     .any(|node| model.is_machine_port(node, port) || advertises(node, port))
         };
-        let asked =
-            addresses_in(&name, &text).find(|a| is_published(a) && !is_set_by_spring(model, &name, &text, a));
-        let Some(asked) = asked.filter(|_| !has_own_image(reader, &name, reader.names.top(model, &name)))
-        else {
-            continue;
-        };
-        let key = Text::decoded(path::file_name(&name), asked.span());
-        let inside = Inside { bootstrap: vec![(key, asked)], parts: Vec::new() };
-        let client =
-            standalone::program(text.file(), reader.names.below_root(&name), path::parent(&name), inside);
-        model.clients.push(Client { versions: VersionSet::NONE, ..client });
+        let asked = addresses_in(model, &name, &text).find(is_published);
+        if let Some(asked) = asked.filter(|_| !has_own_image(reader, &name, reader.names.top(model, &name))) {
+            let key = Text::decoded(path::file_name(&name), asked.span());
+            found.push(clients::of_file(reader, text.file(), vec![(key, asked)]));
+        }
     }
+    found
 }
 
 /// A Dockerfile in the folder of a program shows that it runs in a container, even if no compose file here builds it.
@@ -187,25 +170,25 @@ fn advertises(node: &Node, port: u16) -> bool {
     node.advertised().is_some_and(|(_, all)| all.iter().any(is_it))
 }
 
-/// The whole text of a file, unless it is too large.
-pub(crate) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Text> {
-    let file = reader.open(name).ok()?;
-    let Content::Text(content) = reader.sources.file(file).content() else { return None };
-    let place = Span::new(file, 0..content.len());
-    if content.len() <= LARGEST {
-        return Some(Text::literal(&**content, place, Encoding::default()));
+/// The code in a file, without its comments, unless it is too large.
+pub(super) fn read(reader: &mut Reader<'_>, name: &str) -> Option<Text> {
+    let code = reader.code_at(name)?;
+    if code.as_str().len() <= LARGEST {
+        return Some(code);
     }
-    let sign = ["bootstrap.servers", "bootstrap_servers", ":9092"]
-        .iter()
-        .find_map(|sign| Some((content.find(sign)?, sign.len())));
-    let span = sign.map(|(start, length)| Span::new(file, start..start + length));
+    let span =
+        ["bootstrap.servers", "bootstrap_servers", ":9092"].iter().find_map(|sign| place_of(&code, sign));
     reader.log.unread.extend(span.map(|span| Unread { span, form: Form::LargeSource(LARGEST) }));
     None
 }
 
+fn place_of(code: &Text, word: &str) -> Option<Span> {
+    code.as_str().find(word).map(|start| Span::new(code.file(), start..start + word.len()))
+}
+
 /// All `files` of a small program. Of a large one, those that speak of Kafka and are not tests.
-pub(crate) fn about_kafka<F: AsRef<str>>(reader: &mut Reader<'_>, mut files: Vec<F>) -> Vec<F> {
-    let is_large = files.len() > MANY;
+pub(super) fn about_kafka<F: AsRef<str>>(reader: &mut Reader<'_>, mut files: Vec<F>) -> Vec<F> {
+    let is_large = files.len() > SMALL_PROGRAM;
     files.retain(|file| {
         !is_large || !is_test(path::file_name(file.as_ref())) && search(reader, file.as_ref())
     });
@@ -223,8 +206,9 @@ fn search(reader: &mut Reader<'_>, name: &str) -> bool {
         let span = Span::new(reader.sources.add(name, Vec::new()), 0..0);
         reader.log.unread.push(Unread { span, form: Form::ManySources(MOST_SEARCHED) });
     }
+    let speaks = |text: &str| speaks_of_kafka(text) && speaks_of_kafka(&comments::blank(name, text));
     let speaks = count < MOST_SEARCHED
-        && reader.files.read(name).is_ok_and(|bytes| speaks_of_kafka(&String::from_utf8_lossy(&bytes)));
+        && reader.files.read(name).is_ok_and(|bytes| speaks(&String::from_utf8_lossy(&bytes)));
     reader.searched.insert(name.to_owned(), speaks);
     speaks
 }
@@ -236,7 +220,7 @@ fn shares_code(deployment: &Deployment, process: &Process) -> bool {
         built.chain(process.mounts.iter().filter_map(source))
     }
     let others = deployment.processes.iter().filter(|other| !std::ptr::eq(*other, process));
-    others.take(MANY).flat_map(folders).any(|other| folders(process).any(|own| own == other))
+    others.take(SMALL_PROGRAM).flat_map(folders).any(|other| folders(process).any(|own| own == other))
 }
 
 /// The address in the code that the container starts, with the name of the file.
@@ -264,12 +248,17 @@ fn in_code<'w>(
             let stem = path::file_name(file).split('.').next().unwrap_or_default();
             file != &main && stem.len() > 2 && imports(text.as_str(), stem)
         };
-        let imported: Vec<(&String, Text)> =
-            files.iter().filter(imported).take(MANY).filter_map(|file| Some((*file, read(file)?))).collect();
+        let imported: Vec<(&String, Text)> = files
+            .iter()
+            .filter(imported)
+            .take(SMALL_PROGRAM)
+            .filter_map(|file| Some((*file, read(file)?)))
+            .collect();
         // Programs that have nothing to do with Kafka may share a file of settings with those that do.
         let loads_client =
             |code: &Text| code.as_str().lines().any(|line| loads(line) && speaks_of_kafka(line));
-        let mut others = files.iter().take(MANY).filter(|_| !is_shared).filter_map(|file| read(file));
+        let mut others =
+            files.iter().take(SMALL_PROGRAM).filter(|_| !is_shared).filter_map(|file| read(file));
         if !speaks_of_kafka(text.as_str())
             && !imported.iter().any(|(_, code)| loads_client(code))
             && !others.any(|code| loads_client(&code))
@@ -294,7 +283,7 @@ fn in_code<'w>(
     found.next().is_none().then_some(first)
 }
 
-pub(crate) fn speaks_of_kafka(text: &str) -> bool {
+pub(super) fn speaks_of_kafka(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     // Two libraries for Go do not have it in their names.
     ["kafka", "sarama", "franz-go"].iter().any(|word| text.contains(word))
@@ -302,8 +291,7 @@ pub(crate) fn speaks_of_kafka(text: &str) -> bool {
 
 /// NestJS asks `localhost:9092` if nothing names the brokers (`ClientKafka`, `ServerKafka`).
 fn by_default(reader: &mut Reader<'_>, files: &[&String], process: &Process) -> Option<(Text, Text)> {
-    const TRANSPORT: &str = "Transport.KAFKA";
-    if files.len() > MANY || process.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
+    if files.len() > SMALL_PROGRAM || process.environment.iter().any(|v| v.name.as_str().contains("KAFKA")) {
         return None;
     }
     let texts: Vec<(&str, Text)> =
@@ -311,9 +299,8 @@ fn by_default(reader: &mut Reader<'_>, files: &[&String], process: &Process) -> 
     if texts.iter().any(|(_, text)| text.as_str().contains("brokers") || text.as_str().contains("client:")) {
         return None;
     }
-    let (file, text) = texts.iter().find(|(_, text)| text.as_str().contains(TRANSPORT))?;
-    let start = text.as_str().find(TRANSPORT)?;
-    let place = text.slice().range(start..start + TRANSPORT.len()).span();
+    let (file, place) =
+        texts.iter().find_map(|(file, text)| Some((file, place_of(text, "Transport.KAFKA")?)))?;
     Some((Text::decoded(path::file_name(file), place), Text::decoded("localhost:9092", place)))
 }
 
@@ -321,7 +308,7 @@ fn has_word(text: &str, word: &str) -> bool {
     text.split(|c: char| !c.is_alphanumeric() && c != '_').any(|part| part == word)
 }
 
-/// Does the code load the module `name`? A comment that names it does not count.
+/// Does the code load the module `name`?
 fn imports(code: &str, name: &str) -> bool {
     code.lines().any(|line| has_word(line, name) && loads(line))
 }
@@ -348,11 +335,14 @@ fn is_set_by_spring(model: &Model, file: &str, text: &Text, address: &Text) -> b
 
 /// Is the address only the default of a variable that the service sets?
 fn is_replaced(text: &Text, address: &Text, process: &Process) -> bool {
-    let start = address.span().start as usize;
-    let before = text.as_str().get(..start).unwrap_or_default();
-    let after = text.as_str().get(start..).unwrap_or_default();
-    let first = before.rmatch_indices('\n').nth(2).map_or(0, |(i, _)| i);
-    let end = after.match_indices('\n').nth(1).map_or(after.len(), |(i, _)| i);
-    let around = [before.get(first..).unwrap_or_default(), after.get(..end).unwrap_or_default()];
-    process.environment.iter().any(|v| around.iter().any(|text| has_word(text, v.name.as_str())))
+    let (before, after) = text.as_str().split_at_checked(address.span().start as usize).unwrap_or_default();
+    let is_filled = |line: &&str| !line.trim().is_empty();
+    let mut around =
+        before.rsplit('\n').filter(is_filled).take(3).chain(after.lines().filter(is_filled).take(2));
+    around.any(|line| process.environment.iter().any(|v| has_word(line, v.name.as_str())))
+}
+
+/// Is the file in Java or Kotlin?
+pub(super) fn is_for_jvm(name: &str) -> bool {
+    name.ends_with(".java") || name.ends_with(".kt")
 }

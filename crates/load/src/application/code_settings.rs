@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use reading::comments;
 use reading::text::Text;
 
 const PROTOCOL: &str = "security.protocol";
@@ -38,32 +39,32 @@ const SWITCH: &str = "sasl.enable";
 
 /// The settings of one client in a file with code.
 #[derive(Debug, Default)]
-pub(crate) struct CodeSettings {
+pub(super) struct CodeSettings {
     /// With Kafka's keys.
-    pub(crate) settings: KafkaSettings,
+    pub(super) settings: KafkaSettings,
     /// The library connects with PLAINTEXT if the code does not name a protocol.
-    pub(crate) is_plain_by_default: bool,
+    pub(super) is_plain_by_default: bool,
 }
 
 /// False for most code, which then need not be split into words.
-pub(crate) fn may_be_in(code: &str) -> bool {
+pub(super) fn may_be_in(code: &str) -> bool {
     const PARTS: [&str; 8] = ["tls", "protocol", "sasl", "ssl", "session", "size", "compression", "kafkajs"];
     let lower = code.to_ascii_lowercase();
     super::code::speaks_of_kafka(&lower) && PARTS.iter().any(|part| lower.contains(part))
 }
 
-/// The settings in `text`, the content of the file `name`.
-pub(crate) fn find(name: &str, text: &Text) -> CodeSettings {
+/// The settings in `text`, which has no comments.
+pub(super) fn find(text: &Text) -> CodeSettings {
     let code = text.as_str();
     let has = |words: &[&str]| words.iter().any(|word| code.contains(word));
     let is_js = has(&["kafkajs", "KafkaJS", "Transport.KAFKA"]);
-    let reader = Reader { code, tokens: tokens(name, code) };
-    let mut found = reader.assigned();
+    let tokens = Tokens { code, all: split(code) };
+    let mut found = tokens.assigned();
     if is_js {
-        found.extend(reader.of_kafkajs());
+        found.extend(tokens.of_kafkajs());
     }
     let mut settings = KafkaSettings::default();
-    let is_shared = reader.has_several_clients(&found);
+    let is_shared = tokens.has_several_clients(&found);
     for first in found.iter().filter(|f| f.key != SWITCH) {
         let is_one = found.iter().all(|f| f.key != first.key || f.value == first.value);
         let value = first.value.as_deref().filter(|_| is_one && !is_shared);
@@ -72,7 +73,7 @@ pub(crate) fn find(name: &str, text: &Text) -> CodeSettings {
         }
     }
     if settings.get(PROTOCOL).is_none() {
-        implied(text, &reader, is_js, &found, &mut settings);
+        implied(text, &tokens, is_js, &found, &mut settings);
     }
     // The login of sarama is set up here, but nothing turns it on.
     let lacks_switch = has(&["Net.SASL.User"]) && !has(&["SASL.Enable", "TLS.Enable"]);
@@ -95,14 +96,14 @@ pub(crate) fn find(name: &str, text: &Text) -> CodeSettings {
 }
 
 /// Does the code add settings from elsewhere? `text` is in lower case.
-pub(crate) fn merges(text: &str) -> bool {
+pub(super) fn merges(text: &str) -> bool {
     const SIGNS: [&str; 9] =
         [".update(", ".load(", "putall(", ", **", "(**", "{**", ", ...", "{ ...", "{..."];
     SIGNS.iter().any(|sign| text.contains(sign))
 }
 
 /// Libraries without a key for the protocol: kafkajs, and sarama with its switch.
-fn implied(text: &Text, reader: &Reader<'_>, is_js: bool, found: &[Found], settings: &mut KafkaSettings) {
+fn implied(text: &Text, tokens: &Tokens<'_>, is_js: bool, found: &[Found], settings: &mut KafkaSettings) {
     let switch = found.iter().rfind(|f| f.key == SWITCH);
     let is_on = |f: &Found| f.value.as_deref() == Some("true");
     let login = match is_js {
@@ -113,7 +114,7 @@ fn implied(text: &Text, reader: &Reader<'_>, is_js: bool, found: &[Found], setti
     if !is_js && switch.is_none() || found.iter().any(is_open) {
         return;
     }
-    let (tls, is_known) = reader.tls(is_js);
+    let (tls, is_known) = tokens.tls(is_js);
     let place = login.map(|f| f.at.clone()).or_else(|| tls.clone());
     let (Some(place), true) = (place, is_known) else { return };
     let protocol = match (login.is_some(), tls.is_some()) {
@@ -169,75 +170,50 @@ struct Token {
     at: Range<usize>,
 }
 
-/// Splits code into words, quoted texts and signs, without comments.
-fn tokens(name: &str, code: &str) -> Vec<Token> {
-    let has_hashes = [".py", ".rb", ".php"].iter().any(|end| name.ends_with(end));
+/// Splits code into words, quoted texts and signs.
+fn split(code: &str) -> Vec<Token> {
     let mut out = Vec::new();
     let mut at = 0;
-    while let Some(rest) = code.get(at..).filter(|rest| !rest.is_empty()) {
-        let first = rest.chars().next().unwrap_or(' ');
-        let line = rest.find('\n').unwrap_or(rest.len());
-        if rest.starts_with("//") || has_hashes && first == '#' {
-            at += line;
-        } else if rest.starts_with("/*") {
-            at += rest.find("*/").map_or(rest.len(), |end| end + 2);
-        } else if let Some(quotes) = ["\"\"\"", "'''"].into_iter().find(|q| rest.starts_with(q)) {
+    while let Some((rest, first)) = code.get(at..).and_then(|rest| Some((rest, rest.chars().next()?))) {
+        if let Some(quotes) = ["\"\"\"", "'''"].into_iter().find(|quotes| rest.starts_with(quotes)) {
             at += rest.get(3..).and_then(|rest| rest.find(quotes)).map_or(rest.len(), |end| end + 6);
-        } else if matches!(first, '"' | '\'' | '`') {
-            let end = end_of_quote(rest, first).filter(|end| first == '`' || *end < line);
-            match end {
-                Some(end) => {
-                    out.push(Token { kind: Kind::Quoted, at: at + 1..at + end });
-                    at += end + 1;
-                }
-                None => {
-                    out.push(Token { kind: Kind::Sign(first), at: at..at + 1 });
-                    at += 1;
-                }
-            }
-        } else if first.is_alphanumeric() || first == '_' {
-            let is_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '.');
-            let end = rest.find(|c: char| !is_part(c)).unwrap_or(rest.len());
-            out.push(Token { kind: Kind::Word, at: at..at + end });
-            at += end;
-        } else {
-            if !first.is_whitespace() {
-                out.push(Token { kind: Kind::Sign(first), at: at..at + first.len_utf8() });
-            }
-            at += first.len_utf8();
+            continue;
         }
+        let is_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '.');
+        let (kind, length) = match first {
+            '"' | '\'' => (Kind::Quoted, comments::string_length(rest)),
+            '`' => (Kind::Quoted, rest.match_indices('`').nth(1).map(|(end, _)| end + 1)),
+            _ if first != '.' && is_part(first) => {
+                (Kind::Word, rest.find(|c| !is_part(c)).or(Some(rest.len())))
+            }
+            _ => (Kind::Sign(first), None),
+        };
+        let (kind, length) = length.map_or((Kind::Sign(first), first.len_utf8()), |length| (kind, length));
+        let quote = usize::from(kind == Kind::Quoted);
+        out.extend((!first.is_whitespace()).then_some(Token { kind, at: at + quote..at + length - quote }));
+        at += length;
     }
     out
 }
 
-/// Where the quote that `text` begins with ends.
-fn end_of_quote(text: &str, quote: char) -> Option<usize> {
-    let mut is_escaped = false;
-    text.char_indices().skip(1).find_map(|(i, c)| {
-        let ends = c == quote && !is_escaped;
-        is_escaped = c == '\\' && !is_escaped;
-        ends.then_some(i)
-    })
-}
-
-struct Reader<'c> {
+struct Tokens<'c> {
     code: &'c str,
-    tokens: Vec<Token>,
+    all: Vec<Token>,
 }
 
-impl Reader<'_> {
+impl Tokens<'_> {
     fn str(&self, at: usize) -> &str {
-        self.tokens.get(at).and_then(|t| self.code.get(t.at.clone())).unwrap_or_default()
+        self.all.get(at).and_then(|t| self.code.get(t.at.clone())).unwrap_or_default()
     }
 
     fn is_sign(&self, at: usize, sign: char) -> bool {
-        self.tokens.get(at).is_some_and(|t| t.kind == Kind::Sign(sign))
+        self.all.get(at).is_some_and(|t| t.kind == Kind::Sign(sign))
     }
 
     /// Every known name that is set to something.
     fn assigned(&self) -> Vec<Found> {
         let mut out = Vec::new();
-        for (i, token) in self.tokens.iter().enumerate() {
+        for (i, token) in self.all.iter().enumerate() {
             let name = self.str(i);
             let Some(key) = key_of(name, token.kind) else { continue };
             let is_constant = !name.contains(char::is_lowercase) || name.contains("Config");
@@ -245,7 +221,7 @@ impl Reader<'_> {
             let Some(value) = self.value_after(i, is_argument) else { continue };
             // A constant that is set elsewhere in this file.
             let own = self.str(value);
-            let is_constant = self.tokens.get(value).is_some_and(|t| t.kind == Kind::Word)
+            let is_constant = self.all.get(value).is_some_and(|t| t.kind == Kind::Word)
                 && !own.contains(char::is_lowercase)
                 && key_of(own, Kind::Word) == Some(key);
             if !is_constant {
@@ -271,17 +247,17 @@ impl Reader<'_> {
     }
 
     fn found(&self, key: &'static str, name: usize, value: usize) -> Option<Found> {
-        let token = self.tokens.get(value)?;
+        let token = self.all.get(value)?;
         let is_plain = matches!(token.kind, Kind::Quoted | Kind::Word) && self.ends_after(value);
         let text = self.str(value);
         let value = Some(text).filter(|_| is_plain && !self.is_conditional(token.at.start));
         let value = value.and_then(|text| known(key, text, token.kind));
-        Some(Found { key, name: self.tokens.get(name)?.at.clone(), at: token.at.clone(), value })
+        Some(Found { key, name: self.all.get(name)?.at.clone(), at: token.at.clone(), value })
     }
 
     /// Is this token the whole value?
     fn ends_after(&self, at: usize) -> bool {
-        let (Some(token), next) = (self.tokens.get(at), self.tokens.get(at + 1)) else { return false };
+        let (Some(token), next) = (self.all.get(at), self.all.get(at + 1)) else { return false };
         let Some(next) = next else { return true };
         let between = self.code.get(token.at.end..next.at.start).unwrap_or_default();
         matches!(next.kind, Kind::Sign(',' | ')' | '}' | ';' | ']'))
@@ -317,7 +293,7 @@ impl Reader<'_> {
     /// The tokens between the braces that open at `open`.
     fn inside(&self, open: usize) -> Range<usize> {
         let mut depth = 0;
-        for at in open..self.tokens.len() {
+        for at in open..self.all.len() {
             depth += i32::from(self.is_sign(at, '{')) - i32::from(self.is_sign(at, '}'));
             if depth == 0 {
                 return open + 1..at;
@@ -331,18 +307,13 @@ impl Reader<'_> {
         const KEYS: [(&str, &str); 3] =
             [("mechanism", MECHANISM), ("username", USER), ("password", PASSWORD)];
         let mut out = Vec::new();
-        for i in (0..self.tokens.len()).filter(|i| self.str(*i) == "sasl") {
+        for i in (0..self.all.len()).filter(|i| self.str(*i) == "sasl") {
             let Some(value) = self.value_after(i, false) else { continue };
             if !self.is_sign(value, '{') {
                 // Something that is made elsewhere.
                 out.extend(KEYS.iter().filter_map(|(_, key)| {
-                    let token = self.tokens.get(value)?;
-                    Some(Found {
-                        key,
-                        name: self.tokens.get(i)?.at.clone(),
-                        at: token.at.clone(),
-                        value: None,
-                    })
+                    let token = self.all.get(value)?;
+                    Some(Found { key, name: self.all.get(i)?.at.clone(), at: token.at.clone(), value: None })
                 }));
                 continue;
             }
@@ -376,13 +347,13 @@ impl Reader<'_> {
             true => name == "ssl",
             false => name.ends_with("Net.TLS.Enable"),
         };
-        let all: Vec<usize> = (0..self.tokens.len()).filter(|i| is_it(self.str(*i))).collect();
+        let all: Vec<usize> = (0..self.all.len()).filter(|i| is_it(self.str(*i))).collect();
         let Some(last) = all.last() else { return (None, true) };
         let is_only = all.len() == 1 && (!is_js || self.is_of_kafkajs(*last));
         let Some(value) = self.value_after(*last, false).filter(|_| is_only) else {
             return (None, false);
         };
-        let place = self.tokens.get(value).map(|token| token.at.clone());
+        let place = self.all.get(value).map(|token| token.at.clone());
         match self.str(value) {
             _ if place.as_ref().is_none_or(|place| self.is_conditional(place.start)) => (None, false),
             "true" if self.ends_after(value) => (place, true),
@@ -400,7 +371,7 @@ impl Reader<'_> {
             ["bootstrapservers", "brokers", "metadatabrokerlist"].iter().any(|own| is_called(name, own))
                 && self.value_after(*i, true).is_some()
         };
-        let clients = (0..self.tokens.len()).filter(is_address).count();
+        let clients = (0..self.all.len()).filter(is_address).count();
         let logins = |key: &str| found.iter().filter(|f| f.key == key).count();
         let most = logins(PROTOCOL).max(logins(MECHANISM)).max(logins(USER));
         clients > 1 && most > 0 && most < clients
@@ -476,8 +447,12 @@ mod tests {
 
     /// The protocol, mechanism, user and password, with `?` for what is unknown.
     fn login(name: &str, code: &str) -> String {
-        let text = Text::literal(code, Span::new(FileId(0), 0..code.len()), Encoding::default());
-        let found = find(name, &text).settings;
+        let text = Text::literal(
+            comments::blank(name, code),
+            Span::new(FileId(0), 0..code.len()),
+            Encoding::default(),
+        );
+        let found = find(&text).settings;
         let show = |key: &&str| match found.get(key) {
             Some(setting) => setting.value.known().unwrap_or("?").to_owned(),
             None => "-".to_owned(),
@@ -511,13 +486,13 @@ mod tests {
             ),
             (
                 "a.js",
-                "// kafkajs\nnew Kafka({ sasl: { mechanism: 'plain', username: 'ann', password: env.X } })",
+                "require('kafkajs')\nnew Kafka({ sasl: { mechanism: 'plain', username: 'ann', password: env.X } })",
                 "SASL_PLAINTEXT PLAIN ann ?",
             ),
-            ("a.js", "// kafkajs\nnew Kafka({ ssl: true })", "SSL - - -"),
-            ("a.js", "// kafkajs\nnew Kafka({ brokers })\nnew Pool({ ssl: true })", "- - - -"),
-            ("a.js", "// kafkajs\na = { brokers, ssl: true }\nnew Kafka(key ? a : b)", "- - - -"),
-            ("a.js", "// kafkajs\nnew Kafka({ ssl: isProd, sasl: sasl() })", "- ? ? ?"),
+            ("a.js", "require('kafkajs')\nnew Kafka({ ssl: true })", "SSL - - -"),
+            ("a.js", "require('kafkajs')\nnew Kafka({ brokers })\nnew Pool({ ssl: true })", "- - - -"),
+            ("a.js", "require('kafkajs')\na = { brokers, ssl: true }\nnew Kafka(key ? a : b)", "- - - -"),
+            ("a.js", "require('kafkajs')\nnew Kafka({ ssl: isProd, sasl: sasl() })", "- ? ? ?"),
             (
                 "a.go",
                 "c.Net.SASL.Enable = true\nc.Net.SASL.User = \"ann\"\nc.Net.SASL.Mechanism = sarama.SASLTypeSCRAMSHA512\n",

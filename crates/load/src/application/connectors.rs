@@ -1,27 +1,31 @@
 //! Connectors that a request gives to a Connect worker, in JSON files and scripts: their settings, and the brokers that they name. The worker
 //! runs them, so such an address holds in its container.
 
-use crate::shared::program::Inside;
+use std::cell::LazyCell;
+
+use super::clients;
+use crate::shared::framework;
 use crate::shared::reader::Reader;
-use crate::shared::{framework, standalone};
-use knowledge::kafka::version::VersionSet;
-use knowledge::neighbour::connect;
+use knowledge::kafka::provider;
+use knowledge::neighbour::{KSQLDB, connect};
+use knowledge::script::{Edit, Envelope, Script};
 use model::folders::home;
-use model::{Client, Connector, Model, OldSetting, ProcessRef};
+use model::{Client, Connector, Model, ProcessRef, ScriptFile};
 use reading::hash::{HashMap, HashSet};
 use reading::json_object::Object;
-use reading::source::{Content, FileId, Span, path};
-use reading::text::{Encoding, Text};
+use reading::source::{FileId, Span, path};
+use reading::text::{Slice, Text};
 use reading::yaml;
 
 /// Larger files are data.
 const LARGEST: usize = 64 * 1024;
 
-/// How many files are read for a worker.
-const MOST: usize = 500;
+/// How many files are read for a worker, and how many connectors in a file.
+const MOST_CONNECTORS: usize = 500;
 
-/// Finds the connectors in each application with a worker.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+/// The connectors in each application with a worker, and a client for each file in which they name brokers.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<Connector>) {
+    let (mut clients, mut all) = (Vec::new(), Vec::new());
     let workers = model.neighbours.iter().filter(|n| connect::is_worker(n.program));
     // With several workers, it is unknown which of them runs a connector.
     let mut homes: HashMap<&str, Option<ProcessRef>> = HashMap::default();
@@ -32,14 +36,12 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
         homes.entry(home(&worker.folder)).or_insert(None);
     }
     if homes.is_empty() {
-        return;
+        return (clients, all);
     }
-    let used: HashSet<String> = model
-        .clients
-        .iter()
-        .flat_map(|c| &c.files)
-        .map(|file| reader.sources.name(*file).to_owned())
-        .collect();
+    let used: HashSet<FileId> =
+        model.clients.iter().flat_map(|client| client.files.iter().copied()).collect();
+    let editing =
+        LazyCell::new(|| Vec::from_iter(model.scripts.iter().map(|script| (script, edits(script)))));
     let is_other = |name: &str| {
         name.starts_with("package") || name.starts_with("tsconfig") || name.starts_with("appsettings")
     };
@@ -48,18 +50,18 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     let files = files
         .iter()
         .filter_map(|name| Some((name, *path::upwards(name).find_map(|folder| homes.get(folder))?)));
-    for (name, worker) in files.take(MOST * homes.len()) {
+    for (name, worker) in files.take(MOST_CONNECTORS * homes.len()) {
         let Ok(file) = reader.open(name) else { continue };
-        let content = reader.sources.file(file).content();
-        let Content::Text(text) = content else { continue };
-        if text.len() > LARGEST || !text.contains("connector.class") {
+        if reader.sources.file(file).bytes().len() > LARGEST || !reader.mentions(file, &["connector.class"]) {
             continue;
         }
-        if name.ends_with(".json") {
-            model.connector_files.push(file);
-        }
+        let (code, is_json) = (reader.code(file), name.ends_with(".json"));
+        let sending = editing
+            .iter()
+            .filter(|(script, edits)| !edits.is_empty() && may_send(reader, model, script, file));
+        let edits: Vec<&Edit> = sending.flat_map(|(_, edits)| edits).collect();
         let Some(worker) = worker.filter(|_| !is_archived(reader.names.below_root(name))) else {
-            model.connectors.extend(connectors(file, text, None));
+            all.extend(connectors(&code, is_json, &edits, None));
             continue;
         };
         // In another folder, it may be for a worker elsewhere, and only the usual names count.
@@ -72,29 +74,21 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
         if !path::is_below(name, &deployment.folder) && !is_linked() {
             continue;
         }
-        let is_read = |key: &Text| !key.as_str().contains(".history.") || has_history(text);
-        if text.contains("io.debezium.") {
-            let old = old_settings(file, text).filter(|(key, _)| is_read(key)).map(|(key, now)| OldSetting {
-                key,
-                now,
-                worker,
-            });
-            model.old_settings.extend(old);
-        }
-        model.connectors.extend(connectors(file, text, Some(worker)));
-        let servers = values(file, text, "bootstrap.servers")
-            .filter(|(key, value)| is_read(key) && !value.as_str().contains(['$', '{', '<', '\'']));
-        let mut bootstrap: Vec<(Text, Text)> = servers.collect();
-        if bootstrap.is_empty() || used.contains(name) {
+        let own = connectors(&code, is_json, &edits, Some(worker));
+        let is_read =
+            |key: &Text| own.is_empty() || own.iter().any(|connector| connector.reads(key.as_str()));
+        let mut bootstrap: Vec<(Text, Text)> = values(&code, "bootstrap.servers").collect();
+        bootstrap.retain(|(key, value)| is_read(key) && !value.as_str().contains(['$', '{', '<', '\'']));
+        all.extend(own);
+        if bootstrap.is_empty() || used.contains(&file) || !code.as_str().contains("connector.class") {
             continue;
         }
-        if name.ends_with(".json") {
-            with_whole_paths(&mut bootstrap, &yaml::parse(file, content, false));
+        if is_json {
+            with_whole_paths(&mut bootstrap, &reader.yaml(file));
         }
-        let inside = Inside { bootstrap, parts: Vec::new() };
-        let client = standalone::program(file, reader.names.below_root(name), path::parent(name), inside);
-        model.clients.push(Client { process: Some(worker), versions: VersionSet::NONE, ..client });
+        clients.push(Client { process: Some(worker), ..clients::of_file(reader, file, bootstrap) });
     }
+    (clients, all)
 }
 
 /// In a JSON file, findings and baselines know a key by its whole path, such as `config.bootstrap.servers`.
@@ -108,40 +102,83 @@ fn with_whole_paths(settings: &mut [(Text, Text)], tree: &yaml::Tree) {
     }
 }
 
-/// Debezium's connectors for PostgreSQL and MongoDB keep no history of schemas.
-fn has_history(connectors: &str) -> bool {
-    let mut kinds = connectors.split("io.debezium.connector.").skip(1).peekable();
-    kinds.peek().is_none()
-        || kinds.any(|kind| !kind.starts_with("postgresql.") && !kind.starts_with("mongodb."))
+/// For each neighbour: is it ksqlDB, with a statement about connectors in its setup?
+pub(super) fn managers(reader: &Reader<'_>, model: &Model) -> Vec<bool> {
+    const STATEMENTS: [&str; 4] =
+        ["SOURCE CONNECTOR", "SINK CONNECTOR", "SHOW CONNECTORS", "LIST CONNECTORS"];
+    let files = reader.sources.ids().filter(|file| reader.says(*file, &STATEMENTS));
+    let setups =
+        LazyCell::new(|| files.map(|file| model.setup(reader.sources.name(file))).collect::<HashSet<_>>());
+    let has_any = |folder: &str| path::upwards(folder).chain([""]).any(|above| setups.contains(above));
+    model.neighbours.iter().map(|n| n.program.name == KSQLDB && has_any(&n.folder)).collect()
 }
 
-fn old_settings(file: FileId, text: &str) -> impl Iterator<Item = (Text, &'static str)> {
-    connect::RENAMED_IN_DEBEZIUM_2.iter().filter_map(move |(old, now)| {
-        let start = text.find(&format!("\"{old}\"")).filter(|_| !text.contains(&format!("\"{now}\"")))? + 1;
-        let place = Span::new(file, start..start + old.len());
-        Some((Text::literal(*old, place, Encoding::default()), *now))
-    })
-}
-
-fn connectors(file: FileId, text: &str, worker: Option<ProcessRef>) -> impl Iterator<Item = Connector> {
-    values(file, text, "connector.class").take(MOST).filter_map(move |(key, class)| {
-        let settings = Object::around(file, text, key.span().range().start)?;
+/// The connectors in a file, after the `edits` of scripts.
+fn connectors(code: &Text, is_json: bool, edits: &[&Edit], worker: Option<ProcessRef>) -> Vec<Connector> {
+    let envelope = is_json.then(|| Envelope::of(code.as_str())).flatten();
+    let connector = |(key, class): (Text, Text)| {
+        let mut settings = Object::around(code.file(), code.as_str(), key.span().range().start)?;
         // Otherwise, the braces belong to something else, such as a function.
-        let is_its_own = settings.get("connector.class")?.span() == class.span();
-        is_its_own.then_some(Connector { class, settings, worker })
+        settings.get("connector.class").filter(|own| own.span() == class.span())?;
+        let mut providers = Vec::new();
+        for (key, value) in &mut settings.members {
+            let written = code.slice().range(value.span().range());
+            if edits.iter().any(|edit| edit.speaks_of(key.as_str(), written.as_str())) {
+                *value = Text::hole(value.span());
+            } else if is_json {
+                // In a script, the shell may replace such a reference.
+                providers
+                    .extend(provider::references(written).map(|(name, _)| (key.clone(), name.to_owned())));
+            }
+        }
+        for key in edits.iter().flat_map(|edit| quoted_keys(edit)) {
+            if settings.get(key.as_str()).is_none() {
+                settings.members.push((key.to_text(), Text::hole(key.span())));
+            }
+        }
+        Some(Connector { class, settings, worker, providers, envelope })
+    };
+    values(code, "connector.class").take(MOST_CONNECTORS).filter_map(connector).collect()
+}
+
+/// The commands of a script that change a text on its way.
+fn edits(script: &Script) -> Vec<Edit> {
+    let filters = script
+        .commands
+        .iter()
+        .filter(|command| matches!(command.program(), "sed" | "jq" | "yq" | "perl" | "awk"));
+    filters
+        .map(|command| {
+            Edit::new(Text::hole(command.span), command.words.iter().map(|word| word.text.clone()).collect())
+        })
+        .collect()
+}
+
+/// May a script send the connectors of a file? A loop or a variable may stand for any JSON file of its setup.
+fn may_send(reader: &Reader<'_>, model: &Model, script: &ScriptFile, file: FileId) -> bool {
+    let name = reader.sources.name(file);
+    let mut words = script.commands.iter().flat_map(|command| &command.words).map(|word| &word.text);
+    script.file == file
+        || path::is_below(name, model.setup(reader.sources.name(script.file)))
+            && (reader.says(script.file, &[path::file_name(name), "*.json"])
+                || words.any(|word| word.known().is_none() && word.as_str().ends_with(".json")))
+}
+
+/// The keys that a command may add: `jq '.config["value.converter"] = $class'`.
+fn quoted_keys(edit: &Edit) -> impl Iterator<Item = Slice<'_>> {
+    let quoted = edit.words.iter().flat_map(|word| word.slice().split(b'"').skip(1).step_by(2));
+    quoted.filter(|key| {
+        key.as_str().contains('.') && key.as_str().bytes().all(|b| b.is_ascii_lowercase() || b == b'.')
     })
 }
 
 /// The keys with this end and their values in a JSON text, which may be a part of a script: `"connector.class": "…"`.
-fn values(file: FileId, text: &str, end: &'static str) -> impl Iterator<Item = (Text, Text)> {
-    let part = move |from: usize, to: usize| {
-        Some(Text::literal(text.get(from..to)?, Span::new(file, from..to), Encoding::default()))
-    };
+fn values(code: &Text, end: &'static str) -> impl Iterator<Item = (Text, Text)> {
+    let text = code.as_str();
+    let part = move |from: usize, to: usize| code.slice().range(from..to).to_text();
     text.match_indices(end).filter_map(move |(start, _)| {
         let (before, rest) = text.split_at_checked(start + end.len())?;
-        if before.rsplit('\n').next()?.trim_start().starts_with('#') {
-            return None;
-        }
+
         let key = before
             .trim_end_matches(|c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-'))
             .len();
@@ -152,7 +189,7 @@ fn values(file: FileId, text: &str, end: &'static str) -> impl Iterator<Item = (
             .trim_start_matches('\\')
             .strip_prefix('"')?;
         let at = text.len() - value.len();
-        part(key, before.len()).zip(part(at, at + value.find(['"', '\\', '\n'])?))
+        Some((part(key, before.len()), part(at, at + value.find(['"', '\\', '\n'])?)))
     })
 }
 

@@ -1,24 +1,21 @@
 //! `${KAFKA_BROKERS:localhost:9092}` in the file of a framework: the default counts if no other file speaks of the variable.
 
 use crate::shared::reader::Reader;
-use memchr::memmem;
-use model::Model;
+use model::Client;
 use reading::hash::HashMap;
 use reading::source::{FileId, path};
 use reading::text::{Slice, Text};
 
 /// Replaces such addresses of the applications outside of containers.
-pub(crate) fn apply(reader: &Reader<'_>, model: &mut Model) {
+pub(super) fn apply(reader: &Reader<'_>, clients: &mut [Client]) {
     let sources = &reader.sources;
     let is_own = |file: FileId| path::file_name(sources.name(file)).starts_with("application");
     let mut is_set: HashMap<String, bool> = HashMap::default();
-    let applications = model.clients.iter_mut().filter(|client| client.process.is_none());
+    let applications = clients.iter_mut().filter(|client| client.process.is_none());
     for (_, servers) in applications.flat_map(|client| &mut client.bootstrap) {
         let Some((name, default)) = parts(servers).filter(|_| is_own(servers.file())) else { continue };
-        let is_set = is_set.entry(name.to_owned()).or_insert_with(|| {
-            let mut others = sources.ids().filter(|file| !is_own(*file));
-            others.any(|file| memmem::find(sources.file(file).bytes(), name.as_bytes()).is_some())
-        });
+        let is_elsewhere = || sources.ids().any(|file| !is_own(file) && reader.says(file, &[name]));
+        let is_set = is_set.entry(name.to_owned()).or_insert_with(is_elsewhere);
         if !*is_set {
             *servers = default.to_text();
         }

@@ -1,30 +1,26 @@
 //! Tools that a script runs in the container of a service: `docker exec kafka kafka-topics …`. They connect from there.
 
+use std::cell::LazyCell;
+
 use super::script_tools::expects_failure;
 use crate::shared::addresses::is_local;
 use crate::shared::reader::Reader;
-use memchr::memmem;
-use model::{Model, ProcessRef, Runner, Tool};
+use model::{Model, ProcessRef, Runner, ScriptFile, Tool};
 use reading::hash::HashMap;
 use reading::source::path;
 
-pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
+pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
     let mut calls = Vec::new();
-    for script in model.scripts.iter() {
-        let source = reader.sources.file(script.file);
-        let has = |word: &str| memmem::find(source.bytes(), word.as_bytes()).is_some();
-        if has("docker") && has("--bootstrap") {
-            let mut found = script.calls_in_containers();
-            if expects_failure(&String::from_utf8_lossy(source.bytes())) {
-                found.iter_mut().for_each(|(_, call)| call.is_plain = false);
-            }
-            calls.extend(found.into_iter().map(|call| (path::parent(source.name()), call)));
+    let counts =
+        |script: &&ScriptFile| ["docker", "--bootstrap"].iter().all(|word| reader.says(script.file, &[word]));
+    for script in model.scripts.iter().filter(counts) {
+        let mut found = script.calls_in_containers();
+        if expects_failure(reader.code(script.file).as_str()) {
+            found.iter_mut().for_each(|(_, call)| call.is_plain = false);
         }
+        calls.extend(found.into_iter().map(|call| (path::parent(reader.sources.name(script.file)), call)));
     }
-    if calls.is_empty() {
-        return;
-    }
-    let containers = containers(model);
+    let containers = LazyCell::new(|| containers(model));
     let tools = calls.into_iter().filter_map(|(folder, (name, mut call))| {
         // The compose file is beside the script, or in the folder above.
         let near = path::upwards(folder).take(2).find_map(|folder| containers.get(&(folder, name.as_str())));
@@ -37,8 +33,7 @@ pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
         call.goes_on &= !asks_own_node;
         Some(Tool { runner: Runner::Container(process), name, call, settings: None, asks_own_node })
     });
-    let tools: Vec<Tool> = tools.collect();
-    model.tools.extend(tools);
+    tools.collect()
 }
 
 /// The services of Compose by folder and name; `None` if several have it.

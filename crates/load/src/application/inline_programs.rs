@@ -1,5 +1,7 @@
 //! Programs such as Connect and MirrorMaker whose property file is not a file of its own: it is in a ConfigMap, or under `configs`.
 
+use std::cell::LazyCell;
+
 use crate::shared::program;
 use knowledge::neighbour::{Parser, of_keys};
 use model::{Model, Neighbour, Process, ProcessRef};
@@ -7,20 +9,11 @@ use reading::container::{Mount, MountSource};
 use reading::hash::HashSet;
 use reading::properties;
 
-/// Adds those that the command of a container starts with that file.
-pub(crate) fn find(model: &mut Model, others: &[(ProcessRef, String)]) {
-    let has_file =
-        |at: &ProcessRef| model.process(*at).is_some_and(|s| s.mounts.iter().any(|mount| is_named(s, mount)));
-    let mut candidates = others.iter().filter(|(at, _)| has_file(at)).peekable();
-    if candidates.peek().is_none() {
-        return;
-    }
-    let known: HashSet<ProcessRef> = model.neighbours.iter().filter_map(|n| n.process).collect();
-    let found: Vec<Neighbour> = candidates
-        .filter(|(at, _)| !known.contains(at))
-        .filter_map(|(at, name)| read(model, *at, name))
-        .collect();
-    model.neighbours.extend(found);
+/// Those that the command of a container starts with that file.
+pub(crate) fn find(model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Neighbour> {
+    let known = LazyCell::new(|| model.neighbours.iter().map(|n| n.process).collect::<HashSet<_>>());
+    let found = unknown.iter().filter_map(|(at, name)| read(model, *at, name));
+    found.filter(|neighbour| !known.contains(&neighbour.process)).collect()
 }
 
 /// Does the command give this file to one of Kafka's programs as it is?

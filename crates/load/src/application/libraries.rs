@@ -1,10 +1,15 @@
 //! The Kafka clients that applications have as libraries, according to the files beside their source code.
 
+use std::sync::LazyLock;
+
 use crate::shared::reader::Reader;
-use knowledge::neighbour::library;
-use model::{Client, ClientKind, Model, Process, ProcessRef, UsedLibrary};
-use reading::source::{Content, Kind, Span, path};
-use reading::text::{Encoding, Text};
+use knowledge::kafka::list;
+use knowledge::neighbour::{Scheme, library};
+use model::{Application, Client, Model, UsedLibrary};
+use reading::compose::Build;
+use reading::source::{FileId, Kind, Span, path};
+use reading::text::{Slice, Text};
+use regex::Regex;
 
 /// Files that name libraries, in the folder from which an image is built.
 const FILES: [&str; 8] = [
@@ -19,68 +24,106 @@ const FILES: [&str; 8] = [
 ];
 
 /// With more files than this, the code is not read.
-const MANY: usize = 64;
+const MOST_FILES: usize = 64;
 
-/// Reads these files for each service that connects to Kafka.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+/// What these files, and the code with the brokers' address, say about each client.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
+    let application = |client: &Client| {
+        let mut builders = builders(model, client);
+        let built = builders.find_map(|build| {
+            folder_of(reader, build)
+                .filter(|folder| client.process.is_some() || path::is_below(&client.folder, folder))
+        });
+        let is_built = built.is_some();
+        let folder = built.or_else(|| spring_folder(client));
+        let mut libraries = folder.map_or_else(Vec::new, |folder| in_folder(reader, client, &folder));
+        libraries.retain(|used| is_built || used.facts.name == library::SPRING_BOOT);
+        Application { libraries, is_built, misnamed: None, old_protocol: old_protocol(reader, client) }
+    };
+    model.clients.iter().map(application).collect()
+}
+
+fn in_folder(reader: &mut Reader<'_>, client: &Client, folder: &str) -> Vec<UsedLibrary> {
     let mut found = Vec::new();
-    for client in &model.clients {
-        let at = client.process.or_else(|| builder(model, client));
-        let folders = folders(model, client, at);
-        let has_any = |folder: &&String| {
-            FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
-        };
-        let Some(folder) = folders.iter().find(has_any).cloned() else { continue };
-        let mut is_patient = None;
-        for name in FILES {
-            let Ok(file) = reader.open(&path::child(&folder, name)) else { continue };
-            let Content::Text(text) = reader.sources.file(file).content() else { continue };
-            let known: Vec<_> = library::find(name, text)
-                .filter(|(facts, ..)| at.is_some() || facts.name == library::SPRING_BOOT)
-                .map(|(facts, range, is_exact)| {
-                    let text = text.get(range.clone()).unwrap_or_default();
-                    (facts, Text::literal(text, Span::new(file, range), Encoding::default()), is_exact)
-                })
-                .collect();
-            for (facts, text, is_exact) in known {
-                let asks = !facts.gives_up.is_empty();
-                let is_patient = asks && *is_patient.get_or_insert_with(|| tries_again(reader, &folder));
-                found.push(UsedLibrary { process: at, facts, text, is_exact, is_patient });
-            }
+    for name in FILES {
+        let Some(code) = reader.code_at(&path::child(folder, name)) else { continue };
+        for (facts, range, is_exact) in library::find(name, code.as_str()) {
+            found.push(UsedLibrary {
+                facts,
+                text: code.slice().range(range).to_text(),
+                is_exact,
+                is_patient: !facts.gives_up.is_empty() && tries_again(reader, folder),
+                refused_scheme: (facts.scheme == Scheme::Invalid).then(|| scheme(reader, client)).flatten(),
+            });
         }
     }
-    model.libraries = found;
+    found
 }
 
-/// Where the files of an application may be that `at` builds.
-fn folders(model: &Model, client: &Client, at: Option<ProcessRef>) -> Vec<String> {
-    let Some(at) = at else {
-        let is_in_doubt =
-            client.bootstrap.iter().any(|(key, _)| key.as_str().starts_with("spring.kafka.properties."));
-        let top = client.folder.strip_suffix("src/main/resources").filter(|_| is_in_doubt);
-        return Vec::from_iter(top.map(|top| top.trim_end_matches('/').to_owned()));
+/// The first protocol before one of its addresses, with the key of that address.
+fn scheme(reader: &Reader<'_>, client: &Client) -> Option<(Text, Text)> {
+    const KNOWN: [&str; 4] = ["SASL_PLAINTEXT://", "SASL_SSL://", "PLAINTEXT://", "SSL://"];
+    let scheme = |entry: Slice<'_>| {
+        if let Some(end) = entry.as_str().find("://") {
+            let scheme = entry.range(0..end + 3);
+            return KNOWN
+                .iter()
+                .any(|known| known.eq_ignore_ascii_case(scheme.as_str()))
+                .then(|| scheme.to_text());
+        }
+        // An address that was found inside a longer text begins behind it.
+        let (code, end) = (reader.code(entry.span().file), entry.span().start as usize);
+        let before = code.as_str().get(..end)?;
+        let known = KNOWN.into_iter().find(|known| before.ends_with(known))?;
+        Some(code.slice().range(end - known.len()..end).to_text())
     };
-    let Some(build) = model.process(at).and_then(|s| s.build.as_ref()) else { return Vec::new() };
-    // With one context for several programs, the Dockerfile is in the folder of each.
-    let beside = build.file().map(|file| path::parent(&file).to_owned());
-    let mut folders: Vec<String> = beside.into_iter().chain(build.folder.clone()).collect();
-    folders.dedup();
-    folders
+    client
+        .bootstrap
+        .iter()
+        .find_map(|(key, value)| Some((key.clone(), list::filled(value.slice()).find_map(scheme)?)))
 }
 
-/// The only service that is built from a folder with the settings of this application.
-fn builder(model: &Model, client: &Client) -> Option<ProcessRef> {
-    let mut found = model.deployments.entries().flat_map(|(at, deployment)| {
-        let processes = deployment.processes.iter().enumerate();
-        let is_its = |process: &Process| {
-            let folder = process.build.as_ref().and_then(|build| build.folder.as_deref());
-            folder.is_some_and(|folder| path::is_below(&client.folder, folder))
-        };
-        processes
-            .filter(move |(_, s)| is_its(s))
-            .map(move |(process, _)| ProcessRef { deployment: at, process })
+/// Code that tells kafka-python or sarama to speak as Kafka before 0.11 did.
+fn old_protocol(reader: &Reader<'_>, client: &Client) -> Option<Span> {
+    static OLD: LazyLock<Option<Regex>> = LazyLock::new(|| {
+        Regex::new(
+            r"\bapi_version ?= ?\( ?0, ?(?:8|9|10)\b[, 0-9]*\)|\.Version = sarama\.V0_(?:8|9|10)_[0-9_]+",
+        )
+        .ok()
     });
-    found.next().filter(|_| client.kind == ClientKind::Service && found.next().is_none())
+    let counts = |file: &FileId| {
+        [".py", ".go"].iter().any(|end| reader.sources.name(*file).ends_with(end))
+            && reader.mentions(*file, &["api_version", "sarama.V0_"])
+    };
+    let mut files = client.bootstrap.iter().map(|(_, servers)| servers.file()).filter(counts);
+    files.find_map(|file| Some(Span::new(file, OLD.as_ref()?.find(reader.code(file).as_str())?.range())))
+}
+
+/// The folder with the build files of an image. With one context for several programs, the Dockerfile is in the folder of each.
+fn folder_of(reader: &Reader<'_>, build: &Build) -> Option<String> {
+    let beside = build.file().map(|file| path::parent(&file).to_owned());
+    let has_any = |folder: &String| {
+        FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
+    };
+    beside.into_iter().chain(build.folder.clone()).find(has_any)
+}
+
+/// The folder of a Spring application whose address only some releases read.
+fn spring_folder(client: &Client) -> Option<String> {
+    client.bootstrap.iter().find(|(key, _)| key.as_str().starts_with("spring.kafka.properties."))?;
+    Some(client.folder.strip_suffix("src/main/resources")?.trim_end_matches('/').to_owned())
+}
+
+/// How its container is built or, if it is a file, the containers that are built from a folder with it.
+fn builders<'m>(model: &'m Model, client: &'m Client) -> impl Iterator<Item = &'m Build> {
+    let own = client.process.and_then(|at| model.process(at)?.build.as_deref());
+    let all = client
+        .process
+        .is_none()
+        .then(|| model.processes().filter_map(|(_, process)| process.build.as_deref()));
+    let has_it =
+        |build: &&Build| build.folder.as_ref().is_some_and(|folder| path::is_below(&client.folder, folder));
+    own.into_iter().chain(all.into_iter().flatten().filter(has_it))
 }
 
 /// Does a program's code, or the script that starts it, try again, wait for Kafka, or not connect at its start? Also true if no code is here.
@@ -98,10 +141,10 @@ fn tries_again(reader: &mut Reader<'_>, folder: &str) -> bool {
     ];
     let mut files = reader.files.listed(&|name| name.ends_with(".py") || name.ends_with(".sh"));
     files.retain(|file| path::is_below(file, folder));
-    if files.len() > MANY {
+    if files.len() > MOST_FILES {
         return true;
     }
-    let texts: Option<Vec<Text>> = files.iter().map(|name| reader.text(name)).collect();
+    let texts: Option<Vec<Text>> = files.iter().map(|name| reader.code_at(name)).collect();
     let Some(texts) = texts else { return true };
     let has = |words: &[&str]| texts.iter().any(|text| words.iter().any(|word| text.as_str().contains(word)));
     // Servers and schedulers run functions when somebody asks.
@@ -114,7 +157,7 @@ fn tries_again(reader: &mut Reader<'_>, folder: &str) -> bool {
 /// `producer = make()`, outside of any function.
 fn connects_on_import(line: &str) -> bool {
     let is_outside =
-        ![" ", "\t", "def ", "async ", "class ", "@", "#"].iter().any(|start| line.starts_with(start));
+        ![" ", "\t", "def ", "async ", "class ", "@"].iter().any(|start| line.starts_with(start));
     is_outside
         && line.contains('(')
         && ["Kafka", "producer =", "consumer ="].iter().any(|word| line.contains(word))

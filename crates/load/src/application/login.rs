@@ -10,16 +10,14 @@ use crate::shared::reader::Reader;
 use knowledge::kafka::listener::PROTOCOLS;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use model::{Client, ClientKind, Model, Node};
+use reading::comments;
 use reading::container::{MountSource, Variable};
 use reading::hash::HashSet;
-use reading::source::{Content, FileId, Kind, Span, path};
-use reading::text::{Encoding, Text};
+use reading::source::{FileId, Kind, path};
+use reading::text::Text;
 
 /// A program with more files than this may have a login anywhere.
-const MANY: usize = 200;
-
-/// Larger files are data.
-const LARGEST: usize = 128 * 1024;
+const MOST_FILES: usize = 200;
 
 /// How the names of variables end that decide a login in many applications, and Kafka's keys for them.
 const VARIABLES: [(&str, &str); 5] = [
@@ -52,54 +50,52 @@ const OF_PARTS: [(ClientKind, &[&str]); 2] = [
     (ClientKind::Producer, &["max.request.size", "compression.type"]),
 ];
 
-/// Fills in [`Client::login`] and [`Client::is_whole`] of applications, and the settings of their clients that are in the code. The files
-/// are only searched for other logins if a listener of a broker wants more than PLAINTEXT.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let is_secured = |protocol: &str| protocol.contains("SSL") || protocol.contains("SASL");
-    let wants_more = model.nodes.iter().any(|node| {
-        node.is_broker()
-            && node.protocols().is_some_and(|(setting, _)| is_secured(&setting.value.as_str().to_uppercase()))
-    });
+/// What the files of a client say about its login.
+#[derive(Default)]
+pub(super) struct Login {
+    /// See [`Client::login`].
+    pub(super) settings: KafkaSettings,
+    /// See [`Client::is_whole`].
+    pub(super) is_whole: bool,
+    /// The settings of its producers and consumers that are in the code.
+    pub(super) parts: Vec<(ClientKind, KafkaSettings)>,
+}
+
+/// The login of each client. The files are only searched for other logins if a listener of a broker wants more than PLAINTEXT.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Login> {
     if !model.nodes.iter().any(Node::is_broker) {
-        return;
+        return Vec::new();
     }
-    let mut look = Look {
-        not_theirs: not_theirs(model),
-        files: None,
-        without_settings: HashSet::default(),
-        root: reader.names.root,
-        reader,
-    };
+    let is_secured = |protocol: &str| protocol.contains("SSL") || protocol.contains("SASL");
+    let mut protocols = model.nodes.iter().filter(|node| node.is_broker()).filter_map(Node::protocols);
+    let wants_more = protocols.any(|(setting, _)| is_secured(&setting.value.as_str().to_uppercase()));
     let in_containers = wants_more.then(|| ContainerLogins::of(model));
-    let mut found = Vec::new();
-    for client in &model.clients {
+    let mut look =
+        Look { not_theirs: not_theirs(model), files: None, without_settings: HashSet::default(), reader };
+    let login = |client: &Client| {
         if client.kind != ClientKind::Service {
-            found.push((KafkaSettings::default(), false, Vec::new()));
-            continue;
+            return Login::default();
         }
-        let code = look.in_code(model, client);
-        let own: Vec<FileId> = code.iter().map(|(file, _)| *file).collect();
-        let code = code.map(|(_, code)| code).unwrap_or_default();
+        let (own, code) = look.in_code(model, client).unzip();
         // Without a protocol in the code, the library decides.
-        let is_known = own.is_empty() || code.is_plain_by_default;
-        let is_whole = is_known
-            && in_containers.as_ref().is_some_and(|logins| !look.has_more(model, logins, client, &own));
-        let mut login = login(model, client);
-        for setting in
-            code.settings.iter().filter(|s| login.get(s.key()).is_none()).cloned().collect::<Vec<_>>()
-        {
-            login.set(setting);
+        let is_whole = code.as_ref().is_none_or(|code| code.is_plain_by_default)
+            && in_containers
+                .as_ref()
+                .is_some_and(|logins| !look.has_more(model, logins, client, own.as_slice()));
+        let code = code.unwrap_or_default();
+        let mut settings = in_variables(model, client);
+        for setting in code.settings.iter() {
+            if settings.get(setting.key()).is_none() {
+                settings.set(setting.clone());
+            }
         }
         let mut parts = parts(client, &code);
         if parts.is_empty() && client.parts.is_empty() {
             parts.extend(look.in_mounted_file(model, client));
         }
-        found.push((login, is_whole, parts));
-    }
-    for (client, (login, is_whole, parts)) in model.clients.iter_mut().zip(found) {
-        (client.login, client.is_whole) = (login, is_whole);
-        client.parts.extend(parts);
-    }
+        Login { settings, is_whole, parts }
+    };
+    model.clients.iter().map(login).collect()
 }
 
 /// The settings in the code for each kind of client, if nothing else has any.
@@ -121,7 +117,7 @@ fn not_theirs(model: &Model) -> HashSet<FileId> {
 }
 
 /// The settings for the login that variables with common names contain.
-fn login(model: &Model, client: &Client) -> KafkaSettings {
+fn in_variables(model: &Model, client: &Client) -> KafkaSettings {
     let mut login = KafkaSettings::default();
     let Some(process) = client.process.and_then(|at| model.process(at)) else { return login };
     for (end, key) in VARIABLES.into_iter().chain([PASSWORD]) {
@@ -152,7 +148,6 @@ fn login(model: &Model, client: &Client) -> KafkaSettings {
 
 struct Look<'l, 'r> {
     reader: &'l mut Reader<'r>,
-    root: &'l str,
     not_theirs: HashSet<FileId>,
     /// Code that has no settings of a client. Many services may be built from one folder.
     without_settings: HashSet<FileId>,
@@ -169,11 +164,10 @@ impl Look<'_, '_> {
             .first()
             .map(|(_, servers)| servers.file())
             .filter(|file| !self.not_theirs.contains(file))?;
-        let source = Some(self.reader.sources.file(file))
-            .filter(|source| is_settings(source.name()) && !source.name().ends_with(".properties"))?;
-        let Content::Text(content) = source.content() else { return None };
+        Some(self.reader.sources.name(file))
+            .filter(|name| is_settings(name) && !name.ends_with(".properties"))?;
         let mut settings = KafkaSettings::default();
-        settings.set(producer_limit(file, content)?);
+        settings.set(producer_limit(&self.reader.code(file))?);
         Some((ClientKind::Producer, settings))
     }
 
@@ -183,17 +177,11 @@ impl Look<'_, '_> {
             None => client.files.iter().map(|file| self.reader.sources.name(*file).to_owned()).collect(),
             Some(at) => {
                 let process = model.process(at)?;
-                let context = process.build.as_ref().and_then(|build| build.folder.clone());
-                let mounted = process.mounts.iter().filter_map(|mount| match &mount.source {
-                    MountSource::Bind(_, Some(source)) => Some(source.clone()),
-                    _ => None,
-                });
-                let folders: Vec<String> = context.into_iter().chain(mounted).collect();
-                let mut files: Vec<String> = folders
-                    .iter()
-                    .flat_map(|folder| self.below(folder, usize::MAX))
-                    .filter(|f| code_files::is_code(f))
-                    .collect();
+                let context = process.build.as_ref().and_then(|build| build.folder.as_deref());
+                let folders = context.into_iter().chain(process.mounts.iter().filter_map(code::source));
+                let mut files: Vec<String> =
+                    folders.flat_map(|folder| self.below(folder, usize::MAX)).collect();
+                files.retain(|file| code_files::is_code(file));
                 files.sort();
                 files.dedup();
                 files
@@ -205,13 +193,12 @@ impl Look<'_, '_> {
             if self.without_settings.contains(&file) {
                 return None;
             }
-            let Content::Text(content) = self.reader.sources.file(file).content() else { return None };
-            if content.len() > LARGEST || !code_settings::may_be_in(content) {
+            let text = self.reader.code(file);
+            if text.as_str().len() > code::LARGEST || !code_settings::may_be_in(text.as_str()) {
                 self.without_settings.insert(file);
                 return None;
             }
-            let text = Text::literal(&**content, Span::new(file, 0..content.len()), Encoding::default());
-            let code = code_settings::find(name, &text);
+            let code = code_settings::find(&text);
             (!code.settings.is_empty()).then_some((file, code))
         });
         let first = found.next()?;
@@ -244,7 +231,9 @@ impl Look<'_, '_> {
         let Some(process) = model.process(at) else { return true };
         if process.environment_incomplete.is_some()
             || process.environment.iter().any(variable_speaks)
-            || process.words().any(|word| speaks_anywhere(word.as_str()))
+            || process
+                .words()
+                .any(|word| speaks_anywhere(&comments::blank(comments::ANY_FORMAT, word.as_str())))
         {
             return true;
         }
@@ -259,7 +248,9 @@ impl Look<'_, '_> {
                 own.is_empty()
                     || process.mounts.iter().any(|mount| match &mount.source {
                         MountSource::Bind(_, Some(source)) => self.speaks_at(source),
-                        MountSource::Content(text) => speaks(text.as_str()),
+                        MountSource::Content(text) => {
+                            speaks(&comments::blank(mount.target.as_str(), text.as_str()))
+                        }
                         MountSource::Bind(_, None) => true,
                         _ => false,
                     })
@@ -271,7 +262,7 @@ impl Look<'_, '_> {
     fn top(&self, folder: &str) -> String {
         let is_top =
             |top: &&str| TOP.iter().any(|name| self.reader.files.kind(&path::child(top, name)) == Kind::File);
-        let above = || path::upwards(folder).take_while(|above| above.len() >= self.root.len());
+        let above = || path::upwards(folder).take_while(|above| above.len() >= self.reader.names.root.len());
         above().find(is_top).or_else(|| above().last()).unwrap_or(folder).to_owned()
     }
 
@@ -283,7 +274,7 @@ impl Look<'_, '_> {
         };
         path::upwards(module)
             .take(3)
-            .filter(|above| above.len() >= self.root.len())
+            .filter(|above| above.len() >= self.reader.names.root.len())
             .filter(lists_modules)
             .last()
             .unwrap_or(module)
@@ -300,10 +291,10 @@ impl Look<'_, '_> {
 
     /// True as well if it has too many files, or none that can be read.
     fn speaks_below(&mut self, folder: &str, own: &[FileId]) -> bool {
-        let files = self.below(folder, MANY + 1);
+        let files = self.below(folder, MOST_FILES + 1);
         let is_own = |look: &mut Self, file: &str| look.reader.open(file).is_ok_and(|id| own.contains(&id));
         files.is_empty()
-            || files.len() > MANY
+            || files.len() > MOST_FILES
             || files.iter().any(|file| !is_own(self, file) && self.speaks_in(file))
     }
 
@@ -324,13 +315,8 @@ impl Look<'_, '_> {
 
     fn speaks_in(&mut self, name: &str) -> bool {
         let Ok(file) = self.reader.open(name) else { return true };
-        if self.not_theirs.contains(&file) {
-            return false;
-        }
-        match self.reader.sources.file(file).content() {
-            Content::Text(text) => text.len() > LARGEST || speaks(text),
-            _ => false,
-        }
+        let speaks = |code: Text| code.as_str().len() > code::LARGEST || speaks(code.as_str());
+        !self.not_theirs.contains(&file) && speaks(self.reader.code(file))
     }
 }
 

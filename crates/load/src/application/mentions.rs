@@ -8,24 +8,25 @@ use super::broker_addresses::{
     asks_controller, asks_host_port, asks_zookeeper, is_on_other_network, just_misses, leads_to_broker,
     looks_at_itself,
 };
+use super::clients;
 use super::mounted_settings::{in_build, in_files};
 use super::proxies::passes_on;
-use super::{built_in, code, scrapes};
-use crate::shared::addresses::{addresses, host_and_port, is_local};
+use crate::shared::addresses::{addresses, addresses_in_content, host_and_port, is_local};
 use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
 use knowledge::kafka::hosted;
 use knowledge::neighbour::Without;
 use knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
-use knowledge::script;
-use model::{Client, Deployment, Model, Node, Process, ProcessRef, Resolved};
+use knowledge::script::{self, Script};
+use model::{Client, Deployment, Model, Neighbour, Node, Process, ProcessRef, Resolved};
+use reading::comments;
 use reading::container::Variable;
 use reading::hash::HashSet;
 use reading::source::path;
 use reading::text::Text;
 
 /// Programs that only look whether a port is open, and never ask Kafka anything.
-const KNOCKING: [&str; 17] = [
+const PORT_PROBES: [&str; 17] = [
     "nc",
     "ncat",
     "netcat",
@@ -74,101 +75,91 @@ const PREPARING: [&str; 22] = [
 /// Parts of the names of settings with an address that others are given.
 const FOR_OTHERS: [&str; 5] = ["ADVERTISE", "EXTERNAL", "PUBLIC", "OUTSIDE", "ORIGIN"];
 
-/// Adds a client for each of the services that names a broker. `others` are those that are neither a node nor a known client, with the
-/// names that they have in the model.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: Vec<(ProcessRef, String)>) {
-    if !model.nodes.iter().any(Node::is_broker) {
-        let clients: Vec<Client> =
-            others.into_iter().filter_map(|(at, name)| known(model, at, name)).collect();
-        model.clients.extend(clients);
-        return;
-    }
-    let mut clients = Vec::new();
+/// A client for each of the `unknown` containers that names a broker.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRef, String)]) -> Vec<Client> {
+    let has_brokers = model.nodes.iter().any(Node::is_broker);
     let listed = OnceCell::new();
-    // A service that creates topics is not an application.
+    // A container that creates topics is not an application.
     let tools: HashSet<ProcessRef> = model.topics.iter().filter_map(|t| t.process).collect();
-    for (at, name) in others.iter().filter(|(at, _)| !tools.contains(at)) {
-        let at = *at;
-        let Some(process) = model.process(at).filter(|s| !passes_on(reader, s) && !only_prepares(s)) else {
-            continue;
-        };
-        let Some(deployment) = model.deployments.get(at.deployment) else { continue };
+    let mut servers = |at: ProcessRef| {
+        if !has_brokers {
+            return Some(of_known_program(model, at));
+        }
+        let process = model
+            .process(at)
+            .filter(|s| !tools.contains(&at) && !passes_on(reader, s) && !only_prepares(s))?;
+        let neighbour = model.neighbour_of(at);
         // Such a program reads no other setting, whatever a variable is called.
-        let is_deaf = model.neighbour_of(at).is_some_and(|n| n.is_complete && n.program.takes_options);
-        if let Some(default) = by_default(model, at, process).filter(|_| is_deaf) {
-            clients.push(Client::of_process(name.clone(), at, (deployment, process), vec![default]));
-            continue;
+        let only_has_options = neighbour.is_some_and(|n| n.is_complete && n.program.takes_options);
+        if let Some(default) = by_default(model, at, process).filter(|_| only_has_options) {
+            return Some(vec![default]);
         }
-        let mut named = in_environment(deployment, process);
-        named.extend(in_pairs(process));
-        named.extend(in_command(&process.words().cloned().collect::<Vec<_>>()));
-        let mut bootstrap = among(&named, |address| {
-            leads_to_broker(model, at, address) || is_on_other_network(model, at, address)
-        });
+        let mut found = best_addresses(reader, model, at, &listed).unwrap_or_default();
+        found.retain(|(_, address)| !neighbour.is_some_and(|n| n.ignores(address, process)));
+        let is_hosted = |all: &Named| all.iter().all(|(_, servers)| hosted::is_only_hosted(servers.as_str()));
+        if found.is_empty() { Some(of_known_program(model, at)).filter(is_hosted) } else { Some(found) }
+    };
+    unknown.iter().filter_map(|(at, name)| clients::of_process(model, *at, name, servers(*at)?)).collect()
+}
+
+/// Addresses, each with the name of its setting.
+type Named = Vec<(Text, Text)>;
+
+/// The addresses with the best sign that they are meant for a broker. The further one is from a broker, the more its name has to say.
+fn best_addresses(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    at: ProcessRef,
+    listed: &OnceCell<Vec<String>>,
+) -> Option<Named> {
+    let (deployment, process) = model.deployments.get(at.deployment).zip(model.process(at))?;
+    let among = |named: &Named, fits: fn(&Model, ProcessRef, &Text) -> bool| {
+        let found: Named = named.iter().filter(|(_, address)| fits(model, at, address)).cloned().collect();
+        (!found.is_empty()).then_some(found)
+    };
+    let mut named = in_environment(deployment, process);
+    named.extend(in_pairs(process));
+    named.extend(in_command(process.script()));
+    let of_controllers = || {
         // Monitors, proxies and tools for operators ask that port on purpose.
-        if bootstrap.is_empty() && !process.words().any(|word| speaks_of_controllers(word.as_str())) {
-            bootstrap = among(&named, |address| asks_controller(model, at, address));
-            bootstrap
-                .retain(|(key, _)| is_for_messages(key.as_str()) && !speaks_of_controllers(key.as_str()));
-        }
-        let mut certain = Vec::new();
-        if bootstrap.is_empty() {
-            let in_files = in_files(reader, process, &listed);
-            certain = behind_bootstrap_key(reader, model, at, &named, &in_files);
-            bootstrap = among(&in_files, |address| leads_to_broker(model, at, address));
-            named.retain(|(key, address)| {
-                speaks_of_kafka(key.as_str()) || is_for_dependency(model, at, key, address)
-            });
-            if !may_override_files(process) {
-                named.extend(in_files);
-            }
-        }
-        if bootstrap.is_empty() {
-            bootstrap = among(&named, |address| looks_at_itself(model, at, address));
-        }
-        if bootstrap.is_empty() {
-            bootstrap = among(&named, |address| asks_host_port(model, at, address));
-        }
-        if bootstrap.is_empty() {
-            bootstrap = among(&named, |address| asks_zookeeper(model, at, address));
-        }
-        if bootstrap.is_empty() {
-            named.retain(|(key, _)| is_only_for_brokers(key.as_str()) || is_servers_option(key.as_str()));
-            bootstrap = among(&named, |address| just_misses(model, at, address));
-        }
-        if bootstrap.is_empty() {
-            let links = model.neighbour_of(at).into_iter().filter(|n| n.is_complete).flat_map(|n| n.links());
-            let known: Vec<_> = links
-                .map(|link| (link.servers.name.clone(), link.servers.value.clone()))
-                .filter(|(_, value)| !value.as_str().contains(['$', '{', '/', ',']))
-                .collect();
-            bootstrap = among(&known, |address| just_misses(model, at, address));
-        }
-        if bootstrap.is_empty() {
-            bootstrap = among(&certain, |address| just_misses(model, at, address));
-        }
-        if bootstrap.is_empty() && !process.environment.iter().any(|v| speaks_of_kafka(v.name.as_str())) {
-            let mut of_image = in_build(reader, process);
-            of_image.extend(in_command(&command_of_image(reader, process)));
-            bootstrap = among(&of_image, |address| is_name_of_broker(model, at, address));
-        }
-        if bootstrap.is_empty() {
-            bootstrap.extend(by_default(model, at, process));
-        }
-        bootstrap.retain(|(_, address)| !model.neighbour_of(at).is_some_and(|n| n.ignores(address, process)));
-        if bootstrap.is_empty() {
-            let is_hosted = |client: &Client| {
-                client.bootstrap.iter().all(|(_, servers)| hosted::is_only_hosted(servers.as_str()))
-            };
-            clients.extend(known(model, at, name.clone()).filter(is_hosted));
-            continue;
-        }
-        clients.push(Client::of_process(name.clone(), at, (deployment, process), bootstrap));
+        let is_meant = process.words().any(|word| speaks_of_controllers(word.as_str()));
+        let is_for_brokers = |key: &str| !is_meant && is_for_messages(key) && !speaks_of_controllers(key);
+        among(
+            &named.iter().filter(|(key, _)| is_for_brokers(key.as_str())).cloned().collect(),
+            asks_controller,
+        )
+    };
+    let is_of_broker =
+        |model: &Model, at, a: &Text| leads_to_broker(model, at, a) || is_on_other_network(model, at, a);
+    if let Some(found) = among(&named, is_of_broker).or_else(of_controllers) {
+        return Some(found);
     }
-    model.clients.extend(clients);
-    scrapes::find(reader, model, &others);
-    built_in::find(reader, model, &others);
-    code::find(reader, model, &others);
+
+    let in_files = in_files(reader, process, listed);
+    if let Some(found) = among(&in_files, leads_to_broker) {
+        return Some(found);
+    }
+    let certain = behind_bootstrap_key(reader, model, at, &named, &in_files);
+    named
+        .retain(|(key, address)| speaks_of_kafka(key.as_str()) || is_for_dependency(model, at, key, address));
+    named.extend(in_files.into_iter().filter(|_| !may_override_files(process)));
+    if let Some(found) =
+        [looks_at_itself, asks_host_port, asks_zookeeper].into_iter().find_map(|fits| among(&named, fits))
+    {
+        return Some(found);
+    }
+
+    named.retain(|(key, _)| is_only_for_brokers(key.as_str()) || is_servers_option(key.as_str()));
+    let known = model.neighbour_of(at).into_iter().filter(|n| n.is_complete).flat_map(Neighbour::servers);
+    let known = known.filter(|(_, value)| !value.as_str().contains(['$', '{', '/', ','])).collect();
+    let of_image = || {
+        (!process.environment.iter().any(|v| speaks_of_kafka(v.name.as_str()))).then_some(())?;
+        let mut named = in_build(reader, process);
+        named.extend(in_command(&script::parse_argv(&command_of_image(reader, process))));
+        among(&named, is_name_of_broker)
+    };
+    let missing = [named, known, certain].iter().find_map(|named| among(named, just_misses));
+    missing.or_else(of_image).or_else(|| Some(vec![by_default(model, at, process)?]))
 }
 
 /// Does its command only prepare files for another container?
@@ -182,17 +173,10 @@ fn only_prepares(process: &Process) -> bool {
 }
 
 /// Without a broker to recognise an address by, only the settings of known programs count.
-fn known(model: &Model, at: ProcessRef, name: String) -> Option<Client> {
-    let links = model
-        .neighbour_of(at)
-        .filter(|n| n.is_complete)?
-        .links()
-        .filter(|link| link.connection.who.is_none());
-    let bootstrap: Vec<_> =
-        links.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect();
-    let place =
-        model.deployments.get(at.deployment).zip(model.process(at)).filter(|_| !bootstrap.is_empty())?;
-    Some(Client::of_process(name, at, place, bootstrap))
+fn of_known_program(model: &Model, at: ProcessRef) -> Named {
+    let links = model.neighbour_of(at).into_iter().filter(|n| n.is_complete).flat_map(Neighbour::links);
+    let own = links.filter(|link| link.connection.who.is_none());
+    own.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect()
 }
 
 /// The address that a known program asks if it has none, if a broker answers there.
@@ -216,10 +200,6 @@ fn is_name_of_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
 fn is_of_node(model: &Model, at: ProcessRef, address: &Text) -> bool {
     let host = host_and_port(address.as_str()).map_or("", |(host, _)| host);
     matches!(model.resolve_from(Some(at), host), Resolved::Node(_))
-}
-
-fn among(named: &[(Text, Text)], fits: impl Fn(&Text) -> bool) -> Vec<(Text, Text)> {
-    named.iter().filter(|(_, address)| fits(address)).cloned().collect()
 }
 
 /// Is this the name of a setting with Kafka's address, and not with one that others are given?
@@ -266,7 +246,7 @@ fn is_for_dependency(model: &Model, at: ProcessRef, key: &Text, address: &Text) 
 }
 
 /// The addresses in the values of its variables, each with the variable.
-fn in_environment(deployment: &Deployment, process: &Process) -> Vec<(Text, Text)> {
+fn in_environment(deployment: &Deployment, process: &Process) -> Named {
     // Waiting for a port is not asking Kafka; the rest is about something else than a client's connection.
     const OTHER: [&str; 8] =
         ["WAIT", "PRECONDITION", "HEALTH", "PROBE", "PROXY", "JMX", "METRICS", "LISTENERS"];
@@ -277,7 +257,7 @@ fn in_environment(deployment: &Deployment, process: &Process) -> Vec<(Text, Text
         if OTHER.iter().any(|other| name.contains(other)) {
             continue;
         }
-        let mut found = addresses(value.slice(), true).peekable();
+        let mut found = addresses_in_content(comments::ANY_FORMAT, value).peekable();
         let file = variable.name.span().file;
         // Compose's own `.env` has everything, also for programs on the host.
         let is_shared = || {
@@ -293,7 +273,7 @@ fn in_environment(deployment: &Deployment, process: &Process) -> Vec<(Text, Text
 }
 
 /// The addresses that two variables have together: `KAFKA_HOST` and `KAFKA_PORT`.
-fn in_pairs(process: &Process) -> Vec<(Text, Text)> {
+fn in_pairs(process: &Process) -> Named {
     let port_of = |name: &str| {
         let start = ["HOST", "HOSTNAME", "HOST_NAME"].into_iter().find_map(|end| name.strip_suffix(end))?;
         let port = process.environment.iter().find(|v| v.name.as_str() == format!("{start}PORT"))?;
@@ -312,25 +292,22 @@ fn in_pairs(process: &Process) -> Vec<(Text, Text)> {
 }
 
 /// The addresses in the words of its command, each with the option or program before it.
-fn in_command(words: &[Text]) -> Vec<(Text, Text)> {
-    if !words.iter().any(|w| w.as_str().contains(':')) {
-        return Vec::new();
-    }
+fn in_command(script: &Script) -> Named {
     let mut out = Vec::new();
-    for command in script::parse_argv(words).commands {
+    for command in &script.commands {
         let mut key: Option<&Text> = None;
-        let mut knocks = false;
+        let mut probes = false;
         for word in &command.words {
             let text = word.text.as_str();
             let program = path::file_name(text);
-            knocks = match text {
+            probes = match text {
                 // `wait-for-it kafka:9092 -- program …`
                 "--" => false,
-                _ => knocks || KNOCKING.contains(&program.strip_suffix(".sh").unwrap_or(program)),
+                _ => probes || PORT_PROBES.contains(&program.strip_suffix(".sh").unwrap_or(program)),
             };
-            if !knocks {
+            if !probes {
                 let key = key.unwrap_or(&word.text);
-                out.extend(addresses(word.text.slice(), false).map(|a| (key.clone(), a.to_text())));
+                out.extend(addresses(word.text.slice()).map(|a| (key.clone(), a.to_text())));
             }
             key = text.starts_with('-').then_some(&word.text).or(key);
         }
@@ -360,27 +337,26 @@ fn behind_bootstrap_key(
     at: ProcessRef,
     in_values: &[(Text, Text)],
     in_files: &[(Text, Text)],
-) -> Vec<(Text, Text)> {
-    let mut found = among(in_values, |address| is_behind_bootstrap_key(reader, address));
+) -> Named {
     // A variable with such a name would have made it a client already, if it ran one.
-    found.retain(|(key, _)| !names_servers(key.as_str()));
+    let in_values = in_values.iter().filter(|(key, _)| !names_servers(key.as_str()));
     // A variable may override a file, which then keeps the address for the host.
     let is_final = model.process(at).is_some_and(|process| !may_override_files(process));
-    found.extend(among(in_files, |address| {
-        is_behind_bootstrap_key(reader, address)
-            && (is_of_node(model, at, address) || is_final && is_local(address))
-    }));
-    found
+    let in_files = in_files.iter().filter(|(_, a)| is_of_node(model, at, a) || is_final && is_local(a));
+    in_values
+        .chain(in_files)
+        .filter(|(_, address)| is_behind_bootstrap_key(reader, address))
+        .cloned()
+        .collect()
 }
 
 /// Does the address follow a key for the brokers inside a longer text, as in `{"bootstrap-servers": "kafka:9092"}`?
 fn is_behind_bootstrap_key(reader: &Reader<'_>, address: &Text) -> bool {
-    const ROOM: usize = 32;
-    let span = address.span();
-    let start = span.start as usize;
-    let before = reader.sources.file(span.file).text(start.saturating_sub(ROOM)..start);
-    let letters: String = before.chars().filter(char::is_ascii_alphanumeric).collect();
-    letters.to_ascii_lowercase().ends_with("bootstrapservers")
+    const KEY: &str = "bootstrapservers";
+    let code = reader.code(address.span().file);
+    let before = code.as_str().get(..address.span().start as usize).unwrap_or_default();
+    let letters = before.bytes().rev().filter(u8::is_ascii_alphanumeric).take(KEY.len());
+    letters.map(|letter| letter.to_ascii_lowercase()).eq(KEY.bytes().rev())
 }
 
 /// A variable for the brokers overrides the address in a file.
@@ -395,7 +371,7 @@ fn is_for_brokers(name: &str) -> bool {
 }
 
 /// Can a variable or option with this name hardly have anything else: `KAFKA_ADDR`, `--kafka.server=…`?
-pub(crate) fn is_only_for_brokers(name: &str) -> bool {
+pub(super) fn is_only_for_brokers(name: &str) -> bool {
     const ENDS: [&str; 9] =
         ["addr", "address", "bootstrap", "bootstrapserver", "broker", "brokerurl", "host", "server", "url"];
     // Kpow has `BOOTSTRAP`, and `BOOTSTRAP_2` for a second cluster.

@@ -8,16 +8,16 @@ use crate::shared::{code_files, dockerfiles};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
 use knowledge::script::Command;
-use model::{Client, ForeignSetting, Misnamed, Model, Node, Process, ProcessRef};
+use model::{Client, ForeignSetting, Misnamed, Model, Node, Process};
 use reading::hash::HashSet;
 use reading::properties::Property;
 use reading::source::{FileId, path};
 use reading::text::{Slice, Text};
 
 /// A program with more files than this may read any variable.
-const MANY: usize = 200;
+const MOST_FILES: usize = 200;
 
-/// The same in a properties file that the code names.
+/// The settings that librdkafka does not know, in a properties file that the code names.
 fn in_settings_files(reader: &Reader<'_>, model: &Model, name: &str, code: &str) -> Vec<ForeignSetting> {
     let named = model.clients.iter().filter(|client| !client.settings.is_empty()).filter(|client| {
         let file = client.files.first().map(|file| path::file_name(reader.sources.name(*file)));
@@ -114,48 +114,58 @@ fn of_kcat_in_script(reader: &mut Reader<'_>, file: FileId) -> Vec<ForeignSettin
     found
 }
 
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let processes =
-        model.deployments.iter().flat_map(|deployment| &deployment.processes).filter(|s| s.has_command());
-    model.foreign_settings = processes.flat_map(|process| of_kcat_in_container(reader, process)).collect();
+/// The settings in commands and code that their client does not know.
+pub(super) fn foreign_settings(reader: &mut Reader<'_>, model: &Model) -> Vec<ForeignSetting> {
+    let mut found: Vec<_> =
+        model.processes().flat_map(|(_, process)| of_kcat_in_container(reader, process)).collect();
     for file in model.scripts.files() {
-        if reader.mentions(file, &["kcat ", "kafkacat "]) {
-            model.foreign_settings.extend(of_kcat_in_script(reader, file));
+        if reader.mentions(file, &["kcat", "kafkacat"]) {
+            found.extend(of_kcat_in_script(reader, file));
         }
     }
+    let files = source_files(reader, model);
+    for name in code::about_kafka(reader, files) {
+        let Some(text) = code::read(reader, &name) else { continue };
+        let setting = |(facts, range)| ForeignSetting { key: text.slice().range(range).to_text(), facts };
+        found.extend(library::misplaced(text.as_str()).map(setting));
+        if library::uses_librdkafka(text.as_str()) {
+            found.extend(in_settings_files(reader, model, &name, text.as_str()));
+        }
+    }
+    found
+}
+
+/// The files with the user's own code, if there is anything that it could connect to.
+fn source_files(reader: &Reader<'_>, model: &Model) -> Vec<String> {
     if !model.nodes.iter().any(Node::is_broker) && model.clients.iter().all(|c| c.settings.is_empty()) {
-        return;
+        return Vec::new();
     }
     let mut files = reader
         .files
         .listed(&|name| code_files::is_code(name) || name.ends_with(".sql") || name.ends_with(".xml"));
     files.retain(|file| code_files::is_own(file, reader.names.top(model, file)));
-    for name in code::about_kafka(reader, files.iter().collect()) {
-        let Some(text) = code::read(reader, name) else { continue };
-        let found = library::misplaced(text.as_str())
-            .map(|(facts, range)| ForeignSetting { key: text.slice().range(range).to_text(), facts });
-        model.foreign_settings.extend(found);
-        if library::uses_librdkafka(text.as_str()) {
-            model.foreign_settings.extend(in_settings_files(reader, model, name, text.as_str()));
-        }
-    }
-    let found: Vec<Misnamed> = model
-        .clients
-        .iter()
-        .filter_map(|c| c.process)
-        .filter_map(|at| misnamed(reader, model, at, &files))
-        .collect();
-    model.misnamed = found;
+    files
 }
 
-fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ProcessRef, files: &[String]) -> Option<Misnamed> {
+/// For each client: the variable that its code reads instead of the one that it gets.
+pub(super) fn misnamed(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Box<Misnamed>>> {
+    let files = source_files(reader, model);
+    model.clients.iter().map(|client| read_instead(reader, model, client, &files).map(Box::new)).collect()
+}
+
+fn read_instead(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    client: &Client,
+    files: &[String],
+) -> Option<Misnamed> {
+    let at = client.process?;
     let (process, deployment) = (model.process(at)?, model.deployments.get(at.deployment)?);
     if process.environment_incomplete.is_some() || model.neighbour_of(at).is_some() {
         return None;
     }
     let build = process.build.as_ref()?;
     let folder = build.folder.clone()?;
-    let client = model.clients.iter().find(|c| c.process == Some(at))?;
     let is_shared = || deployment.processes.iter().filter(|s| s.build.is_some()).count() > 1;
     if folder == deployment.folder && is_shared() {
         return None;
@@ -165,7 +175,7 @@ fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ProcessRef, files: &[Str
     process.environment.iter().find(|v| v.name.as_str() == set.as_str())?;
     let (built, _) = dockerfiles::read(reader, build)?;
     let mut read_instead = None;
-    if path::all_below(files, &folder).nth(MANY).is_some() {
+    if path::all_below(files, &folder).nth(MOST_FILES).is_some() {
         return None;
     }
     for name in path::all_below(files, &folder) {
@@ -201,7 +211,7 @@ fn misnamed(reader: &mut Reader<'_>, model: &Model, at: ProcessRef, files: &[Str
             !deployments.contains(&text.file()) && (has(&read) || has(set))
         })
     };
-    (!in_image.any(names_one)).then(|| Misnamed { process: at, read: read.clone(), set: set.clone() })
+    (!in_image.any(names_one)).then(|| Misnamed { read: read.clone(), set: set.clone() })
 }
 
 fn is_set(process: &Process, name: &str) -> bool {

@@ -1,24 +1,22 @@
 //! The files with settings that a container mounts or has in its image, and the addresses in them.
 
 use std::cell::OnceCell;
-use std::ops::Range;
 
-use crate::shared::addresses::{addresses, host_and_port};
+use crate::shared::addresses::{addresses, addresses_in_content};
 use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
 use knowledge::kafka::address;
 use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::neighbour::library::is_line;
 use model::Process;
 use reading::container::MountSource;
-use reading::source::{Content, FileId, Kind, Span, path};
-use reading::text::{Encoding, Slice, Text};
+use reading::source::{Kind, path};
+use reading::text::Text;
 
 /// Larger files are data, not settings.
 const LARGEST: usize = 256 * 1024;
 
 /// How many files of a mounted folder are read.
-const MOST: usize = 16;
+const FILES_PER_FOLDER: usize = 16;
 
 /// Files that programs read their settings from.
 const SETTINGS: [&str; 14] = [
@@ -40,7 +38,7 @@ const SETTINGS: [&str; 14] = [
 ];
 
 /// The addresses in the configuration files that it mounts, each with its line up to there. `listed`: all files with settings, in order.
-pub(crate) fn in_files(
+pub(super) fn in_files(
     reader: &mut Reader<'_>,
     process: &Process,
     listed: &OnceCell<Vec<String>>,
@@ -52,7 +50,8 @@ pub(crate) fn in_files(
     for mount in process.mounts.iter().filter(|_| !is_for_others) {
         let text = match &mount.source {
             MountSource::Content(text) if !is_of_server(text.as_str()) => {
-                out.extend(addresses(text.slice(), true).map(|a| (mount.target.clone(), a.to_text())));
+                let found = addresses_in_content(mount.target.as_str(), text);
+                out.extend(found.map(|a| (mount.target.clone(), a.to_text())));
                 continue;
             }
             MountSource::Bind(_, Some(source)) => source,
@@ -64,9 +63,7 @@ pub(crate) fn in_files(
             }
             Kind::Directory => {
                 let listed = listed.get_or_init(|| reader.files.listed(&is_settings));
-                let below = if text.is_empty() { String::new() } else { format!("{text}/") };
-                let first = listed.partition_point(|file| *file < below);
-                let below = listed.iter().skip(first).take_while(|file| file.starts_with(&below));
+                let below = path::all_below(listed, text);
                 // Statements are never data, whatever the folder, nor is a file that the command names.
                 let counts = |file: &&String| {
                     let target = mount.target.as_str();
@@ -75,7 +72,7 @@ pub(crate) fn in_files(
                             || file.ends_with(".sql")
                             || is_named(process, &path::child(target, path::file_name(file))))
                 };
-                for file in below.filter(counts).take(MOST) {
+                for file in below.filter(counts).take(FILES_PER_FOLDER) {
                     out.extend(in_file(reader, file, &mount.target));
                 }
             }
@@ -86,7 +83,7 @@ pub(crate) fn in_files(
 }
 
 /// The addresses in the `config.yaml` or similar file that its image gets, if nothing may replace that file.
-pub(crate) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text, Text)> {
+pub(super) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text, Text)> {
     const NAMES: [&str; 8] = [
         "config.yaml",
         "config.yml",
@@ -123,15 +120,15 @@ pub(crate) fn in_build(reader: &mut Reader<'_>, process: &Process) -> Vec<(Text,
 }
 
 /// The limit for messages in a file with a client's `bootstrap.servers`, in whatever format: the number that follows its key.
-pub(crate) fn producer_limit(file: FileId, content: &str) -> Option<Setting> {
+pub(super) fn producer_limit(code: &Text) -> Option<Setting> {
     const KEYS: [&str; 2] = ["max.request.size", "message.max.bytes"];
     // The limit may then be for a consumer, for a pod that is read elsewhere, or for messages before they are compressed.
     const UNCLEAR: [&str; 5] = ["group.id", "consumer", "fetch.", "apiVersion", "compression"];
+    let content = code.as_str();
     if !content.contains("bootstrap.servers") || UNCLEAR.iter().any(|word| content.contains(word)) {
         return None;
     }
-    let mut found =
-        KEYS.into_iter().flat_map(|key| content.match_indices(key)).filter(|(at, _)| is_line(content, *at));
+    let mut found = KEYS.into_iter().flat_map(|key| content.match_indices(key));
     let ((start, key), None) = (found.next()?, found.next()) else { return None };
     let rest = content.get(start + key.len()..)?.lines().next()?;
     // `{name: "message.max.bytes", value: 5000000}`
@@ -142,19 +139,17 @@ pub(crate) fn producer_limit(file: FileId, content: &str) -> Option<Setting> {
     let digits = number.find(['"', '\'', ',', '}', ' ', '\r']).unwrap_or(number.len());
     number.get(..digits)?.parse::<u32>().ok()?;
     let at = start + key.len() + rest.len() - number.len();
-    let text = |range: Range<usize>| {
-        Some(Text::literal(content.get(range.clone())?, Span::new(file, range), Encoding::default()))
-    };
+
     Some(Setting {
-        name: text(start..start + key.len())?,
+        name: code.slice().range(start..start + key.len()).to_text(),
         mapped: Some("max.request.size".into()),
-        value: text(at..at + digits)?,
+        value: code.slice().range(at..at + digits).to_text(),
         origin: Origin::File,
         overrides: Vec::new(),
     })
 }
 
-pub(crate) fn is_settings(name: &str) -> bool {
+pub(super) fn is_settings(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, end)| SETTINGS.contains(&end))
 }
 
@@ -178,20 +173,14 @@ fn is_of_server(content: &str) -> bool {
         .any(|line| ["process.roles", "advertised.listeners"].iter().any(|key| line.starts_with(key)))
 }
 
-/// The addresses in a file that is also about Kafka.
+/// The addresses in a file. `localhost` only counts if the file is also about Kafka.
 fn in_file(reader: &mut Reader<'_>, name: &str, target: &Text) -> Vec<(Text, Text)> {
-    let Ok(file) = reader.open(name) else { return Vec::new() };
-    let Content::Text(content) = reader.sources.file(file).content() else { return Vec::new() };
-    if content.len() > LARGEST || !content.contains(':') || is_of_server(content) {
-        return Vec::new();
-    }
-    let place = Span::new(file, 0..content.len());
-    let all = Text::literal(content.as_str(), place, Encoding::default());
-    let is_for_kafka =
-        ["kafka", "bootstrap.servers"].iter().any(|word| content.to_ascii_lowercase().contains(word));
-    let found = addresses(all.slice(), true);
-    let counts = |a: &Slice<'_>| {
-        is_for_kafka || !host_and_port(a.as_str()).is_some_and(|(host, _)| address::is_loopback(host))
-    };
-    found.filter(counts).map(|a| (target.clone(), a.to_text())).collect()
+    let code =
+        reader.code_at(name).filter(|code| code.as_str().len() <= LARGEST && !is_of_server(code.as_str()));
+    let Some(code) = code else { return Vec::new() };
+    let lower = code.as_str().to_ascii_lowercase();
+    let is_for_kafka = ["kafka", "bootstrap.servers"].iter().any(|word| lower.contains(word));
+    let found = addresses(code.slice())
+        .filter(|a| is_for_kafka || !address::is_loopback(address::host_of(a.as_str())));
+    found.map(|a| (target.clone(), a.to_text())).collect()
 }

@@ -3,16 +3,15 @@
 //! Only `localhost` counts, because it says where the application runs. Frameworks and Kafka's own clients have their property files, which
 //! are read elsewhere.
 
+use super::clients;
 use super::mentions::is_only_for_brokers;
 use crate::shared::addresses::is_local;
-use crate::shared::program::{Entry, Inside};
+use crate::shared::framework;
+use crate::shared::program::Entry;
 use crate::shared::reader::Reader;
-use crate::shared::{framework, standalone};
-use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::variables::names_servers;
 use model::{Client, Deployment, Model};
 use reading::source::{Content, FileId, path};
-use reading::text::Text;
 use reading::{dotenv, yaml};
 
 /// The names of such files. `.env.local` overrides `.env`.
@@ -40,41 +39,33 @@ const OVER_DEFAULT: [&str; 3] = ["custom-environment-variables", "development", 
 /// Larger files are data, not settings.
 const LARGEST: usize = 64 * 1024;
 
-/// Adds a client for each of these files that names a broker.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+/// A client for each of these files that names a broker.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
     if !model.nodes.iter().any(|node| node.is_broker() && node.process.is_some()) {
-        return;
+        return Vec::new();
     }
-    for name in reader.files.listed(&|name| FILES.contains(&name)) {
-        let Ok(file) = reader.open(&name) else { continue };
-        let content = reader.sources.file(file).content();
-        let Content::Text(text) = content else { continue };
-        if text.len() > LARGEST || !text.contains("localhost:") && !text.contains("127.0.0.1:") {
-            continue;
-        }
-        let entries = if path::file_name(&name).starts_with(".env") {
-            in_dotenv(file, content)
-        } else {
-            framework::common(&yaml::parse(file, content, false))
-        };
-        let mut bootstrap = entries;
-        bootstrap.retain(|entry| {
-            (names_servers(entry.key.as_str()) || is_only_for_brokers(entry.key.as_str()))
-                && is_local(&entry.value)
-        });
-        // Compose may put the value into a container.
-        bootstrap.retain(|entry| {
-            !model.deployments.iter().any(|deployment| uses(reader, deployment, file, &entry.key))
-        });
-        bootstrap.retain(|entry| !is_overridden(reader, &name, entry.key.as_str()));
-        if bootstrap.is_empty() {
-            continue;
-        }
-        let bootstrap = bootstrap.into_iter().map(|entry| (entry.key, entry.value)).collect();
-        let inside = Inside { bootstrap, parts: Vec::new() };
-        let client = standalone::program(file, reader.names.below_root(&name), path::parent(&name), inside);
-        model.clients.push(Client { versions: VersionSet::NONE, ..client });
-    }
+    let names = reader.files.listed(&|name| FILES.contains(&name));
+    names.iter().filter_map(|name| client(reader, model, name)).collect()
+}
+
+fn client(reader: &mut Reader<'_>, model: &Model, name: &str) -> Option<Client> {
+    let file = reader.open(name).ok().filter(|file| reader.mentions(*file, &["localhost:", "127.0.0.1:"]))?;
+    let content = Some(reader.sources.file(file).content())
+        .filter(|c| matches!(c, Content::Text(text) if text.len() <= LARGEST))?;
+    let mut entries = if path::file_name(name).starts_with(".env") {
+        in_dotenv(file, content)
+    } else {
+        framework::common(&yaml::parse(file, content, false))
+    };
+    entries.retain(|Entry { key, value }| {
+        (names_servers(key.as_str()) || is_only_for_brokers(key.as_str()))
+            && is_local(value)
+            // Compose may put the value into a container.
+            && !model.deployments.iter().any(|deployment| uses(reader, deployment, file, key.as_str()))
+            && !is_overridden(reader, name, key.as_str())
+    });
+    let bootstrap: Vec<_> = entries.into_iter().map(|entry| (entry.key, entry.value)).collect();
+    (!bootstrap.is_empty()).then(|| clients::of_file(reader, file, bootstrap))
 }
 
 /// Does a file beside `default.json` name the last part of this key, too?
@@ -83,7 +74,7 @@ fn is_overridden(reader: &mut Reader<'_>, file: &str, key: &str) -> bool {
     let last = key.rsplit('.').next().unwrap_or(key);
     OVER_DEFAULT.iter().any(|stem| {
         let other = path::child(path::parent(file), &format!("{stem}.{extension}"));
-        reader.text(&other).is_some_and(|text| text.as_str().contains(last))
+        reader.code_at(&other).is_some_and(|text| text.as_str().contains(last))
     })
 }
 
@@ -93,14 +84,9 @@ fn in_dotenv(file: FileId, content: &Content) -> Vec<Entry> {
 }
 
 /// Does the project read the file for a container, or mention the variable?
-fn uses(reader: &Reader<'_>, deployment: &Deployment, file: FileId, key: &Text) -> bool {
+fn uses(reader: &Reader<'_>, deployment: &Deployment, file: FileId, key: &str) -> bool {
     let is_read =
         deployment.processes.iter().flat_map(|s| &s.environment).any(|v| v.name.span().file == file);
-    let mentions = |file: &FileId| match reader.sources.file(*file).content() {
-        Content::Text(text) => {
-            text.contains(&format!("${{{}", key.as_str())) || text.contains(&format!("${}", key.as_str()))
-        }
-        _ => false,
-    };
+    let mentions = |file: &FileId| reader.says(*file, &[&format!("${{{key}"), &format!("${key}")]);
     is_read || deployment.env_files.contains(&file) && deployment.files.iter().any(mentions)
 }

@@ -1,49 +1,35 @@
 //! Known programs whose settings name `localhost` as the broker, although they run in a container of their own. This is wrong whatever ports the
 //! brokers publish, and for one of several clusters as well.
 
+use super::clients;
 use crate::shared::addresses::is_local;
 use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
 use model::{Client, Model, Neighbour, Process, ProcessRef};
 use reading::container::Mount;
+use reading::hash::HashSet;
 use reading::source::path;
 use reading::text::Text;
 
-/// Adds these addresses to the clients that the services are, or adds new clients.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let mut found = Vec::new();
-    for neighbour in model.neighbours.iter().filter(|n| n.links().any(|link| is_local(&link.servers.value))) {
-        let Some(at) = neighbour.process.or_else(|| started_with(reader, model, neighbour)) else { continue };
+/// A client with these addresses for each such container.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
+    let client = |neighbour: &Neighbour| {
+        let at = neighbour.process.or_else(|| started_with(reader, model, neighbour))?;
         let is_alone = model.has_own_container(at) && model.node_of(at).is_none() && !model.is_joined(at);
-        let Some(process) = model.process(at).filter(|process| is_alone && !process.workload().is_template)
-        else {
-            continue;
-        };
-        let counts = |value: &Text| is_local(value) && !neighbour.ignores(value, process);
-        let links = neighbour.links().filter(|link| counts(&link.servers.value));
-        found.extend(links.map(|link| (at, link.servers.name.clone(), link.servers.value.clone())));
-    }
-    for (at, name, value) in found {
-        let place = value.span();
-        let is_known = |other: &Text| {
-            let other = other.span();
-            other.file == place.file && other.start < place.end && place.start < other.end
-        };
-        match model.clients.iter_mut().find(|client| client.process == Some(at)) {
-            Some(client) if client.bootstrap.iter().any(|(_, other)| is_known(other)) => {}
-            Some(client) => client.bootstrap.push((name, value)),
-            None => {
-                let (Some(deployment), Some(process)) =
-                    (model.deployments.get(at.deployment), model.process(at))
-                else {
-                    continue;
-                };
-                let title = process.name.as_str().to_owned();
-                let client = Client::of_process(title, at, (deployment, process), vec![(name, value)]);
-                model.clients.push(client);
-            }
-        }
-    }
+        let process = model.process(at).filter(|process| is_alone && !process.workload().is_template)?;
+        let mut local: Vec<_> = neighbour.servers().collect();
+        local.retain(|(_, value)| is_local(value) && !neighbour.ignores(value, process));
+        // Several connections may share a setting.
+        let mut seen = HashSet::default();
+        local.retain(|(_, value)| seen.insert(value.span()));
+        clients::of_process(model, at, process.name.as_str(), local)
+    };
+    model
+        .neighbours
+        .iter()
+        .filter(|n| n.links().any(|link| is_local(&link.servers.value)))
+        .filter_map(client)
+        .collect()
 }
 
 /// The service whose command names this property file, as with MirrorMaker. It is mounted, or the Dockerfile copies it.
@@ -71,8 +57,5 @@ fn started_with(reader: &mut Reader<'_>, model: &Model, neighbour: &Neighbour) -
                 && !built.runs.iter().any(|run| names_it(&run.text))
         })
     };
-    model.deployments.entries().find_map(|(deployment, p)| {
-        let process = p.processes.iter().position(&mut is_it)?;
-        Some(ProcessRef { deployment, process })
-    })
+    model.processes().find(|(_, process)| is_it(process)).map(|(at, _)| at)
 }

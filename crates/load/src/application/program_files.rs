@@ -1,12 +1,11 @@
 //! Configuration files that no container mounts. They belong to a program that runs elsewhere: `filebeat.yml`, `fluent-bit.conf`, a pipeline
 //! of Logstash.
 
-use crate::shared::program::{self, Inside, title};
+use super::clients;
+use crate::shared::program::{self, title};
 use crate::shared::reader::Reader;
 use crate::shared::settings_files::{is_yaml, read};
-use crate::shared::standalone;
 use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{address, voter};
 use knowledge::neighbour as programs;
 use model::{Client, Model, Neighbour};
@@ -18,22 +17,23 @@ use reading::text::Text;
 const LARGEST: usize = 128 * 1024;
 
 /// How many files are read that may be for anything.
-const MOST: usize = 200;
+const MOST_FILES: usize = 200;
 
 /// Opens the files that only checks read: those of JAAS, and of proxies.
-pub(crate) fn open_for_checks(reader: &mut Reader<'_>) {
+pub(super) fn open_for_checks(reader: &mut Reader<'_>) {
     let is_it = |name: &str| {
         [".conf", ".config", ".cfg", ".jaas"].iter().any(|end| name.ends_with(end))
             && ["jaas", "nginx", "haproxy"].iter().any(|part| name.contains(part))
     };
-    for name in reader.files.listed(&is_it).into_iter().take(MOST) {
+    for name in reader.files.listed(&is_it).into_iter().take(MOST_FILES) {
         // Whatever needs an unreadable file reports it.
         let _ = reader.open(&name);
     }
 }
 
-/// Adds the programs whose files no container mounts, if they lead to a broker that is here, or if no broker is.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+/// The programs whose files no container mounts, if they lead to a broker that is here, or if no broker is.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
+    let mut all = Vec::new();
     let has_brokers = model.nodes.iter().any(|node| node.is_broker());
     let mut known: HashSet<FileId> = model.files_of_deployments();
     known.extend(model.clients.iter().flat_map(|client| client.files.iter().copied()));
@@ -41,13 +41,13 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     known.extend(model.neighbours.iter().flat_map(|n| n.settings.iter()).map(|s| s.value.file()));
     let plain = reader.files.listed(&|name| !is_yaml(name));
     let listed = reader.files.listed(&|name| name.ends_with(".yml") || name.ends_with(".yaml"));
-    for name in plain.into_iter().take(MOST).chain(listed) {
+    for name in plain.into_iter().take(MOST_FILES).chain(listed) {
         let Ok(file) = reader.open(&name) else { continue };
         let Content::Text(text) = reader.sources.file(file).content() else { continue };
         let is_candidate = !known.contains(&file)
             && text.len() <= LARGEST
-            && text.contains("kafka")
-            && programs::may_read(&name, text);
+            && programs::may_read(&name, text)
+            && reader.says(file, &["kafka"]);
         let Some(found) = is_candidate.then(|| read(reader, &name)).flatten() else { continue };
         let keys: Vec<&str> = found.iter().map(Setting::key).collect();
         let Some(program) = programs::of_servers(&name, &keys) else { continue };
@@ -61,10 +61,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
             continue;
         }
         reader.log.note(&name, true, title(program));
-        let client = standalone::program(file, &shown, folder, Inside { bootstrap, parts: Vec::new() });
-        model.clients.push(Client { versions: VersionSet::NONE, ..client });
-        model.neighbours.push(neighbour);
+        all.push((neighbour, Client { name: shown, ..clients::of_file(reader, file, bootstrap) }));
     }
+    all
 }
 
 /// Its addresses; with `only_here`, those with a host that is here.
@@ -75,6 +74,5 @@ fn servers(model: &Model, neighbour: &Neighbour, only_here: bool) -> Vec<(Text, 
             host.is_some_and(|host| address::is_loopback(host) || !model.claimed(host).is_empty())
         })
     };
-    let links = neighbour.links().filter(|link| !only_here || is_here(&link.servers.value));
-    links.map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect()
+    neighbour.servers().filter(|(_, value)| !only_here || is_here(value)).collect()
 }

@@ -20,7 +20,7 @@ const WATCHERS: [&str; 8] = [
 ];
 
 /// Is it a web server, a proxy or similar, and no application?
-pub(crate) fn passes_on(reader: &mut Reader<'_>, process: &Process) -> bool {
+pub(super) fn passes_on(reader: &mut Reader<'_>, process: &Process) -> bool {
     let base = process
         .build
         .as_ref()

@@ -5,7 +5,7 @@ use crate::shared::standalone;
 use knowledge::kafka::address;
 use knowledge::kafka::setting::{KafkaSettings, Setting};
 use knowledge::kafka::version::VersionSet;
-use model::{Client, ClientKind, Model, Node};
+use model::{Client, Model, Node};
 use reading::text::Text;
 
 /// The end of each reporter's class, and where its settings are (`CruiseControlMetricsReporterConfig`, `ConfluentMetricsReporterConfig`).
@@ -14,10 +14,9 @@ const REPORTERS: [(&str, &str); 2] = [
     (".ConfluentMetricsReporter", "confluent.metrics.reporter."),
 ];
 
-/// Adds a client for each reporter whose brokers are known.
-pub(crate) fn find(model: &mut Model) {
-    let found = model.nodes.iter().filter(|node| node.is_broker()).flat_map(clients).collect::<Vec<_>>();
-    model.clients.extend(found);
+/// A client for each reporter whose brokers are known.
+pub(super) fn find(model: &Model) -> Vec<Client> {
+    model.nodes.iter().filter(|node| node.is_broker()).flat_map(clients).collect()
 }
 
 fn clients(node: &Node) -> Vec<Client> {
@@ -40,7 +39,6 @@ fn clients(node: &Node) -> Vec<Client> {
         let inside = Inside { bootstrap, parts: Vec::new() };
         let name = format!("the metrics reporter of {}", node.name);
         Some(Client {
-            kind: ClientKind::Service,
             files: node.files.clone(),
             process: node.process,
             is_whole: node.is_complete(),

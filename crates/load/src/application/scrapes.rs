@@ -10,23 +10,21 @@ use model::{Model, ProcessRef, Scrape};
 /// Images that collect metrics over HTTP.
 const OVER_HTTP: [&str; 4] = ["prometheus", "vmagent", "victoria-metrics", "mimir"];
 
-/// Finds the addresses in the files that such services mount.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ProcessRef, String)]) {
+/// The addresses in the files that such containers mount.
+pub(super) fn find(
+    reader: &mut Reader<'_>,
+    model: &Model,
+    unknown: &[(ProcessRef, String)],
+) -> Vec<(ProcessRef, Vec<Scrape>)> {
     let listed = OnceCell::new();
-    let mut found = Vec::new();
-    for (at, _) in others {
-        let Some(process) = model.process(*at) else { continue };
-        let Some(image) = &process.image else { continue };
-        let name = Reference::parse(image.as_str()).name;
+    let mut scrapes = |at: ProcessRef| {
+        let process = model.process(at)?;
+        let name = Reference::parse(process.image.as_ref()?.as_str()).name;
         let is_http = OVER_HTTP.contains(&name);
-        if !is_http && !name.contains("jmx") {
-            continue;
-        }
-        let mut addresses = in_files(reader, process, &listed);
+        let mut addresses = (is_http || name.contains("jmx")).then(|| in_files(reader, process, &listed))?;
         // With this label, Prometheus passes targets on to another program, such as the blackbox exporter.
         addresses.retain(|(_, address)| !reader.says(address.file(), &["__param_target"]));
-        let addresses = addresses.into_iter();
-        found.extend(addresses.map(|(_, address)| Scrape { process: *at, address, is_http }));
-    }
-    model.scrapes = found;
+        Some((at, addresses.into_iter().map(|(_, address)| Scrape { address, is_http }).collect()))
+    };
+    unknown.iter().filter_map(|(at, _)| scrapes(*at)).collect()
 }

@@ -1,32 +1,30 @@
 //! Programs beside the brokers that a script or a systemd unit starts with options, outside of containers: `kafka_exporter --kafka.server=…`.
 
-use super::script_tools;
-use crate::shared::program::{self, Inside};
+use std::cell::LazyCell;
+
+use super::{clients, script_tools};
+use crate::shared::program;
 use crate::shared::reader::Reader;
-use crate::shared::standalone;
-use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour as programs;
 use knowledge::script::Command;
-use model::{Client, Model};
-use reading::source::{FileId, path};
+use model::{Client, Model, Neighbour, ScriptFile};
+use reading::source::path;
 use reading::text::Text;
 
-pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
-    let may_start = |file: &FileId| reader.mentions(*file, &["--kafka.server"]);
-    let files: Vec<FileId> = model.scripts.files().filter(may_start).collect();
-    if files.is_empty() {
-        return;
-    }
-    let in_containers = script_tools::in_containers(model);
-    let is_on_host =
-        |file: &FileId| !path::upwards(reader.sources.name(*file)).any(|path| in_containers.contains(path));
-    for file in files.into_iter().filter(is_on_host).collect::<Vec<_>>() {
-        let source = reader.sources.file(file);
-        let script = reader.script(file);
+pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
+    let in_containers = LazyCell::new(|| script_tools::in_containers(model));
+    let read = |script: &ScriptFile| {
         let mut started = script.commands.iter().filter_map(|command| Some((program(command)?, command)));
-        let (Some((program, command)), None) = (started.next(), started.next()) else { continue };
-        let (name, folder) = (reader.names.below_root(source.name()), path::parent(source.name()));
-        let mut found = program::of_file(program, file, name, folder, Vec::new());
+        let (Some((program, command)), None) = (started.next(), started.next()) else { return None };
+        let name = Some(reader.sources.name(script.file))
+            .filter(|name| !path::upwards(name).any(|path| in_containers.contains(path)))?;
+        let mut found = program::of_file(
+            program,
+            script.file,
+            reader.names.below_root(name),
+            path::parent(name),
+            Vec::new(),
+        );
         let words: Vec<Text> = command.words.iter().map(|word| word.text.clone()).collect();
         program::options(&words, &mut found.settings);
         // `$OPTIONS` and `@file` may be any of them.
@@ -35,14 +33,15 @@ pub(crate) fn find(reader: &Reader<'_>, model: &mut Model) {
         });
         found.anchor = command.span;
         found.release = words.first().map(release).unwrap_or_default();
-        let bootstrap: Vec<_> =
-            found.links().map(|link| (link.servers.name.clone(), link.servers.value.clone())).collect();
-        if !bootstrap.is_empty() {
-            let client = standalone::program(file, name, folder, Inside { bootstrap, parts: Vec::new() });
-            model.clients.push(Client { versions: VersionSet::NONE, ..client });
-            model.neighbours.push(found);
-        }
-    }
+        let client = clients::of_file(reader, script.file, found.servers().collect());
+        (!client.bootstrap.is_empty()).then_some((found, client))
+    };
+    model
+        .scripts
+        .iter()
+        .filter(|script| reader.says(script.file, &["--kafka.server"]))
+        .filter_map(read)
+        .collect()
 }
 
 /// Its file is called like its image.

@@ -3,18 +3,17 @@
 use std::cell::LazyCell;
 use std::sync::Arc;
 
+use super::clients;
 use crate::shared::addresses::is_local;
-use crate::shared::program::Inside;
 use crate::shared::reader::Reader;
-use crate::shared::{standalone, tool_settings};
+use crate::shared::tool_settings;
 use knowledge::kafka::setting::KafkaSettings;
-use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::script::{Call, Command, Script};
 use model::{Client, Model, Runner, Tool};
 use reading::container::Mount;
 use reading::hash::{HashMap, HashSet};
-use reading::source::{Content, path};
+use reading::source::{FileId, path};
 use reading::text::Text;
 
 /// Only a script with one of these can have a tool, or start an application.
@@ -38,49 +37,39 @@ const EXPECTING_FAILURE: [&str; 11] = [
     "should not work",
 ];
 
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let mut scripts = Vec::from_iter(model.scripts.files());
-    scripts.retain(|file| reader.mentions(*file, &SIGNS));
+/// The tools, and a client for each script that certainly runs on the host.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<Tool>) {
+    let (mut clients, mut tools) = (Vec::new(), Vec::new());
     let in_containers = LazyCell::new(|| in_containers(model));
-    scripts.retain(|file| {
-        let source = reader.sources.file(*file);
+    let starts_containers = |file: FileId| reader.code(file).as_str().lines().any(starts_compose);
+    let is_outside = |file: FileId| {
+        let name = reader.sources.name(file);
         // An image that is built from the whole repository also has the script that starts its container.
-        let is_on_host = matches!(source.content(), Content::Text(text) if text.lines().any(starts_compose))
-            && !in_containers.contains(source.name());
-        is_on_host || !path::upwards(source.name()).any(|path| in_containers.contains(path))
-    });
-    drop(in_containers);
+        starts_containers(file) && !in_containers.contains(name)
+            || !path::upwards(name).any(|path| in_containers.contains(path))
+    };
+    let scripts =
+        model.scripts.iter().filter(|script| reader.says(script.file, &SIGNS) && is_outside(script.file));
+    let scripts: Vec<_> = scripts.map(|script| (script, starts_containers(script.file))).collect();
     if scripts.is_empty() {
-        return;
+        return (clients, tools);
     }
     // The host may then know the names of containers.
-    let has_hosts = reader.sources.ids().any(|file| reader.mentions(file, &["/etc/hosts"]));
+    let has_hosts = reader.sources.ids().any(|file| reader.says(file, &["/etc/hosts"]));
     let passed_on = passed_on(reader, model);
-    for file in scripts {
-        let source = reader.sources.file(file);
-        let Content::Text(text) = source.content().clone() else { continue };
-        let path = source.name().to_owned();
+    for (script, starts_containers) in scripts {
+        let (code, path) = (reader.code(script.file), reader.sources.name(script.file).to_owned());
         let (name, folder) = (reader.names.below_root(&path), path::parent(&path));
-        let script = reader.script(file);
         let (calls, stays) = (script.calls(), !script.commands.iter().any(leaves_folder));
-        let starts_containers = text.lines().any(starts_compose);
         let bootstrap = of_tool(&calls, starts_containers)
-            .or_else(|| of_application(&script).filter(|_| starts_containers));
-        model.clients.extend(bootstrap.map(|bootstrap| {
-            let client = standalone::program(
-                file,
-                name,
-                folder,
-                Inside { bootstrap: vec![bootstrap], parts: Vec::new() },
-            );
-            Client { versions: VersionSet::NONE, ..client }
-        }));
-        if expects_failure(&text) {
+            .or_else(|| of_application(script).filter(|_| starts_containers));
+        clients.extend(bootstrap.map(|bootstrap| clients::of_file(reader, script.file, vec![bootstrap])));
+        if expects_failure(code.as_str()) {
             continue;
         }
         let is_for_images = passed_on.contains(path::file_name(&path))
             || is_copied(reader, &path)
-            || text.split([' ', '\t', '\n', '=', '(', ':']).any(is_in_image);
+            || code.as_str().split([' ', '\t', '\n', '=', '(', ':']).any(is_in_image);
         let mut known: HashMap<String, Option<Arc<KafkaSettings>>> = HashMap::default();
         for call in calls {
             // With the name of a container, it is probably copied into one.
@@ -97,9 +86,10 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
                 known.entry(file.as_str().to_owned()).or_insert_with_key(read).clone()
             });
             let settings = settings.or_else(|| tool_settings::of_options(&call));
-            model.tools.push(Tool { runner, name: None, call, settings, asks_own_node: false });
+            tools.push(Tool { runner, name: None, call, settings, asks_own_node: false });
         }
     }
+    (clients, tools)
 }
 
 /// `/opt/kafka/bin/…`, but not `"$HOME"/kafka/bin/…`.
@@ -108,7 +98,7 @@ fn is_in_image(word: &str) -> bool {
 }
 
 /// Does the script test that a tool is refused?
-pub(crate) fn expects_failure(script: &str) -> bool {
+pub(super) fn expects_failure(script: &str) -> bool {
     let lower = script.to_lowercase();
     let is_test = |line: &str| {
         let is_negated = line.starts_with("! ");
@@ -173,7 +163,7 @@ fn beside(reader: &mut Reader<'_>, folder: &str, file: &str) -> Option<Text> {
 }
 
 /// Does it change to another folder than that of its script, `cd "$(dirname "$0")"`?
-pub(crate) fn leaves_folder(command: &Command) -> bool {
+pub(super) fn leaves_folder(command: &Command) -> bool {
     matches!(command.words.as_slice(), [program, folder] if matches!(program.text.as_str(), "cd" | "pushd") && !folder.text.slice().is_all_hole())
 }
 
@@ -186,9 +176,10 @@ fn starts_compose(line: &str) -> bool {
 /// The names of the files that scripts hand to a running container: `docker exec -i kafka sh < topics.sh`.
 fn passed_on(reader: &Reader<'_>, model: &Model) -> HashSet<String> {
     let mut names = HashSet::default();
-    for file in model.scripts.files() {
-        let Content::Text(text) = reader.sources.file(file).content() else { continue };
-        let lines = text.lines().filter(|line| [" exec ", " cp "].iter().any(|verb| line.contains(verb)));
+    for file in model.scripts.files().filter(|file| reader.mentions(*file, &[".sh"])) {
+        let code = reader.code(file);
+        let lines =
+            code.as_str().lines().filter(|line| [" exec ", " cp "].iter().any(|verb| line.contains(verb)));
         let words =
             lines.flat_map(|line| line.split([' ', '<', '"', '\''])).filter(|word| word.contains(".sh"));
         names.extend(words.map(|word| path::file_name(word).to_owned()));
@@ -198,12 +189,12 @@ fn passed_on(reader: &Reader<'_>, model: &Model) -> HashSet<String> {
 
 /// Does the Dockerfile beside the script name it? No compose file here has to build that one.
 fn is_copied(reader: &mut Reader<'_>, script: &str) -> bool {
-    let dockerfile = reader.text(&path::child(path::parent(script), "Dockerfile"));
+    let dockerfile = reader.code_at(&path::child(path::parent(script), "Dockerfile"));
     dockerfile.is_some_and(|text| text.as_str().contains(path::file_name(script)))
 }
 
 /// The files and folders that containers may have, from a mount or from a build.
-pub(crate) fn in_containers(model: &Model) -> HashSet<&str> {
+pub(super) fn in_containers(model: &Model) -> HashSet<&str> {
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let paths = processes.flat_map(|process| {
         let built = process.build.iter().filter_map(|build| build.folder.as_deref());

@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use super::code;
 use crate::shared::reader::Reader;
 use knowledge::neighbour::SPRING;
-use knowledge::neighbour::library::is_line;
 use knowledge::neighbour::variables::bare;
-use model::{Model, Neighbour, SpringListener};
+use model::{Model, Neighbour, OwnCode, SpringListener};
+use reading::comments;
 use reading::hash::HashSet;
-use reading::source::{FileId, Kind, path};
+use reading::source::{Kind, path};
 use reading::text::Text;
 
 /// Settings that bring in others.
@@ -70,8 +70,8 @@ impl Sets {
     }
 }
 
-/// Adds the listeners and serializers of all applications to the model.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
+/// What each neighbour lacks. Only the first file of a Spring application lacks anything.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<OwnCode> {
     // The variables of a container may be for any application.
     let mut for_all = Sets::default();
     // By the folder above `src`: the first file with settings, and what all of them set.
@@ -94,7 +94,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
     };
     applications.retain(|_, (spring, sets)| !for_all.or(*sets).more && !has_bootstrap(spring));
     if applications.is_empty() {
-        return;
+        return model.neighbours.iter().map(|_| OwnCode::default()).collect();
     }
     let (group, types) = (is_an_argument(model, "groupid"), is_an_argument(model, "springjson"));
     for_all =
@@ -112,13 +112,18 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
             *sets = sets.or(Sets::in_code(text));
         }
     }
-    let of_file = |(name, text): &(String, Text)| {
-        let (spring, sets) = applications.get(top(name)?)?;
-        Some(listeners(text, spring.anchor.file, for_all.or(*sets)))
+    let lacks = |spring: &Neighbour| {
+        let (own, _) = spring.folder.split_once("src/main/resources")?;
+        let sets = for_all.or(applications.get(own).filter(|(first, _)| std::ptr::eq(*first, spring))?.1);
+        let texts = code.iter().filter(|(name, _)| top(name) == Some(own));
+        let listeners = texts.flat_map(|(_, text)| listeners(text, sets)).collect();
+        Some(OwnCode {
+            listeners,
+            without_registry: needs_registry(spring).filter(|_| !sets.registry),
+            ..OwnCode::default()
+        })
     };
-    model.spring_listeners = code.iter().filter_map(of_file).flatten().collect();
-    let without = applications.values().filter(|(_, sets)| !for_all.or(*sets).registry);
-    model.without_registry = without.filter_map(|(spring, _)| needs_registry(spring)).collect();
+    model.neighbours.iter().map(|neighbour| lacks(neighbour).unwrap_or_default()).collect()
 }
 
 /// The class of a serializer or deserializer of Confluent that looks up its schemas.
@@ -144,7 +149,7 @@ fn top(file: &str) -> Option<&str> {
 }
 
 /// The listeners in a file with code that may lack a setting.
-fn listeners(text: &Text, settings: FileId, sets: Sets) -> Vec<SpringListener> {
+fn listeners(text: &Text, sets: Sets) -> Vec<SpringListener> {
     const NAMES_GROUP: [&str; 4] = ["groupId", "id", "topicPartitions", "containerFactory"];
     let listener = |start: usize| {
         let annotation = text.slice().range(start..start + "@KafkaListener".len()).to_text();
@@ -155,15 +160,9 @@ fn listeners(text: &Text, settings: FileId, sets: Sets) -> Vec<SpringListener> {
         let names_types =
             sets.types || arguments.contains("spring.json.") || arguments.contains("deserializer");
         let class = if names_types { None } else { class(text, rest) };
-        (lacks_group || class.is_some()).then_some(SpringListener {
-            settings,
-            annotation,
-            lacks_group,
-            class,
-        })
+        (lacks_group || class.is_some()).then_some(SpringListener { annotation, lacks_group, class })
     };
-    let starts = text.as_str().match_indices("@KafkaListener(").map(|(start, _)| start);
-    starts.filter(|start| is_line(text.as_str(), *start)).filter_map(listener).collect()
+    text.as_str().match_indices("@KafkaListener(").filter_map(|(start, _)| listener(start)).collect()
 }
 
 /// Does a container give its program such a setting in the command, or in an option for Java? `part` is a [`bare`] part of its key.
@@ -171,12 +170,15 @@ fn is_an_argument(model: &Model, part: &str) -> bool {
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
     let mut texts =
         processes.flat_map(|s| s.words().chain(s.environment.iter().filter_map(|v| v.value.as_ref())));
-    texts.any(|text| text.as_str().contains("spring") && bare(text.as_str()).contains(part))
+    texts.any(|text| {
+        text.as_str().contains("spring")
+            && bare(&comments::blank(comments::ANY_FORMAT, text.as_str())).contains(part)
+    })
 }
 
 /// The code in Java and Kotlin, with the names of the files.
 fn texts(reader: &mut Reader<'_>) -> Vec<(String, Text)> {
-    let files = reader.files.listed(&|name| name.ends_with(".java") || name.ends_with(".kt"));
+    let files = reader.files.listed(&code::is_for_jvm);
     files.into_iter().filter_map(|name| Some((name.clone(), code::read(reader, &name)?))).collect()
 }
 

@@ -3,40 +3,37 @@
 use super::code;
 use crate::shared::reader::Reader;
 use knowledge::neighbour::SPRING;
-use model::{Model, TopicMaker};
-use reading::source::{FileId, path};
+use model::{Model, Neighbour};
 use reading::text::Text;
 
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model) {
-    let springs = model.neighbours.iter().filter(|n| n.program.name == SPRING && n.process.is_none());
-    let mut springs: Vec<FileId> = springs.map(|n| n.anchor.file).collect();
-    springs.dedup();
-    if springs.is_empty() {
-        return;
-    }
-    let files = reader.files.listed(&|name| name.ends_with(".java") || name.ends_with(".kt"));
-    let files = code::about_kafka(reader, files);
+/// For each neighbour: the numbers of replicas in its code, if it is the file of an application that defines topics.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Text>>> {
+    let is_spring = |n: &Neighbour| n.program.name == SPRING && n.process.is_none();
+    let files = model.neighbours.iter().any(is_spring).then(|| reader.files.listed(&code::is_for_jvm));
+    let files = code::about_kafka(reader, files.unwrap_or_default());
     let texts = files.iter().filter_map(|name| Some((name, code::read(reader, name)?)));
     let code: Vec<(&String, Text)> = texts.filter(|(_, text)| text.as_str().contains("NewTopic")).collect();
-    let maker = |settings: FileId| {
-        let name = reader.sources.name(settings);
-        let top = name.split("src/main/").next().unwrap_or(name);
-        let mut own =
-            code.iter().filter(|(file, _)| path::is_below(file, top.trim_end_matches('/'))).peekable();
-        own.peek()?;
-        let main = format!("{top}src/main");
-        let replicas =
-            own.filter(|(file, _)| path::is_below(file, &main)).flat_map(|(_, text)| replicas(text));
-        Some(TopicMaker { settings, replicas: replicas.collect() })
+    let of_application = |spring: &Neighbour| {
+        let (top, _) =
+            reader.sources.name(spring.anchor.file).split_once("src/main/").filter(|_| is_spring(spring))?;
+        code.iter().find(|(file, _)| file.starts_with(top))?;
+        let main = format!("{top}src/main/");
+        Some(
+            code.iter()
+                .filter(|(file, _)| file.starts_with(&main))
+                .flat_map(|(_, text)| replicas(text))
+                .collect(),
+        )
     };
-    model.topic_makers = springs.into_iter().filter_map(maker).collect();
+    model.neighbours.iter().map(of_application).collect()
 }
 
 /// `TopicBuilder.name("a").replicas(3)` and `new NewTopic("a", 6, (short) 3)`.
 fn replicas(code: &Text) -> Vec<Text> {
     let all = code.as_str();
-    let is_bean = all.match_indices("@Bean").any(|(start, _)| is_code(all, start));
-    if !is_bean || ["@Profile", "@Conditional", "if (", "if(", " ? "].iter().any(|word| all.contains(word)) {
+    if !all.contains("@Bean")
+        || ["@Profile", "@Conditional", "if (", "if(", " ? "].iter().any(|word| all.contains(word))
+    {
         return Vec::new();
     }
     let is_in_topic = |start: &usize| {
@@ -49,14 +46,7 @@ fn replicas(code: &Text) -> Vec<Text> {
     let number = |start: usize| {
         let length = all.get(start..)?.bytes().take(8).position(|byte| byte == b')')?;
         let number = code.slice().range(start..start + length).trim();
-        (number.as_str().parse::<u32>().is_ok() && is_code(all, start)).then(|| number.to_text())
+        number.as_str().parse::<u32>().is_ok().then(|| number.to_text())
     };
     of_builder.chain(of_class).filter_map(number).collect()
-}
-
-/// Is this place outside of comments?
-fn is_code(all: &str, at: usize) -> bool {
-    let before = all.get(..at).unwrap_or_default();
-    before.rfind("/*") <= before.rfind("*/")
-        && !before.rsplit('\n').next().is_some_and(|line| line.contains("//"))
 }

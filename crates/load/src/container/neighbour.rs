@@ -120,6 +120,7 @@ pub(super) fn neighbour(
             .collect(),
         syntax_error,
         profile: None,
+        code: Default::default(),
     })
 }
 

@@ -23,7 +23,7 @@ const BUILD_FILES: [&str; 3] = ["pom.xml", "build.gradle", "build.gradle.kts"];
 /// The releases of Kafka's client that Spring Boot chooses for the application with settings in `folder`.
 pub(super) fn client_versions(reader: &mut Reader<'_>, folder: &str) -> Option<VersionSet> {
     for (above, name) in path::upwards(folder).flat_map(|above| BUILD_FILES.map(|name| (above, name))) {
-        let Some(text) = reader.text(&path::child(above, name)) else { continue };
+        let Some(text) = reader.code_at(&path::child(above, name)) else { continue };
         if ["kafka-clients", "kafka.version"].iter().any(|own| text.as_str().contains(own)) {
             return None;
         }

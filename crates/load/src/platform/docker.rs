@@ -91,6 +91,7 @@ fn process(service: Service) -> Process {
         is_stray_template: false,
         scram_users: Vec::new(),
         needs: service.needs,
+        outgoing: Default::default(),
         parsed: Parsed::default(),
     }
 }

@@ -1,10 +1,11 @@
 //! Finds `host:port` in any text: a variable, a command, a file with settings, or code.
 
 use knowledge::kafka::address;
+use reading::comments;
 use reading::text::{Slice, Text};
 
-/// Every `host:port` in a text. `lines`: what follows a comment sign at the start of a line does not count.
-pub(crate) fn addresses(text: Slice<'_>, lines: bool) -> impl Iterator<Item = Slice<'_>> {
+/// Every `host:port` in a text.
+pub(crate) fn addresses(text: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
     let string = text.as_str();
     string.match_indices(':').filter_map(move |(colon, _)| {
         let (before, after) = (string.get(..colon)?, string.get(colon + 1..)?);
@@ -31,11 +32,15 @@ pub(crate) fn addresses(text: Slice<'_>, lines: bool) -> impl Iterator<Item = Sl
             // A path, a variable, or a user before a host.
             None => !front.ends_with(['/', '$', '{', '@', '%', '\\']),
         };
-        let line = front.rsplit('\n').next().unwrap_or("").trim_start();
-        let is_comment = lines && ["#", "//", ";", "<!--"].iter().any(|sign| line.starts_with(sign));
-        let counts = is_plain && !is_comment && host.bytes().any(|b| b.is_ascii_alphabetic() || b == b'.');
+        let counts = is_plain && host.bytes().any(|b| b.is_ascii_alphabetic() || b == b'.');
         counts.then(|| text.range(start..colon + 1 + digits))
     })
+}
+
+/// The same outside of comments, in the content of a file called `name` that is a part of another file.
+pub(crate) fn addresses_in_content<'t>(name: &str, text: &'t Text) -> impl Iterator<Item = Slice<'t>> {
+    let code = comments::blank(name, text.as_str());
+    addresses(text.slice()).filter(move |address| code.get(address.bounds()) == Some(address.as_str()))
 }
 
 /// The length of the first character.
@@ -51,7 +56,7 @@ pub(crate) fn host_and_port(address: &str) -> Option<(&str, u16)> {
 
 /// Does the value consist of addresses on this machine?
 pub(crate) fn is_local(value: &Text) -> bool {
-    let mut hosts = addresses(value.slice(), false).map(|a| address::host_of(a.as_str()));
+    let mut hosts = addresses(value.slice()).map(|a| address::host_of(a.as_str()));
     hosts.next().is_some_and(address::is_loopback) && hosts.all(address::is_loopback)
 }
 
@@ -63,9 +68,9 @@ mod tests {
 
     #[test]
     fn finds_addresses() {
-        let all = |s: &str, lines| -> Vec<String> {
+        let all = |s: &str| -> Vec<String> {
             let text = Text::literal(s, Span::new(FileId(0), 0..s.len()), Encoding::default());
-            addresses(text.slice(), lines).map(|a| a.as_str().to_owned()).collect()
+            addresses_in_content("a.yml", &text).map(|a| a.as_str().to_owned()).collect()
         };
         for (text, found) in [
             ("kafka:9092", "kafka:9092"),
@@ -76,12 +81,11 @@ mod tests {
             ("http://kafka:9092/x", ""),
             ("jdbc:postgresql://db:5432/x", ""),
             ("image:latest 12:30:45 a:1 b:123456", ""),
-            ("# kafka:9092\nkey = kafka:9093", "kafka:9093"),
+            ("# kafka:9092\nkey = kafka:9093 # kafka:9094", "kafka:9093"),
             ("${HOST}:9092 $H:9092", ""),
             ("é:9092 ékafka:9092", "kafka:9092"),
         ] {
-            assert_eq!(all(text, true).join(" "), found, "{text}");
+            assert_eq!(all(text).join(" "), found, "{text}");
         }
-        assert_eq!(all("#kafka:9092", false), ["kafka:9092"]);
     }
 }

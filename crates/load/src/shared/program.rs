@@ -132,6 +132,7 @@ pub(crate) fn of_file(
         build_steps: Vec::new(),
         syntax_error: None,
         profile: None,
+        code: Default::default(),
     }
 }
 

@@ -85,6 +85,11 @@ impl<'a> Reader<'a> {
         self.codes.borrow_mut().entry(file).or_insert_with(blank).clone()
     }
 
+    /// The same for the file at `name`, if it is there.
+    pub(crate) fn code_at(&mut self, name: &str) -> Option<Text> {
+        self.open(name).ok().map(|file| self.code(file))
+    }
+
     /// Does a file contain any of these words outside of its comments?
     pub(crate) fn says(&self, file: FileId, words: &[&str]) -> bool {
         words.iter().any(|word| self.mentions(file, &[word]) && self.code(file).as_str().contains(word))

@@ -119,6 +119,7 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: Inside) ->
         process: None,
         versions: VersionSet::all(),
         profile: None,
+        application: Default::default(),
     }
 }
 

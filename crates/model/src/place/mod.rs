@@ -167,6 +167,12 @@ impl Model {
         self.deployments.get(at.deployment)?.processes.get(at.process)
     }
 
+    /// The same, to change it.
+    pub fn process_mut(&mut self, at: ProcessRef) -> Option<&mut Process> {
+        self.deployments.get_mut(at.deployment)?.processes.get_mut(at.process)
+    }
+
+
     /// The service with this name in its project.
     #[must_use]
     pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {

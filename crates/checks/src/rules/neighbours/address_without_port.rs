@@ -33,8 +33,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             Some(neighbour) if neighbour.program.scheme == Scheme::Skipped => neighbour.program.name,
             Some(_) => continue,
             None => {
-                let mut used = cx.model.libraries.iter().filter(|l| l.process == Some(at));
-                let Some(found) = used.find(|l| refuses(l.facts)) else { continue };
+                let Some(found) = client.application.libraries.iter().find(|l| refuses(l.facts)) else {
+                    continue;
+                };
                 found.facts.name
             }
         };

@@ -21,15 +21,13 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// ksqlDB manages connectors at `ksql.connect.url`, which is `http://localhost:8083` by default.
 fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Diagnostic> {
     let at = server.process.filter(|at| server.is_complete && cx.model.has_own_container(*at))?;
-    if server.settings.iter().any(|s| s.key().contains("connect.")) {
+    if !server.code.manages_connectors || server.settings.iter().any(|s| s.key().contains("connect.")) {
         return None;
     }
     let mut beside = (0..cx.model.deployments.get(at.deployment)?.processes.len())
         .filter_map(|process| cx.model.neighbour_of(ProcessRef { process, ..at }));
     let worker = beside.find(|n| connect::is_worker(n.program))?;
-    const STATEMENTS: [&str; 4] =
-        ["SOURCE CONNECTOR", "SINK CONNECTOR", "SHOW CONNECTORS", "LIST CONNECTORS"];
-    cx.model.nodes_of(at.deployment).next().filter(|node| cx.is_mentioned_near(node, &STATEMENTS))?;
+
     let name = cx.model.process(worker.process?)?.name.as_str();
     let variable = server.program.variable("ksql.connect.url");
     Some(

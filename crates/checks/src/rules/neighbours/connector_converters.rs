@@ -18,7 +18,14 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             "PROPERTIES_SCHEMAREGISTRYURL",
         ])
     });
-    out.extend(cx.model.without_registry.iter().filter(|_| !*is_given).map(of_spring));
+    out.extend(
+        cx.model
+            .neighbours
+            .iter()
+            .flat_map(|n| &n.code.without_registry)
+            .filter(|_| !*is_given)
+            .map(of_spring),
+    );
     for connector in &cx.model.connectors {
         out.extend(without_schema(cx, connector));
         out.extend(

@@ -2,14 +2,18 @@
 //!
 //! Source: Jackson, with which Connect reads requests. By default, it allows neither comments nor a comma at the end.
 
+use std::collections::BTreeSet;
+
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use reading::source::{Content, FileId, Span};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for file in &cx.model.connector_files {
-        if let Content::Text(text) = cx.sources.file(*file).content() {
-            out.extend(first_mistake(*file, text));
+    let files: BTreeSet<FileId> =
+        cx.model.connectors.iter().map(|connector| connector.class.file()).collect();
+    for file in files.into_iter().filter(|file| cx.sources.name(*file).ends_with(".json")) {
+        if let Content::Text(text) = cx.sources.file(file).content() {
+            out.extend(first_mistake(file, text));
         }
     }
 }

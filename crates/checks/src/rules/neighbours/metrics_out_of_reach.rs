@@ -3,11 +3,11 @@
 use super::beside::beside;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::jvm;
-use crate::rules::{OneCluster, Sink};
+use crate::rules::{Context, OneCluster, Sink, WholeRun};
 use knowledge::image::Family;
 use knowledge::kafka::address;
 use knowledge::neighbour::KAFKA_EXPORTER;
-use model::{Node, ProcessRef, Resolved, Through};
+use model::{Node, Process, ProcessRef, Resolved, Scrape, Through};
 use reading::text::Slice;
 
 /// A program that asks for metrics.
@@ -22,7 +22,6 @@ struct Caller<'m> {
 }
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let model = cx.model;
     let brokers = || cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.process.is_some());
     // kafka-ui asks every broker at the same port.
     for neighbour in beside(cx) {
@@ -37,32 +36,39 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.extend(brokers().find_map(|node| finding(cx, &caller, node)));
         }
     }
-    for scrape in &model.scrapes {
-        let asked = scrape.address.slice();
-        let Some((host, port)) = asked.as_str().rsplit_once(':') else { continue };
-        let (Some(process), Ok(port)) = (model.process(scrape.process), port.parse()) else { continue };
-        let node = match model.resolve_from(Some(scrape.process), host) {
-            Resolved::Node(node) => node,
-            Resolved::Own if model.has_own_container(scrape.process) => {
-                let name = process.name.as_str();
-                let found = brokers().find_map(|node| itself(cx, name, asked, port, node));
-                out.extend(found.or_else(|| exporter(cx, scrape.process, asked, port)));
-                continue;
-            }
-            _ => continue,
-        };
-        if cx.cluster_of(node) != Some(cx.at) {
-            continue;
-        }
-        let name = process.name.as_str();
-        let (process, is_http) = (scrape.process, scrape.is_http);
-        let caller = Caller { name, process, place: asked, key: "targets", port, is_http };
-        out.extend(finding(cx, &caller, node));
+}
+
+/// The addresses from which a program such as Prometheus collects metrics.
+pub(in crate::rules) fn scrapes(cx: &WholeRun<'_>, out: &mut Sink) {
+    for (at, process) in cx.model.processes() {
+        out.extend(process.outgoing.scrapes.iter().filter_map(|scrape| of_scrape(cx, at, process, scrape)));
     }
 }
 
+fn of_scrape<'m>(
+    cx: &Context<'m>,
+    at: ProcessRef,
+    process: &'m Process,
+    scrape: &'m Scrape,
+) -> Option<Diagnostic> {
+    let (name, place) = (process.name.as_str(), scrape.address.slice());
+    let (host, port) = place.as_str().rsplit_once(':')?;
+    let port = port.parse().ok()?;
+    let caller = Caller { name, process: at, place, key: "targets", port, is_http: scrape.is_http };
+    let mut brokers = cx.nodes_near(process.file).filter(|n| n.is_broker() && n.process.is_some());
+    let (mut found, node) = match cx.model.resolve_from(Some(at), host) {
+        Resolved::Node(node) => (finding(cx, &caller, node)?, node),
+        Resolved::Own if cx.model.has_own_container(at) => brokers
+            .find_map(|node| Some((itself(cx, name, place, port, node)?, node)))
+            .or_else(|| exporter(cx, at, place, port).zip(cx.model.nodes_of(at.deployment).next()))?,
+        _ => return None,
+    };
+    found.cluster = cx.cluster_of(node);
+    Some(found)
+}
+
 /// The program looks for the broker's metrics in its own container.
-fn itself(cx: &OneCluster<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node) -> Option<Diagnostic> {
+fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node) -> Option<Diagnostic> {
     let inside = match cx.model.through(node, port) {
         Through::To(_, target) => target,
         _ => port,
@@ -82,14 +88,14 @@ fn itself(cx: &OneCluster<'_>, name: &str, asked: Slice<'_>, port: u16, node: &N
 }
 
 /// The same for kafka_exporter at its usual port.
-fn exporter(cx: &OneCluster<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Option<Diagnostic> {
+fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Option<Diagnostic> {
+    let mut beside =
+        cx.model.neighbours.iter().filter(|n| n.process.is_some_and(|own| own.deployment == at.deployment));
     let exporter =
-        beside(cx).find(|n| n.program.name == KAFKA_EXPORTER && n.get("web.listen-address").is_none())?;
-    let own = exporter.process.filter(|own| {
-        exporter.program.web_port == Some(port)
-            && own.deployment == at.deployment
-            && cx.model.has_own_container(*own)
-    })?;
+        beside.find(|n| n.program.name == KAFKA_EXPORTER && n.get("web.listen-address").is_none())?;
+    let own = exporter
+        .process
+        .filter(|own| exporter.program.web_port == Some(port) && cx.model.has_own_container(*own))?;
     let (name, right) = (cx.model.process(at)?.name.as_str(), cx.model.process(own)?.name.as_str());
     let message = format!(
         "{name} looks for the metrics of {} at {}, which is its own container",
@@ -105,7 +111,7 @@ fn exporter(cx: &OneCluster<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) ->
     )
 }
 
-fn finding<'m>(cx: &OneCluster<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<Diagnostic> {
+fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<Diagnostic> {
     let (name, port, broker) = (caller.name, caller.port, node.title());
     if !cx.model.has_own_container(caller.process) || node.process == Some(caller.process) {
         return None;

@@ -91,6 +91,7 @@ pub(super) const CHECKS: &[Check] = &[
     run(unsuitable_program_topic::used_twice, &[KL822]),
     run(renamed_program_variable::check, &[KL823]),
     cluster(metrics_out_of_reach::check, &[KL825]),
+    run(metrics_out_of_reach::scrapes, &[KL825]),
     run(missing_jaas_section::check, &[KL861]),
     run(unread_login_setting::check, &[KL862]),
     run(registry_login_missing::check, &[KL863]),

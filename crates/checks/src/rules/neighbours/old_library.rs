@@ -1,19 +1,12 @@
 //! KL816, KL817, KL801: what the library of an application does not do, according to the files beside its source code.
 
-use std::sync::LazyLock;
-
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::list;
 use knowledge::kafka::version::VersionSet;
-use knowledge::neighbour::Scheme;
 use knowledge::neighbour::library::SPRING_BOOT;
 use knowledge::neighbour::release::{is_since, numbers};
 use model::{Client, UsedLibrary};
 use reading::hash::HashSet;
-use reading::source::{Content, Span, path};
-use reading::text::Slice;
-use regex::Regex;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
@@ -23,28 +16,21 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         && cx.nodes(cx.cluster).filter(|n| n.is_broker()).all(|node| node.versions.within(first_of_4()));
     let mut told = HashSet::default();
     for client in cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i)) {
-        let is_its = |used: &&UsedLibrary| match client.process {
-            Some(_) => used.process == client.process,
-            // The settings of an application, below the file that names its libraries.
-            None => {
-                let top = path::parent(cx.sources.name(used.text.span().file));
-                !client.folder.is_empty() && path::is_below(&client.folder, top)
-            }
-        };
         if is_kafka_4 {
-            out.extend(old_protocol(cx, client).filter(|finding| told.insert(finding.primary.span)));
+            out.extend(old_protocol(client).filter(|finding| told.insert(finding.primary.span)));
         }
-        for used in cx.model.libraries.iter().filter(is_its) {
+        for used in &client.application.libraries {
             if is_kafka_4 {
                 // An application is a client both as its container and as its file.
                 out.extend(
-                    too_old(client, used).filter(|_| client.process.is_some() || used.process.is_none()),
+                    too_old(client, used)
+                        .filter(|_| client.process.is_some() || !client.application.is_built),
                 );
             }
             if is_4_0_0 {
                 out.extend(without_groups(client, used));
             }
-            out.extend(scheme(cx, client, used));
+            out.extend(scheme(client, used));
             // Another file of the application may have the right key, or its code may take the value.
             let is_used = || {
                 cx.is_mentioned_with(
@@ -52,7 +38,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     &["bootstrap-servers", "\"${spring.kafka.properties.bootstrap"],
                 )
             };
-            out.extend(not_read(client, used).filter(|_| used.process.is_some() || !is_used()));
+            out.extend(not_read(client, used).filter(|_| client.application.is_built || !is_used()));
         }
     }
 }
@@ -80,23 +66,12 @@ fn too_old(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
 }
 
 /// Code that tells kafka-python or sarama to speak as Kafka before 0.11 did, whose requests Kafka 4 has dropped (KIP-896).
-fn old_protocol(cx: &OneCluster<'_>, client: &Client) -> Option<Diagnostic> {
-    static OLD: LazyLock<Option<Regex>> = LazyLock::new(|| {
-        Regex::new(r"(?m)^[^#/\n]*?(\bapi_version ?= ?\( ?0, ?(?:8|9|10)\b[, 0-9]*\)|\.Version = sarama\.V0_(?:8|9|10)_[0-9_]+)").ok()
-    });
-    let mut files = client.bootstrap.iter().map(|(_, servers)| servers.file());
-    let (file, found) = files.find_map(|file| {
-        let source = Some(cx.sources.file(file))
-            .filter(|source| source.name().ends_with(".py") || source.name().ends_with(".go"))?;
-        let Content::Text(text) = source.content() else { return None };
-        let found = OLD.as_ref()?.captures(text)?.get(1)?.range();
-        let is_in_docstring = text.get(..found.start)?.matches("\"\"\"").count() % 2 == 1;
-        (!is_in_docstring).then_some((file, found))
-    })?;
+fn old_protocol(client: &Client) -> Option<Diagnostic> {
+    let place = client.application.old_protocol?;
     let message =
         format!("{} speaks a protocol that is too old for these brokers, which run Kafka 4", client.name);
     Some(
-        Diagnostic::new(Code::KL816, Span::new(file, found), message)
+        Diagnostic::new(Code::KL816, place, message)
             .label("older than Kafka 0.11")
             .severity(Severity::Warning)
             .help("From 4.0 on, brokers close the connection when they get requests that old. Set version 2.1 or later here.")
@@ -130,14 +105,9 @@ fn without_groups(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
 }
 
 /// Most libraries do not skip a scheme.
-fn scheme(cx: &OneCluster<'_>, client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
-    if used.facts.scheme != Scheme::Invalid {
-        return None;
-    }
-    let (key, (scheme, place)) = client.bootstrap.iter().find_map(|(key, value)| {
-        Some((key, list::filled(value.slice()).find_map(|entry| scheme_of(cx, entry))?))
-    })?;
-    let (name, key) = (used.facts.name, key.as_str());
+fn scheme(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
+    let (key, scheme) = used.refused_scheme.as_ref()?;
+    let (name, key, place, scheme) = (used.facts.name, key.as_str(), scheme.span(), scheme.as_str());
     let message = format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", client.name);
     Some(
         Diagnostic::new(Code::KL817, place, message)
@@ -150,21 +120,6 @@ fn scheme(cx: &OneCluster<'_>, client: &Client, used: &UsedLibrary) -> Option<Di
             )
             .key(key),
     )
-}
-
-/// The protocol before an address, and its place. An address that was found in code begins behind it.
-fn scheme_of<'a>(cx: &'a OneCluster<'_>, entry: Slice<'a>) -> Option<(&'a str, Span)> {
-    const KNOWN: [&str; 4] = ["SASL_PLAINTEXT://", "SASL_SSL://", "PLAINTEXT://", "SSL://"];
-    if let Some(end) = entry.as_str().find("://") {
-        let scheme = entry.range(0..end + 3);
-        let is_known = KNOWN.iter().any(|known| known.eq_ignore_ascii_case(scheme.as_str()));
-        return is_known.then(|| (scheme.as_str(), scheme.span()));
-    }
-    let (file, end) = (entry.span().file, entry.span().start as usize);
-    let Content::Text(text) = cx.sources.file(file).content() else { return None };
-    let before = text.get(..end)?;
-    let scheme = KNOWN.into_iter().find(|known| before.ends_with(known))?;
-    Some((scheme, Span::new(file, end - scheme.len()..end)))
 }
 
 /// From Spring Boot 3.1 on, the servers have a setting of their own, whose default wins over `spring.kafka.properties`.
@@ -185,7 +140,7 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
     let is_default = client.bootstrap.iter().any(|(_, value)| {
         ["localhost:9092", "127.0.0.1:9092", "${"].iter().any(|part| value.as_str().contains(part))
     });
-    let only = client.bootstrap.len() == 1 && (used.process.is_some() || !is_default);
+    let only = client.bootstrap.len() == 1 && (client.application.is_built || !is_default);
     only.then(|| {
         let message = format!(
             "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",

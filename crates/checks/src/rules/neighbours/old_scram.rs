@@ -23,7 +23,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
     answer.node.protocol_of(answer.listener.name).filter(|protocol| protocol.starts_with("SASL_"))?;
     let own = connection.credentials(cx.model, cx.cluster);
     let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-"))?;
-    let (name, release, advice) = of_application(cx, connection).or_else(|| of_kcat(cx, connection))?;
+    let (name, release, advice) = of_application(connection).or_else(|| of_kcat(cx, connection))?;
     let message = format!(
         "{} cannot log in to Kafka 4 with {mechanism}, because its {name} is too old",
         connection.caller
@@ -39,16 +39,14 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
 /// What is too old, the place of its release, and the advice.
 type Old<'m> = (&'static str, &'m Text, &'static str);
 
-fn of_application<'m>(cx: &OneCluster<'m>, connection: &Connection<'_>) -> Option<Old<'m>> {
-    let at = connection.client?.process?;
-    let all = || cx.model.libraries.iter().filter(|used| used.process == Some(at));
+fn of_application<'m>(connection: &Connection<'m>) -> Option<Old<'m>> {
+    let client = connection.client.filter(|client| client.process.is_some())?;
+    let all = || client.application.libraries.iter();
     // Beside another client, it may only be there for Schema Registry.
     let used = all().find(|used| used.is_exact).filter(|_| all().all(|used| used.facts.is_librdkafka))?;
     let is = |release: &[u32]| is_since(&numbers(used.text.as_str()), release);
-    // Even older ones have a finding already. Go can also be built with the librdkafka of the system.
-    let is_old = is(&[2, 6, 1]) == Some(false)
-        && is(used.facts.for_kafka_4) == Some(true)
-        && !cx.is_mentioned_with(used.text.file(), &["tags dynamic", "tags=dynamic"]);
+    // Even older ones have a finding already.
+    let is_old = is(&[2, 6, 1]) == Some(false) && is(used.facts.for_kafka_4) == Some(true);
     is_old.then_some((used.facts.name, &used.text, "Use release 2.6.1 or later."))
 }
 

@@ -30,12 +30,8 @@ fn finding(
     broker: &Process,
 ) -> Option<Diagnostic> {
     let neighbour = cx.model.neighbour_of(at).filter(|n| !n.program.gives_up.is_empty());
-    let library = || {
-        cx.model
-            .libraries
-            .iter()
-            .find(|l| l.process == Some(at) && !l.facts.gives_up.is_empty() && !l.is_patient)
-    };
+    let library =
+        || client.application.libraries.iter().find(|l| !l.facts.gives_up.is_empty() && !l.is_patient);
     let (what, says) = match neighbour {
         Some(neighbour) => (neighbour.program.name, neighbour.program.gives_up),
         None => library().map(|library| (library.facts.name, library.facts.gives_up))?,

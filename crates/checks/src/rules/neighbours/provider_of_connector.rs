@@ -6,14 +6,11 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::{list, provider};
 use model::Connector;
-use reading::text::Text;
 
 const PROVIDERS: &str = "config.providers";
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    // In a script, the shell may replace the reference.
-    let in_json = |connector: &&Connector| cx.sources.name(connector.class.file()).ends_with(".json");
-    out.extend(cx.model.connectors.iter().filter(in_json).filter_map(|connector| judge(cx, connector)));
+    out.extend(cx.model.connectors.iter().filter_map(|connector| judge(cx, connector)));
 }
 
 fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
@@ -31,19 +28,14 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
         listed.is_some_and(|list| list::filled(list.value.slice()).any(|own| own.as_str() == name))
             && worker.get(&format!("{PROVIDERS}.{name}.class")).is_some()
     };
-    let unresolved = |(key, value): &(Text, Text)| {
-        let written = Text::decoded(cx.sources.text(value.span()), value.span());
-        let mut names = provider::references(written.slice()).map(|(name, _)| name);
-        let name = names.find(|name| provider::is_usual(name) && !resolves(name))?;
-        Some((key.clone(), name.to_owned()))
-    };
-    let (key, name) = connector.settings.members.iter().find_map(unresolved)?;
+    let (key, name) =
+        connector.providers.iter().find(|(_, name)| provider::is_usual(name) && !resolves(name))?;
     if cx.is_in_other_script(key.file(), &format!("{{{name}:")) {
         return None;
     }
     // The name of a variable becomes a key in lower case.
     let lower = name.to_lowercase();
-    let rename = if lower == name { String::new() } else { format!(" Write {lower} here, too.") };
+    let rename = if lower == *name { String::new() } else { format!(" Write {lower} here, too.") };
     let message = format!("{} does not resolve ${{{name}:…}} in {}", worker.title(), key.as_str());
     let variable = |key: &str| worker.program.variable(key);
     let finding = Diagnostic::at(Code::KL509, key.slice(), message)
@@ -53,7 +45,7 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
             "The connector gets the text itself as the value. Add `{lower}` to the worker's {}, and set {} to {}.{rename}",
             variable(PROVIDERS),
             variable(&format!("{PROVIDERS}.{lower}.class")),
-            provider::usual_class(&name)
+            provider::usual_class(name)
         ));
     Some(finding.key(key.as_str()))
 }

@@ -3,32 +3,26 @@
 //! Source: the answers of a worker of Kafka 4.3.1.
 
 use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, Sink, WholeRun};
+use crate::rules::{Sink, WholeRun};
 use knowledge::neighbour::connect;
-use knowledge::script::Request;
+use knowledge::script::{Envelope, Request};
 use model::Process;
 use reading::hash::HashMap;
-use reading::source::{FileId, path};
-use serde_json::Value;
+use reading::source::path;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    if cx.model.requests.is_empty() {
-        return;
-    }
     // `None` if several have the name.
-    let mut files: HashMap<&str, Option<FileId>> = HashMap::default();
-    for file in &cx.model.connector_files {
-        files
-            .entry(path::file_name(cx.sources.name(*file)))
-            .and_modify(|only| *only = None)
-            .or_insert(Some(*file));
+    let mut files: HashMap<&str, Option<Envelope>> = HashMap::default();
+    for connector in &cx.model.connectors {
+        let name = path::file_name(cx.sources.name(connector.class.file()));
+        files.entry(name).and_modify(|only| *only = None).or_insert(connector.envelope);
     }
     let has_worker = cx.model.neighbours.iter().any(|neighbour| connect::is_worker(neighbour.program));
     for (at, request) in &cx.model.requests {
-        let body = body(cx, at.and_then(|at| cx.model.process(at)), request, &files);
+        let body = body(at.and_then(|at| cx.model.process(at)), request, &files);
         // Other programs have connectors, too.
         if body.is_some() || has_worker && request.url.as_str().contains(":8083/") {
-            let found = without_type(request).or_else(|| wrong_form(request, body.as_ref()));
+            let found = without_type(request).or_else(|| wrong_form(request, body));
             out.extend(found.map(|finding| finding.key("curl")));
         }
     }
@@ -36,25 +30,19 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// What it sends, if that is a connector.
 fn body(
-    cx: &Context<'_>,
     sender: Option<&Process>,
     request: &Request,
-    files: &HashMap<&str, Option<FileId>>,
-) -> Option<Value> {
+    files: &HashMap<&str, Option<Envelope>>,
+) -> Option<Envelope> {
     let mounts = sender.iter().flat_map(|process| &process.mounts);
     // A mount may give the file another name.
     let on_host =
         |name| mounts.clone().find(|m| path::file_name(m.target.as_str()) == path::file_name(name))?.beside();
-    let bytes = match request.body.as_str().strip_prefix('@').map(|name| on_host(name).unwrap_or(name)) {
+    match request.body.as_str().strip_prefix('@').map(|name| on_host(name).unwrap_or(name)) {
         // A script may have made another file of the same name.
-        Some(name) => cx
-            .sources
-            .file((*files.get(path::file_name(name)).filter(|_| !name.starts_with("/tmp/"))?)?)
-            .bytes(),
-        None => request.body.as_str().as_bytes(),
-    };
-    let body: Value = serde_json::from_slice(bytes).ok()?;
-    body.get("config").unwrap_or(&body).get("connector.class").is_some().then_some(body)
+        Some(name) => *files.get(path::file_name(name)).filter(|_| !name.starts_with("/tmp/"))?,
+        None => request.envelope,
+    }
 }
 
 fn without_type(request: &Request) -> Option<Diagnostic> {
@@ -66,11 +54,11 @@ fn without_type(request: &Request) -> Option<Diagnostic> {
 }
 
 /// POST creates a connector from its name and `config`. PUT takes the settings alone.
-fn wrong_form(request: &Request, body: Option<&Value>) -> Option<Diagnostic> {
+fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Diagnostic> {
     const CREATE: &str = "POST to /connectors";
     const SET: &str = "PUT to /connectors/NAME/config";
     let method = request.method.as_ref().map_or(Some("POST"), |method| method.known())?;
-    let is_wrapped = body.map(|body| body.get("config").is_some());
+    let is_wrapped = body.map(|body| body.is_wrapped);
     let (message, status) = match (method, request.is_for_config, is_wrapped) {
         ("POST", true, _) => ("/connectors/NAME/config does not accept POST", 405),
         ("PUT", false, _) => ("/connectors does not accept PUT", 405),
@@ -83,7 +71,7 @@ fn wrong_form(request: &Request, body: Option<&Value>) -> Option<Diagnostic> {
         _ => return None,
     };
     let right = if is_wrapped.unwrap_or(!request.is_for_config) { CREATE } else { SET };
-    let lacks_name = right == CREATE && body.is_some_and(|body| body.get("name").is_none());
+    let lacks_name = right == CREATE && body.is_some_and(|body| !body.has_name);
     let with = if lacks_name { ", and put `name` beside `config`" } else { "" };
     // PUT may be meant to change a connector that exists, which POST refuses.
     let or = if method == "PUT" && request.is_for_config {

@@ -5,7 +5,7 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{Renamed, connect};
-use model::{Neighbour, Process};
+use model::{Connector, Neighbour, Process};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
@@ -23,21 +23,23 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     let is_new = neighbour.program.name == connect::DEBEZIUM.name
         && Releases::since(&[2]).has(&neighbour.release) == Some(true);
-    let mut old = cx.model.old_settings.iter().filter(|old| is_new && Some(old.worker) == neighbour.process);
-    let first = old.next()?;
+    let own =
+        cx.model.connectors.iter().filter(|c| is_new && c.worker.is_some() && c.worker == neighbour.process);
+    let mut old = own.flat_map(Connector::old_settings);
+    let (first, now) = old.next()?;
     let mut finding = Diagnostic::at(
         Code::KL823,
-        first.key.slice(),
-        format!("the connectors of {} do not read {}", neighbour.title(), first.key.as_str()),
+        first.slice(),
+        format!("the connectors of {} do not read {}", neighbour.title(), first.as_str()),
     )
-    .label(format!("now called {}", first.now))
+    .label(format!("now called {now}"))
     .help(
         "From release 2 on, Debezium ignores the old name. The connector then lacks the setting: `A value is required`. Write the new \
          name.",
     )
-    .key(first.key.as_str());
-    for other in old.take(4) {
-        finding = finding.related_text(&other.key, format!("now called {}", other.now));
+    .key(first.as_str());
+    for (other, now) in old.take(4) {
+        finding = finding.related_text(other, format!("now called {now}"));
     }
     Some(finding)
 }

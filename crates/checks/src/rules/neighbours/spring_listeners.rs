@@ -3,21 +3,14 @@
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use model::{Neighbour, SpringListener};
-use reading::hash::HashSet;
 
 const JSON: [&str; 2] = ["serializer.JsonDeserializer", "serializer.JacksonJsonDeserializer"];
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let mut seen = HashSet::default();
-    for listener in &cx.model.spring_listeners {
-        let Some(application) = cx.model.neighbours.iter().find(|n| n.anchor.file == listener.settings)
-        else {
-            continue;
-        };
-        if listener.lacks_group {
-            out.push(without_group(application, listener));
-        }
-        out.extend(untrusted(application, listener).filter(|_| seen.insert(listener.settings)));
+    for application in &cx.model.neighbours {
+        let listeners = application.code.listeners.iter();
+        out.extend(listeners.clone().filter(|l| l.lacks_group).map(|l| without_group(application, l)));
+        out.extend(listeners.clone().find_map(|listener| untrusted(application, listener)));
     }
 }
 

@@ -11,17 +11,14 @@ use model::{Link, Neighbour};
 use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let makers = &cx.model.topic_makers;
     let mut told = HashSet::default();
-    for application in beside(cx).filter(|n| n.process.is_none() && !makers.is_empty()) {
-        let Some(maker) = makers.iter().find(|maker| maker.settings == application.anchor.file) else {
-            continue;
-        };
+    for application in beside(cx) {
+        let Some(replicas) = &application.code.replicas else { continue };
         let Some(brokers) = Brokers::of(cx).filter(|brokers| brokers.certainty > Certainty::Voters) else {
             return;
         };
         let mut too_high =
-            maker.replicas.iter().filter(|n| n.as_str().parse().is_ok_and(|n: u32| n > brokers.count));
+            replicas.iter().filter(|n| n.as_str().parse().is_ok_and(|n: u32| n > brokers.count));
         // Another profile may be for a larger cluster.
         let mut profiles =
             cx.model.neighbours.iter().filter(|n| n.process.is_none() && n.folder == application.folder);

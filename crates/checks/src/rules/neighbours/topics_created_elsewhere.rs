@@ -22,8 +22,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if others.clone().any(|n| is_for_all(&n)) {
             continue;
         }
-        let makes_topics = cx.model.topic_makers.iter().any(|maker| maker.settings == neighbour.anchor.file);
-        out.extend(finding(neighbour, makes_topics));
+        out.extend(finding(neighbour));
     }
 }
 
@@ -33,7 +32,7 @@ fn servers<'n>(neighbour: &'n Neighbour, part: &str) -> Option<&'n Setting> {
     neighbour.settings.iter().find(|s| bare(s.key()) == wanted)
 }
 
-fn finding(neighbour: &Neighbour, makes_topics: bool) -> Option<Diagnostic> {
+fn finding(neighbour: &Neighbour) -> Option<Diagnostic> {
     let known = servers(neighbour, "producer.").or_else(|| servers(neighbour, "consumer."))?;
     let is_local = known.value.known().is_none_or(|value| {
         let host = address::host_of(value.split(',').next().unwrap_or_default().trim());
@@ -50,7 +49,7 @@ fn finding(neighbour: &Neighbour, makes_topics: bool) -> Option<Diagnostic> {
                 "The admin client does not know this address and uses the default. Set spring.kafka.bootstrap-servers, which holds for \
                  all clients.",
             )
-            .severity(if makes_topics { Severity::Warning } else { Severity::Info })
+            .severity(if neighbour.code.replicas.is_some() { Severity::Warning } else { Severity::Info })
             .key(known.key()),
     )
 }

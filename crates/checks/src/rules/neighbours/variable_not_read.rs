@@ -13,8 +13,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     );
     out.extend(cx.model.clients.iter().filter_map(|worker| in_image_of_broker(cx, worker)));
     out.extend(cx.model.neighbours.iter().filter_map(|program| java_options(cx, program)));
-    for found in &cx.model.misnamed {
-        let Some(process) = cx.model.process(found.process) else { continue };
+    for client in &cx.model.clients {
+        let Some(found) = &client.application.misnamed else { continue };
+        let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { continue };
         let (name, read, set) = (process.name.as_str(), found.read.as_str(), found.set.as_str());
         out.push(
             Diagnostic::at(

@@ -6,73 +6,68 @@ mod settings;
 use std::cell::OnceCell;
 
 use super::broker_addresses::{leads_to_broker, looks_at_itself};
-use super::code;
 use super::proxies::passes_on;
+use super::{clients, code};
 use crate::shared::addresses::addresses;
 use crate::shared::code_files;
 use crate::shared::reader::Reader;
 use model::{Client, Model, ProcessRef};
-use reading::hash::HashMap;
 use reading::source::path;
 use reading::text::Text;
-use settings::{MAIN, Settings, is_of_others};
+use settings::{MAIN, Settings};
 
 /// How many files with code are read for one program.
-const MOST: usize = 1000;
+const FILES_PER_PROGRAM: usize = 1000;
 
 /// Folders with copies, or with settings that only tests use.
 const OTHERS: [&str; 6] = ["test", "target", "build", "bin", "obj", "node_modules"];
 
-/// Adds the addresses to the clients that the services are, or adds new clients. `others`: the names of services that are no known client.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, others: &[(ProcessRef, String)]) {
-    let (mut found, mut urls) = (Vec::new(), Vec::new());
-    let listed = OnceCell::new();
-    let mut files: Option<Vec<String>> = None;
-    for (deployment, p) in model.deployments.entries() {
-        for (process, s) in p.processes.iter().enumerate() {
-            let at = ProcessRef { deployment, process };
-            let Some(folder) = s.build.as_ref().and_then(|build| build.folder.as_deref()) else { continue };
-            if s.workload().is_template
-                || model.node_of(at).is_some()
-                || !model.has_own_container(at)
-                || passes_on(reader, s)
-            {
-                continue;
-            }
-            let files = files.get_or_insert_with(|| reader.files.listed(&|name| MAIN.contains(&name)));
-            let Some(file) = only_below(files, folder) else { continue };
-            let Some(settings) = Settings::read(reader, s, file) else { continue };
-            let mut code = Code { all: &listed, folder, texts: None };
-            let registries = settings.registries().map(|entry| (at, entry.key.clone(), entry.value.clone()));
-            let has_own =
-                |line: &str| line.contains("\"http") && line.to_ascii_lowercase().contains("registry");
-            urls.extend(registries.filter(|_| !code.lines(reader).any(has_own)));
-            let default = settings.by_default().filter(|(_, address)| looks_at_itself(model, at, address));
-            let asks_default = default.is_some();
-            let bootstrap = match default {
-                Some(default) => Vec::from_iter(leaves_it_to_spring(reader, &mut code).then_some(default)),
-                None => asked(reader, model, at, &settings, &mut code),
-            };
-            if !bootstrap.is_empty() {
-                let name = others.iter().find(|(other, _)| *other == at).map(|(_, name)| name.clone());
-                let new = name.map(|name| Client::of_process(name, at, (p, s), Vec::new()));
-                found.push((at, new, bootstrap, asks_default));
-            }
+/// What the settings in images say.
+#[derive(Default)]
+pub(super) struct BuiltIn {
+    /// The containers that ask brokers there.
+    pub(super) clients: Vec<Client>,
+    /// The addresses of Schema Registry, each with its key.
+    pub(super) registries: Vec<(ProcessRef, Vec<(Text, Text)>)>,
+}
+
+/// `unknown`: the containers that were no known client, with their names.
+pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRef, String)]) -> BuiltIn {
+    let mut found = BuiltIn::default();
+    let (listed, files) = (OnceCell::new(), OnceCell::new());
+    for (at, process) in model.processes() {
+        let Some(folder) = process.build.as_ref().and_then(|build| build.folder.as_deref()) else { continue };
+        if process.workload().is_template
+            || model.node_of(at).is_some()
+            || !model.has_own_container(at)
+            || passes_on(reader, process)
+        {
+            continue;
         }
+        let files = files.get_or_init(|| reader.files.listed(&|name| MAIN.contains(&name)));
+        let Some(settings) = only_below(files, folder).and_then(|file| Settings::read(reader, process, file))
+        else {
+            continue;
+        };
+        let mut code = Code { all: &listed, folder, texts: None };
+        let has_own = |line: &str| line.contains("\"http") && line.to_ascii_lowercase().contains("registry");
+        let registries = settings.registries().filter(|_| !code.lines(reader).any(has_own));
+        found
+            .registries
+            .push((at, registries.map(|entry| (entry.key.clone(), entry.value.clone())).collect()));
+        let default = settings.by_default().filter(|(_, address)| looks_at_itself(model, at, address));
+        let asks_default = default.is_some();
+        let bootstrap = match default {
+            Some(default) => Vec::from_iter(leaves_it_to_spring(reader, &mut code).then_some(default)),
+            None => asked(reader, model, at, &settings, &mut code),
+        };
+        let name = unknown.iter().find(|(other, _)| *other == at).map(|(_, name)| name);
+        let name =
+            name.or_else(|| Some(&model.clients.iter().find(|client| client.process == Some(at))?.name));
+        let client = name.and_then(|name| clients::of_process(model, at, name, bootstrap));
+        found.clients.extend(client.map(|client| Client { asks_default, ..client }));
     }
-    model.built_in_urls = urls;
-    let known: HashMap<ProcessRef, usize> =
-        model.clients.iter().enumerate().rev().filter_map(|(i, client)| Some((client.process?, i))).collect();
-    for (at, new, bootstrap, asks_default) in found {
-        match known.get(&at).and_then(|i| model.clients.get_mut(*i)) {
-            Some(known) => {
-                known.bootstrap.retain(|(name, _)| !asks_default || !is_of_others(name.as_str()));
-                known.asks_default = asks_default && known.bootstrap.is_empty();
-                known.bootstrap.extend(bootstrap);
-            }
-            None => model.clients.extend(new.map(|new| Client { bootstrap, asks_default, ..new })),
-        }
-    }
+    found
 }
 
 /// The only settings file below a folder. With several, it is unclear which program is in the image.
@@ -101,7 +96,7 @@ impl Code<'_> {
             let is_code = |name: &str| [".java", ".kt", ".cs", ".sh"].iter().any(|end| name.ends_with(end));
             let all = self.all.get_or_init(|| reader.files.listed(&is_code));
             let own = path::all_below(all, self.folder).filter(|file| code_files::is_own(file, self.folder));
-            own.take(MOST).filter_map(|file| code::read(reader, file)).collect()
+            own.take(FILES_PER_PROGRAM).filter_map(|file| code::read(reader, file)).collect()
         })
     }
 
@@ -142,7 +137,7 @@ fn asked(
     let has_right = |text: &Text| {
         // In `${key:default}`, the settings win.
         let lines = text.slice().split(b'\n').filter(|line| !line.as_str().contains("${"));
-        lines.flat_map(|line| addresses(line, true)).any(|address| is_right(&address.to_text()))
+        lines.flat_map(|line| addresses(line)).any(|address| is_right(&address.to_text()))
     };
     let decides = |text: &Text| {
         has_right(text)

@@ -2,6 +2,7 @@
 //! script or mounted file. The file of the chosen profile goes before the main one.
 
 use crate::application::broker_addresses::{just_misses, leads_to_broker, looks_at_itself};
+use crate::application::clients::is_ignored_by_spring;
 use crate::shared::addresses::addresses;
 use crate::shared::program::{self, Entry};
 use crate::shared::reader::Reader;
@@ -10,7 +11,7 @@ use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::{names_servers, without_index};
 use model::{Model, Process, ProcessRef};
 use reading::container::Mount;
-use reading::source::{Content, Kind, path};
+use reading::source::{Kind, path};
 use reading::text::Text;
 
 /// Files with the settings for all profiles: Spring's, Quarkus's and Micronaut's, and .NET's.
@@ -83,7 +84,7 @@ impl Settings {
     /// The addresses that lead the service to a broker or to itself, each with its key.
     pub(super) fn servers(&self, model: &Model, at: ProcessRef) -> Vec<(Text, Text)> {
         let astray = |value: &Text| {
-            let mut all = addresses(value.slice(), false).map(|a| a.to_text()).peekable();
+            let mut all = addresses(value.slice()).map(|a| a.to_text()).peekable();
             all.peek().is_some()
                 && all.all(|a| {
                     looks_at_itself(model, at, &a)
@@ -96,7 +97,7 @@ impl Settings {
         };
         // Without a reference to a variable around it: `${BROKERS:localhost:9092}`.
         let servers = |entry: &Entry| -> Vec<(Text, Text)> {
-            addresses(entry.value.slice(), false).map(|a| (entry.key.clone(), a.to_text())).collect()
+            addresses(entry.value.slice()).map(|a| (entry.key.clone(), a.to_text())).collect()
         };
         self.entries.iter().filter(counts).flat_map(servers).collect()
     }
@@ -106,9 +107,8 @@ impl Settings {
         let place = self.entries.iter().find(|e| e.key.as_str().starts_with("spring.kafka."))?.key.span();
         let speaks = |name: &str| ["BOOTSTRAP", "BROKER"].iter().any(|word| plain(name).contains(word));
         // The application may have a key of its own for them.
-        let has_address = |e: &Entry| {
-            e.key.as_str().contains("kafka") && addresses(e.value.slice(), false).next().is_some()
-        };
+        let has_address =
+            |e: &Entry| e.key.as_str().contains("kafka") && addresses(e.value.slice()).next().is_some();
         let is_set = self.entries.iter().any(|e| {
             speaks(e.key.as_str())
                 || has_address(e)
@@ -117,7 +117,7 @@ impl Settings {
         }) || self
             .variables
             .iter()
-            .any(|(name, _)| !is_of_others(name) && (speaks(name) || name.contains("KAFKA")));
+            .any(|(name, _)| !is_ignored_by_spring(name) && (speaks(name) || name.contains("KAFKA")));
         (!is_set).then(|| {
             (Text::decoded("spring.kafka.bootstrap-servers", place), Text::decoded("localhost:9092", place))
         })
@@ -140,11 +140,6 @@ impl Settings {
     }
 }
 
-/// Other programs read the brokers' address from this variable, but Spring does not.
-pub(super) fn is_of_others(variable: &str) -> bool {
-    matches!(variable, "KAFKA_BOOTSTRAP_SERVERS" | "KAFKA_BROKERS")
-}
-
 fn names_registry(key: &str) -> bool {
     plain(key).ends_with("SCHEMAREGISTRYURL")
 }
@@ -154,14 +149,11 @@ fn entries(reader: &mut Reader<'_>, name: &str) -> Vec<Entry> {
     if name.ends_with(".properties") {
         return binding::keys(program::entries(&reader.parse(file)));
     }
-    let source = reader.sources.file(file);
-    match source.content() {
-        Content::Text(text)
-            if !MAIN.contains(&path::file_name(name)) || text.to_ascii_lowercase().contains("kafka") =>
-        {
-            framework::common(&reader.yaml(file))
-        }
-        _ => Vec::new(),
+    let is_for_kafka = || reader.code(file).as_str().to_ascii_lowercase().contains("kafka");
+    if !MAIN.contains(&path::file_name(name)) || is_for_kafka() {
+        framework::common(&reader.yaml(file))
+    } else {
+        Vec::new()
     }
 }
 
@@ -178,7 +170,7 @@ fn variables(reader: &mut Reader<'_>, process: &Process) -> Option<Vec<(String, 
     let mut brings = |copy: &Mount| match copy.beside() {
         Some(script) if script.ends_with(".sh") => {
             let is_java = |line: &&str| line.contains("java ") || line.contains("export ");
-            reader.text(script).is_some_and(|text| text.as_str().lines().filter(is_java).any(changes))
+            reader.code_at(script).is_some_and(|text| text.as_str().lines().filter(is_java).any(changes))
         }
         // Spring prefers such a file to the one in the jar.
         Some(file) => copy.target.as_str().contains("/application.") && !file.contains("src/main/"),

@@ -192,9 +192,11 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
     // A script that looks for this file also runs on the host.
     let requests =
         cx.model.requests.iter().filter(|(_, request)| !cx.file_says(request.url.file(), "/.dockerenv"));
-    of_connectors
-        .chain(requests.filter_map(|(at, request)| Some(((*at)?, "command", &request.url))))
-        .chain(cx.model.built_in_urls.iter().map(|(at, key, url)| (*at, key.as_str(), url)))
+    of_connectors.chain(requests.filter_map(|(at, request)| Some(((*at)?, "command", &request.url)))).chain(
+        cx.model.processes().flat_map(|(at, process)| {
+            process.outgoing.registries.iter().map(move |(key, url)| (at, key.as_str(), url))
+        }),
+    )
 }
 
 /// A console tool that runs in this container, and asks Schema Registry at `url`.
