@@ -2,10 +2,10 @@
 
 use std::sync::{Arc, OnceLock};
 
+use crate::application::Outgoing;
 use crate::doubt::Doubt;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use crate::kubernetes::resources::Resources;
-use crate::application::Outgoing;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};

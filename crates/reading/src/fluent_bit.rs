@@ -12,6 +12,10 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
     for line in source.split(b'\n') {
         let line = line.trim();
         let text = line.as_str();
+        if let Some((name, value)) = line.split_once(b'=').filter(|_| text.starts_with("@SET ")) {
+            let key = format!("env.{}", name.as_str().trim_start_matches("@SET").trim());
+            found.push((Text::decoded(key, name.span()), value.trim().to_text()));
+        }
         if text.is_empty() || text.starts_with(['#', '@']) {
             continue;
         }

@@ -113,12 +113,6 @@ impl<'m> Context<'m> {
         })
     }
 
-    /// Does a script other than `file` contain the word? It may change that file before it is used.
-    pub(super) fn is_in_other_script(&self, file: FileId, word: &str) -> bool {
-        self.is_mentioned_with(file, &[word])
-            && self.model.scripts.files().any(|script| script != file && self.file_says(script, word))
-    }
-
     /// Does this file contain the word?
     pub(crate) fn file_says(&self, file: FileId, word: &str) -> bool {
         memmem::find(self.sources.file(file).bytes(), word.as_bytes()).is_some()

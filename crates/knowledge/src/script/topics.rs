@@ -12,7 +12,7 @@ use reading::text::{Slice, Text};
 
 /// Replaces the commands that create topics with an unknown name or number of replicas by one for each topic, as far as the text shows them.
 pub(super) fn one_by_one(mut script: Script, text: Slice<'_>, shell: Shell<'_>) -> Script {
-    let topic = |c: &Command| kafka_tools::create_topic(c).filter(|topic| topic.replication_factor.is_some());
+    let topic = kafka_tools::create_topic;
     let has_hole = |text: Option<Text>| text.is_some_and(|text| text.slice().has_hole());
     let is_open = |c: &Command| {
         topic(c).is_some_and(|topic| has_hole(topic.replication_factor) || has_hole(topic.name))

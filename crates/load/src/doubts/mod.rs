@@ -2,7 +2,10 @@
 
 mod kubernetes;
 mod reach;
+mod rights;
 mod search;
+mod settings;
+mod topics;
 
 use crate::shared::reader::Reader;
 use model::Model;
@@ -10,7 +13,8 @@ pub(crate) use reach::{Found, Whom, give};
 use search::Search;
 
 /// Each finder adds the doubts of its kind.
-const FINDERS: &[fn(&Search<'_>, &mut Found)] = &[kubernetes::find];
+const FINDERS: &[fn(&Search<'_>, &mut Found)] =
+    &[kubernetes::find, rights::find, settings::find, topics::find];
 
 /// All doubts, each with whom it concerns.
 pub(crate) fn find(reader: &Reader<'_>, model: &Model) -> Found {

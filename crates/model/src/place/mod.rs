@@ -172,7 +172,6 @@ impl Model {
         self.deployments.get_mut(at.deployment)?.processes.get_mut(at.process)
     }
 
-
     /// The service with this name in its project.
     #[must_use]
     pub fn process_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {

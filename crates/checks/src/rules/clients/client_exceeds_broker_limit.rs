@@ -6,7 +6,7 @@ use crate::rules::replication::transactions;
 use crate::rules::sizes::client_limits::{Side, clients, workers, written};
 use crate::rules::sizes::limits::brokers;
 use crate::rules::{OneCluster, Sink};
-use model::{ClientKind, Node};
+use model::{Aspect, ClientKind, Node};
 
 /// A client's timeout, and a limit of the brokers.
 struct Rule {
@@ -67,7 +67,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) -> Option<Diagnostic> {
     const HOUR: i64 = 3_600_000;
     let sink = transactions::flink_sink(cx).filter(|_| limit.value < HOUR)?;
-    if cx.is_mentioned_near(node, &["transaction.timeout", "TRANSACTION_TIMEOUT"]) {
+    if cx.model.is_in_doubt(node, Aspect::Settings, "transaction.timeout") {
         return None;
     }
     let message = format!(

@@ -5,7 +5,7 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::setting::{KafkaSettings, Setting};
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
-use model::{Neighbour, Process};
+use model::{Aspect, Neighbour, ProcessRef};
 use reading::hash::HashSet;
 use reading::source::{Content, FileId, Span, path};
 
@@ -27,8 +27,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(settings) = tool.file() else { continue };
         if settings.iter().next().is_some_and(|first| seen.insert(first.name.file())) {
             out.extend(in_settings(&|| cx.model.runner(tool).to_owned(), settings));
-            let process = tool.process().and_then(|at| cx.model.process(at));
-            out.extend(process.and_then(|process| absent(cx, process, settings)));
+            out.extend(tool.process().and_then(|at| absent(cx, at, settings)));
         }
     }
 }
@@ -96,12 +95,19 @@ fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
 }
 
 /// KL815: the file of a tool asks for SASL, and nothing has a login.
-fn absent(cx: &WholeRun<'_>, process: &Process, settings: &KafkaSettings) -> Option<Diagnostic> {
+fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option<Diagnostic> {
+    const FILE: &str = "java.security.auth.login.config";
+    let process = cx.model.process(at)?;
     let protocol =
         settings.get("security.protocol").filter(|s| s.value.as_str().trim().starts_with("SASL"))?;
     if settings.get("sasl.jaas.config").is_some()
         || process.environment_incomplete.is_some()
-        || cx.is_mentioned_with(process.file, &["auth.login.config"])
+        || process
+            .environment
+            .iter()
+            .filter_map(|v| v.value.as_ref())
+            .any(|value| value.as_str().contains(FILE))
+        || cx.model.is_in_doubt(at, Aspect::Settings, FILE)
     {
         return None;
     }

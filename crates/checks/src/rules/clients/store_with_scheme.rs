@@ -5,15 +5,16 @@
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::setting::Setting;
+use model::Aspect;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_programs = cx.model.neighbours.iter().map(|neighbour| &neighbour.settings);
     let all = of_programs.chain(cx.model.clients.iter().map(|client| &client.settings));
     // The application's own code may take the value.
+    let is_taken =
+        |s: &Setting| cx.model.is_in_doubt(cx.sources.name(s.name.file()), Aspect::Settings, s.key());
     out.extend(
-        all.flat_map(|settings| settings.iter())
-            .filter_map(with_scheme)
-            .filter(|_| !cx.is_mentioned(&["\"${spring.kafka.properties.ssl."])),
+        all.flat_map(|settings| settings.iter()).filter_map(|s| with_scheme(s).filter(|_| !is_taken(s))),
     );
 }
 

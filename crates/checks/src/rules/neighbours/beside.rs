@@ -1,9 +1,12 @@
 //! Which programs and connections belong to a cluster.
 
-use crate::rules::OneCluster;
 use crate::rules::links::clusters_at;
-use model::{Link, Neighbour};
+use crate::rules::{Context, OneCluster};
+use knowledge::neighbour::SPRING;
+use knowledge::neighbour::variables::bare;
+use model::{Aspect, Link, Neighbour};
 use reading::hash::HashSet;
+use reading::source::path;
 
 /// The programs beside the brokers of a cluster.
 pub(super) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
@@ -31,4 +34,13 @@ pub(super) fn servers(neighbour: &Neighbour) -> Option<&str> {
 /// Does a connection lead to this cluster?
 pub(super) fn leads_to(cx: &OneCluster<'_>, neighbour: &Neighbour, link: &Link<'_>) -> bool {
     clusters_at(cx.model, neighbour, link, |node| cx.cluster_of(node)).contains(&cx.at)
+}
+
+/// May a Spring application get this key from another place than its own settings: a profile, a container, a command or its code?
+pub(super) fn may_get_elsewhere(cx: &Context<'_>, application: &Neighbour, key: &str) -> bool {
+    let (setup, wanted) = (cx.model.setup(cx.sources.name(application.anchor.file)), bare(key));
+    let mut others =
+        cx.model.neighbours.iter().filter(|n| n.program.name == SPRING && path::is_below(&n.folder, setup));
+    others.any(|other| other.settings.iter().any(|s| bare(s.key()).ends_with(&wanted)))
+        || cx.model.is_in_doubt(application, Aspect::Settings, key)
 }

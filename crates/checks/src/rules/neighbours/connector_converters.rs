@@ -5,33 +5,22 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
-use model::Connector;
+use model::{Aspect, Connector};
 use reading::text::Text;
-use std::cell::LazyCell;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    // Another module, a ConfigMap or a script may have it for any application.
-    let is_given = LazyCell::new(|| {
-        cx.is_mentioned(&[
-            "schema.registry.url",
-            "PROPERTIES_SCHEMA_REGISTRY_URL",
-            "PROPERTIES_SCHEMAREGISTRYURL",
-        ])
+    // A ConfigMap or a script may have it.
+    let lacking = cx.model.neighbours.iter().filter_map(|n| {
+        n.code
+            .without_registry
+            .as_ref()
+            .filter(|_| !cx.model.is_in_doubt(n, Aspect::Settings, "schema.registry.url"))
     });
-    out.extend(
-        cx.model
-            .neighbours
-            .iter()
-            .flat_map(|n| &n.code.without_registry)
-            .filter(|_| !*is_given)
-            .map(of_spring),
-    );
+    out.extend(lacking.map(of_spring));
     for connector in &cx.model.connectors {
         out.extend(without_schema(cx, connector));
         out.extend(
-            ["key.converter", "value.converter"]
-                .iter()
-                .filter_map(|key| without_registry(cx, connector, key)),
+            ["key.converter", "value.converter"].iter().filter_map(|key| without_registry(connector, key)),
         );
     }
 }
@@ -48,7 +37,7 @@ fn of_spring(class: &Text) -> Diagnostic {
     .key(KEY)
 }
 
-fn without_registry(cx: &WholeRun<'_>, connector: &Connector, key: &str) -> Option<Diagnostic> {
+fn without_registry(connector: &Connector, key: &str) -> Option<Diagnostic> {
     let class = connector.settings.get(key)?;
     let needed = format!("{key}.schema.registry.url");
     const KINDS: [&str; 3] =
@@ -56,10 +45,7 @@ fn without_registry(cx: &WholeRun<'_>, connector: &Connector, key: &str) -> Opti
     if !KINDS.iter().any(|kind| class.as_str().starts_with(kind)) || !connector.settings.lacks(&needed) {
         return None;
     }
-    // A script may add it before it sends the connector.
-    if cx.model.scripts.files().any(|script| cx.file_says(script, "jq ") && cx.file_says(script, &needed)) {
-        return None;
-    }
+
     Some(
         Diagnostic::at(Code::KL871, class.slice(), format!("this converter needs {needed}"))
             .label("does not get the worker's settings")

@@ -1,5 +1,6 @@
 //! KL815: a user or password is set, but not the switch that makes the program use it.
 
+use super::beside::may_get_elsewhere;
 use super::unread_login_setting::{is_misspelt, lookalike};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun, join_names};
@@ -131,12 +132,7 @@ fn stores_of_spring(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnost
     };
     let store = neighbour.settings.iter().find(is_store).filter(|_| !neighbour.names_protocol())?;
     let has_login = neighbour.settings.iter().any(|s| s.key().contains(".sasl."));
-    if has_login
-        || cx.is_mentioned_with(
-            neighbour.anchor.file,
-            &["security.protocol", " security:", "KAFKA_SECURITY_PROTOCOL", "SECURITY_PROTOCOL_CONFIG"],
-        )
-    {
+    if has_login || may_get_elsewhere(cx, neighbour, "security.protocol") {
         return None;
     }
     let message = format!("{} does not encrypt its connections, because {KEY} is not set", neighbour.title());
@@ -220,8 +216,14 @@ fn of_connectors(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Opti
     });
     found.filter(|_| {
         worker.get("connector.client.config.override.policy").is_none()
-            && !cx.is_mentioned_with(worker.anchor.file, &[".override.s"])
+            && !is_overridden(cx, worker, ".override.s")
     })
+}
+
+/// Does a connector that the worker may run have a key with this part?
+fn is_overridden(cx: &WholeRun<'_>, worker: &Neighbour, part: &str) -> bool {
+    let own = cx.model.connectors.iter().filter(|c| c.worker.is_none() || c.worker == worker.process);
+    own.flat_map(|connector| &connector.settings.members).any(|(key, _)| key.as_str().contains(part))
 }
 
 /// A worker has a login for its producers or its consumers, and runs a connector that needs the other one.
@@ -278,7 +280,7 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Opt
     if inner.is_empty()
         || !inner.iter().all(is_plain)
         || asks_elsewhere
-        || cx.is_mentioned_with(neighbour.anchor.file, &[".override.security.protocol"])
+        || is_overridden(cx, neighbour, ".override.security.protocol")
     {
         return None;
     }

@@ -50,13 +50,12 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Does a script send connectors to another machine?
 fn has_other_worker(cx: &WholeRun<'_>) -> bool {
-    cx.model.scripts.files().any(|file| {
-        let text = String::from_utf8_lossy(cx.sources.file(file).bytes());
-        let urls = text.split("://").skip(1).filter_map(|rest| rest.split_whitespace().next());
-        let mut hosts =
-            urls.filter(|url| url.contains("/connectors")).filter_map(|url| url.split([':', '/']).next());
-        hosts.any(|host| host.contains('.') && !address::stays_on_machine(host))
-    })
+    let mut hosts = cx
+        .model
+        .requests
+        .iter()
+        .filter_map(|(_, request)| request.url.as_str().rsplit("://").next()?.split([':', '/']).next());
+    hosts.any(|host| host.contains('.') && !address::stays_on_machine(host))
 }
 
 /// A source connector writes to the cluster of its worker.

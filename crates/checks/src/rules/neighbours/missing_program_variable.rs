@@ -7,14 +7,14 @@ use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{self, CONDUKTOR, Demand, Without, connect};
-use model::{Model, Neighbour, Process, ProcessRef, Resolved};
+use model::{Aspect, Model, Neighbour, Process, ProcessRef, Resolved};
 use reading::container::Variable;
 use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         out.extend(refused(neighbour));
-        out.extend(switch_with_value(cx, neighbour));
+        out.extend(switch_with_value(neighbour));
         out.extend(without_name(neighbour));
         out.extend(without_id(neighbour));
         out.extend(without_servers(cx, neighbour));
@@ -34,19 +34,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         };
         if let Some(process) = cx.model.process(at).filter(|s| !is_fragment && is_whole(s)) {
             let found = missing(cx.model, at, neighbour, process);
-            out.extend(
-                found.filter(|finding| !finding.keys.iter().any(|name| is_exported(cx, neighbour, name))),
-            );
+            let is_exported = |name: &String| cx.model.is_in_doubt(at, Aspect::Settings, name.as_str());
+            out.extend(found.filter(|finding| !finding.keys.iter().any(is_exported)));
         }
     }
-}
-
-/// Is a variable empty only by default, `${NAME:-}`, while a script exports `NAME`?
-fn is_exported(cx: &WholeRun<'_>, neighbour: &Neighbour, name: &str) -> bool {
-    let Some(setting) = variable(neighbour, name) else { return false };
-    let written = cx.sources.text(setting.value.place());
-    let used = written.split_once("${").and_then(|(_, rest)| rest.split([':', '-', '}']).next());
-    used.is_some_and(|used| cx.is_mentioned_with(neighbour.anchor.file, &[&format!("export {used}=")]))
 }
 
 /// A property file of a Connect worker without a setting that has no default (`StandaloneConfig`, `DistributedConfig`).
@@ -261,10 +252,11 @@ fn refused(neighbour: &Neighbour) -> Vec<Diagnostic> {
     refusals.collect()
 }
 
-fn switch_with_value(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+fn switch_with_value(neighbour: &Neighbour) -> Option<Diagnostic> {
     // A switch alone has the value `true` at the place of its name.
-    let is_written =
-        |s: &&Setting| matches!(cx.sources.text(s.value.span()).trim_matches(['"', '\'']), "true" | "false");
+    let is_written = |s: &&Setting| {
+        !s.value.span().contains(s.name.span()) && matches!(s.value.as_str(), "true" | "false")
+    };
     let setting = neighbour.program.switches.iter().filter_map(|key| neighbour.get(key)).find(is_written)?;
     let (name, value) = (setting.name.as_str(), setting.value.as_str());
     let instead = if value == "true" { name.to_owned() } else { name.replacen("--", "--no-", 1) };

@@ -5,7 +5,7 @@ use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::library::SPRING_BOOT;
 use knowledge::neighbour::release::{is_since, numbers};
-use model::{Client, UsedLibrary};
+use model::{Aspect, Client, UsedLibrary};
 use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -33,10 +33,14 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.extend(scheme(client, used));
             // Another file of the application may have the right key, or its code may take the value.
             let is_used = || {
-                cx.is_mentioned_with(
-                    client.anchor.file,
-                    &["bootstrap-servers", "\"${spring.kafka.properties.bootstrap"],
-                )
+                let mut beside =
+                    cx.model.neighbours.iter().filter(|n| n.process.is_some() || n.folder == client.folder);
+                beside.any(|n| n.get("spring.kafka.bootstrap-servers").is_some())
+                    || cx.model.is_in_doubt(
+                        client,
+                        Aspect::Settings,
+                        "spring.kafka.properties.bootstrap.servers",
+                    )
             };
             out.extend(not_read(client, used).filter(|_| client.application.is_built || !is_used()));
         }

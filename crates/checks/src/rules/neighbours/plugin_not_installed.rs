@@ -9,7 +9,7 @@ use knowledge::image::{self, Family};
 use knowledge::kafka::class::is_name;
 use knowledge::neighbour::connect::CONVERTERS;
 use knowledge::spelling::is_near;
-use model::{Connector, Neighbour, Process};
+use model::{Aspect, Connector, Neighbour, Process};
 use reading::container::Mount;
 use reading::source::path;
 use reading::text::Text;
@@ -65,7 +65,8 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnosti
     let file = worker.process.is_none().then_some(worker.anchor.file)?;
     let mut readers =
         cx.model.clients.iter().filter(|c| c.bootstrap.iter().any(|(_, servers)| servers.file() == file));
-    let process = cx.model.process(readers.find_map(|client| client.process)?)?;
+    let at = readers.find_map(|client| client.process)?;
+    let process = cx.model.process(at)?;
     let name = process.image.as_ref()?;
     let (reference, family) =
         (Reference::parse(name.as_str()), image::recognise(name, &cx.settings.images).family);
@@ -74,7 +75,8 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnosti
     let is_plain = is_stock
         && process.build.is_none()
         && !process.is_prepared
-        && !cx.is_mentioned_with(process.file, &["compose cp", "docker cp", "volumes_from"])
+        && process.needs.is_empty()
+        && !cx.model.is_in_doubt(at, Aspect::Files, None)
         && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
         && !process
             .words()

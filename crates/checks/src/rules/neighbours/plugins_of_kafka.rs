@@ -9,8 +9,10 @@ use crate::rules::{Sink, WholeRun};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{KSQLDB, connect};
+use knowledge::script::Command;
 use model::Neighbour;
-use reading::source::{Content, FileId, path};
+use reading::container::Variable;
+use reading::source::{FileId, path};
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -61,8 +63,12 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     let folders = worker.get("plugin.path").map_or(Some(""), |setting| setting.value.known())?;
     let has =
         |folder: &str| !folder.is_empty() && (path::is_below(FOLDER, folder) || folder.starts_with(FOLDER));
+    let is_class_path = |v: &Variable| {
+        v.name.as_str() == "CLASSPATH"
+            && v.value.as_ref().is_none_or(|v| v.known().is_none_or(|v| v.contains(FOLDER)))
+    };
     if folders.split(',').any(|folder| has(folder.trim().trim_end_matches('/')))
-        || cx.is_mentioned_with(worker.anchor.file, &["CLASSPATH: /usr/share/file"])
+        || cx.model.process(worker.process?)?.environment.iter().any(is_class_path)
     {
         return None;
     }
@@ -86,17 +92,18 @@ fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     let mut classes =
         cx.model.connectors.iter().map(|c| &c.class).filter(|class| is_for_files(class)).filter(is_beside);
     let class = classes.find(|class| {
-        let mut scripts = cx.model.scripts.files().map(|file| cx.sources.file(file));
-        scripts.any(|script| {
-            let Content::Text(text) = script.content() else { return false };
-            let runs = |line: &str| {
-                !line.contains('#')
-                    && [TOOL, name(worker.anchor.file), name(class.file())]
-                        .iter()
-                        .all(|word| line.contains(word))
-            };
-            text.lines().any(runs) && !["CLASSPATH", "plugin.path"].iter().any(|word| text.contains(word))
-        })
+        let wanted = [TOOL, name(worker.anchor.file), name(class.file())];
+        let runs = |c: &Command| {
+            wanted.iter().all(|file| c.words.iter().any(|word| word.text.as_str().ends_with(file)))
+        };
+        let adds_plugins = |c: &Command| {
+            c.assignments.iter().any(|(name, _)| name.as_str() == "CLASSPATH")
+                || c.words.iter().any(|word| word.text.as_str().contains("plugin.path"))
+        };
+        cx.model
+            .scripts
+            .iter()
+            .any(|script| script.commands.iter().any(runs) && !script.commands.iter().any(adds_plugins))
     })?;
     let mut nodes = cx.nodes_near(worker.anchor.file).peekable();
     let is_recent = nodes.peek().is_some() && nodes.all(|node| node.is_kraft() && !node.is_early());

@@ -6,7 +6,7 @@ use super::databases::asked;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::image::reference::Reference;
-use model::{Connector, Process};
+use model::{Aspect, Connector, Process};
 use reading::container::MountSource;
 use reading::hash::HashSet;
 use reading::text::Text;
@@ -78,8 +78,13 @@ fn without_level(
             && database.words().all(|word| word.known().is_some())
             && database.environment_incomplete.is_none();
     let is_off = database.words().any(|word| word.as_str().ends_with("wal_level=replica"));
-    let file = cx.sources.name(image.file());
-    if !is_plain || !is_off && cx.is_mentioned_around(file, &["wal_level", "wal-level", "config_file"]) {
+    let mut texts = database.words().chain(database.environment.iter().filter_map(|v| v.value.as_ref()));
+    let is_set = texts
+        .any(|text| ["wal_level", "wal-level", "config_file"].iter().any(|key| text.as_str().contains(key)));
+    if !is_plain
+        || !is_off
+            && (is_set || cx.model.is_in_doubt(connector.worker?.deployment, Aspect::Settings, "wal_level"))
+    {
         return None;
     }
     let is_pod = cx.model.deployments.get(connector.worker?.deployment)?.is_kubernetes();

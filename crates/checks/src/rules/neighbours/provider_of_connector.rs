@@ -30,9 +30,7 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
     };
     let (key, name) =
         connector.providers.iter().find(|(_, name)| provider::is_usual(name) && !resolves(name))?;
-    if cx.is_in_other_script(key.file(), &format!("{{{name}:")) {
-        return None;
-    }
+
     // The name of a variable becomes a key in lower case.
     let lower = name.to_lowercase();
     let rename = if lower == *name { String::new() } else { format!(" Write {lower} here, too.") };

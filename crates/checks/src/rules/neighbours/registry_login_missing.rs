@@ -2,6 +2,7 @@
 //!
 //! Source: `RestService.configure` and `UserInfoCredentialProvider` in confluentinc/schema-registry.
 
+use super::beside::may_get_elsewhere;
 use super::unusable_http_login::demands_login;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
@@ -39,7 +40,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_connectors = cx.model.connectors.iter().flat_map(of_connector);
     for client in of_programs.chain(of_connectors) {
         let found = client.unused().or_else(|| client.without_user()).or_else(|| client.anonymous(cx));
-        out.extend(found.filter(|found| !cx.is_in_other_script(found.primary.span.file, "basic.auth.")));
+        out.extend(found);
     }
 }
 
@@ -61,16 +62,7 @@ fn of_program<'m>(cx: &WholeRun<'_>, program: &'m Neighbour) -> Vec<Client<'m>> 
         // A profile, a variable or the code may have the rest of a login.
         SPRING
             if program.settings.iter().any(|s| s.key().starts_with("spring.") && s.key().ends_with(USER))
-                && !cx.is_mentioned_with(
-                    program.anchor.file,
-                    &[
-                        "credentials.source",
-                        "CREDENTIALS_SOURCE",
-                        "source: USER_INFO",
-                        "source: \"USER_INFO",
-                        "source: $",
-                    ],
-                ) =>
+                && !may_get_elsewhere(cx, program, SOURCE) =>
         {
             vec![client("spring.", "")]
         }

@@ -3,16 +3,12 @@
 use super::beside::beside;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneCluster, Sink};
-use model::{Connector, Lookup, Node, Topic};
+use model::{Aspect, Connector, Lookup, Node};
 use reading::container::Variable;
-use reading::source::{Content, FileId};
-use reading::text::{Slice, Text};
+use reading::hash::HashSet;
+use reading::text::Slice;
 
 const AUTOMATIC: &str = "auto.create.topics.enable";
-
-/// A file with one of these may create topics.
-const MAKERS: [&str; 6] =
-    ["--create", "KafkaTopic", "KAFKA_CREATE_TOPICS", "NewTopic", "create_topics", "topic create"];
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
@@ -21,17 +17,17 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         Lookup::Set(setting) => setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false")),
         _ => false,
     };
-    if !brokers.all(|node| is_off(node.lookup(AUTOMATIC))) {
+    if !brokers.all(|node| is_off(node.lookup(AUTOMATIC))) || cx.is_in_doubt(Aspect::Topics, None) {
         return;
     }
-    out.extend(of_connectors(cx, first));
-    out.extend(of_tool(cx, first));
-    let commands = Commands::new(cx);
-    if commands.have("xargs")
-        || cx.is_mentioned_near(first, &["createTopics(", "CreateTopics(", "create_topics("])
+    if cx.cluster.topics.is_empty()
+        && !cx.model.topics.iter().any(|topic| cx.concerns(topic.span.file, first))
     {
-        return;
+        out.extend(of_connectors(cx, first));
+        out.extend(of_tool(cx, first));
     }
+    let own = cx.cluster.topics.iter().filter_map(|i| cx.model.topics.get(*i));
+    let created: HashSet<&str> = own.map(|topic| topic.name.as_str()).collect();
     let used = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
     let used = used.filter_map(|client| Some((client, cx.model.process(client.process?)?)));
     // A program that is known creates its own topics.
@@ -41,10 +37,11 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let mut named: Vec<(&Variable, Slice<'_>)> = process.environment.iter().flat_map(topics).collect();
         named.retain(|(variable, _)| !deployment.is_some_and(|deployment| deployment.shares(variable)));
         // Programs may also create their topics themselves; those that the commands create show that this one does not.
-        if !named.iter().any(|(_, topic)| commands.have(topic.as_str())) {
+        if !named.iter().any(|(_, topic)| created.contains(topic.as_str())) {
             continue;
         }
-        let Some((variable, topic)) = named.iter().find(|(_, topic)| !commands.have(topic.as_str())) else {
+        let Some((variable, topic)) = named.iter().find(|(_, topic)| !created.contains(topic.as_str()))
+        else {
             continue;
         };
         let message = format!("{} uses the topic {}, which nothing creates", client.name, topic.as_str());
@@ -66,7 +63,7 @@ fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Diagnostic> {
     let workers = beside(cx).filter(|worker| worker.process.is_some());
     let connectors = workers.flat_map(|w| cx.model.connectors.iter().filter(move |c| c.worker == w.process));
     let without = connectors.filter(|c| c.is_source() && c.settings.lacks("topic.creation."));
-    let Some(setting) = broker.settings.get(AUTOMATIC).filter(|_| cx.cluster.topics.is_empty()) else {
+    let Some(setting) = broker.settings.get(AUTOMATIC) else {
         return Vec::new();
     };
     let finding = |connector: &Connector| {
@@ -79,12 +76,7 @@ fn of_connectors(cx: &OneCluster<'_>, broker: &Node) -> Vec<Diagnostic> {
             )
             .key("connector.class")
     };
-    without
-        .filter(|_| {
-            !cx.is_mentioned_near(broker, &MAKERS) && !cx.is_mentioned_near(broker, &["kafka-topics"])
-        })
-        .map(finding)
-        .collect()
+    without.map(finding).collect()
 }
 
 /// A console producer or consumer in a container, where no command creates any topic, and no program could.
@@ -94,10 +86,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Diagnostic> {
     let (tool, at, topic) =
         used.find(|(.., topic)| topic.known().is_some_and(|name| !name.starts_with('_')))?;
     let mut clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
-    if !cx.cluster.topics.is_empty()
-        || clients.any(|client| client.process != Some(at))
-        || cx.is_mentioned_near(broker, &MAKERS)
-    {
+    if clients.any(|client| client.process != Some(at)) {
         return None;
     }
     let message =
@@ -111,31 +100,6 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Diagnostic> {
             ))
             .key("--topic"),
     )
-}
-
-/// The texts of all commands that create topics. A loop may have their names in another line.
-struct Commands<'m>(Vec<&'m str>);
-
-impl<'m> Commands<'m> {
-    fn new(cx: &OneCluster<'m>) -> Commands<'m> {
-        let deployments = &cx.model.deployments;
-        let is_compose = |file: FileId| deployments.iter().any(|deployment| deployment.files.contains(&file));
-        let texts = |topic: &'m Topic| {
-            let process = topic.process.and_then(|at| cx.model.process(at));
-            let words = process.into_iter().flat_map(|s| [&s.entrypoint, &s.command]).flatten();
-            let mut texts: Vec<&str> = words.flat_map(|words| &words.words).map(Text::as_str).collect();
-            let file = topic.span.file;
-            if let (false, Content::Text(text)) = (is_compose(file), cx.sources.file(file).content()) {
-                texts.push(text);
-            }
-            texts
-        };
-        Commands(cx.cluster.topics.iter().filter_map(|i| cx.model.topics.get(*i)).flat_map(texts).collect())
-    }
-
-    fn have(&self, topic: &str) -> bool {
-        self.0.iter().any(|text| text.split(|c: char| !is_of_topic(c)).any(|word| word == topic))
-    }
 }
 
 /// The topics that a variable names.

@@ -7,7 +7,7 @@ use knowledge::kafka::setting::Setting;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{Parser, SPRING, base};
 use knowledge::spelling;
-use model::Neighbour;
+use model::{Aspect, Neighbour};
 
 /// Names of librdkafka, and what Kafka's own clients have instead.
 pub(super) const OF_LIBRDKAFKA: [(&str, &str); 9] = [
@@ -70,7 +70,7 @@ fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Opti
     // `spring.kafka.bootstrap`, unless the program's own code takes it.
     let is_cut_off = |key: &str| {
         key.strip_suffix("-servers") == Some(setting.key())
-            && !cx.is_mentioned_with(neighbour.anchor.file, &[&format!("${{{}", setting.key())])
+            && !cx.model.is_in_doubt(neighbour, Aspect::Settings, setting.key())
     };
     let is_near = |key: &&&str| spelling::is_near(&bare(key), &wanted) || is_cut_off(key);
     let right = keys.iter().find(is_near).filter(|right| neighbour.get(right).is_none())?;

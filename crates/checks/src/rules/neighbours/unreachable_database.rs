@@ -1,30 +1,22 @@
 //! KL878: a connector that looks for its database at an address that does not lead there from its worker.
 
-use std::borrow::Cow;
 use std::cell::LazyCell;
 
 use super::databases::{Asked, asked};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::kafka::address;
-use model::{Connector, Process, ProcessRef};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use model::{Aspect, Connector, Process, ProcessRef};
+use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let names = LazyCell::new(|| -> HashSet<String> {
         let processes = cx.model.deployments.iter().flat_map(|deployment| &deployment.processes);
         processes.flat_map(Process::names).map(str::to_ascii_lowercase).collect()
     });
-    let scripts = LazyCell::new(|| rewriting_scripts(cx));
-    for connector in &cx.model.connectors {
-        let file = cx.sources.name(connector.class.file());
-        let may_be_rewritten = || {
-            let mut near = path::upwards(file).filter_map(|folder| scripts.get(folder)).flatten();
-            near.any(|text| text.contains(path::file_name(file)))
-        };
-        out.extend(judge(cx, connector, &|host| names.contains(host)).filter(|_| !may_be_rewritten()));
-    }
+    out.extend(
+        cx.model.connectors.iter().filter_map(|connector| judge(cx, connector, &|host| names.contains(host))),
+    );
 }
 
 /// `exists`: does any project have a container with this name?
@@ -51,18 +43,6 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
     Some(found?.key(asked.key.as_str()))
 }
 
-/// The scripts that change texts or settings, by the folder that they are about.
-fn rewriting_scripts<'m>(cx: &Context<'m>) -> HashMap<&'m str, Vec<Cow<'m, str>>> {
-    let mut found: HashMap<_, Vec<_>> = HashMap::default();
-    for script in cx.model.scripts.files().map(|file| cx.sources.file(file)) {
-        let text = String::from_utf8_lossy(script.bytes());
-        if ["sed ", "database.", "connection."].iter().any(|sign| text.contains(sign)) {
-            found.entry(cx.model.setup(script.name())).or_default().push(text);
-        }
-    }
-    found
-}
-
 /// `localhost`, or a name that no container has.
 fn other_host(
     cx: &Context<'_>,
@@ -74,7 +54,7 @@ fn other_host(
     // A script or a person replaces `DB_HOST` and `change-me`.
     let is_meant = !host.contains(|c: char| c.is_ascii_uppercase())
         && (host.contains("db") || asked.kind.is_named_in(host));
-    let is_elsewhere = || cx.is_mentioned(&[&format!("--name {host}"), &format!(" {host}:\n")]);
+    let is_elsewhere = || cx.model.is_in_doubt(worker, Aspect::Names, host);
     let (why, label) = match address::is_loopback(host) {
         true => (
             "which is the container of its worker".to_owned(),

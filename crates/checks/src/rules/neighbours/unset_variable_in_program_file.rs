@@ -4,7 +4,6 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::spelling;
 use model::{Neighbour, Process};
-use reading::source::Content;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
@@ -17,23 +16,17 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 && !s.workload().is_template
         };
         if let Some(process) = process.filter(is_whole) {
-            out.extend(unset(cx, neighbour, process));
+            out.extend(unset(neighbour, process));
         }
     }
 }
 
-fn unset(cx: &WholeRun<'_>, neighbour: &Neighbour, process: &Process) -> Vec<Diagnostic> {
+fn unset(neighbour: &Neighbour, process: &Process) -> Vec<Diagnostic> {
     let mut out = Vec::new();
     for link in neighbour.links().filter(|link| link.servers.value.file() != process.file) {
-        // Fluent Bit: `env:` in YAML, and `@SET` in its own format.
+        // Fluent Bit sets variables itself.
         let in_file = |name: &str| {
-            let Content::Text(text) = cx.sources.file(link.servers.value.file()).content() else {
-                return false;
-            };
-            text.lines().any(|line| {
-                let rest = line.trim_start().trim_start_matches("@SET ").strip_prefix(name);
-                rest.is_some_and(|rest| rest.trim_start().starts_with([':', '=']))
-            })
+            neighbour.settings.iter().any(|s| s.name.as_str().strip_prefix("env.") == Some(name))
         };
         let is_set =
             |name: &str| process.environment.iter().any(|v| v.name.as_str() == name) || in_file(name);

@@ -108,11 +108,13 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Client) -> Option<Diagnostic> 
     let mut commands = script.commands.iter().filter(|command| !command.delegates);
     let (only, None) = (commands.next()?, commands.next()) else { return None };
     let tool = &only.words.first()?.text;
+    // Its file may take them through a provider: `${env:CONNECT_…}`.
+    let takes_them = |file: &Neighbour| file.settings.iter().any(|s| s.value.as_str().contains(":CONNECT_"));
     let is_unread = family == Family::Apache
         && ["connect-distributed.sh", "connect-standalone.sh"]
             .iter()
             .any(|name| tool.as_str().ends_with(name))
-        && !cx.is_mentioned_with(process.file, &[":CONNECT_"]);
+        && !cx.model.neighbours.iter().any(takes_them);
     is_unread.then(|| {
         Diagnostic::at(Code::KL829, servers.slice(), format!("{} does not read its CONNECT_ variables", worker.name))
             .label("only the images of Confluent and Debezium read these")

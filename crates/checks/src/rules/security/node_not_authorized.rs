@@ -54,10 +54,8 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// A template or a pod may get more settings, but hardly these, unless some file has them.
 fn shows_rights(cx: &OneCluster<'_>, node: &Node) -> bool {
-    let is_unseen = |key: &str| {
-        node.settings.get(key).is_none()
-            && cx.is_mentioned_near(node, &[key, &key.to_uppercase().replace('.', "_")])
-    };
+    let is_unseen =
+        |key: &str| node.settings.get(key).is_none() && cx.model.is_in_doubt(node, Aspect::Settings, key);
     node.is_complete()
         || node.settings.get(SUPER).is_some()
             && !cx.model.is_in_doubt(node, Aspect::Settings, SUPER)

@@ -9,6 +9,8 @@ use crate::rules::{OneNode, Sink, WholeRun, refusal};
 use knowledge::image;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
+use model::Aspect;
+use reading::text::Text;
 
 const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 const VALIDATOR: &str = "sasl.oauthbearer.jwt.validator.class";
@@ -86,12 +88,12 @@ pub(in crate::rules) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
         let process = cx.model.process(tool.process()?).filter(|s| s.build.is_none() && s.environment_incomplete.is_none())?;
         let image = image::recognise(process.image.as_ref()?, &cx.settings.images);
         let handler = tool.file()?.get("sasl.login.callback.handler.class")?;
-        let is_unknown = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().is_none_or(|v| v.known().is_none()));
+        let may_allow = |name: &&str| process.environment.iter().any(|v| v.name.as_str() == *name && v.value.as_ref().and_then(Text::known).is_none_or(|options| options.contains(PROPERTY)));
         let is_refused = image.family.is_kafka()
             && image.versions.within(VersionSet::since((4, 0, 0)))
             && handler.value.as_str().trim().starts_with("org.apache.kafka.")
-            && !jvm::VARIABLES.iter().any(is_unknown)
-            && !cx.is_mentioned_with(process.file, &[PROPERTY]);
+            && !jvm::VARIABLES.iter().any(may_allow)
+            && !cx.model.is_in_doubt(tool.process()?, Aspect::Settings, PROPERTY);
         is_refused.then(|| {
             let message = format!("{} may not ask {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
             Diagnostic::at(Code::KL714, setting.place(), message)

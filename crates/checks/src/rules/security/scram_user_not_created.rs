@@ -8,7 +8,7 @@ use crate::rules::calls::{Call, Side};
 use crate::rules::{OneCluster, Sink};
 use knowledge::image::Family;
 use knowledge::kafka::placeholder;
-use model::Node;
+use model::{Aspect, Node};
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
@@ -25,7 +25,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             None if formats_itself(call.node) => call.node.anchor,
             _ => continue,
         };
-        if creates_users(cx) {
+        if !cx.cluster.scram_users.is_empty() || cx.is_in_doubt(Aspect::Settings, mechanism) {
             continue;
         }
         let user = call.login().map(|l| format!(" {}", l.user));
@@ -87,7 +87,7 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Diagnostic> {
         }
         // A file that is no script may create it, too.
         None if scram_users::creating(cx, user).next().is_some()
-            || cx.mentions(&[&format!("[name={user},"), "entity-type users"]) =>
+            || cx.is_in_doubt(Aspect::Settings, mechanism) =>
         {
             return None;
         }
@@ -112,9 +112,4 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Diagnostic> {
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
     node.image.family.formats_plainly() && node.entry.is_some()
-}
-
-/// Does any file create users, such as with `kafka-configs --add-config 'SCRAM-SHA-512=[password=…]'`?
-fn creates_users(cx: &OneCluster<'_>) -> bool {
-    cx.mentions(&["SCRAM-SHA-256=[", "SCRAM-SHA-512=["])
 }

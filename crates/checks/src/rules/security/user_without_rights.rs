@@ -5,18 +5,15 @@
 use super::node_not_authorized::{Guard, guard};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneCluster, Sink};
-use model::Node;
 use model::connections::Connection;
+use model::{Aspect, Node};
 use reading::hash::HashSet;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    /// Signs of a file that creates ACLs.
-    const ACLS: [&str; 6] =
-        ["kafka-acls", "allow-principal", "AclCommand", "kafka_acl", "AclBinding", "createAcls"];
     let mut seen = HashSet::default();
     let found = cx.connections().iter().filter_map(|c| finding(cx, c));
     let found: Vec<Diagnostic> = found.filter(|d| seen.insert(d.message.clone())).collect();
-    if !found.is_empty() && !cx.mentions(&ACLS) {
+    if !found.is_empty() && !cx.is_in_doubt(Aspect::Rights, None) {
         out.extend(found);
     }
     out.extend(cx.nodes(cx.cluster).find_map(|node| without_certificates(cx, node)));
@@ -41,7 +38,7 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> 
         listener.name,
         node.title()
     );
-    (!cx.is_mentioned_near(node, &["User:ANONYMOUS", "User:*"])).then(|| {
+    (!cx.model.is_in_doubt(node, Aspect::Rights, "ANONYMOUS")).then(|| {
         Diagnostic::at(Code::KL719, listener.entry, message)
             .label(format!("{KEY} is none"))
             .related_value(users.place(), "users are named after their certificates")

@@ -13,7 +13,7 @@ use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{jaas, list};
-use model::Node;
+use model::{Aspect, Node};
 use reading::text::Text;
 
 const LOGIN: &str = "sasl.jaas.config";
@@ -159,7 +159,7 @@ fn starts_without_file(cx: &OneNode<'_>) -> bool {
             .any(|line| line.starts_with(". ") || line.contains("source "));
         let is_last_word = !between.is_empty()
             && !reads_more
-            && !cx.is_mentioned_near(cx.node, &["login.config", "$KAFKA_OPTS", "${KAFKA_OPTS"]);
+            && !cx.model.is_in_doubt(cx.node, Aspect::Settings, "java.security.auth.login.config");
         is_last_word.then(|| vec![options.clone()])
     };
     jvm::all_options(cx).or_else(in_script).is_some_and(|options| !options.iter().any(may_name_file))

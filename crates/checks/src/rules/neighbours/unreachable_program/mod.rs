@@ -11,11 +11,12 @@ use knowledge::image::Family;
 use knowledge::image::reference::Reference;
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::connect::CONNECT;
-use knowledge::neighbour::library::is_line;
 use knowledge::neighbour::login::is_on;
+use knowledge::script::Call;
 use knowledge::spelling::is_near;
 use listening::{deaf, never_healthy, never_ready, not_on_loopback, published_elsewhere};
-use model::{Connector, Neighbour, Node, Process, ProcessRef};
+use model::{Connector, Neighbour, Node, Process, ProcessRef, ScriptFile};
+use reading::comments;
 use reading::container::Variable;
 use reading::hash::{HashMap, HashSet};
 use reading::text::{Slice, Text};
@@ -130,10 +131,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }));
     out.extend(all.iter().filter_map(|web| services::leads_elsewhere(cx, web)));
     out.extend(cx.model.neighbours.iter().filter_map(listening::only_https));
-    let mut tools: HashMap<ProcessRef, Vec<&Text>> = HashMap::default();
-    for (at, url) in cx.model.tools.iter().filter_map(|tool| tool.process().zip(tool.call.registry.as_ref()))
-    {
-        tools.entry(at).or_default().push(url);
+    let mut tools: HashMap<ProcessRef, Vec<&Call>> = HashMap::default();
+    for (at, tool) in cx.model.tools.iter().filter_map(|tool| Some((tool.process()?, tool))) {
+        tools.entry(at).or_default().push(&tool.call);
     }
     let mut sent: HashMap<ProcessRef, Vec<(&str, &Text)>> = HashMap::default();
     for (at, name, url) in sent_urls(cx) {
@@ -148,7 +148,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             if s.workload().is_template || !cx.model.has_own_container(at) || is_in_browser(s) {
                 continue;
             }
-            out.extend(tools.get(&at).into_iter().flatten().find_map(|url| of_tool(cx, &here, at, url)));
+            out.extend(tools.get(&at).into_iter().flatten().find_map(|call| of_tool(cx, &here, at, call)));
             let sent = sent.get(&at).into_iter().flatten();
             let sent = sent.flat_map(|(name, value)| urls(value).into_iter().map(|url| (*name, url)));
             // A file in a variable shows its URLs twice: as a part of the variable, and as settings.
@@ -172,7 +172,6 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
     let is_as_sent = |connector: &&Connector| {
         let mut parts = cx.sources.name(connector.class.file()).rsplitn(5, ['/', '.', '-', '_']).take(4);
         !parts.any(|part| ELSEWHERE.contains(&part))
-            && !cx.is_mentioned_with(connector.class.file(), &["sed -", "sed '", "sed \"", "sed s"])
     };
     let connectors: Vec<&Connector> = cx.model.connectors.iter().filter(is_as_sent).collect();
     let of_connectors = connectors.into_iter().flat_map(|connector| {
@@ -189,9 +188,16 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
             });
         urls.filter_map(|(key, url)| Some((connector.worker?, key.as_str(), url)))
     });
+    let model = cx.model;
     // A script that looks for this file also runs on the host.
-    let requests =
-        cx.model.requests.iter().filter(|(_, request)| !cx.file_says(request.url.file(), "/.dockerenv"));
+    let is_for_both = |script: &ScriptFile| {
+        script.commands.iter().flat_map(|c| &c.words).any(|word| word.text.as_str() == "/.dockerenv")
+    };
+    let requests = cx
+        .model
+        .requests
+        .iter()
+        .filter(move |(_, request)| !model.scripts.get(request.url.file()).is_some_and(is_for_both));
     of_connectors.chain(requests.filter_map(|(at, request)| Some(((*at)?, "command", &request.url)))).chain(
         cx.model.processes().flat_map(|(at, process)| {
             process.outgoing.registries.iter().map(move |(key, url)| (at, key.as_str(), url))
@@ -199,9 +205,10 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
     )
 }
 
-/// A console tool that runs in this container, and asks Schema Registry at `url`.
-fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, url: &Text) -> Option<Diagnostic> {
-    let is_default = cx.sources.text(url.span()).contains("-console-");
+/// A console tool that runs in this container, and asks Schema Registry.
+fn of_tool(cx: &WholeRun<'_>, here: &[&Web<'_>], at: ProcessRef, call: &Call) -> Option<Diagnostic> {
+    let url = call.registry.as_ref()?;
+    let is_default = !call.task.contains(REGISTRY_URL);
     // The addresses in its own command are looked at anyway.
     let is_seen = !is_default && cx.model.process(at)?.words().any(|word| word.span().contains(url.span()));
     let (_, address) = urls(url).into_iter().next().filter(|_| !is_seen)?;
@@ -324,6 +331,7 @@ type Url<'t> = (&'t str, Slice<'t>);
 
 fn urls<'t>(value: &'t Text) -> Vec<Url<'t>> {
     let text = value.as_str();
+    let code = comments::blank(comments::ANY_FORMAT, text);
     let after = |(start, scheme): (usize, &'t str)| {
         let start = start + scheme.len();
         let rest = text.get(start..)?;
@@ -336,7 +344,7 @@ fn urls<'t>(value: &'t Text) -> Vec<Url<'t>> {
     };
     text.match_indices("http://")
         .chain(text.match_indices("https://"))
-        .filter(|(start, _)| is_line(text, *start))
+        .filter(|(start, _)| code.as_bytes().get(*start) != Some(&b' '))
         .filter_map(after)
         .collect()
 }
