@@ -1,6 +1,7 @@
 //! What the code and the build files of programs say.
 
 use knowledge::neighbour::library::{Library, Misplaced};
+use knowledge::script::Request;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -50,9 +51,11 @@ pub struct ForeignSetting {
     pub facts: &'static Misplaced,
 }
 
-/// Whom a process asks over HTTP or JMX, apart from the addresses in its own variables and command.
+/// Whom a process asks over HTTP or JMX, apart from the URLs in its variables.
 #[derive(Debug, Default)]
 pub struct Outgoing {
+    /// Its requests that create connectors.
+    pub requests: Vec<Request>,
     /// The addresses from which it collects metrics.
     pub scrapes: Vec<Scrape>,
     /// The addresses of Schema Registry in its image, each with its key.

@@ -8,10 +8,18 @@ use crate::tables::Model;
 use knowledge::image;
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::bare;
+use knowledge::script::Request;
 use reading::hash::HashSet;
 use reading::source::path;
 
 impl Model {
+    /// The requests that create connectors, each with the process that sends it, if one does.
+    pub fn requests(&self) -> impl Iterator<Item = (Option<ProcessRef>, &Request)> {
+        let of_processes = self.processes().map(|(at, process)| (Some(at), &process.outgoing.requests));
+        let all = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
+        all.flat_map(|(at, requests)| requests.iter().map(move |request| (at, request)))
+    }
+
     /// Every process.
     pub fn processes(&self) -> impl Iterator<Item = (ProcessRef, &Process)> {
         self.deployments.entries().flat_map(|(deployment, own)| {

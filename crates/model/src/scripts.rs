@@ -4,7 +4,7 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use crate::saved::Saved;
-use knowledge::script::{Certificate, Script};
+use knowledge::script::{Certificate, Request, Script};
 use reading::hash::HashMap;
 use reading::source::FileId;
 
@@ -23,6 +23,8 @@ pub struct ScriptFile {
     pub is_executable: bool,
     /// The Windows line ends or encoding that it was saved with.
     pub saved: Option<Saved>,
+    /// Its requests that create connectors. If a container runs it, they are those of that process instead.
+    pub requests: Vec<Request>,
     /// The certificates that it makes.
     pub certificates: Vec<Certificate>,
     /// It deploys to Docker Swarm.

@@ -14,10 +14,10 @@ use crate::node::Node;
 use crate::paths::Paths;
 use crate::place::Places;
 use crate::scripts::Scripts;
-use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Table};
+use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, Table};
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
-use knowledge::script::{Format, Request, ScramUser};
+use knowledge::script::{Format, ScramUser};
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::hash::{HashMap, HashSet};
@@ -59,8 +59,6 @@ pub struct Model {
     pub neighbours: Vec<Neighbour>,
     /// The connectors that Connect workers run.
     pub connectors: Vec<Connector>,
-    /// The requests that create them, each with the container that sends it, if one does.
-    pub requests: Vec<(Option<ProcessRef>, Request)>,
     /// Settings that belong to another client, in code and commands of which nothing else may be known.
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.

@@ -65,7 +65,6 @@ impl Stage<'_, '_> {
         let is_job = run.ends_with_tool && !topics.is_empty();
         model.tools.extend(tools::of(reader, &container, at, node.as_ref(), &topics, script.calls));
         model.topics.extend(topics);
-        model.requests.extend(script.requests.into_iter().map(|request| (Some(at), request)));
 
         let (mut of_image, mut built) = (Vec::new(), None);
         if let Some(mut node) = node {
@@ -98,6 +97,7 @@ impl Stage<'_, '_> {
             // A node has the variables of its image in its settings.
             process.environment.splice(0..0, of_image);
             (process.built, process.is_job, process.scram_users) = (built, is_job, script.scram_users);
+            process.outgoing.requests = script.requests;
         }
     }
 }

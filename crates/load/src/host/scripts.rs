@@ -28,9 +28,7 @@ pub(crate) fn scripts(
         let mut script = Commands::of(&parsed);
         let folder = path::parent(&candidate.path).to_owned();
         created.add(&folder, &parsed);
-        if !reader.in_containers.contains(file) {
-            model.requests.extend(script.requests.iter().map(|request| (None, request.clone())));
-        }
+
         let speaks = !script.formats.is_empty()
             || !script.topics.is_empty()
             || !script.starts.is_empty()
@@ -93,6 +91,11 @@ fn row(reader: &Reader<'_>, file: FileId, is_for_kafka: bool) -> model::ScriptFi
     let deploys =
         |words: &[script::Word]| words.iter().map(|word| word.text.as_str()).eq(["stack", "deploy"]);
     model::ScriptFile {
+        requests: if reader.in_containers.contains(&file) {
+            Vec::new()
+        } else {
+            reader.script(file).requests()
+        },
         file,
         drop_ins: reader.drop_ins.get(&file).cloned().unwrap_or_default(),
         is_for_kafka,

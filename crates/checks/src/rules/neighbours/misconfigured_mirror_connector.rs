@@ -52,8 +52,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn has_other_worker(cx: &WholeRun<'_>) -> bool {
     let mut hosts = cx
         .model
-        .requests
-        .iter()
+        .requests()
         .filter_map(|(_, request)| request.url.as_str().rsplit("://").next()?.split([':', '/']).next());
     hosts.any(|host| host.contains('.') && !address::stays_on_machine(host))
 }

@@ -18,7 +18,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         files.entry(name).and_modify(|only| *only = None).or_insert(connector.envelope);
     }
     let has_worker = cx.model.neighbours.iter().any(|neighbour| connect::is_worker(neighbour.program));
-    for (at, request) in &cx.model.requests {
+    for (at, request) in cx.model.requests() {
         let body = body(at.and_then(|at| cx.model.process(at)), request, &files);
         // Other programs have connectors, too.
         if body.is_some() || has_worker && request.url.as_str().contains(":8083/") {

@@ -195,10 +195,9 @@ fn sent_urls<'m>(cx: &WholeRun<'m>) -> impl Iterator<Item = (ProcessRef, &'m str
     };
     let requests = cx
         .model
-        .requests
-        .iter()
+        .requests()
         .filter(move |(_, request)| !model.scripts.get(request.url.file()).is_some_and(is_for_both));
-    of_connectors.chain(requests.filter_map(|(at, request)| Some(((*at)?, "command", &request.url)))).chain(
+    of_connectors.chain(requests.filter_map(|(at, request)| Some((at?, "command", &request.url)))).chain(
         cx.model.processes().flat_map(|(at, process)| {
             process.outgoing.registries.iter().map(move |(key, url)| (at, key.as_str(), url))
         }),

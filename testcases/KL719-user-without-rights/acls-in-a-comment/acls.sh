@@ -1,0 +1,2 @@
+#!/bin/sh
+# kafka-acls.sh --add --allow-principal User:shop --topic orders

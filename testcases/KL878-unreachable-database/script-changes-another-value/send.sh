@@ -1,0 +1,2 @@
+#!/bin/sh
+sed s/orders/returns/ shop.json > ready.txt
