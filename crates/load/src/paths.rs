@@ -37,7 +37,7 @@ fn referred_to(files: &dyn Files, model: &Model, created: &Created) -> HashMap<S
         }
     }
     for node in &model.nodes {
-        let process = node.process.and_then(|at| model.process(at));
+        let process = model.process_of(node);
         for mount in process.into_iter().flat_map(|s| &s.mounts) {
             let Some(source) = mount.beside() else { continue };
             let is_written = mount.kind == MountKind::Config || is_configuration(mount.target.as_str());
@@ -83,11 +83,7 @@ fn open_readmes(reader: &mut Reader<'_>, model: &Model, paths: &Paths) {
             .filter_map(|mount| mount.beside())
             .any(|folder| paths.new_folders.contains(folder))
     };
-    for node in model
-        .nodes
-        .iter()
-        .filter(|node| node.process.and_then(|at| model.process(at)).is_some_and(lacks_folder))
-    {
+    for node in model.nodes.iter().filter(|node| model.process_of(node).is_some_and(lacks_folder)) {
         _ = reader.open(&path::child(&node.folder, "README.md"));
     }
 }
@@ -133,7 +129,7 @@ fn moved<'m>(files: &dyn Files, model: &'m Model) -> Vec<(&'m str, String)> {
 
 /// The host folders that the nodes mount and that are not among the files. Docker creates them.
 fn folders(files: &dyn Files, model: &Model) -> HashSet<String> {
-    let processes = model.nodes.iter().filter_map(|n| model.process(n.process?));
+    let processes = model.nodes.iter().filter_map(|n| model.process_of(n));
     let sources = processes.flat_map(|s| &s.mounts).filter_map(|mount| Some((mount, mount.beside()?)));
     let sources =
         sources.flat_map(|(mount, source)| [Some(source.to_owned()), start_scripts(mount, source)]).flatten();

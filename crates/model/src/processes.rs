@@ -3,6 +3,7 @@
 use crate::built_from::BuiltFrom;
 use crate::client::Client;
 use crate::deployment::Process;
+use crate::node::Node;
 use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::image;
@@ -18,6 +19,12 @@ impl Model {
         let of_processes = self.processes().map(|(at, process)| (Some(at), &process.outgoing.requests));
         let all = of_processes.chain(self.scripts.iter().map(|script| (None, &script.requests)));
         all.flat_map(|(at, requests)| requests.iter().map(move |request| (at, request)))
+    }
+
+    /// The process of a node, if it runs in a container.
+    #[must_use]
+    pub fn process_of(&self, node: &Node) -> Option<&Process> {
+        self.process(node.process?)
     }
 
     /// Every process.

@@ -60,8 +60,7 @@ impl<'m> Context<'m> {
 
     /// The service of a node.
     pub(super) fn process_of(&self, node: &Node) -> Option<&'m Process> {
-        let at = node.process?;
-        self.model.deployments.get(at.deployment)?.processes.get(at.process)
+        self.model.process_of(node)
     }
 
     /// The image that a node names.

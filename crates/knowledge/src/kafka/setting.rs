@@ -109,6 +109,20 @@ fn slot(key: &str) -> usize {
     (u64::from_le_bytes([a, b, c, d, e, f, g, length]).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 57) as usize
 }
 
+impl Extend<Setting> for KafkaSettings {
+    fn extend<I: IntoIterator<Item = Setting>>(&mut self, settings: I) {
+        settings.into_iter().for_each(|setting| self.set(setting));
+    }
+}
+
+impl FromIterator<Setting> for KafkaSettings {
+    fn from_iter<I: IntoIterator<Item = Setting>>(settings: I) -> KafkaSettings {
+        let mut all = KafkaSettings::default();
+        all.extend(settings);
+        all
+    }
+}
+
 impl KafkaSettings {
     /// Sets a key, and records an earlier value as overridden.
     pub fn set(&mut self, mut setting: Setting) {

@@ -1,7 +1,7 @@
 //! The property file with which a container's command starts Kafka, after the commands of its Dockerfile and its own have changed it.
 
-use super::container::{Container, below};
-use super::files::{as_received, config_file};
+use super::container::Container;
+use super::files::{as_received, config_file, text_at};
 use super::program;
 use crate::shared::dockerfiles::{build, provides};
 use crate::shared::reader::Reader;
@@ -11,7 +11,7 @@ use knowledge::image::reference::Reference;
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::{self, Command, Disk, Edit, Format, PossibleEdits, Script, ServerStart};
 use model::{Node, gap};
-use reading::container::{Mount, MountSource};
+use reading::container::Mount;
 use reading::properties::Properties;
 use reading::source::path;
 use reading::text::Text;
@@ -34,7 +34,9 @@ pub(super) fn follow(
     let versions = with_sample(reader, node, container);
     let mut read = Vec::new();
     let mut original = |path: &str| match container.mount_at(path) {
-        Some(mount) if edited::may_be_read(path) => mounted(reader, mount, path, &mut read),
+        Some(_) if edited::may_be_read(path) => {
+            text_at(reader, container, path).inspect(|text| read.push(text.file()))
+        }
         Some(_) => None,
         None if container.mounts().any(|mount| may_provide(mount, path)) => None,
         None => edited::sample(path, versions?, config.span()),
@@ -69,15 +71,13 @@ pub(super) fn follow(
     let file = disk.read(config.as_str(), &mut original)?;
     let parsed = edited::parse(&file.text)?;
     reader.log.comments.extend(&parsed.comments);
-    let value = as_received(node);
-    edited::apply(node, &parsed, config.span(), value);
-    for name in read.iter().filter(|name| name.ends_with(".properties")) {
-        let Some(id) = reader.sources.find(name) else { continue };
-        if file.text.slice().spans().iter().any(|span| span.file == id) {
-            node.files.push(id);
-            node.mounted_files.push(id);
-        }
-    }
+    edited::apply(node, &parsed, config.span(), as_received(node));
+    let parts = file.text.slice().spans();
+    read.retain(|id| {
+        reader.sources.name(*id).ends_with(".properties") && parts.iter().any(|span| span.file == *id)
+    });
+    node.files.extend(&read);
+    node.mounted_files.extend(read);
     Some(start)
 }
 
@@ -152,20 +152,6 @@ fn before_start(script: &Script) -> Option<&[Command]> {
 fn may_provide(mount: &Mount, path: &str) -> bool {
     let target = mount.target.as_str();
     target.contains('*') && !target.ends_with(".jar") && path::is_below(path, path::parent(target))
-}
-
-/// The text that `mount` provides at `path`. Adds the name of its file to `read`.
-fn mounted(reader: &mut Reader<'_>, mount: &Mount, path: &str, read: &mut Vec<String>) -> Option<Text> {
-    match &mount.source {
-        MountSource::Bind(_, Some(source)) => {
-            let name = path::join(source, below(mount, path));
-            let text = reader.text(&name);
-            read.push(name);
-            text
-        }
-        MountSource::Content(text) => Some(text.clone()),
-        _ => None,
-    }
 }
 
 /// The releases of Kafka in the image, if it has the sample files as they are in Kafka's archive.

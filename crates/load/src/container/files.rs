@@ -6,7 +6,7 @@ use super::container::{Container, below};
 use crate::shared::reader::Reader;
 use crate::shared::{owner, standalone, template};
 use knowledge::image::{ConfigFile, Environment, Family, variable};
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
@@ -152,9 +152,7 @@ pub(super) fn use_bitnamis_jaas_file(reader: &mut Reader<'_>, container: &Contai
     }
     match FILES.iter().find_map(|file| JaasFile::parse(text_at(reader, container, file)?)) {
         Some(file) => {
-            let mut others = KafkaSettings::default();
-            node.settings.iter().filter(|s| !is_by_image(s)).for_each(|s| others.set(s.clone()));
-            node.replace_settings(others);
+            node.replace_settings(node.settings.iter().filter(|s| !is_by_image(s)).cloned().collect());
             node.jaas = Some(Box::new(file));
         }
         None => {

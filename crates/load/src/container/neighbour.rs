@@ -49,26 +49,18 @@ pub(super) fn neighbour(
     for variable in environment.iter() {
         let inside =
             variable.value.as_ref().filter(|_| program.file_variables.contains(&variable.name.as_str()));
-        inside
-            .iter()
-            .flat_map(|text| settings_files::in_yaml(text))
-            .for_each(|setting| settings.set(setting));
+        settings.extend(inside.into_iter().flat_map(settings_files::in_yaml));
         let (Some(key), Some(value)) = (program.key(variable.name.as_str()), &variable.value) else {
             continue;
         };
         if is_written && settings.get(&key).is_some_and(|s| s.origin == Origin::File) {
             continue;
         }
-        settings.set(Setting {
-            name: variable.name.clone(),
-            mapped: Some(key.into()),
-            value: received(program, value),
-            origin: if variable.from_file { Origin::EnvFile } else { Origin::Environment },
-            overrides: Vec::new(),
-        });
+        let origin = if variable.from_file { Origin::EnvFile } else { Origin::Environment };
+        settings.set(Setting::new(variable.name.clone(), received(program, value), origin).for_key(key));
     }
     if program.takes_options {
-        arguments::settings(environment).into_iter().for_each(|setting| settings.set(setting));
+        settings.extend(arguments::settings(environment));
         options(&container.words, &mut settings);
     }
     let inside = |packed: &Setting| {
@@ -77,7 +69,7 @@ pub(super) fn neighbour(
     };
     let packed: Vec<Setting> =
         settings.iter().filter(|s| program.is_packed(s.key())).flat_map(inside).collect();
-    packed.into_iter().for_each(|setting| settings.set(setting));
+    settings.extend(packed);
     let has_other_files = has_other_files
         || !kafdrops_file(reader, container, &mut settings)
         || environment.iter().any(|v| v.name.as_str() == "SPRING_APPLICATION_JSON");
@@ -129,7 +121,7 @@ fn kafdrops_file(reader: &mut Reader<'_>, container: &Container<'_>, settings: &
     let Some(file) = settings.get("kafka.properties.file").cloned() else { return true };
     let Some(value) = text_at(reader, container, file.value.as_str()) else { return false };
     let packed = Setting { mapped: Some("kafka.properties".into()), value, ..file };
-    neighbour::packed::settings(&packed, false).into_iter().for_each(|setting| settings.set(setting));
+    settings.extend(neighbour::packed::settings(&packed, false));
     true
 }
 
@@ -193,8 +185,7 @@ fn files(
         let source = match &mount.source {
             MountSource::Bind(_, Some(source)) => source,
             MountSource::Content(text) if !settings_files::is_yaml(target) || text.known().is_some() => {
-                let found = settings_files::in_content(target, text);
-                found.into_iter().for_each(|setting| settings.set(setting));
+                settings.extend(settings_files::in_content(target, text));
                 continue;
             }
             _ => {
@@ -212,7 +203,7 @@ fn files(
             }
         };
         let read = sources.iter().filter_map(|source| settings_files::read(reader, source));
-        let read = read.map(|found| found.into_iter().for_each(|setting| settings.set(setting))).count();
+        let read = read.map(|found| settings.extend(found)).count();
         has_others |= read == 0;
     }
     has_others
@@ -229,7 +220,7 @@ fn syntax_error(
     };
     let source = container.mounts().find(|mount| is_read(mount.target.as_str()))?.beside()?;
     let tree = reader.open(source).ok().map(|file| reader.yaml(file))?;
-    let is_template = ["{{", "{%", "${"].iter().any(|sign| tree.source().contains(sign));
+    let is_template = reader.says(tree.file(), &["{{", "{%", "${"]);
     tree.problems().iter().find_map(|problem| match problem {
         yaml::Problem::Syntax { message, .. } if !is_template => Some((tree.place(problem), message.clone())),
         _ => None,

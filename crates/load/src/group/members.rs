@@ -6,7 +6,7 @@ use super::view::{Entry, Id, QuorumView, Token, Words, names_hosts};
 use model::{Node, NodeRef, Table, copies};
 use reading::hash::{HashMap, HashSet};
 
-/// The nodes with their claims.
+/// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]
 pub(crate) struct Nodes<'m> {
     pub(crate) nodes: &'m Table<NodeRef, Node>,

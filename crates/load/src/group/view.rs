@@ -284,7 +284,7 @@ impl<'m> Viewer<'m> {
                     add(port);
                 }
             }
-            let process = node.process.and_then(|at| self.model.process(at));
+            let process = self.model.process_of(node);
             for range in process.into_iter().flat_map(|s| &s.instance.ports).filter_map(|p| p.published) {
                 if range.count() <= asked.len() {
                     (range.start..=range.end).for_each(&mut add);

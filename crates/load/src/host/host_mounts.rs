@@ -16,7 +16,7 @@ impl HostMounts {
             .nodes
             .iter()
             .filter(|node| !node.is_complete())
-            .filter_map(|node| model.process(node.process?))
+            .filter_map(|node| model.process_of(node))
             .filter(|process| !process.has_command());
         let written = processes.flat_map(|process| &process.mounts).filter_map(|mount| match &mount.source {
             MountSource::Bind(written, _)

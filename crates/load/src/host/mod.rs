@@ -5,6 +5,7 @@ mod embedded;
 mod host_mounts;
 mod installs;
 mod line_ends;
+mod log_dirs;
 mod lookalikes;
 mod other_commands;
 mod property_files;
@@ -38,8 +39,7 @@ pub(crate) fn read(
     formats: Vec<ScriptFile>,
 ) -> Scripts {
     // A finished file counts before the template, script or other file that it may have been made from.
-    property_files::property_files(reader, model, files);
-    property_files::find_unformatted(reader.files, model);
+    property_files::read(reader, model, files);
     lookalikes::look(reader, files);
     templates::find(reader, model, files);
     let (commands, created) = scripts::scripts(reader, model, other_files, formats);

@@ -2,30 +2,25 @@
 //! they define.
 
 use std::collections::BTreeMap;
-use std::hash::Hash;
 use std::sync::Arc;
 
 use super::host_mounts::HostMounts;
-use super::spring_boot;
+use super::{log_dirs, spring_boot};
 use crate::shared::framework::{self, Application};
 use crate::shared::owner::{self, Owner};
 use crate::shared::program::{self, Inside};
 use crate::shared::reader::Reader;
 use crate::shared::standalone;
-use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::{Parser, SPRING, connect};
 use model::folders::is_for_tests;
-use model::{
-    Client, ClientKind, Connector, Document, DocumentKind, Meta, Model, Neighbour, Node, NodeRef, gap, given,
-};
-use reading::container::{Mount, MountSource};
-use reading::hash::{HashMap, HashSet};
+use model::{Client, ClientKind, Connector, Document, DocumentKind, Model, Neighbour, NodeRef, gap, given};
+use reading::hash::HashSet;
 use reading::source::{self, Candidate, FileId, Files, Role, path};
 use reading::text::Text;
 
 /// Reads every property file and adds to the model what it configures.
-pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
     let mut metas = Vec::new();
     let mut applications = Vec::new();
     // Files that containers mount provide the settings of their nodes.
@@ -132,8 +127,14 @@ pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candida
         }));
     }
     framework::read_yaml(reader, model, candidates, &mut applications);
+    add_applications(reader, model, &applications);
+    log_dirs::assign(reader.files, model, metas);
+}
+
+/// Adds the applications whose framework creates their clients.
+fn add_applications(reader: &mut Reader<'_>, model: &mut Model, applications: &[Application]) {
     // The note of a profile with clients replaces this one.
-    for Application { file, program, .. } in &applications {
+    for Application { file, program, .. } in applications {
         reader.log.note(
             reader.sources.name(*file),
             false,
@@ -141,7 +142,7 @@ pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candida
         );
     }
     for (application, (inside, profile)) in
-        applications.iter().zip(framework::clients(&applications, &reader.sources))
+        applications.iter().zip(framework::clients(applications, &reader.sources))
     {
         let name = reader.sources.name(application.file).to_owned();
         let (shown, folder) = (application.name(&reader.sources, reader.names), path::parent(&name));
@@ -155,31 +156,8 @@ pub(crate) fn property_files(reader: &mut Reader<'_>, model: &mut Model, candida
         let client = standalone::program(application.file, &shown, folder, inside);
         let has_settings = application.program.name == SPRING && !client.parts.is_empty();
         let of_build = has_settings.then(|| spring_boot::client_versions(reader, &client.folder)).flatten();
-        add_client(
-            reader,
-            model,
-            Client { versions: of_build.unwrap_or(client.versions), profile, ..client },
-        );
-    }
-    let owners: Vec<Option<NodeRef>> = match metas.is_empty() {
-        true => Vec::new(),
-        false => {
-            let owners = Owners::new(&model.nodes);
-            metas.iter().map(|meta| owners.of(meta).filter(|node| may_see(model, *node, meta))).collect()
-        }
-    };
-    for (meta, node) in metas.into_iter().zip(owners) {
-        if let Some(node) = node.and_then(|n| model.nodes.get_mut(n)) {
-            node.files.push(meta.file);
-            if let Some(id) = &meta.cluster_id {
-                node.cluster_ids.push(ClusterId {
-                    value: IdValue::Known(id.clone()),
-                    source: IdSource::Meta,
-                    span: id.span(),
-                });
-            }
-            node.metas.push(meta);
-        }
+        let versions = of_build.unwrap_or(client.versions);
+        add_client(reader, model, Client { versions, profile, ..client });
     }
 }
 
@@ -212,88 +190,4 @@ fn add_client(reader: &Reader<'_>, model: &mut Model, client: Client) -> usize {
     let versions = reader.options.kafka_version.unwrap_or(client.versions);
     model.clients.push(Client { versions, ..client });
     model.clients.len() - 1
-}
-
-/// The entries of `log.dirs` and similar keys.
-fn log_dirs(node: &Node) -> Vec<String> {
-    let set = |key: &str| node.settings.get(key);
-    let dirs = set("log.dirs").or_else(|| set("log.dir")).into_iter().chain(set("metadata.log.dir"));
-    dirs.flat_map(|s| {
-        s.value.as_str().split(',').map(|d| d.trim().trim_end_matches('/').to_owned()).collect::<Vec<_>>()
-    })
-    .filter(|d| !d.is_empty())
-    .collect()
-}
-
-/// Finds log directories that are available like a formatted one of the same node, but are not formatted.
-pub(crate) fn find_unformatted(files: &dyn Files, model: &mut Model) {
-    for node in model.nodes.iter_mut().filter(|node| !node.metas.is_empty()) {
-        let dirs = log_dirs(node);
-        if dirs.len() < 2 {
-            continue;
-        }
-        // If `/data/d1` of the node is at `host/data/d1`, its `/data/d2` would be at `host/data/d2`.
-        let below = |meta: &Meta, dir: &str| meta.folder.strip_suffix(dir).map(str::to_owned);
-        let prefix = node.metas.iter().find_map(|m| dirs.iter().find_map(|d| below(m, d)));
-        let Some(prefix) = prefix else { continue };
-        let missing = dirs.iter().filter(|dir| {
-            let folder = format!("{prefix}{dir}");
-            !node.metas.iter().any(|m| m.folder == folder) && files.kind(&folder) == source::Kind::Directory
-        });
-        node.unformatted = missing.cloned().collect();
-    }
-}
-
-/// The nodes below each folder, and those that are unique there in some way: `None` if there are several.
-struct Owners<'n> {
-    nodes: HashMap<&'n str, Option<NodeRef>>,
-    /// By the last part of a log directory.
-    by_dir: HashMap<(&'n str, String), Option<NodeRef>>,
-    by_id: HashMap<(&'n str, i32), Option<NodeRef>>,
-}
-
-impl<'n> Owners<'n> {
-    fn new(nodes: &'n [Node]) -> Owners<'n> {
-        let mut owners =
-            Owners { nodes: HashMap::default(), by_dir: HashMap::default(), by_id: HashMap::default() };
-        for node in nodes {
-            let mut dirs: Vec<String> =
-                log_dirs(node).iter().map(|d| path::file_name(d).to_owned()).collect();
-            dirs.sort();
-            dirs.dedup();
-            for folder in path::upwards(&node.folder) {
-                only(&mut owners.nodes, folder, node.at);
-                node.id().into_iter().for_each(|id| only(&mut owners.by_id, (folder, id), node.at));
-                dirs.iter().for_each(|dir| only(&mut owners.by_dir, (folder, dir.clone()), node.at));
-            }
-        }
-        owners
-    }
-
-    /// The node that the log directory of a `meta.properties` belongs to: the only one nearby, otherwise the
-    /// one whose `log.dirs` ends like the folder, otherwise the one with that id.
-    fn of(&self, meta: &Meta) -> Option<NodeRef> {
-        let found = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f));
-        let (folder, only) = found?;
-        let last = path::file_name(&meta.folder).to_owned();
-        let id = meta.node_id.as_ref().or(meta.broker_id.as_ref());
-        let id = || id.and_then(|t| t.known()?.trim().parse().ok());
-        let by_id = || *self.by_id.get(&(*folder, id()?))?;
-        only.or_else(|| *self.by_dir.get(&(*folder, last))?).or_else(by_id)
-    }
-}
-
-/// A container only gets to a directory outside of its own folder through a mount.
-fn may_see(model: &Model, node: NodeRef, meta: &Meta) -> bool {
-    let Some((node, process)) = model.node(node).and_then(|node| Some((node, model.process(node.process?)?)))
-    else {
-        return true;
-    };
-    let leads_there = |mount: &Mount| matches!(&mount.source, MountSource::Bind(_, folder) if folder.as_ref().is_none_or(|folder| path::is_below(&meta.folder, folder)));
-    path::is_below(&meta.folder, &node.folder) || process.mounts.iter().any(leads_there)
-}
-
-/// Records the owner of a key: `None` if there are several.
-fn only<K: Eq + Hash>(known: &mut HashMap<K, Option<NodeRef>>, key: K, node: NodeRef) {
-    known.entry(key).and_modify(|n| *n = None).or_insert(Some(node));
 }

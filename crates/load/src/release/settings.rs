@@ -21,8 +21,7 @@ pub(super) fn narrow(node: &mut Node) {
     let mut keep = |setting: &Setting, known: VersionSet| {
         if known.meets(left) && !left.within(known) {
             left = left.and(known);
-            let (words, span) = (setting.key().to_owned(), Some(setting.name.span()));
-            found.push(Evidence { witness: Witness::Setting, words, span, named: Named::of(left) });
+            found.push(of_key(setting, Named::of(left)));
         }
     };
     if let Some(roles) = node.settings.get("process.roles").filter(|_| kraft) {
@@ -49,8 +48,7 @@ pub(super) fn narrow(node: &mut Node) {
     let may_be_early =
         !kraft && left.oldest() == VersionSet::all().oldest() && node.image.family == Family::Unknown;
     if may_be_early && let Some(setting) = node.settings.iter().find(is_old) {
-        let (words, span) = (setting.key().to_owned(), Some(setting.name.span()));
-        found = vec![Evidence { witness: Witness::Setting, words, span, named: Named::early() }];
+        found = vec![of_key(setting, Named::early())];
         left = Named::early().versions;
     }
     node.versions = left;
@@ -72,8 +70,16 @@ pub(super) fn choose(node: &mut Node) {
     else {
         return;
     };
-    let (words, span) = (setting.key().to_owned(), Some(setting.name.span()));
-    node.conclude(Evidence { witness: Witness::Setting, words, span, named: Named::of(left) });
+    node.conclude(of_key(setting, Named::of(left)));
+}
+
+fn of_key(setting: &Setting, named: Named) -> Evidence {
+    Evidence {
+        witness: Witness::Setting,
+        words: setting.key().to_owned(),
+        span: Some(setting.name.span()),
+        named,
+    }
 }
 
 fn advertises_controllers(node: &Node) -> bool {

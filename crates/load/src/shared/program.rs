@@ -92,14 +92,10 @@ pub(crate) fn by_kind(mut found: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKi
     let kinds = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin].into_iter();
     let of_kind = kinds.filter_map(|kind| {
         let scope = kind.scope()?;
-        let mut settings = KafkaSettings::default();
-        for (of, setting) in &found {
-            if of.kinds.contains(&scope) && Clients::knows(scope, &of.key) {
-                settings.set(Setting { mapped: Some(of.key.as_str().into()), ..setting.clone() });
-            }
-        }
-        let is_used = settings.iter().next().is_some();
-        is_used.then_some((kind, settings))
+        let own = found.iter().filter(|(of, _)| of.kinds.contains(&scope) && Clients::knows(scope, &of.key));
+        let settings: KafkaSettings =
+            own.map(|(of, setting)| setting.clone().for_key(of.key.as_str())).collect();
+        (!settings.is_empty()).then_some((kind, settings))
     });
     of_kind.collect()
 }
@@ -113,8 +109,7 @@ pub(crate) fn of_file(
     entries: Vec<Entry>,
 ) -> Neighbour {
     let first = entries.first().map(|entry| entry.key.span());
-    let mut settings = KafkaSettings::default();
-    entries.into_iter().for_each(|entry| settings.set(in_file(entry.key, entry.value, false)));
+    let mut settings = entries.into_iter().map(|entry| in_file(entry.key, entry.value, false)).collect();
     neighbour::burrow::follow_profiles(&mut settings);
     Neighbour {
         program,
@@ -164,12 +159,7 @@ pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
                 None => (whole, Text::decoded("true", word.span())),
             },
         };
-        settings.set(Setting {
-            name: Text::decoded(format!("--{}", key.as_str()), key.span()),
-            mapped: Some(key.as_str().to_lowercase().into()),
-            value,
-            origin: Origin::Override,
-            overrides: Vec::new(),
-        });
+        let name = Text::decoded(format!("--{}", key.as_str()), key.span());
+        settings.set(Setting::new(name, value, Origin::Override).for_key(key.as_str().to_lowercase()));
     }
 }

@@ -13,11 +13,7 @@ use reading::text::Text;
 
 /// The settings of a file, each with the `value` that its text stands for.
 pub(crate) fn settings(properties: &Properties, value: impl Fn(&Text) -> Text) -> KafkaSettings {
-    let mut settings = KafkaSettings::default();
-    for property in &properties.properties {
-        settings.set(Setting::new(property.key.clone(), value(&property.value), Origin::File));
-    }
-    settings
+    properties.properties.iter().map(|p| Setting::new(p.key.clone(), value(&p.value), Origin::File)).collect()
 }
 
 /// Why there may be more settings than in the file. A server needs its listeners or its quorum: a file without

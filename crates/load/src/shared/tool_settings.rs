@@ -21,11 +21,10 @@ pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSett
 
 /// The settings on a tool's command line, if they decide its protocol.
 pub(crate) fn of_options(call: &Call) -> Option<Arc<KafkaSettings>> {
-    let mut settings = KafkaSettings::default();
-    for (name, value) in &call.properties {
-        let (name, value) = (name.clone(), placeholder::unknown(value));
-        settings.set(Setting::new(name, value, Origin::Override));
-    }
+    let setting = |(name, value): &(Text, Text)| {
+        Setting::new(name.clone(), placeholder::unknown(value), Origin::Override)
+    };
+    let settings: KafkaSettings = call.properties.iter().map(setting).collect();
     // kcat may find the rest in a file of its own.
     let has_login = match settings.get("security.protocol") {
         Some(protocol) => protocol.value.as_str().to_ascii_uppercase().starts_with("SASL"),

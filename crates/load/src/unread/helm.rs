@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::kubernetes;
 use super::signs::{self, names_server};
 use crate::shared::reader::{Reader, has_any};
 use crate::shared::yaml_fields::at;
@@ -96,7 +95,7 @@ fn chart(reader: &Reader<'_>, file: FileId, parts: &[FileId]) -> Option<Unread> 
     let has_set = parts.iter().any(|part| reader.says(*part, &["StatefulSet"]));
     let deploys = |part: &FileId| {
         let is_server = |(key, value): (&str, &str)| match key {
-            "kind" => kubernetes::KINDS.contains(&value),
+            "kind" => signs::OPERATOR_KINDS.contains(&value),
             "image" | "repository" => has_set && names_server(value),
             "name" => reader.sources.name(*part).ends_with("requirements.yaml") && names_server(value),
             _ => false,

@@ -10,9 +10,6 @@ use model::{Form, Model, Unread};
 use reading::hash::HashSet;
 use reading::source::{File, Span};
 
-/// The resources from which operators make nodes: Strimzi, Confluent for Kubernetes, KubeDB, Koperator and Stackable.
-pub(super) const KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftController", "KafkaCluster"];
-
 pub(super) fn find(
     reader: &Reader<'_>,
     model: &Model,
@@ -39,7 +36,7 @@ pub(super) fn find(
         .then(|| Unread { span: *span, form: Form::BrokenManifest(message.clone(), *inside) })
     };
     let is_unread = |object: &&Object| {
-        KINDS.contains(&object.kind.as_str())
+        signs::OPERATOR_KINDS.contains(&object.kind.as_str())
             && object.root.place().is_some()
             && !read.contains(&object.title().span())
     };

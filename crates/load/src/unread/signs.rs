@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use crate::shared::reader::has_any;
+use knowledge::kafka::mention;
 
 /// Settings that only a server has.
 const KEYS: [&str; 8] = [
@@ -15,6 +16,9 @@ const KEYS: [&str; 8] = [
     "node.id",
     "log.dirs",
 ];
+
+/// The resources from which operators make nodes: Strimzi, Confluent for Kubernetes, KubeDB, Koperator and Stackable.
+pub(super) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftController", "KafkaCluster"];
 
 /// A line without its indentation and its comment.
 #[derive(Clone, Copy)]
@@ -75,8 +79,7 @@ pub(super) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
 
 /// Does it say Kafka or KRaft?
 pub(super) fn says_kafka(text: &str) -> bool {
-    let text = text.to_ascii_lowercase();
-    text.contains("kafka") || text.contains("kraft")
+    mention::says_kafka(text) || text.to_ascii_lowercase().contains("kraft")
 }
 
 /// Is this a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, and not `kafka-ui`?

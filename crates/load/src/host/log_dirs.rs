@@ -1,0 +1,108 @@
+//! Formatted log directories among the files, and the nodes that they belong to.
+
+use std::hash::Hash;
+
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use model::{Meta, Model, Node, NodeRef};
+use reading::container::{Mount, MountSource};
+use reading::hash::HashMap;
+use reading::source::{self, Files, path};
+use reading::text::Text;
+
+/// Gives each `meta.properties` to its node.
+pub(super) fn assign(files: &dyn Files, model: &mut Model, metas: Vec<Meta>) {
+    if metas.is_empty() {
+        return;
+    }
+    let owners = Owners::new(&model.nodes);
+    let owners: Vec<_> =
+        metas.iter().map(|meta| owners.of(meta).filter(|node| may_see(model, *node, meta))).collect();
+    for (meta, node) in metas.into_iter().zip(owners) {
+        let Some(node) = node.and_then(|at| model.nodes.get_mut(at)) else { continue };
+        let id = |id: &Text| ClusterId {
+            value: IdValue::Known(id.clone()),
+            source: IdSource::Meta,
+            span: id.span(),
+        };
+        node.files.push(meta.file);
+        node.cluster_ids.extend(meta.cluster_id.as_ref().map(id));
+        node.metas.push(meta);
+    }
+    for node in model.nodes.iter_mut().filter(|node| !node.metas.is_empty()) {
+        node.unformatted = unformatted(files, node).unwrap_or_default();
+    }
+}
+
+/// The entries of `log.dirs` and similar keys.
+fn log_dirs(node: &Node) -> Vec<String> {
+    let lists = node.settings.log_dirs().into_iter().chain(node.settings.get("metadata.log.dir"));
+    let dirs =
+        lists.flat_map(|list| list.value.as_str().split(',')).map(|dir| dir.trim().trim_end_matches('/'));
+    dirs.filter(|dir| !dir.is_empty()).map(str::to_owned).collect()
+}
+
+/// The log directories that are available like a formatted one of the same node, but are not formatted.
+fn unformatted(files: &dyn Files, node: &Node) -> Option<Vec<String>> {
+    let mut dirs = log_dirs(node);
+    // If `/data/d1` of the node is at `host/data/d1`, its `/data/d2` would be at `host/data/d2`.
+    let prefix = node.metas.iter().find_map(|m| dirs.iter().find_map(|dir| m.folder.strip_suffix(dir)))?;
+    dirs.retain(|dir| {
+        let folder = format!("{prefix}{dir}");
+        !node.metas.iter().any(|m| m.folder == folder) && files.kind(&folder) == source::Kind::Directory
+    });
+    Some(dirs)
+}
+
+/// The nodes below each folder, and those that are unique there in some way: `None` if there are several.
+struct Owners<'n> {
+    nodes: HashMap<&'n str, Option<NodeRef>>,
+    /// By the last part of a log directory.
+    by_dir: HashMap<(&'n str, String), Option<NodeRef>>,
+    by_id: HashMap<(&'n str, i32), Option<NodeRef>>,
+}
+
+impl<'n> Owners<'n> {
+    fn new(nodes: &'n [Node]) -> Owners<'n> {
+        let mut owners =
+            Owners { nodes: HashMap::default(), by_dir: HashMap::default(), by_id: HashMap::default() };
+        for node in nodes {
+            let mut dirs: Vec<String> =
+                log_dirs(node).iter().map(|d| path::file_name(d).to_owned()).collect();
+            dirs.sort();
+            dirs.dedup();
+            for folder in path::upwards(&node.folder) {
+                only(&mut owners.nodes, folder, node.at);
+                node.id().into_iter().for_each(|id| only(&mut owners.by_id, (folder, id), node.at));
+                dirs.iter().for_each(|dir| only(&mut owners.by_dir, (folder, dir.clone()), node.at));
+            }
+        }
+        owners
+    }
+
+    /// The node that the log directory of a `meta.properties` belongs to: the only one nearby, otherwise the
+    /// one whose `log.dirs` ends like the folder, otherwise the one with that id.
+    fn of(&self, meta: &Meta) -> Option<NodeRef> {
+        let found = path::upwards(&meta.folder).find_map(|f| self.nodes.get_key_value(f));
+        let (folder, only) = found?;
+        let last = path::file_name(&meta.folder).to_owned();
+        let id = meta.node_id.as_ref().or(meta.broker_id.as_ref());
+        let id = || id.and_then(|t| t.known()?.trim().parse().ok());
+        let by_id = || *self.by_id.get(&(*folder, id()?))?;
+        only.or_else(|| *self.by_dir.get(&(*folder, last))?).or_else(by_id)
+    }
+}
+
+/// A container only gets to a directory outside of its own folder through a mount.
+fn may_see(model: &Model, node: NodeRef, meta: &Meta) -> bool {
+    let Some((node, process)) = model.node(node).and_then(|node| Some((node, model.process_of(node)?)))
+    else {
+        return true;
+    };
+    let leads_there = |mount: &Mount| matches!(&mount.source, MountSource::Bind(_, folder) if folder.as_ref().is_none_or(|folder| path::is_below(&meta.folder, folder)));
+    path::is_below(&meta.folder, &node.folder) || process.mounts.iter().any(leads_there)
+}
+
+/// Records the owner of a key: `None` if there are several.
+fn only<K: Eq + Hash>(known: &mut HashMap<K, Option<NodeRef>>, key: K, node: NodeRef) {
+    known.entry(key).and_modify(|n| *n = None).or_insert(Some(node));
+}
