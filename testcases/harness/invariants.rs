@@ -36,6 +36,7 @@ pub(super) fn trials() -> Vec<Trial> {
         trial("invariants::nothing reads the environment of the process", |c| {
             only(&["env::var"], &["cli/check.rs"], c);
         }),
+        trial("invariants::only checks of syntax see the bytes of files", bytes_in_checks),
         trial("invariants::no path of a machine", machine_paths),
         trial("invariants::every YAML file that we ship parses", shipped_yaml),
         trial("invariants::stages of loading only use those before them", order_of_stages),
@@ -110,6 +111,67 @@ fn order_of_stages(complaints: &mut Complaints) {
         }
     }
     complaints.check(looked > 50, || format!("only {looked} uses were found"));
+}
+
+/// Where rules may see bytes: checks of syntax, builders of fixes, and what arranges findings.
+const SEE_BYTES: [&str; 6] = [
+    "syntax/",
+    "new_lines.rs",
+    "identity/missing_cluster_id.rs",
+    "suppression.rs",
+    "consequences.rs",
+    "files/partly_seen.rs",
+];
+
+/// Checks that read bytes although loading should give them a fact or a doubt. Add none.
+const STILL_SEE_BYTES: &[&str] = &[
+    "address/advertised.rs",
+    "address/desktop_only_host.rs",
+    "address/listener_bound_to_loopback.rs",
+    "address/name_on_default_network.rs",
+    "clients/port_not_published.rs",
+    "context.rs",
+    "filled_in.rs",
+    "image/wrong_variable_prefix.rs",
+    "neighbours/unreachable_program/mod.rs",
+    "platform/kubernetes/pod_name_as_id.rs",
+    "platform/kubernetes/pod_names.rs",
+    "quorum/formatted_elsewhere.rs",
+    "quorum/unformatted_storage.rs",
+    "replication/replication_exceeds_brokers.rs",
+    "replication/transactions.rs",
+    "sizes/producers_keep_default.rs",
+    "startup/logins.rs",
+];
+
+fn bytes_in_checks(complaints: &mut Complaints) {
+    const SIGNS: [&str; 10] = [
+        "sources.file(",
+        "sources.text(",
+        "script::parse",
+        "dotenv::parse",
+        "properties::parse",
+        "yaml::parse",
+        "comments::blank",
+        "is_mentioned",
+        ".mentions(",
+        "file_says",
+    ];
+    let mut found = Vec::new();
+    for (name, lines) in sources_of("crates/checks") {
+        let Some(name) = name.strip_prefix("rules/") else { continue };
+        // A chain of calls may have several lines.
+        let code: String = lines.iter().map(|(_, line)| line.trim()).collect();
+        let Some(sign) = SIGNS.iter().find(|sign| code.contains(**sign)) else { continue };
+        let is_listed = SEE_BYTES.iter().chain(STILL_SEE_BYTES).any(|home| name.starts_with(home));
+        complaints.check(is_listed, || format!("rules/{name}: `{sign}`: let loading find a fact or a doubt"));
+        found.push(name.to_owned());
+    }
+    for listed in SEE_BYTES.iter().chain(STILL_SEE_BYTES) {
+        complaints.check(found.iter().any(|name| name.starts_with(listed)), || {
+            format!("rules/{listed} sees no bytes: remove it from the list")
+        });
+    }
 }
 
 /// Test cases are left out: some are broken on purpose.

@@ -2,6 +2,7 @@
 
 pub mod certificate;
 pub mod image;
+pub mod java;
 pub mod kafka;
 pub mod kubernetes;
 pub mod neighbour;

@@ -7,16 +7,16 @@ use knowledge::image::scripts::start_scripts;
 use knowledge::neighbour::connect;
 use knowledge::script::Created;
 use model::{Absent, Model, Neighbour, Node, Paths, Process};
-use reading::compose::Problem;
+use reading::compose::{self, Problem};
 use reading::container::{Mount, MountKind, MountSource};
 use reading::hash::{HashMap, HashSet};
 use reading::source::{Files, Glob, Kind, path};
 
-/// Looks at these paths. Scripts have `created` some of them.
-pub(crate) fn find(reader: &mut Reader<'_>, model: &Model, created: &Created) -> Paths {
+/// Looks at these paths.
+pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
     let files = reader.files;
     let paths = Paths {
-        absent: referred_to(files, model, created),
+        absent: referred_to(reader, model),
         new_folders: folders(files, model),
         files: mounted(files, model),
     };
@@ -25,15 +25,19 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &Model, created: &Created) ->
 }
 
 /// Checks the surroundings of every missing file that the projects and the nodes' mounts refer to.
-fn referred_to(files: &dyn Files, model: &Model, created: &Created) -> HashMap<String, Absent> {
+fn referred_to(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Absent> {
+    let (files, created) = (reader.files, &model.scripts.created);
     let mut looker = Looker { files, created, folders: HashMap::default() };
     let mut absent = HashMap::default();
     for deployment in &model.deployments {
         for problem in &deployment.problems {
             let Problem::MissingReference { path, .. } = problem else { continue };
-            let look =
-                || Absent { seen_from: seen_from(files, &deployment.folder, path), ..looker.look(path) };
-            absent.entry(path.clone()).or_insert_with(look);
+            absent.entry(path.clone()).or_insert_with(|| {
+                let seen_from = seen_from(files, &deployment.folder, path);
+                let is_started_there =
+                    seen_from.as_ref().is_some_and(|(folder, _)| starts_in(reader, model, folder));
+                Absent { seen_from, is_started_there, ..looker.look(path) }
+            });
         }
     }
     for node in &model.nodes {
@@ -68,14 +72,18 @@ fn seen_from(files: &dyn Files, deployment: &str, missing: &str) -> Option<(Stri
     Some((folder.to_owned(), right))
 }
 
-/// A README may say how to start Compose, or how to prepare a host folder that is not there yet.
+/// Does a command in the README of a folder, or in a script below it, start Compose with `--project-directory`?
+fn starts_in(reader: &mut Reader<'_>, model: &Model, folder: &str) -> bool {
+    let readme = reader.text(&path::child(folder, "README.md"));
+    let scripts = model.scripts.files().filter(|file| path::is_below(reader.sources.name(*file), folder));
+    scripts
+        .map(|file| reader.code(file))
+        .chain(readme)
+        .any(|text| compose::sets_project_directory(text.as_str()))
+}
+
+/// The commands in a README may prepare a host folder that is not there yet.
 fn open_readmes(reader: &mut Reader<'_>, model: &Model, paths: &Paths) {
-    let mut folders: Vec<&String> =
-        paths.absent.values().filter_map(|a| Some(&a.seen_from.as_ref()?.0)).collect();
-    folders.sort();
-    for folder in folders {
-        _ = reader.open(&path::child(folder, "README.md"));
-    }
     let lacks_folder = |process: &Process| {
         process
             .mounts

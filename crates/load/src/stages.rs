@@ -33,7 +33,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
 
     // All nodes are there now. Their final settings hint at their releases, and give them their names.
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
-    release::weigh(&reader, &mut model, &found.files);
+    release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
     model.places = Places::new(&model);
 
@@ -41,12 +41,13 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     application::read(&mut reader, &mut model, &containers.unknown);
 
     // What is missing or unread is known once every other stage has had its turn.
-    model.paths = paths::find(&mut reader, &model, &scripts.created);
+    model.paths = paths::find(&mut reader, &model);
+    model.scripts.downloads = release::downloads(&reader, &model);
     let notes = reader.log.take_notes();
     model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &notes);
 
     // A node that names no release runs that of its cluster.
-    let clusters = group::clusters(&reader, &mut model, &scripts.commands);
+    let clusters = group::clusters(&reader, &mut model, &scripts);
     release::share(&mut model.nodes, &clusters);
 
     // Doubts come last, so that they decide nothing else.

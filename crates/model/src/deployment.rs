@@ -9,7 +9,7 @@ use crate::kubernetes::resources::Resources;
 use knowledge::image::dockerfile::{self, Built};
 use knowledge::script::{self, ScramUser, Script};
 use reading::compose::{Build, Dependency, HealthLimits, Network, Problem, Volume};
-use reading::container::{Gap, Mount, Variable, Words};
+use reading::container::{Gap, Mount, Switches, Variable, Words};
 use reading::hash::{HashMap, HashSet};
 use reading::source::FileId;
 use reading::text::Text;
@@ -60,6 +60,8 @@ pub struct Deployment {
     pub files: Vec<FileId>,
     /// The files with the variables that were filled into them.
     pub env_files: Vec<FileId>,
+    /// The variables in these env files.
+    pub env_entries: Vec<EnvEntry>,
     /// What runs. Each process leads to its instance, and that to its workload.
     pub processes: Vec<Process>,
     /// The names behind which it is unknown what answers. All others are with their instances.
@@ -76,6 +78,15 @@ pub struct Deployment {
     pub problems: Vec<Problem>,
     /// Why it may differ from its files. Deployments share each list that concerns several of them.
     pub doubts: Vec<Arc<[Doubt]>>,
+}
+
+/// A variable in an env file of a deployment.
+#[derive(Debug)]
+pub struct EnvEntry {
+    /// Its name.
+    pub name: Text,
+    /// It is a variable for Kafka with a value, and neither a file of the deployment nor a script uses it.
+    pub is_unused: bool,
 }
 
 /// What runs in one container. Unknown parts are holes.
@@ -131,6 +142,8 @@ pub struct Process {
     pub is_stray_template: bool,
     /// The users for SCRAM that its command creates.
     pub scram_users: Vec<ScramUser>,
+    /// Other options.
+    pub switches: Switches,
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
     /// similar.
     pub needs: Vec<Text>,
@@ -251,6 +264,7 @@ impl Process {
             is_job: false,
             is_stray_template: false,
             scram_users: Vec::new(),
+            switches: Switches::default(),
             needs: Vec::new(),
             outgoing: Outgoing::default(),
             parsed: Parsed::default(),

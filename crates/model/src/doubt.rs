@@ -13,6 +13,8 @@ pub enum Aspect {
     Ports,
     /// Who may use a file. The subject is a path.
     Owners,
+    /// Which files may be executed. The subject is a path.
+    Modes,
     /// Which settings a program gets. The subject is a key.
     Settings,
     /// Which files exist, and what is in them. The subject is a path.
@@ -32,6 +34,7 @@ impl Aspect {
             Aspect::Names => "names",
             Aspect::Ports => "ports",
             Aspect::Owners => "owners",
+            Aspect::Modes => "modes",
             Aspect::Settings => "settings",
             Aspect::Files => "files",
             Aspect::Topics => "topics",

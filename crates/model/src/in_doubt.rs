@@ -7,6 +7,7 @@ use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
+use knowledge::script;
 use reading::source::path;
 
 /// What belongs to a deployment.
@@ -59,6 +60,15 @@ impl Model {
         let (at, workload) = of.place(self).unzip();
         let all = at.and_then(|at| self.deployments.get(at)).into_iter().flat_map(Deployment::doubts);
         all.filter(move |doubt| doubt.about == about && may_be(doubt.workload.as_deref(), workload.flatten()))
+    }
+
+    /// Is there a doubt about this path, or about a folder above it? The folder in which a command starts is unknown, so the last part of
+    /// its path decides.
+    #[must_use]
+    pub fn is_path_in_doubt(&self, of: impl Deployed, about: Aspect, file: &str) -> bool {
+        let reaches =
+            |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
+        self.doubts(of, about).any(|doubt| doubt.subject.as_deref().is_none_or(reaches))
     }
 
     /// May this subject differ from the files? With `None`: may any?

@@ -43,7 +43,7 @@ pub use application::{
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
 pub use connector::Connector;
 pub use copies::names_host;
-pub use deployment::{Deployment, Parsed, Phase, Platform, Process};
+pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process};
 pub use doubt::{Aspect, Doubt};
 pub use entry::Entry;
 pub use in_doubt::Deployed;
@@ -66,7 +66,7 @@ pub use paths::{Absent, Paths};
 pub use place::{Places, Resolved, Through, is_local};
 pub use probe::{Action, Probe};
 pub use saved::{Invisible, Saved};
-pub use scripts::{ScriptFile, Scripts};
+pub use scripts::{Download, ScriptFile, Scripts, Start};
 pub use stack::Stack;
 pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Ref, Table};
 pub use tables::{

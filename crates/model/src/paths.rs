@@ -42,6 +42,8 @@ pub struct Absent {
     pub elsewhere: Option<String>,
     /// The folder above the project from which the same relative path leads to a file, and the right way to that file.
     pub seen_from: Option<(String, String)>,
+    /// A command starts Compose with `--project-directory`, so paths may start in that folder.
+    pub is_started_there: bool,
     /// The path leaves the repository, so it depends on where that is checked out.
     pub is_outside: bool,
 }

@@ -4,9 +4,12 @@ use std::ops::Deref;
 use std::sync::Arc;
 
 use crate::saved::Saved;
-use knowledge::script::{Certificate, Request, Script};
+use crate::table::DeploymentRef;
+use knowledge::kafka::version::{Named, VersionSet};
+use knowledge::script::{Certificate, Created, Request, Script};
 use reading::hash::HashMap;
-use reading::source::FileId;
+use reading::source::{FileId, Span};
+use reading::text::Text;
 
 /// A shell script, a systemd unit or a makefile. It dereferences to its commands.
 #[derive(Debug)]
@@ -15,8 +18,8 @@ pub struct ScriptFile {
     pub file: FileId,
     /// Its commands. Those of a unit include its drop-in files.
     pub parsed: Arc<Script>,
-    /// The drop-in files of a unit, in the order in which systemd reads them.
-    pub drop_ins: Vec<FileId>,
+    /// Each `key=value` of a unit, then those of its drop-in files.
+    pub settings: Vec<(String, Text)>,
     /// It has commands for Kafka.
     pub is_for_kafka: bool,
     /// Its mode allows it to be executed.
@@ -29,6 +32,51 @@ pub struct ScriptFile {
     pub certificates: Vec<Certificate>,
     /// It deploys to Docker Swarm.
     pub deploys_stack: bool,
+    /// Its commands that start a known Compose project.
+    pub starts: Vec<Start>,
+    /// The releases of Kafka that it names.
+    pub releases: Vec<(Span, Named)>,
+    /// The releases of Java that it names, unless it removes them.
+    pub javas: Vec<(Span, u32)>,
+}
+
+/// A call of `docker compose up` or `docker stack deploy`.
+#[derive(Debug)]
+pub struct Start {
+    /// What it starts.
+    pub deployment: DeploymentRef,
+    /// The whole command.
+    pub span: Span,
+    /// `up` or `deploy`.
+    pub verb: Text,
+    /// It deploys to Docker Swarm.
+    pub is_stack: bool,
+    /// The value of each `--scale`.
+    pub scaled: Vec<Text>,
+    /// Profiles may be switched on: by an option, by a variable, or by naming a service.
+    pub may_have_profiles: bool,
+}
+
+/// A download of Kafka from a server that only has the newest releases, without the archive as a fallback.
+#[derive(Debug)]
+pub struct Download {
+    /// The address, up to the release.
+    pub address: Text,
+    /// The releases that the script or Dockerfile names.
+    pub releases: Vec<(Span, Named)>,
+}
+
+impl ScriptFile {
+    /// The values that a unit gives to a key, in order.
+    pub fn values<'s>(&'s self, key: &'s str) -> impl Iterator<Item = &'s Text> {
+        self.settings.iter().filter(move |(own, _)| own == key).map(|(_, value)| value)
+    }
+
+    /// Does it name releases of Kafka, and only these?
+    pub fn only_names(&self, versions: VersionSet) -> bool {
+        !self.releases.is_empty()
+            && self.releases.iter().all(|(_, named)| !named.early && named.versions.within(versions))
+    }
 }
 
 impl Deref for ScriptFile {
@@ -44,6 +92,10 @@ impl Deref for ScriptFile {
 pub struct Scripts {
     rows: Vec<ScriptFile>,
     by_file: HashMap<FileId, usize>,
+    /// The files that they create.
+    pub created: Created,
+    /// Where they and the Dockerfiles download Kafka.
+    pub downloads: Vec<Download>,
 }
 
 impl Scripts {

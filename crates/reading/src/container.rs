@@ -111,6 +111,21 @@ pub enum MountSource {
     Other,
 }
 
+/// Options of a container of which it only matters whether they are set.
+#[derive(Debug, Clone, Copy, Default)]
+pub struct Switches {
+    /// `group_add`: its user is in more groups.
+    pub has_more_groups: bool,
+    /// One of its `secrets` has a `target`, which can be any path.
+    pub places_secrets: bool,
+    /// A `tmpfs` has options that may give it to another user.
+    pub gives_tmpfs: bool,
+    /// It has `mem_limit`, which Swarm refuses.
+    pub has_mem_limit: bool,
+    /// `--rm`: it is removed when it ends.
+    pub is_removed: bool,
+}
+
 /// Words of a command.
 #[derive(Debug, Clone)]
 pub struct Words {

@@ -14,7 +14,6 @@ use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
 use memchr::memmem;
 use model::connections::{self, Connection};
-use model::file_note::FileNote;
 use model::{
     Aspect, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model, Neighbour,
     Node, NodeRef, Process, ProcessRef, Table, cluster_of,
@@ -157,13 +156,11 @@ impl<'m> Context<'m> {
 pub(crate) struct WholeRun<'m> {
     context: &'m Context<'m>,
     clusters: &'m Clusters,
-    /// How each file was used.
-    pub(crate) notes: &'m [FileNote],
 }
 
 impl<'m> WholeRun<'m> {
     pub(super) fn new(context: &'m Context<'m>, loaded: &'m Loaded) -> WholeRun<'m> {
-        WholeRun { context, clusters: &loaded.clusters, notes: &loaded.notes }
+        WholeRun { context, clusters: &loaded.clusters }
     }
 
     /// The clusters that have nodes.

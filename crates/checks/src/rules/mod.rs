@@ -14,6 +14,7 @@ mod consequences;
 mod containers;
 mod context;
 mod existing_data;
+mod files;
 mod filled_in;
 mod health;
 mod identity;
@@ -29,7 +30,6 @@ mod outside;
 mod passed_secrets;
 mod platform;
 mod quorum;
-mod reading;
 mod refusal;
 mod replication;
 mod report;
@@ -40,6 +40,7 @@ mod sizes;
 mod startup;
 mod storage;
 mod suppression;
+mod syntax;
 mod tolerance;
 mod voter_lists;
 
@@ -53,16 +54,17 @@ use crate::diagnostic::code::{self, Code};
 use crate::diagnostic::{self, Diagnostic, Severity, Suppressions};
 use crate::report::{Report, Suppressed};
 use crate::settings::{Detail, Settings};
-use ::reading::source::Sources;
 use check::Check;
 use model::{Loaded, Model};
+use reading::source::Sources;
 
 /// Where rules put their findings.
 pub(crate) type Sink = Vec<Diagnostic>;
 
 /// The table of checks, a part for each theme.
-const CHECKS: [&[Check]; 16] = [
-    reading::CHECKS,
+const CHECKS: [&[Check]; 17] = [
+    syntax::CHECKS,
+    files::CHECKS,
     quorum::CHECKS,
     identity::CHECKS,
     address::CHECKS,

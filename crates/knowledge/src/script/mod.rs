@@ -150,6 +150,11 @@ impl Command {
         self.words.first().map_or("", |word| wrapper::program(&word.text))
     }
 
+    /// Does one of its words contain `part`?
+    pub fn has_word_with(&self, part: &str) -> bool {
+        self.words.iter().any(|word| word.text.as_str().contains(part))
+    }
+
     fn arguments(&self) -> Vec<&Text> {
         self.words.iter().skip(1).map(|word| &word.text).collect()
     }
@@ -273,7 +278,12 @@ pub fn parse_source(sources: &Sources, file: FileId, drop_ins: &DropIns) -> Scri
 
 /// Does a unit or a drop-in file have one of these settings?
 pub fn unit_sets(file: FileId, bytes: &[u8], keys: &[&str]) -> bool {
-    unit::settings(text_of(file, bytes).slice()).iter().any(|(key, _)| keys.contains(&key.as_str()))
+    unit_settings(file, bytes).iter().any(|(key, _)| keys.contains(&key.as_str()))
+}
+
+/// Each `key=value` of a unit or a drop-in file.
+pub fn unit_settings(file: FileId, bytes: &[u8]) -> Vec<(String, Text)> {
+    unit::settings(text_of(file, bytes).slice())
 }
 
 /// The drop-in files of the units that have some, in the order in which systemd reads them.

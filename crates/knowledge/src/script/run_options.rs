@@ -1,6 +1,7 @@
 //! Splits the words after `docker run` into options, image and command.
 
 use super::Word;
+use reading::container::Switches;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -37,6 +38,8 @@ pub struct DockerRun {
     pub hosts: Vec<(Text, Text)>,
     /// `--entrypoint`.
     pub entrypoint: Option<Text>,
+    /// `--rm` and `--group-add`.
+    pub switches: Switches,
     /// The words after the image.
     pub command: Vec<Text>,
     /// The outermost host on which it runs; `None` for the script's own.
@@ -95,6 +98,7 @@ pub(super) fn run_options(words: &[Word]) -> Option<(DockerRun, &[Word])> {
         mounts: Vec::new(),
         command: Vec::new(),
         host: None,
+        switches: Switches::default(),
         open: false,
         span: words.first()?.span,
     };
@@ -145,6 +149,8 @@ pub(super) fn run_options(words: &[Word]) -> Option<(DockerRun, &[Word])> {
             };
             (name, (!value.is_empty()).then(|| value.to_text()))
         };
+        found.switches.is_removed |= name == "rm";
+        found.switches.has_more_groups |= name == "group-add";
         if FLAGS.contains(&name) {
             continue;
         }

@@ -2,6 +2,7 @@
 
 use super::Word;
 use super::run_options::run_options;
+use reading::compose::CommandLine;
 use reading::source::{FileId, Span};
 use reading::text::Text;
 
@@ -133,7 +134,8 @@ pub(super) fn inner(words: &[Word]) -> Inner {
             Inner::Script { text: joined(rest), host: None }
         }
         "docker" | "podman" | "nerdctl" | "docker-compose" | "podman-compose" | "kubectl" | "oc" => {
-            container(rest)
+            let texts: Vec<&str> = words.iter().map(|word| word.text.as_str()).collect();
+            container(CommandLine::of(&texts).and_then(|line| words.get(line.verb..)).unwrap_or(rest))
         }
         // `$COMPOSE exec kafka …`
         _ if first.text.slice().is_all_hole()

@@ -1,6 +1,8 @@
 //! Finds the reasons why a deployment may differ from its files, with one file for each aspect or kind of source.
 
+mod files;
 mod kubernetes;
+mod owners;
 mod reach;
 mod rights;
 mod search;
@@ -14,7 +16,7 @@ use search::Search;
 
 /// Each finder adds the doubts of its kind.
 const FINDERS: &[fn(&Search<'_>, &mut Found)] =
-    &[kubernetes::find, rights::find, settings::find, topics::find];
+    &[files::find, kubernetes::find, owners::find, rights::find, settings::find, topics::find];
 
 /// All doubts, each with whom it concerns.
 pub(crate) fn find(reader: &Reader<'_>, model: &Model) -> Found {

@@ -2,6 +2,7 @@
 
 mod copied;
 mod embedded;
+mod env_entries;
 mod host_mounts;
 mod installs;
 mod line_ends;
@@ -9,6 +10,7 @@ mod log_dirs;
 mod lookalikes;
 mod other_commands;
 mod property_files;
+mod script_files;
 mod scripts;
 mod spring_boot;
 mod starts;
@@ -17,19 +19,12 @@ mod templates;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::ScriptFile;
 use crate::shared::reader::Reader;
-use knowledge::script::Created;
 use model::Model;
 use reading::source::{Candidate, FileId};
 
-/// What scripts leave for later stages.
-pub(crate) struct Scripts {
-    /// Their commands for Kafka.
-    pub(crate) commands: Vec<ScriptFile>,
-    /// The files that they create.
-    pub(crate) created: Created,
-}
-
-/// Adds what runs on hosts. `other_files`: those of the `files` that are not for Compose. `formats`: the format commands of containers.
+/// Adds what runs on hosts, and returns the commands for Kafka in scripts.
+///
+/// `other_files`: those of the `files` that are not for Compose. `formats`: the format commands of containers.
 pub(crate) fn read(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -37,17 +32,18 @@ pub(crate) fn read(
     other_files: &[(Candidate, FileId)],
     objects: &Objects,
     formats: Vec<ScriptFile>,
-) -> Scripts {
+) -> Vec<ScriptFile> {
     // A finished file counts before the template, script or other file that it may have been made from.
     property_files::read(reader, model, files);
     lookalikes::look(reader, files);
     templates::find(reader, model, files);
-    let (commands, created) = scripts::scripts(reader, model, other_files, formats);
+    let commands = scripts::scripts(reader, model, other_files, formats);
     other_commands::find(reader, model, files, objects);
     embedded::find(reader, model, files, objects);
     // With all of these nodes there: where and how they are started.
     scripts::prove_hosts(model, &commands);
     copied::find(reader, &mut model.nodes);
     starts::apply(reader, model, &commands);
-    Scripts { commands, created }
+    env_entries::add(reader, model);
+    commands
 }

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{installs, line_ends};
+use super::{installs, script_files};
 use crate::platform::ansible;
 use crate::shared::cloud_init;
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::reader::Reader;
-use knowledge::script::{self, Created, Shell};
+use knowledge::script::{self, Shell};
 use model::{Model, Stack, Topic};
 use reading::comments;
 use reading::source::{Candidate, FileId, Role, path};
@@ -19,15 +19,15 @@ pub(crate) fn scripts(
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
     formats: Vec<ScriptFile>,
-) -> (Vec<ScriptFile>, Created) {
+) -> Vec<ScriptFile> {
     let mut out = formats;
-    let mut created = Created::default();
+    let projects = script_files::projects(model, &reader.sources);
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
         let content = reader.sources.file(*file).content().clone();
         let parsed = reader.script(*file);
         let mut script = Commands::of(&parsed);
         let folder = path::parent(&candidate.path).to_owned();
-        created.add(&folder, &parsed);
+        model.scripts.created.add(&folder, &parsed);
 
         let speaks = !script.formats.is_empty()
             || !script.topics.is_empty()
@@ -45,7 +45,7 @@ pub(crate) fn scripts(
         script.possible_edits = possible;
         let what = if speaks { "commands for Kafka" } else { "no commands for Kafka" };
         reader.log.note(&candidate.path, speaks, what);
-        model.scripts.push(row(reader, *file, speaks));
+        model.scripts.push(script_files::read(reader, model, &projects, *file, speaks));
         if !speaks {
             let matters = !script.possible_edits.is_empty() || !script.scram_users.is_empty();
             out.extend(matters.then_some(ScriptFile { folder, script }));
@@ -61,7 +61,7 @@ pub(crate) fn scripts(
     let is_outside =
         |file: &FileId| reader.sources.name(*file).ends_with(".sh") && model.scripts.get(*file).is_none();
     for file in reader.in_containers.iter().copied().filter(is_outside).collect::<BTreeSet<_>>() {
-        model.scripts.push(row(reader, file, false));
+        model.scripts.push(script_files::read(reader, model, &projects, file, false));
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
         let lines = cloud_init::commands(reader, *file, "kafka-");
@@ -83,28 +83,7 @@ pub(crate) fn scripts(
             script.map(|script| ScriptFile { folder: path::parent(&candidate.path).to_owned(), script }),
         );
     }
-    (out, created)
-}
-
-fn row(reader: &Reader<'_>, file: FileId, is_for_kafka: bool) -> model::ScriptFile {
-    let (source, parsed) = (reader.sources.file(file), reader.script(file));
-    let deploys =
-        |words: &[script::Word]| words.iter().map(|word| word.text.as_str()).eq(["stack", "deploy"]);
-    model::ScriptFile {
-        requests: if reader.in_containers.contains(&file) {
-            Vec::new()
-        } else {
-            reader.script(file).requests()
-        },
-        file,
-        drop_ins: reader.drop_ins.get(&file).cloned().unwrap_or_default(),
-        is_for_kafka,
-        is_executable: reader.files.is_executable(source.name()),
-        saved: line_ends::saved(reader.files, source),
-        certificates: parsed.certificates(),
-        deploys_stack: parsed.commands.iter().any(|command| command.words.windows(2).any(deploys)),
-        parsed,
-    }
+    out
 }
 
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.

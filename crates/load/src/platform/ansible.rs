@@ -7,6 +7,7 @@ use crate::shared::yaml_fields::at;
 use knowledge::script::{DockerRun, Edit};
 use model::{Deployment, Platform};
 use reading::compose::Project;
+use reading::container::Switches;
 use reading::jinja;
 use reading::source::{Candidate, Content, FileId, Role, path};
 use reading::text::Text;
@@ -126,6 +127,7 @@ impl Task<'_> {
                 .collect(),
             mounts: Vec::new(),
             health: None,
+            switches: Switches::default(),
             user: self.text(&["user"]),
             memory: self.text(&["memory"]),
             hosts: self.pairs("etc_hosts"),

@@ -344,6 +344,7 @@ fn service(reader: &Reader<'_>, file: FileId, folder: &str, run: &DockerRun) -> 
 pub(crate) fn add_options(service: &mut Service, run: &DockerRun) {
     service.hostname.clone_from(&run.hostname);
     service.user.clone_from(&run.user);
+    service.switches = run.switches;
     service.memory.clone_from(&run.memory);
     service.health_test = run.health.as_ref().map(|test| Words {
         words: vec![Text::decoded("CMD-SHELL", test.span()), test.clone()],

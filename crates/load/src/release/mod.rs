@@ -4,25 +4,27 @@
 //! are missing, keys and values that not every release knows decide, and then the other nodes of the cluster. A
 //! key that contradicts a direct statement is a finding (KL502, KL504), not evidence.
 
+mod downloads;
 mod scripts;
 mod settings;
 mod tools;
 mod unpacked;
 
 use crate::shared::reader::Reader;
+pub(crate) use downloads::downloads;
 use knowledge::image::Family;
 use knowledge::kafka::mention::{self, Mention};
 use knowledge::kafka::version::{Named, VersionSet, with_kraft};
 use model::{Clusters, Evidence, Model, Node, NodeRef, Process, Table, Witness};
-use reading::source::{Candidate, FileId, Span};
+use reading::source::{FileId, Span};
 use reading::text::Text;
 use scripts::Scripts;
 use unpacked::Unpacked;
 
 /// Determines the Kafka release of each node.
-pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {
+pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     tools::weigh(reader, model);
-    let scripts = Scripts::read(reader, model, candidates);
+    let scripts = Scripts::read(&reader.sources, model);
     let unpacked = Unpacked::find(reader.files);
     let deployments = &model.deployments;
     for node in &mut model.nodes {

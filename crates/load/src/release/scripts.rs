@@ -1,10 +1,9 @@
 //! The releases named in scripts and systemd units, for nodes with files near them.
 
-use crate::shared::reader::Reader;
 use knowledge::kafka::mention;
 use model::{Evidence, Model, Witness};
 use reading::hash::HashMap;
-use reading::source::{Candidate, FileId, Role, path};
+use reading::source::{Sources, path};
 use reading::text::Slice;
 
 /// The releases named in scripts, by folder: the script's own, the one above it, and the next one.
@@ -12,13 +11,12 @@ use reading::text::Slice;
 pub(super) struct Scripts(HashMap<String, [Option<Evidence>; 3]>);
 
 impl Scripts {
-    pub(super) fn read(reader: &Reader<'_>, model: &Model, candidates: &[(Candidate, FileId)]) -> Scripts {
+    pub(super) fn read(sources: &Sources, model: &Model) -> Scripts {
         let mut scripts = Scripts::default();
-        for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
-            let code = reader.code(*file);
-            for evidence in code.slice().split(b'\n').flat_map(|line| in_text(Witness::Path, line)) {
-                scripts.add(path::parent(&candidate.path), model.setup(&candidate.path), &evidence);
-            }
+        for &(span, named) in model.scripts.iter().flat_map(|script| &script.releases) {
+            let (name, words) = (sources.name(span.file), sources.text(span).into_owned());
+            let evidence = Evidence { witness: Witness::Path, words, span: Some(span), named };
+            scripts.add(path::parent(name), model.setup(name), &evidence);
         }
         scripts
     }

@@ -7,6 +7,8 @@ use std::sync::Arc;
 use super::log::Log;
 use super::names::Names;
 use crate::options::Options;
+use knowledge::kafka::mention;
+use knowledge::kafka::version::Named;
 use knowledge::script::{self, DropIns, Script};
 use memchr::memmem;
 use reading::comments;
@@ -93,6 +95,12 @@ impl<'a> Reader<'a> {
     /// Does a file contain any of these words outside of its comments?
     pub(crate) fn says(&self, file: FileId, words: &[&str]) -> bool {
         words.iter().any(|word| self.mentions(file, &[word]) && self.code(file).as_str().contains(word))
+    }
+
+    /// The releases of Kafka that a file names outside of its comments.
+    pub(crate) fn releases(&self, file: FileId) -> Vec<(Span, Named)> {
+        let found = mention::releases(self.code(file).as_str());
+        found.into_iter().map(|one| (Span::new(file, one.range), one.named)).collect()
     }
 
     /// The file as a shell script, a systemd unit or a makefile.

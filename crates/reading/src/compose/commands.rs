@@ -2,6 +2,7 @@
 //! CI files and comments. They show which files belong together and where variables are set. Nothing is
 //! executed; only the file names are used.
 
+use super::command_line::{CommandLine, is_program};
 use super::recognise::MAIN;
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Files, Kind, Sources, path};
@@ -30,6 +31,7 @@ pub(super) struct Habits {
 struct Written {
     files: Vec<String>,
     env_files: Vec<String>,
+    has_project_directory: bool,
 }
 
 /// Finds commands, and the variables of `unset` that are set somewhere. Files that run `inside` containers do
@@ -159,54 +161,36 @@ fn commands(text: &str) -> Vec<Written> {
     let mut found = Vec::new();
     for line in text.lines() {
         let words = line.split([' ', '\t', '"', '\'', '`', ',', '[', ']', '(', ')']);
-        let mut words = words.filter(|w| !w.is_empty()).peekable();
-        while let Some(word) = words.next() {
+        let words: Vec<&str> = words.filter(|w| !w.is_empty()).collect();
+        for (at, word) in words.iter().enumerate() {
             if let Some((_, list)) = word.split_once("COMPOSE_FILE=") {
                 let files = list.split([':', ';']).filter(|f| !f.is_empty()).map(str::to_owned).collect();
-                found.push(Written { files, env_files: Vec::new() });
+                found.push(Written { files, ..Written::default() });
             }
             // `COMPOSE_FILES := -f a.yml -f b.yml`, `compose_args=(-f a.yml …)`
-            let is_variable = word.to_ascii_lowercase().starts_with("compose_")
-                && (word.ends_with(['=', ':'])
-                    || words.next_if(|w| matches!(*w, "=" | ":=" | "?=")).is_some());
-            if !(is_variable
-                || word == "compose"
-                || word.ends_with("docker-compose")
-                || word.ends_with("podman-compose"))
-            {
-                continue;
-            }
-            let mut written = Written::default();
-            while let Some(option) = words.next_if(|w| w.starts_with('-')) {
-                let (option, mut value) = match option.split_once('=') {
-                    Some((option, value)) => (option, Some(value)),
-                    None => (option, None),
-                };
-                let takes_one = matches!(
-                    option,
-                    "-f" | "--file"
-                        | "-p"
-                        | "--project-name"
-                        | "--env-file"
-                        | "--profile"
-                        | "--project-directory"
-                        | "--ansi"
-                );
-                if takes_one && value.is_none() {
-                    value = words.next();
+            let is_variable = word.to_ascii_lowercase().starts_with("compose_");
+            let line = match words.get(at + 1) {
+                Some(&("=" | ":=" | "?=")) if is_variable => CommandLine::from_options(&words, at + 2),
+                _ if is_program(word) || is_variable && word.ends_with(['=', ':']) => {
+                    CommandLine::from_options(&words, at + 1)
                 }
-                match option {
-                    "-f" | "--file" => written.files.extend(value.map(str::to_owned)),
-                    "--env-file" => written.env_files.extend(value.map(str::to_owned)),
-                    _ => {}
-                }
-            }
-            if !written.files.is_empty() || !written.env_files.is_empty() {
-                found.push(written);
-            }
+                _ => continue,
+            };
+            found.push(Written {
+                files: line.files().map(str::to_owned).collect(),
+                env_files: line.values("--env-file").map(str::to_owned).collect(),
+                has_project_directory: line.values("--project-directory").next().is_some(),
+            });
         }
     }
+    found.retain(|written| !written.files.is_empty() || !written.env_files.is_empty());
     found
+}
+
+/// Does a command in a script or guide start compose files with `--project-directory`?
+#[must_use]
+pub fn sets_project_directory(text: &str) -> bool {
+    commands(text).iter().any(|command| command.has_project_directory)
 }
 
 #[cfg(test)]

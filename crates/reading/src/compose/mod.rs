@@ -9,6 +9,7 @@ mod problem;
 mod project;
 
 // Which files make a project.
+mod command_line;
 mod commands;
 mod finder;
 mod fragments;
@@ -63,6 +64,8 @@ mod values;
 #[cfg(test)]
 mod tests;
 
+pub use command_line::CommandLine;
+pub use commands::sets_project_directory;
 pub use mount_syntax::mount;
 pub use options::{Options, ProjectFiles};
 pub use port_syntax::ports;

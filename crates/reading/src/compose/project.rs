@@ -1,7 +1,7 @@
 //! What a resolved project consists of.
 
 use super::problem::Problem;
-use crate::container::{Gap, Mount, Port, Variable, Words};
+use crate::container::{Gap, Mount, Port, Switches, Variable, Words};
 use crate::hash::{HashMap, HashSet};
 use crate::source::{FileId, Span, path};
 use crate::text::Text;
@@ -125,6 +125,8 @@ pub struct Service {
     pub memory: Option<Text>,
     /// It has `pre_start` steps, which may prepare its volumes.
     pub is_prepared: bool,
+    /// Other options.
+    pub switches: Switches,
     /// The place of a setting in `deploy` that only Swarm uses.
     pub swarm: Option<Span>,
     /// Services that it needs for other reasons than `links` and `network_mode`: `volumes_from`, `ipc` and
@@ -209,6 +211,7 @@ impl Service {
             read_only: None,
             memory: None,
             is_prepared: false,
+            switches: Switches::default(),
             swarm: None,
             needs: Vec::new(),
             template: false,

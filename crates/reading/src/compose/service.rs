@@ -11,7 +11,7 @@ use super::project::{Attachment, HealthLimits, Service};
 use super::references::{contexts, depends_on, models, needs, secrets};
 use super::values::Values;
 use super::{build, clashes, environment, forms, mounts, network, ports, scalar, service_env_files, words};
-use crate::container::Words;
+use crate::container::{Switches, Words};
 use crate::hash::{HashMap, HashSet};
 use crate::source::Span;
 use crate::text::Text;
@@ -119,6 +119,7 @@ pub(super) fn read(state: &mut Loading<'_, '_>, model: &Model, name: &str, raw: 
         memory: deployed(state, raw, &["resources", "limits", "memory"])
             .or_else(|| plain(state, raw, "mem_limit")),
         is_prepared: raw.named("pre_start").next().is_some(),
+        switches: switches(state, raw),
         swarm: swarm(state, raw),
         needs: needs(state, raw),
         template: false,
@@ -352,6 +353,25 @@ fn health_is_off(state: &mut Loading<'_, '_>, raw: &RawService) -> bool {
         text("disable").is_some_and(|d| scalar::boolean(d.as_str()) != Some(false))
             || test.is_some_and(|t| t.as_str() == "NONE")
     })
+}
+
+fn switches(state: &mut Loading<'_, '_>, raw: &RawService) -> Switches {
+    let has = |field: &str| raw.named(field).any(|layer| !layer.is_null);
+    let mut found = Switches {
+        has_more_groups: has("group_add"),
+        has_mem_limit: has("mem_limit"),
+        ..Switches::default()
+    };
+    let gives =
+        |entry: Text| entry.known().is_none_or(|entry| entry.contains("uid=") || entry.contains("mode="));
+    for layer in raw.of(Field::Secrets).chain(raw.of(Field::Tmpfs)) {
+        let values = state.values(layer.at.file, layer.at.scope);
+        for item in values.tree().items(layer.at.node).iter().chain([&layer.at.node]) {
+            found.places_secrets |= values.tree().get(*item, "target").is_some();
+            found.gives_tmpfs |= layer.field == Field::Tmpfs && values.string(*item).is_some_and(gives);
+        }
+    }
+    found
 }
 
 /// The last value of a field that is one of [`Field::Other`].

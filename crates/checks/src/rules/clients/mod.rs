@@ -5,7 +5,6 @@ mod client_exceeds_broker_limit;
 pub(super) mod constructor;
 mod hosted_kafka;
 mod incomplete_client_tls;
-mod invalid_jaas;
 mod login_module_mismatch;
 mod port_not_published;
 mod protocol_mismatch;
@@ -32,7 +31,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(login_module_mismatch::check, &[KL808]),
     cluster_or_clients(incomplete_client_tls::check, &[KL809]),
     cluster(unsupported_group_protocol::check, &[KL824]),
-    run(invalid_jaas::check, &[KL815, KL860]),
     cluster(store_passwords::check, &[KL809]),
     run(store_with_scheme::check, &[KL809]),
     cluster(scram_login::check, &[KL807]),

@@ -4,7 +4,7 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::broken_healthcheck::address::asked;
 use crate::rules::containers::jvm;
 use crate::rules::{OneDeployment, Sink};
-use knowledge::script::{self, Command};
+use knowledge::script::{Command, Script};
 use model::{ProcessRef, Resolved};
 use reading::text::Text;
 
@@ -16,13 +16,13 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             && !text.contains("|| nc ")
     };
     for (at, process) in cx.processes() {
-        let commands: Vec<Vec<Text>> = match cx.model.pod_of(at) {
-            Some(pod) => pod.commands.iter().map(|command| command.words.clone()).collect(),
-            None if process.words().any(waits) => vec![process.words().cloned().collect()],
-            None => continue,
-        };
-        for words in commands.iter().filter(|words| words.iter().any(waits)) {
-            out.extend(script::parse_argv(words).commands.iter().find_map(|command| judge(cx, at, command)));
+        let pod = cx.model.pod_of(at);
+        let of_pod = pod.iter().flat_map(|pod| &pod.commands).map(|command| &command.script);
+        let own = (pod.is_none() && process.words().any(waits)).then(|| process.script());
+        let has_loop =
+            |script: &&Script| script.commands.iter().flat_map(|c| &c.words).any(|word| waits(&word.text));
+        for script in of_pod.filter(has_loop).chain(own) {
+            out.extend(script.commands.iter().find_map(|command| judge(cx, at, command)));
         }
     }
 }

@@ -16,9 +16,8 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         |f: &&Format| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
     let found = node.formats.iter().filter(fails).find_map(|format| match node.process {
         Some(_) => Some((format, severity(cx, node).filter(|_| format.is_final)?)),
-        None => (is_in_command(node, format) && !cx.is_mentioned_with(format.span.file, &[" --rm"])
-            || is_before_each_start(cx, format))
-        .then_some((format, Severity::Warning)),
+        None => (is_in_command(node, format) && !is_run_once(cx, node) || is_before_each_start(cx, format))
+            .then_some((format, Severity::Warning)),
     });
     let Some((format, severity)) = found else { return };
     let help = match format.cluster_id {
@@ -54,19 +53,25 @@ fn is_in_command(node: &Node, format: &Format) -> bool {
     format.is_final && commands.any(|words| words.span.contains(format.span))
 }
 
+/// Does a script near the node run an image with `--rm`?
+fn is_run_once(cx: &OneNode<'_>, node: &Node) -> bool {
+    let scripts = cx.model.scripts.for_kafka().filter(|script| cx.concerns(script.file, node));
+    scripts.flat_map(|script| script.docker_runs()).any(|run| run.switches.is_removed)
+}
+
 /// Is the command in `ExecStartPre=` of a unit, where no `-` allows it to fail, or in a script that is called an entrypoint?
 fn is_before_each_start(cx: &OneNode<'_>, format: &Format) -> bool {
-    let source = cx.sources.file(format.span.file);
-    if !source.name().ends_with(".service") {
-        return format.is_final && path::file_name(source.name()).contains("entrypoint");
-    }
-    let before = source.text(0..format.span.range().start);
+    let Some(unit) = cx.model.scripts.get(format.span.file).filter(|script| !script.settings.is_empty())
+    else {
+        return format.is_final && path::file_name(cx.sources.name(format.span.file)).contains("entrypoint");
+    };
     // The unit may only run once, or empty the directory first.
-    if source.text(0..source.bytes().len()).contains("Condition") || before.contains("rm -") {
-        return false;
-    }
-    let line = before.rsplit('\n').next().unwrap_or_default();
-    line.split_once('=').is_some_and(|(key, prefix)| key.trim() == "ExecStartPre" && prefix.trim().is_empty())
+    let may_be_empty =
+        !format.removed.is_empty() || unit.settings.iter().any(|(key, _)| key.contains("Condition"));
+    !may_be_empty
+        && unit
+            .values("ExecStartPre")
+            .any(|line| line.slice().span().start == format.span.start && !line.as_str().starts_with('-'))
 }
 
 /// How likely it is that the same container, or another one with the same data, starts again. Compose makes a new one after `down`. `None`
@@ -75,8 +80,7 @@ fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
     let at = node.process?;
     let (process, deployment) = (cx.model.process(at)?, cx.model.deployments.get(at.deployment)?);
     if deployment.is_docker_run() {
-        let is_removed = process.command.as_ref().is_some_and(|c| cx.sources.text(c.span).contains(" --rm"));
-        return (!is_removed).then_some(Severity::Warning);
+        return (!process.switches.is_removed).then_some(Severity::Warning);
     }
     let dirs = dirs(node);
     let is_kept = process.mounts.iter().any(|m| match (&m.source, &dirs) {

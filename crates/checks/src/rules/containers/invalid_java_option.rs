@@ -8,7 +8,7 @@ use crate::rules::{OneNode, Sink, WholeRun};
 use knowledge::image::Family;
 use knowledge::kafka::placeholder;
 use knowledge::kafka::version::VersionSet;
-use model::Node;
+use model::{Node, ScriptFile};
 use reading::size::Units;
 use reading::source::{FileId, path};
 use reading::text::{Slice, Text};
@@ -57,13 +57,11 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
-        let source = cx.sources.file(script.file);
         if script.server_starts().is_empty() {
             continue;
         }
         let node = cx.started_by(script.file);
-        let named =
-            java_home(&String::from_utf8_lossy(source.bytes())).or_else(|| java_of_unit(cx, script.file));
+        let named = java_home(script).or_else(|| java_of_unit(cx, script.file));
         let java = named.or(node.map(java_of)).unwrap_or(0);
         let mut options = script.exports().filter(|(name, _)| jvm::VARIABLES.contains(&name.as_str()));
         let is_whole = jvm::shows_all_variables(cx, script.file);
@@ -89,11 +87,12 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
 fn java_of_unit(cx: &WholeRun<'_>, script: FileId) -> Option<u32> {
     let name = cx.sources.name(script);
     let program = format!("/{}", path::file_name(name));
-    let is_near = |unit: &str| unit.ends_with(".service") && cx.model.setup(unit) == cx.model.setup(name);
-    let units =
-        cx.model.scripts.files().map(|file| cx.sources.file(file)).filter(|unit| is_near(unit.name()));
-    let texts = units.map(|unit| String::from_utf8_lossy(unit.bytes()));
-    texts.filter(|text| text.contains(&program)).map(|text| java_home(&text)).min()?
+    let runs_it = |unit: &&ScriptFile| {
+        !unit.settings.is_empty()
+            && unit.commands.iter().any(|command| command.has_word_with(&program))
+            && cx.model.setup(cx.sources.name(unit.file)) == cx.model.setup(name)
+    };
+    cx.model.scripts.iter().filter(runs_it).map(java_home).min()?
 }
 
 /// The oldest Java release that the node may run with; 0 if it is unknown. The images have had Java 11 since Kafka 3.0, and Kafka 4.0
@@ -115,10 +114,14 @@ fn java_of(node: &Node) -> u32 {
     }
 }
 
+/// The Java release that a script or unit chooses.
+fn java_home(script: &ScriptFile) -> Option<u32> {
+    let mut assignments = script.commands.iter().flat_map(|command| &command.assignments);
+    java_in(assignments.find(|(name, _)| name.as_str() == "JAVA_HOME")?.1.as_str())
+}
+
 /// The release in a path such as `/usr/lib/jvm/java-17-openjdk`.
-fn java_home(text: &str) -> Option<u32> {
-    let (_, rest) = text.split_once("JAVA_HOME=")?;
-    let path = rest.lines().next()?;
+fn java_in(path: &str) -> Option<u32> {
     let at = path.find("java-").map(|i| i + 5).or_else(|| path.find("jdk").map(|i| i + 3))?;
     let rest = path.get(at..)?.trim_start_matches('-');
     let number = rest.split(|c: char| !c.is_ascii_digit()).next()?;
@@ -263,9 +266,9 @@ mod tests {
 
     #[test]
     fn finds_java() {
-        assert_eq!(java_home("Environment=\"JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64\""), Some(17));
-        assert_eq!(java_home("export JAVA_HOME=/opt/jdk-21.0.1"), Some(21));
-        assert_eq!(java_home("JAVA_HOME=/usr/lib/jvm/java-1.8.0"), Some(1));
-        assert_eq!(java_home("JAVA_HOME=$HOME"), None);
+        assert_eq!(java_in("/usr/lib/jvm/java-17-openjdk-amd64"), Some(17));
+        assert_eq!(java_in("/opt/jdk-21.0.1"), Some(21));
+        assert_eq!(java_in("/usr/lib/jvm/java-1.8.0"), Some(1));
+        assert_eq!(java_in("$HOME"), None);
     }
 }

@@ -10,10 +10,9 @@ use crate::rules::{Context, OneNode, Sink};
 use knowledge::image::{Family, contents};
 use knowledge::kafka::setting::Origin;
 use knowledge::spelling;
-use memchr::memmem;
-use model::{Node, Process};
+use model::{Aspect, Node, Process};
 use reading::container::{Mount, MountSource};
-use reading::source::{FileId, path};
+use reading::source::path;
 use reading::text::{Slice, Text};
 
 /// Folders in which the images have files of their own, or in which something may appear later.
@@ -48,31 +47,24 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if contents::of(image, node.image.family, node.versions).is_none() {
         return;
     }
-    let mut found: Sink = Vec::new();
-    found.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
-    found.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
+    out.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));
+    out.extend(fixed_names(node, process).or_else(|| fixed_folder(cx, node, process)));
     let needed = by_options(jvm::variables(node), NO_START).into_iter().chain(by_settings(node));
     let is_named = || SECRETS.iter().any(|name| node.variable(name).is_some());
-    found.extend(lacking(cx, &node.name, process, needed).into_iter().map(|finding| {
+    out.extend(lacking(cx, &node.name, process, needed).into_iter().map(|finding| {
         // The image's script looks for these files before Kafka starts.
         let is_secret = is_named() && finding.message.contains("/etc/kafka/secrets/");
         if is_secret { finding.severity(Severity::Error) } else { finding }
     }));
-    if !found.is_empty() && !has_secrets(cx, process) {
-        out.append(&mut found);
-    }
 }
 
 /// Do the files show everything that the container has and its image has not?
 pub(super) fn shows_all_files(process: &Process) -> bool {
-    process.build.is_none() && !process.is_prepared && process.needs.is_empty() && !has_unknown_mount(process)
-}
-
-/// Does the file of the service declare secrets with a target, which can be any path? Reads the whole file, so ask this last.
-pub(super) fn has_secrets(cx: &Context<'_>, process: &Process) -> bool {
-    ["\nsecrets:", "target:"]
-        .iter()
-        .all(|key| memmem::find(cx.sources.file(process.file).bytes(), key.as_bytes()).is_some())
+    process.build.is_none()
+        && !process.is_prepared
+        && !process.switches.places_secrets
+        && process.needs.is_empty()
+        && !has_unknown_mount(process)
 }
 
 /// The files that the container called `name` does not have.
@@ -328,19 +320,18 @@ fn other_file(cx: &Context<'_>, name: &str, process: &Process, needed: &Needed<'
     let beside = |f: &&String| path::parent(f) == path::parent(&on_host) && f.ends_with(&format!(".{kind}"));
     let mut others: Vec<&String> = cx.model.paths.below(source).filter(beside).collect();
     // A key store and a trust store mostly come together.
-    // Where scripts make stores, more may come.
-    if others.len() == 2 && !cx.is_mentioned_with(process.file, &["keytool", "openssl"]) {
+    if others.len() == 2 {
         others.retain(|other| {
             path::file_name(other).contains("trust") == path::file_name(file).contains("trust")
         });
     }
     let [other] = others.as_slice() else { return None };
     let there = path::file_name(other);
-    let downloads = |script: &FileId| {
-        cx.file_says(*script, path::file_name(file))
-            && ["curl ", "wget "].iter().any(|tool| cx.file_says(*script, tool))
+    let may_come = || {
+        cx.model.scripts.created.has(&on_host)
+            || cx.model.is_path_in_doubt(cx.sources.name(process.file), Aspect::Files, file)
     };
-    (**other != on_host && !cx.model.scripts.files().any(|script| downloads(&script))).then(|| {
+    (**other != on_host && !may_come()).then(|| {
         let message = format!("the container of {name} has no {file}, which {} names", needed.key);
         Diagnostic::at(Code::KL617, needed.path, message)
             .label(format!("the mounted folder has {there} instead"))

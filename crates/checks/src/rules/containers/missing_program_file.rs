@@ -1,6 +1,6 @@
 //! KL617 for the programs beside the brokers: a key or trust store, a JAAS file or a Java agent at a path where their container has no file.
 
-use super::missing_container_file::{Needed, by_options, has_secrets, lacking, shows_all_files};
+use super::missing_container_file::{Needed, by_options, lacking, shows_all_files};
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::image::reference::Reference;
@@ -24,8 +24,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         let Some(process) = process.filter(|s| shows_all_files(s)) else { continue };
         let stores = stores(neighbour);
-        let mut found: Sink = Vec::new();
-        found.extend(stores.iter().find_map(|(store, _)| folder(cx.model, neighbour, process, store)));
+        out.extend(stores.iter().find_map(|(store, _)| folder(cx.model, neighbour, process, store)));
         let needed = stores.iter().map(|(store, what)| Needed {
             path: store.value.slice().trim(),
             what,
@@ -44,15 +43,12 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .iter()
             .filter(|v| is_read(v.name.as_str()))
             .filter_map(|v| Some((&v.name, v.value.as_ref()?)));
-        found.extend(lacking(
+        out.extend(lacking(
             cx,
             &neighbour.name,
             process,
             needed.chain(by_options(options, "It does not work without this file.")),
         ));
-        if !found.is_empty() && !has_secrets(cx, process) {
-            out.append(&mut found);
-        }
     }
 }
 

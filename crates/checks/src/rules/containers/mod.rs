@@ -3,7 +3,6 @@
 mod base_image_without_bash;
 pub(super) mod broken_healthcheck;
 mod class_not_in_image;
-mod command_without_shell;
 mod connect_healthcheck;
 mod coordinator_buffers;
 pub(super) mod copied_scripts;
@@ -69,7 +68,6 @@ pub(super) const CHECKS: &[Check] = &[
     node(heap_too_small::check, &[KL625]),
     deployment(tool_not_in_image::check, &[KL626]),
     node(tool_not_in_image::in_dockerfile, &[KL626]),
-    deployment(command_without_shell::check, &[KL627]),
     run(tool_in_container::check, &[KL226, KL626, KL628, KL801]),
     run(tool_in_container::in_start_script, &[KL628]),
     node(read_only_config_folder::check, &[KL629]),

@@ -4,8 +4,8 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::mention;
 use knowledge::kafka::version::VersionSet;
+use knowledge::script::Command;
 use reading::source::path;
 use reading::text::Text;
 
@@ -27,27 +27,21 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             out.push(finding);
         }
     }
-    for script in cx.model.scripts.for_kafka() {
-        let source = cx.sources.file(script.file);
-        let text = String::from_utf8_lossy(source.bytes());
-        // A script that makes the folder may fill it, too.
-        let makes = text.lines().any(|l| {
-            l.contains(FOLDER) && ["mkdir", "cp ", "cat ", "tee ", ">"].iter().any(|w| l.contains(w))
-        });
-        let tests = ["[ -", "[ ! -", "test -"].iter().flat_map(|test| text.split(test).skip(1));
-        let looks =
-            tests.filter_map(|rest| rest.split_whitespace().nth(1)).any(|path| path.contains("config/kraft"));
-        if !text.contains(FOLDER) || makes || looks {
-            continue;
-        }
-        let releases = mention::releases(&text);
-        if releases.is_empty() || !releases.iter().all(|m| !m.named.early && m.named.versions.within(four)) {
+    for script in cx.model.scripts.for_kafka().filter(|script| script.only_names(four)) {
+        if script.commands.iter().any(knows_better) {
             continue;
         }
         let formats = script.formats().into_iter().filter_map(|f| f.config);
         let starts = script.server_starts().into_iter().filter_map(|s| s.config);
         out.extend(formats.chain(starts).find(|f| f.as_str().contains(FOLDER)).map(|f| finding(&f)));
     }
+}
+
+/// Does it make or fill the folder, or test whether it is there?
+fn knows_better(command: &Command) -> bool {
+    let is_about_files = matches!(command.program(), "mkdir" | "cp" | "cat" | "tee" | "test" | "[" | "[[");
+    is_about_files && command.has_word_with("config/kraft")
+        || command.writes.iter().any(|file| file.as_str().contains(FOLDER))
 }
 
 fn finding(file: &Text) -> Diagnostic {

@@ -6,7 +6,6 @@ use super::health_command::TOOLS;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{OneDeployment, Sink, WholeRun};
 use knowledge::image;
-use knowledge::kafka::mention;
 use knowledge::kafka::version::{Parts, VersionSet};
 use knowledge::script::Script;
 use knowledge::spelling::is_near;
@@ -48,17 +47,20 @@ const MOVED: [(&str, Parts, &str); 5] = [
 
 pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for process in &cx.deployment.processes {
-        let is_suspect = process.words().any(has_option);
-        let test = process.health_test.as_ref().filter(|test| test.words.iter().any(has_option));
-        let Some(image) = process.image.as_ref().filter(|_| process.build.is_none()) else { continue };
-        if !is_suspect && test.is_none() {
+        let mut scripts = [process.script()]
+            .into_iter()
+            .chain(process.health_script())
+            .filter(|script| runs_tool(script))
+            .peekable();
+        let Some(image) =
+            process.image.as_ref().filter(|_| process.build.is_none() && scripts.peek().is_some())
+        else {
             continue;
-        }
+        };
         let image = image::recognise(image, &cx.settings.images);
         if !image.family.is_kafka() || image.early || image.versions.is_empty() {
             continue;
         }
-        let mut scripts = [process.script()].into_iter().chain(process.health_script());
         let found = scripts.find_map(|script| judge(script, image.versions));
         out.extend(found.map(|finding| finding.related(process.name.span(), "in this container")));
     }
@@ -67,19 +69,18 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 /// The tools of a script are those of the release that it names, or else of the nodes beside it.
 pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter().filter(|script| cx.sources.name(script.file).ends_with(".sh")) {
-        let text = String::from_utf8_lossy(cx.sources.file(script.file).bytes());
-        if !names_option(&text) {
+        if !runs_tool(script) {
             continue;
         }
         let nodes = || cx.nodes_near(script.file);
-        let named = mention::releases(&text);
+        let named = &script.releases;
         let versions = match named.is_empty() {
             true if nodes().all(|n| n.is_kraft() && !n.is_early()) => {
                 nodes().fold(VersionSet::NONE, |all, n| all.or(n.versions))
             }
             true => continue,
-            false if named.iter().any(|m| m.named.early) => continue,
-            false => named.iter().fold(VersionSet::NONE, |all, m| all.or(m.named.versions)),
+            false if named.iter().any(|(_, named)| named.early) => continue,
+            false => named.iter().fold(VersionSet::NONE, |all, (_, named)| all.or(named.versions)),
         };
         if !versions.is_empty() {
             out.extend(judge(script, versions));
@@ -87,18 +88,8 @@ pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     }
 }
 
-fn has_option(word: &Text) -> bool {
-    names_option(word.as_str()) || meant(word.as_str()).is_some()
-}
-
-/// Does a text have one of the options or classes, whatever the tool?
-fn names_option(text: &str) -> bool {
-    let names_class = || text.contains("kafka.") && MOVED.iter().any(|(class, ..)| text.contains(class));
-    names_class()
-        || text.contains("--")
-            && (REMOVED.iter().any(|(_, option, ..)| text.contains(option))
-                || text.contains("kafka-")
-                    && text.split([' ', '\t', '\n', '"', '\'']).any(|word| meant(word).is_some()))
+fn runs_tool(script: &Script) -> bool {
+    script.commands.iter().any(|command| command.program().starts_with("kafka-"))
 }
 
 fn judge(script: &Script, versions: VersionSet) -> Option<Diagnostic> {

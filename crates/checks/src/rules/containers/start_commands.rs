@@ -4,135 +4,45 @@
 
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun, join_names};
-use knowledge::script::Command;
-use memchr::memmem;
-use model::{Deployment, DeploymentRef, Node, Process, ProcessRef};
+use model::{Deployment, DeploymentRef, Node, Process, Start};
 use reading::hash::HashMap;
-use reading::source::{FileId, Span, path};
-use reading::text::Text;
+use reading::source::Span;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for script in cx.model.scripts.iter() {
-        let file = script.file;
-        let bytes = cx.sources.file(file).bytes();
-        let has = |word: &str| memmem::find(bytes, word.as_bytes()).is_some();
-        if !has("docker") || !has(" up") && !has("stack deploy") {
+    for start in cx.model.scripts.iter().flat_map(|script| &script.starts) {
+        let Some(deployment) = cx.model.deployments.get(start.deployment) else { continue };
+        let started = Started { start, deployment };
+        if start.is_stack {
+            out.extend(started.refused_by_swarm(cx));
             continue;
         }
-        // Then it is unclear which compose file is meant.
-        let moves = |c: &Command| match c.words.as_slice() {
-            [cd, to, ..] if cd.text.as_str() == "cd" => {
-                to.text.known().is_some_and(|to| !to.contains('$') && to != ".")
-            }
-            _ => false,
-        };
-        if script.commands.iter().any(moves) {
-            continue;
-        }
-        let has_profiles = has("--profile") || has("COMPOSE_PROFILES");
-        for start in script.commands.iter().filter_map(|command| Start::read(cx, file, command)) {
-            if start.is_stack {
-                out.extend(start.refused_by_swarm(cx));
-                continue;
-            }
-            out.extend(start.scaled(cx));
-            if !has_profiles && !start.has_profiles(cx) {
-                out.extend(start.needs_profile().or_else(|| start.lacks_voters(cx)));
-            }
+        out.extend(started.scaled(cx));
+        if !start.may_have_profiles {
+            out.extend(started.needs_profile().or_else(|| started.lacks_voters(cx)));
         }
     }
 }
 
 /// The projects that a script deploys to Swarm, each with the command.
 pub(super) fn stacks(cx: &WholeRun<'_>) -> HashMap<DeploymentRef, Span> {
-    let mut found = HashMap::default();
-    for script in cx.model.scripts.iter().filter(|script| script.deploys_stack) {
-        for command in &script.commands {
-            found.extend(
-                Start::read(cx, script.file, command)
-                    .filter(|start| start.is_stack)
-                    .map(|start| (start.project_ref, command.span)),
-            );
-        }
-    }
-    found
+    let starts = cx.model.scripts.iter().flat_map(|script| &script.starts);
+    starts.filter(|start| start.is_stack).map(|start| (start.deployment, start.span)).collect()
 }
 
-/// `docker compose up` or `docker stack deploy`.
-struct Start<'m> {
-    words: Vec<Text>,
-    /// The position of `up` or `deploy`.
-    at: usize,
-    is_stack: bool,
+/// A deployment, and the command that starts it.
+struct Started<'m> {
+    start: &'m Start,
     deployment: &'m Deployment,
-    project_ref: DeploymentRef,
 }
 
-impl<'m> Start<'m> {
-    fn read(cx: &WholeRun<'m>, script: FileId, command: &Command) -> Option<Start<'m>> {
-        let words: Vec<Text> = command.words.iter().map(|w| w.text.clone()).collect();
-        let texts: Vec<&str> = words.iter().map(Text::as_str).collect();
-        let is_stack = texts.get(..3) == Some(&["docker", "stack", "deploy"]);
-        let is_compose =
-            texts.first() == Some(&"docker-compose") || texts.get(..2) == Some(&["docker", "compose"]);
-        let at = match is_stack {
-            true => 2,
-            false => texts.iter().position(|w| *w == "up").filter(|_| is_compose)?,
-        };
-        if !command.hosts.is_empty()
-            || texts.iter().any(|w| matches!(*w, "--project-directory" | "--env-file"))
-        {
-            return None;
-        }
-        let options: &[&str] = if is_stack { &["-c", "--compose-file"] } else { &["-f", "--file"] };
-        let mut files =
-            texts.iter().zip(texts.iter().skip(1)).filter(|(o, _)| options.contains(o)).map(|(_, f)| *f);
-        let folder = path::parent(cx.sources.name(script));
-        let file = files.next().map(|file| path::join(folder, file));
-        if files.next().is_some() {
-            return None;
-        }
-        let is_it = |deployment: &Deployment| match &file {
-            Some(file) => matches!(deployment.files.as_slice(), [only] if cx.sources.name(*only) == file),
-            None => deployment.folder == folder && !is_stack,
-        };
-        let mut deployments = cx
-            .model
-            .deployments
-            .entries()
-            .filter(|(_, p)| !p.is_docker_run() && !p.is_workflow() && is_it(p));
-        let (project_ref, deployment) = deployments.next()?;
-        deployments.next().is_none().then_some(Start { words, at, is_stack, deployment, project_ref })
-    }
-
-    fn place(&self) -> Option<&Text> {
-        self.words.get(self.at)
-    }
-
-    /// Does .env switch profiles on, or the command name services, which switches on theirs?
-    fn has_profiles(&self, cx: &Context<'_>) -> bool {
-        let names_service = self.words.iter().skip(self.at + 1).any(|w| {
-            let process = |s: &Process| s.name.as_str() == w.as_str();
-            w.known().is_none() || self.deployment.processes.iter().any(process)
-        });
-        let is_in =
-            |file: &FileId| memmem::find(cx.sources.file(*file).bytes(), b"COMPOSE_PROFILES").is_some();
-        names_service || self.deployment.env_files.iter().any(is_in)
-    }
-
+impl<'m> Started<'m> {
     fn nodes<'a>(&'a self, cx: &'a Context<'m>) -> impl Iterator<Item = (&'m Node, &'m Process)> + 'a {
-        cx.model.nodes.iter().filter_map(|node| {
-            let at: ProcessRef = node.process.filter(|at| at.deployment == self.project_ref)?;
-            Some((node, cx.model.process(at)?))
-        })
+        cx.model.nodes_of(self.start.deployment).filter_map(|node| Some((node, cx.process_of(node)?)))
     }
 
     /// KL608: `--scale kafka=3`.
     fn scaled(&self, cx: &Context<'m>) -> Option<Diagnostic> {
-        let options = self.words.iter().zip(self.words.iter().skip(1));
-        let value = options.filter(|(option, _)| option.as_str() == "--scale").map(|(_, value)| value);
-        let equals = self.words.iter().filter(|w| w.as_str().starts_with("--scale="));
-        value.chain(equals).find_map(|word| {
+        self.start.scaled.iter().find_map(|word| {
             let (name, count) = word.known()?.trim_start_matches("--scale=").split_once('=')?;
             let count: u32 = count.parse().ok().filter(|count| *count > 1)?;
             let (node, _) = self.nodes(cx).find(|(_, process)| process.name.as_str() == name)?;
@@ -175,7 +85,7 @@ impl<'m> Start<'m> {
             Diagnostic::at(Code::KL637, on.service.slice(), message)
                 .label("switched off")
                 .related_text(profile, "only started with this profile")
-                .related_text(self.place()?, "started without a profile")
+                .related_text(&self.start.verb, "started without a profile")
                 .help(format!(
                     "Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {}.",
                     profile.as_str()
@@ -211,7 +121,7 @@ impl<'m> Start<'m> {
         Some(
             Diagnostic::at(Code::KL637, profile.slice(), message)
                 .label("only started with this profile")
-                .related_text(self.place()?, "started without a profile")
+                .related_text(&self.start.verb, "started without a profile")
                 .help(format!(
                     "The others find no majority, so no leader is elected and no broker starts. Remove `profiles`, or start with --profile {}.",
                     profile.as_str()
@@ -222,9 +132,9 @@ impl<'m> Start<'m> {
 
     /// KL638: what `docker stack deploy` refuses or ignores.
     fn refused_by_swarm(&self, cx: &Context<'m>) -> Vec<Diagnostic> {
-        let Some(command) = self.place().filter(|_| self.nodes(cx).next().is_some()) else {
+        if self.nodes(cx).next().is_none() {
             return Vec::new();
-        };
+        }
         let processes = || self.deployment.processes.iter().filter(|s| !s.workload().is_template);
         let mut out = Vec::new();
         let condition = processes().flat_map(|s| &s.depends_on).find_map(|on| on.condition.as_ref());
@@ -237,13 +147,8 @@ impl<'m> Start<'m> {
                     .key("depends_on"),
             );
         }
-        let is_old = |memory: &&Text| {
-            let span = memory.span();
-            let file = cx.sources.file(span.file);
-            let line = file.lines().get(file.line_of(span.start)).copied().unwrap_or(0);
-            file.text(line as usize..span.start as usize).contains("mem_limit")
-        };
-        if let Some(memory) = processes().filter_map(|s| s.memory.as_ref()).find(is_old) {
+        if let Some(memory) = processes().filter(|s| s.switches.has_mem_limit).find_map(|s| s.memory.as_ref())
+        {
             let message = "docker stack deploy refuses a file with mem_limit";
             out.push(
                 Diagnostic::at(Code::KL638, memory.slice(), message)
@@ -253,7 +158,7 @@ impl<'m> Start<'m> {
             );
         }
         out.extend(self.unknown_container(cx));
-        out.into_iter().map(|finding| finding.related_text(command, "started like this")).collect()
+        out.into_iter().map(|finding| finding.related_text(&self.start.verb, "started like this")).collect()
     }
 
     /// Swarm ignores `container_name`, so only the name of the service leads to it.

@@ -5,12 +5,14 @@
 use super::broken_healthcheck::address::{Asked, asked, only_on_host};
 use super::broken_healthcheck::inherited::{Taken, taken};
 use super::broken_healthcheck::tool;
+use super::copied_scripts;
+use super::mounted_scripts::mounted_script;
 use super::tool_not_in_image::misnamed;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Context, Sink, WholeRun};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
-use knowledge::script::Command;
+use knowledge::script::{Command, Script};
 use model::{Node, Resolved, Stack};
 use reading::hash::HashSet;
 use reading::source::{Span, path};
@@ -49,32 +51,51 @@ pub(in crate::rules) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
     for tool in cx.model.tools.iter().filter(|tool| !tool.asks_own_node && tool.call.file_option != "-F") {
         let Some(node) = tool.process().and_then(|at| cx.model.node_of(at)) else { continue };
-        let source = cx.sources.file(tool.call.span.file);
-        let is_script = source.name().ends_with(".sh");
-        let says = |name: &str| {
-            cx.file_says(tool.call.span.file, name)
-                || cx.is_mentioned_with(tool.call.span.file, &[&format!("unset {name}")])
-        };
-        let is_kafkas = cx.sources.text(tool.call.span).contains("kafka-")
-            && !says("docker exec")
-            && !says("compose exec")
-            && !says("kubectl")
-            && !says("oc exec");
-        let Some(taken) = taken(node, |name| !says(name))
-            .filter(|_| is_script && is_kafkas && told.insert(tool.call.span.file))
+        let (place, file) = (tool.call.span, tool.call.span.file);
+        let Some(script) = cx.model.scripts.get(file).filter(|_| cx.sources.name(file).ends_with(".sh"))
         else {
             continue;
         };
+        // A script that calls into containers runs outside of them.
+        let is_inside = || script.commands.iter().all(|command| command.hosts.is_empty());
+        let is_kafkas =
+            || script.commands.iter().any(|command| command.span == place && command.has_word_with("kafka-"));
+        let taken = taken(node, |name| !may_clear(cx, node, script, name));
+        let Some(taken) = taken.filter(|_| !told.contains(&file) && is_inside() && is_kafkas()) else {
+            continue;
+        };
+        told.insert(file);
         let finding = inherits(node, tool.call.span, &taken, "env");
         out.push(finding.node(&node.name));
     }
 }
 
+/// Does the script name the variable, or does one that the node starts with unset it?
+fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool {
+    let names = |command: &Command| {
+        command.has_word_with(name) || command.assignments.iter().any(|(own, _)| own.as_str().contains(name))
+    };
+    let Some(process) = cx.process_of(node) else { return false };
+    let copied = node.built.iter().flat_map(|built| copied_scripts::at_start(cx, process, built));
+    let mounted = process
+        .script()
+        .commands
+        .iter()
+        .flat_map(|command| &command.words)
+        .filter_map(|word| mounted_script(cx, process, &word.text));
+    let outer = mounted.chain(copied.filter_map(|script| cx.model.scripts.get(script.file)));
+    let mut before = outer.flat_map(|script| &script.commands).chain(&process.script().commands);
+    script.commands.iter().any(names) || before.any(|command| command.program() == "unset" && names(command))
+}
+
 /// `image: ${IMAGE:-apache/kafka}`: a script may be for another image.
 fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
     cx.image_of(node).is_some_and(|image| {
-        let written = cx.sources.text(image.place());
-        written.trim_start_matches(['"', '\'']).starts_with('$') && !written.contains("}/")
+        let name = image.as_str().rfind('/').map_or(0, |slash| slash + 1);
+        let start = image.slice().range(0..name + 1);
+        // Only a quote comes before a text that is not a default.
+        let is_default = matches!(start.spans().as_slice(), [only] if only.start > image.place().start + 1);
+        is_default || start.range(name..name + 1).uses().next().is_some()
     })
 }
 

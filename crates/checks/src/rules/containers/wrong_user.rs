@@ -46,8 +46,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         },
     };
     let is_mounted = process.mounts.iter().any(|m| is_at_or_below(config.folder, m.target.as_str()));
-    let has_more_groups = || cx.is_mentioned_near(node, &["group_add", "--group-add"]);
-    if is_mounted || !config.denies(number, group) || has_more_groups() {
+    if is_mounted || !config.denies(number, group) || process.switches.has_more_groups {
         return;
     }
     let lines = if cx.model.is_pod(node) { "runAsUser and runAsGroup" } else { "this line" };

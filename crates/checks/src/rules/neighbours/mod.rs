@@ -12,7 +12,6 @@ mod databases;
 mod default_consumer_group;
 mod groups;
 mod hosted_topics;
-mod invalid_connector_json;
 mod invalid_connector_setting;
 mod kerberos_without_service;
 mod login_not_used;
@@ -112,7 +111,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(mirror_alias_without_address::check, &[KL874]),
     run(unset_variable_in_program_file::check, &[KL875]),
     run(misplaced_connect_setting::check, &[KL876]),
-    run(invalid_connector_json::check, &[KL877]),
     run(unreachable_database::check, &[KL878]),
     run(postgres_not_ready::check, &[KL879]),
     run(misconfigured_mirror_connector::check, &[KL880]),

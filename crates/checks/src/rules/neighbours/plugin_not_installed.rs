@@ -9,7 +9,7 @@ use knowledge::image::{self, Family};
 use knowledge::kafka::class::is_name;
 use knowledge::neighbour::connect::CONVERTERS;
 use knowledge::spelling::is_near;
-use model::{Aspect, Connector, Neighbour, Process};
+use model::{Aspect, Connector, Doubt, Neighbour, Process};
 use reading::container::Mount;
 use reading::source::path;
 use reading::text::Text;
@@ -72,11 +72,12 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnosti
         (Reference::parse(name.as_str()), image::recognise(name, &cx.settings.images).family);
     let is_stock = reference.is_official() && matches!(family, Family::Apache | Family::Confluent)
         || (reference.space, reference.name) == ("strimzi", "kafka");
+    let is_copied_in = |doubt: &Doubt| doubt.subject.as_ref().is_none_or(|path| path.contains('/'));
     let is_plain = is_stock
         && process.build.is_none()
         && !process.is_prepared
         && process.needs.is_empty()
-        && !cx.model.is_in_doubt(at, Aspect::Files, None)
+        && !cx.model.doubts(at, Aspect::Files).any(is_copied_in)
         && process.mounts.iter().all(|mount| mount.target.as_str().ends_with(".properties"))
         && !process
             .words()

@@ -213,14 +213,9 @@ fn is_ext(kind: &str) -> bool {
 fn new_disks(cx: &WholeRun<'_>) -> Vec<(String, Span)> {
     let mut out = Vec::new();
     for script in cx.model.scripts.for_kafka() {
-        let bytes = cx.sources.file(script.file).bytes();
-        if !bytes.windows(5).any(|w| w == b"mkfs.") && !bytes.windows(4).any(|w| w == b"ext4") {
-            continue;
-        }
         let makes = |c: &Command| {
-            let mut words = c.words.iter().map(|w| w.text.as_str());
-            let program = words.next().unwrap_or("").rsplit('/').next().unwrap_or("").to_owned();
-            program.strip_prefix("mkfs.").is_some_and(is_ext) || program == "mkfs" && words.any(is_ext)
+            c.program().strip_prefix("mkfs.").is_some_and(is_ext)
+                || c.program() == "mkfs" && c.words.iter().any(|w| is_ext(w.text.as_str()))
         };
         if !script.commands.iter().any(makes) {
             continue;

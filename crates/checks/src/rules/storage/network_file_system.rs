@@ -6,7 +6,6 @@ use super::dirs::dirs;
 use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{is_at_or_below, mount};
 use crate::rules::{OneNode, Sink, WholeRun};
-use memchr::memmem;
 use reading::container::MountSource;
 
 const HELP: &str = "Kafka deletes and renames files that are open, which fails here: the broker then gives up the whole directory. After a crash, \
@@ -37,10 +36,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 pub(in crate::rules) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut shares = Vec::new();
     for script in cx.model.scripts.for_kafka() {
-        if memmem::find(cx.sources.file(script.file).bytes(), b"mount ").is_none() {
-            continue;
-        }
-        for command in &script.commands {
+        for command in script.commands.iter().filter(|command| command.program() == "mount") {
             let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
             let ["mount", options @ .., _, target] = words.as_slice() else { continue };
             let kind = options.iter().find_map(|option| shown(option));

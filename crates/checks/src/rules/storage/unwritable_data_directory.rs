@@ -1,7 +1,5 @@
 //! KL306: a data directory that the user of the image cannot write to.
 
-use std::cell::LazyCell;
-
 use super::dirs::{Dir, dirs, log_dirs_setting};
 use super::keeper::image_volume;
 use crate::diagnostic::{Code, Diagnostic, Severity};
@@ -9,16 +7,13 @@ use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
 use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::image::Family;
 use knowledge::image::contents::{self, Contents};
-use model::{Deployment, Node, Process};
+use model::{Aspect, Deployment, Node, Process};
 use reading::container::{Mount, MountKind, MountSource};
 use reading::source::path;
 use reading::text::Text;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let changes_owners = LazyCell::new(|| cx.mentions(&CHANGING_OWNERS));
-    let changes_owners = || *changes_owners;
-    let mut faults: Vec<Fault<'_>> =
-        cx.nodes(cx.cluster).filter_map(|node| judge(cx, node, &changes_owners)).collect();
+    let mut faults: Vec<Fault<'_>> = cx.nodes(cx.cluster).filter_map(|node| judge(cx, node)).collect();
     // One finding for all nodes with the same mistake.
     while let Some(first) = faults.first() {
         let (kind, path) = (first.kind, first.dir.path);
@@ -61,7 +56,7 @@ struct Fault<'m> {
     mount: Option<&'m Mount>,
 }
 
-fn judge<'m>(cx: &Context<'m>, node: &'m Node, changes_owners: &dyn Fn() -> bool) -> Option<Fault<'m>> {
+fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     // Early releases of the images run Kafka as root.
     if node.image.early {
         return None;
@@ -94,38 +89,44 @@ fn judge<'m>(cx: &Context<'m>, node: &'m Node, changes_owners: &dyn Fn() -> bool
             return None;
         }
         let kind = match mount.filter(|m| m.kind == MountKind::Tmpfs) {
-            Some(mount) => tmpfs_of_root(cx, node, contents, mount).then_some(Kind::Tmpfs)?,
+            Some(mount) => tmpfs_of_root(process, node, contents, mount).then_some(Kind::Tmpfs)?,
             None => kind(cx, (deployment, process), contents, &dir, mount)?,
         };
-        // A script may prepare a host folder.
-        let is_folder = matches!(kind, Kind::NewFolder | Kind::Folder);
-        if is_folder && changes_owners() {
-            return None;
-        }
-        Some(Fault { kind, node, contents, dir, mount })
+        (!mount.is_some_and(|mount| is_prepared(cx, mount))).then_some(Fault {
+            kind,
+            node,
+            contents,
+            dir,
+            mount,
+        })
     })
 }
 
+/// May a command change the owner of a host folder? The script of one node may prepare the hosts of all.
+fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
+    let MountSource::Bind(written, source) = &mount.source else { return false };
+    let paths = [source.as_deref().unwrap_or(written.as_str()), mount.target.as_str()];
+    let is_changed =
+        |node: &Node| paths.iter().any(|path| cx.model.is_path_in_doubt(node, Aspect::Owners, path));
+    cx.nodes(cx.cluster).any(is_changed)
+}
+
 /// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
-fn tmpfs_of_root(cx: &Context<'_>, node: &Node, contents: &Contents, mount: &Mount) -> bool {
-    let span = mount.target.span();
-    let file = cx.sources.file(span.file);
-    let rest = file.text(span.end as usize..file.bytes().len());
-    let options = rest.lines().next().unwrap_or("");
+fn tmpfs_of_root(process: &Process, node: &Node, contents: &Contents, mount: &Mount) -> bool {
     let target = mount.target.as_str().trim_end_matches('/');
     // Bitnami's user is in the group of root.
     node.image.family != Family::Bitnami
         && target != "/tmp"
         && contents.gives_volume(target) == Some(true)
-        && !["uid=", "mode=", "$"].iter().any(|option| options.contains(option))
+        && !process.switches.gives_tmpfs
 }
 
 /// Does the script with this service have a `mkdir` for the folder, or for a variable?
 fn makes_folder(cx: &Context<'_>, process: &Process, folder: &str) -> bool {
-    let script = String::from_utf8_lossy(cx.sources.file(process.file).bytes());
-    script
-        .lines()
-        .any(|line| line.contains("mkdir") && (line.contains('$') || line.contains(path::file_name(folder))))
+    let commands = cx.model.scripts.get(process.file).into_iter().flat_map(|script| &script.commands);
+    let mut words =
+        commands.filter(|command| command.program() == "mkdir").flat_map(|command| &command.words);
+    words.any(|word| word.text.known().is_none_or(|word| word.contains(path::file_name(folder))))
 }
 
 /// True for a known `user` other than root.
@@ -181,20 +182,6 @@ fn kind(
         _ => None,
     }
 }
-
-/// Commands that change owners or permissions. `COPY --chown=…` only concerns an image.
-const CHANGING_OWNERS: [&str; 10] = [
-    "chown ",
-    "chown\"",
-    "chown,",
-    "chmod -R",
-    "chmod 777",
-    "setfacl",
-    "install -d",
-    "install -o",
-    "-m 777",
-    "-m 0777",
-];
 
 fn finding(same: &[Fault<'_>]) -> Option<Diagnostic> {
     let first = same.first()?;

@@ -13,7 +13,7 @@ use crate::rules::mounts::is_at_or_below;
 use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::{Context, OneDeployment, OneNode, Sink, WholeRun};
 use knowledge::image::{self, contents};
-use model::{Node, Pod, PodVolume, Process};
+use model::{Aspect, Node, Pod, PodVolume, Process};
 use reading::container::MountSource;
 use reading::text::Text;
 
@@ -97,7 +97,9 @@ fn machine_folder_of_root(
     if process.is_prepared
         || process.user.is_some()
         || node.image.early
-        || cx.is_mentioned_near(node, &["chown", "chmod"])
+        || [folder, &volume.target]
+            .iter()
+            .any(|path| cx.model.is_path_in_doubt(node, Aspect::Owners, path.as_str()))
     {
         return None;
     }

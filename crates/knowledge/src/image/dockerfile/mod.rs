@@ -31,6 +31,8 @@ pub struct Built {
     pub command: Option<Words>,
     /// Files from `COPY` and `ADD`, the last one first, in the form of mounts.
     pub files: Vec<Mount>,
+    /// The paths to which `COPY --chmod` copies files.
+    pub with_mode: Vec<Text>,
     /// `HEALTHCHECK`: whether there is one; `None` if the base decides.
     pub health_check: Option<bool>,
     /// The command of that `HEALTHCHECK`, in the form of Compose.
@@ -165,6 +167,7 @@ pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) ->
         entrypoint: None,
         command: None,
         files: Vec::new(),
+        with_mode: Vec::new(),
         health_check: None,
         health_test: None,
         health_script: OnceLock::new(),
@@ -270,7 +273,11 @@ impl InstructionReader<'_> {
                     if *is_quoted { text.clone() } else { variables.document(text) }
                 };
                 let documents: Vec<Text> = instruction.documents.iter().map(content).collect();
-                built.files.extend(copied(&all, &documents, self.build, self.is_folder, &built.folder));
+                let files = copied(&all, &documents, self.build, self.is_folder, &built.folder);
+                if all.iter().any(|word| word.as_str().starts_with("--chmod")) {
+                    built.with_mode.extend(files.iter().map(|file| file.target.clone()));
+                }
+                built.files.extend(files);
                 built.releases.extend(all.into_iter().filter(|w| w.as_str().contains("://")));
             }
             _ => {}

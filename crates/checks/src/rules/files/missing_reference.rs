@@ -32,14 +32,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let needed = LazyCell::new(|| deployment.needed_by(ours.map(|s| s.name.as_str())));
         for problem in &deployment.problems {
             let Problem::MissingReference { span, path, what } = problem else { continue };
-            let is_started_there = || cx.is_mentioned_around(&deployment.folder, &["--project-directory"]);
-            if cx
-                .model
-                .paths
-                .absent
-                .get(path)
-                .is_some_and(|a| a.written || a.seen_from.is_some() && is_started_there())
-            {
+            if cx.model.paths.absent.get(path).is_some_and(|a| a.written || a.is_started_there) {
                 continue;
             }
             // Env files often exist on one machine only. Only those of services that Kafka needs are in scope.

@@ -6,22 +6,22 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::image::variable;
 use knowledge::kafka::catalog::{self, Scope};
-use memchr::memmem;
-use model::{Deployment, Node};
-use reading::dotenv;
-use reading::source::FileId;
+use model::{Deployment, EnvEntry, Node};
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (at, deployment) in cx.model.deployments.entries() {
         let Some(node) = cx.model.nodes_of(at).find(|node| node.entry.is_some()) else { continue };
-        for file in &deployment.env_files {
-            out.extend(of_file(cx, deployment, node, *file));
-        }
+        let files = deployment.env_entries.chunk_by(|a, b| a.name.file() == b.name.file());
+        out.extend(files.filter_map(|entries| of_file(cx, deployment, node, entries)));
     }
 }
 
-fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, file: FileId) -> Option<Diagnostic> {
-    let found = dotenv::parse(file, cx.sources.file(file).content());
+fn of_file(
+    cx: &WholeRun<'_>,
+    deployment: &Deployment,
+    node: &Node,
+    entries: &[EnvEntry],
+) -> Option<Diagnostic> {
     let sets_kafka = |name: &str| {
         let key = variable::property(node.image.family, name, node.versions)?;
         // Applications read these from .env, too.
@@ -33,22 +33,15 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, file: FileId
         }
         (!catalog::defs(Scope::Server, &key).is_empty() && node.settings.get(&key).is_none()).then_some(key)
     };
-    // Scripts and other programs may read it too.
-    let users = deployment.files.iter().chain(cx.model.scripts.for_kafka().map(|script| &script.file));
-    let texts: Vec<&[u8]> = users.map(|f| cx.sources.file(*f).bytes()).collect();
-    let is_used = |name: &str| {
-        let named = |v: &reading::compose::Variable| v.name.as_str() == name;
-        texts.iter().any(|text| memmem::find(text, name.as_bytes()).is_some())
-            || deployment.processes.iter().any(|s| s.environment.iter().any(named))
+    let is_passed = |name: &str| {
+        deployment.processes.iter().flat_map(|s| &s.environment).any(|v| v.name.as_str() == name)
     };
-    let mut lost = found.entries.iter().filter_map(|e| {
-        let name = e.key.as_str();
-        let key = sets_kafka(name).filter(|_| e.value.is_some() && !is_used(name))?;
-        Some((&e.key, key))
-    });
+    let unused = entries.iter().filter(|entry| entry.is_unused).map(|entry| &entry.name);
+    let mut lost = unused
+        .filter_map(|name| Some((name, sets_kafka(name.as_str()).filter(|_| !is_passed(name.as_str()))?)));
     let (name, key) = lost.next()?;
     let (place, own) = (name.span(), name.as_str());
-    let message = format!("{own} in {} does not reach {}", cx.sources.name(file), node.name);
+    let message = format!("{own} in {} does not reach {}", cx.sources.name(place.file), node.name);
     let mut finding = Diagnostic::new(Code::KL018, place, message)
         .label("no container gets it")
         .help(format!(

@@ -63,8 +63,9 @@ pub(super) fn in_file(cx: &Context<'_>, document: &Document, by: RefusedBy) -> O
             || catalog::strip_listener_prefix(key).is_some()
     };
     let is_for_dotnet = || {
-        document.kind != DocumentKind::Server
-            && cx.is_mentioned_around(cx.sources.name(document.file), &["AddIniFile"])
+        let setup = cx.model.setup(cx.sources.name(document.file));
+        let is_csharp = |name: &str| name.ends_with(".cs") && cx.model.setup(name) == setup;
+        document.kind != DocumentKind::Server && cx.sources.ids().any(|file| is_csharp(cx.sources.name(file)))
     };
     let all = document.properties.problems.iter().filter_map(|problem| match problem {
         // .NET drops a byte order mark.

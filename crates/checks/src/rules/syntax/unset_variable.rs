@@ -7,27 +7,17 @@ use std::collections::BTreeMap;
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{Sink, WholeRun};
 use model::Deployment;
-use reading::dotenv;
 use reading::source::{FileId, Span};
 use reading::text::{HOLE, Text};
+use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
 pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeMap<&str, Vec<Span>>) -> Sink {
     let mut out = Sink::new();
-    if unset.is_empty() {
-        return out;
-    }
-    // The names in an env file, and whether each has a value there.
-    let names = |file: FileId| -> Vec<(String, bool)> {
-        let found = dotenv::parse(file, cx.sources.file(file).content());
-        found.entries.iter().map(|e| (e.key.as_str().to_owned(), e.value.is_some())).collect()
-    };
-    let in_env: Vec<(String, bool)> = deployment.env_files.iter().copied().flat_map(names).collect();
-    let env_files = cx.notes.iter().filter(|n| n.what == "env file");
-    let env_files: Vec<FileId> = env_files.filter_map(|n| cx.sources.find(&n.path)).collect();
+    let in_env = || deployment.env_entries.iter().map(|entry| entry.name.as_str());
     for (name, mut spans) in unset {
         // A name without a value in .env takes its value from the shell.
-        if in_env.iter().any(|(known, _)| known == name) {
+        if in_env().any(|known| known == name) {
             continue;
         }
         let (slips, plain): (Vec<Span>, Vec<Span>) = spans.drain(..).partition(|span| {
@@ -49,27 +39,35 @@ pub(super) fn findings(cx: &WholeRun<'_>, deployment: &Deployment, unset: BTreeM
                 "{file} sets {name}, but Compose only reads that file if you start it in the same folder. Move it beside the compose file, or start \
                  Compose with --env-file."
             ));
-        } else if let Some(near) = in_env.iter().map(|e| &e.0).find(|other| is_slip(name, other)) {
+        } else if let Some(near) = in_env().find(|other| is_slip(name, other)) {
             finding = finding.severity(Severity::Warning).help(format!(
                 ".env sets {near}: is one of the two a typo? Use the same name in both places."
             ));
-        } else if !in_env.is_empty()
+        } else if !deployment.env_entries.is_empty()
             && let Some(key) = needed_by(cx, &plain)
         {
             finding = finding.severity(Severity::Warning).help(format!(
                 "Kafka does not start if {key} is empty, and .env, which sets other variables, does not set {name}. Add it there."
             ));
-        } else if let Some(file) =
-            env_files.iter().find(|f| names(**f).iter().any(|(other, has_value)| other == name && *has_value))
-        {
+        } else if let Some(file) = env_file_with(deployment, name) {
             finding = finding.severity(Severity::Warning).help(format!(
                 "{} sets {name} only inside the container, not in the compose file. Set it in .env too.",
-                cx.sources.name(*file)
+                cx.sources.name(file)
             ));
         }
         out.push(finding);
     }
     out
+}
+
+/// The `env_file` of a service that sets the variable. The compose file may override that value.
+fn env_file_with(deployment: &Deployment, name: &str) -> Option<FileId> {
+    let variables =
+        deployment.processes.iter().flat_map(|s| &s.environment).filter(|v| v.name.as_str() == name);
+    let mut places = variables.flat_map(|v| {
+        v.overrides.iter().copied().chain(v.value.as_ref().filter(|_| v.from_file).map(|_| v.name.span()))
+    });
+    places.find(|place| !deployment.files.contains(&place.file)).map(|place| place.file)
 }
 
 /// `${FOLDER}:-./plugins}`
@@ -89,29 +87,28 @@ pub(in crate::rules) fn hyphens(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
-    for file in &deployment.env_files {
-        let found = dotenv::parse(*file, cx.sources.file(*file).content());
-        for entry in found.entries.iter().filter(|e| e.key.as_str().contains('-')) {
-            let name = entry.key.as_str();
-            let written = format!("${{{name}}}");
-            let place = deployment.files.iter().find_map(|file| {
-                let at = memchr::memmem::find(cx.sources.file(*file).bytes(), written.as_bytes())?;
-                Some(Span::new(*file, at..at + written.len()))
-            });
-            let Some(place) = place else { continue };
-            let (variable, default) = name.split_once('-').unwrap_or((name, ""));
-            out.push(
-                Diagnostic::new(Code::KL008, place, format!("{written} does not use {name} from .env"))
-                    .label(format!("the variable {variable}, or else the text {default}"))
-                    .related(entry.key.span(), "never used")
-                    .help(format!(
-                        "Names of variables have no hyphens. Write {} in both places.",
-                        name.replace('-', "_")
-                    ))
-                    .severity(Severity::Warning)
-                    .key(name),
-            );
-        }
+    for entry in deployment.env_entries.iter().filter(|entry| entry.name.as_str().contains('-')) {
+        let name = entry.name.as_str();
+        let written = format!("${{{name}}}");
+        let place = deployment.files.iter().find_map(|file| {
+            let source = cx.sources.file(*file);
+            let at =
+                comments::blank(source.name(), std::str::from_utf8(source.bytes()).ok()?).find(&written)?;
+            Some(Span::new(*file, at..at + written.len()))
+        });
+        let Some(place) = place else { continue };
+        let (variable, default) = name.split_once('-').unwrap_or((name, ""));
+        out.push(
+            Diagnostic::new(Code::KL008, place, format!("{written} does not use {name} from .env"))
+                .label(format!("the variable {variable}, or else the text {default}"))
+                .related(entry.name.span(), "never used")
+                .help(format!(
+                    "Names of variables have no hyphens. Write {} in both places.",
+                    name.replace('-', "_")
+                ))
+                .severity(Severity::Warning)
+                .key(name),
+        );
     }
 }
 

@@ -1,0 +1,32 @@
+//! How files are written: what cannot be parsed, and what does not mean what it appears to mean. Only these checks see the bytes of a file.
+
+mod command_without_shell;
+mod crlf_script;
+mod invalid_connector_json;
+mod invalid_jaas;
+mod invalid_properties;
+mod invisible;
+mod known_keys;
+mod problems;
+mod program_yaml;
+mod properties;
+mod unquoted_options;
+mod unset_variable;
+mod values;
+
+use super::check::*;
+
+pub(super) const CHECKS: &[Check] = &[
+    run(problems::check, &[KL001, KL002, KL003, KL005, KL007, KL008, KL010, KL014]),
+    file(properties::check, &[KL001, KL004, KL005, KL006, KL012, KL014]),
+    run(program_yaml::check, &[KL002]),
+    run(invisible::check, &[KL004]),
+    run(unset_variable::hyphens, &[KL008]),
+    node(values::of_node, &[KL011, KL013, KL014, KL015]),
+    file(values::in_file, &[KL013]),
+    run(crlf_script::check, &[KL016]),
+    run(unquoted_options::check, &[KL017]),
+    deployment(command_without_shell::check, &[KL627]),
+    run(invalid_jaas::check, &[KL815, KL860]),
+    run(invalid_connector_json::check, &[KL877]),
+];

@@ -1,0 +1,59 @@
+//! The command line of `docker compose`: its own options, and the verb after them.
+
+/// The options before the verb that take a value (docker/compose `cmd/compose/compose.go`).
+const WITH_VALUE: [&str; 10] = [
+    "-f",
+    "--file",
+    "-p",
+    "--project-name",
+    "--env-file",
+    "--profile",
+    "--project-directory",
+    "--ansi",
+    "--progress",
+    "--parallel",
+];
+
+/// A call of `docker compose`, as words.
+#[derive(Debug)]
+pub struct CommandLine<'w> {
+    options: Vec<(&'w str, &'w str)>,
+    /// The position of the word after the options, such as `up`.
+    pub verb: usize,
+}
+
+impl<'w> CommandLine<'w> {
+    /// Reads a command. `None` if it runs another program.
+    #[must_use]
+    pub fn of(words: &[&'w str]) -> Option<CommandLine<'w>> {
+        let program = words.iter().take(2).position(|word| is_program(word))?;
+        Some(CommandLine::from_options(words, program + 1))
+    }
+
+    /// Reads the options that start at the word `first`.
+    pub(super) fn from_options(words: &[&'w str], first: usize) -> CommandLine<'w> {
+        let mut line = CommandLine { options: Vec::new(), verb: first };
+        while let Some(option) = words.get(line.verb).filter(|word| word.starts_with('-')) {
+            let takes_next = WITH_VALUE.contains(option);
+            let next = words.get(line.verb + 1).filter(|_| takes_next);
+            line.options.extend(next.map(|value| (*option, *value)).or(option.split_once('=')));
+            line.verb += 1 + usize::from(takes_next);
+        }
+        line
+    }
+
+    /// The values of an option.
+    pub fn values(&self, option: &str) -> impl Iterator<Item = &'w str> {
+        self.options.iter().filter(move |(name, _)| *name == option).map(|(_, value)| *value)
+    }
+
+    /// The compose files that it names.
+    pub fn files(&self) -> impl Iterator<Item = &'w str> {
+        self.options.iter().filter(|(name, _)| matches!(*name, "-f" | "--file")).map(|(_, value)| *value)
+    }
+}
+
+/// Is it the word before the options of Compose?
+pub(super) fn is_program(word: &str) -> bool {
+    word == "compose" || word.ends_with("docker-compose") || word.ends_with("podman-compose")
+}
