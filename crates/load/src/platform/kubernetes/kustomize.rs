@@ -153,9 +153,9 @@ impl Overlay {
         self.targets.iter().any(|target| target.sets_replicas && target.fits(workload))
     }
 
-    /// May it change the pods with this name, which run Kafka?
+    /// May it change the pods with this name, which run Kafka, or a ConfigMap that is named after them?
     pub(crate) fn may_change_node(&self, name: &str) -> bool {
-        self.is_open || self.may_change_kafka || self.targets.iter().any(|target| target.name == name)
+        self.is_open || self.may_change_kafka || self.targets.iter().any(|target| target.name.contains(name))
     }
 }
 
