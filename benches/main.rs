@@ -14,6 +14,9 @@
 //! A second table shows how the cost grows if many nodes have something in common (`growth.rs`). `cargo bench
 //! --bench speed -- growth` prints only this table; a number after it sets the initial number of nodes.
 //!
+//! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
+//! NEW is the build of this checkout.
+//!
 //! The benchmark never fails because something is slow: machines differ, and ratios vary by a few per cent. To
 //! see the cost of a part of kraftlint, run `perf record --call-graph dwarf` over the folders named below the
 //! table.
@@ -64,6 +67,10 @@ fn main() -> Outcome<()> {
         // benchmark.
         ["growth", nodes @ .., "--bench"] => {
             grow(nodes.first().and_then(|n| n.parse().ok()).unwrap_or(FEW_NODES))
+        }
+        ["against", old, rest @ .., "--bench"] => {
+            let (new, folders) = rest.split_first().unwrap_or((&env!("CARGO_BIN_EXE_kraftlint"), &[]));
+            against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
         arguments if arguments.contains(&"--bench") => compare().and_then(|()| grow(FEW_NODES)),
         _ => Ok(()),
@@ -208,6 +215,30 @@ fn row(name: &str, folder: &Path, yamllint: Option<&Path>) -> Outcome<()> {
         ms(ours.cpu) * 1000.0 / f64::from(files),
         ours.memory as f64 / f64::from(1 << 20),
     );
+    Ok(())
+}
+
+/// Prints the cost of an old and a new build.
+fn against(programs: [PathBuf; 2], folders: &[&str]) -> Outcome<()> {
+    let lint = [OsStr::new("--format"), OsStr::new("concise"), OsStr::new(".")];
+    let mut inputs = Vec::new();
+    for (name, faulty) in [("3,000, clean", false), ("3,000, finding in each", true)] {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("bench/against-{faulty}"));
+        inputs::write(&folder, 1_000, faulty)?;
+        inputs.push((name, folder));
+    }
+    inputs.extend(folders.iter().map(|folder| (*folder, PathBuf::from(folder))));
+    println!("user + system time in ms, median of {RUNS} runs in turns\n");
+    println!("{:<40} {:>9} {:>9} {:>6}", "input", "old", "new", "ratio");
+    for (name, folder) in inputs {
+        let mut taken: [Vec<Usage>; 2] = Default::default();
+        for at in (0..2 * RUNS).map(|turn| (turn + turn / 2) % 2) {
+            taken[at].push(measure(&programs[at], &lint, &folder)?);
+        }
+        let [old, new] = taken;
+        let ratio = middle(old.iter().zip(&new).map(|(old, new)| ms(new.cpu) / ms(old.cpu)));
+        println!("{name:<40} {:>9.1} {:>9.1} {ratio:>6.2}", ms(median(old).cpu), ms(median(new).cpu));
+    }
     Ok(())
 }
 
