@@ -16,6 +16,19 @@ pub struct Application {
     pub misnamed: Option<Box<Misnamed>>,
     /// The code that makes it speak as Kafka before 0.11 did.
     pub old_protocol: Option<Span>,
+    /// What the code that names the brokers asks for, and where.
+    pub features: Vec<(Feature, Span)>,
+}
+
+/// What needs more of a cluster than plain producers and consumers do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Feature {
+    /// Transactions, or exactly-once processing.
+    Transactions,
+    /// A sink of Flink that writes each record exactly once.
+    FlinkSink,
+    /// Share groups.
+    ShareGroups,
 }
 
 /// A library of an application.

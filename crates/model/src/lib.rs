@@ -38,7 +38,7 @@ mod witness;
 mod workflow;
 
 pub use application::{
-    Application, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
+    Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
 };
 pub use client::{Client, ClientKind, Runner, Tool, Topic};
 pub use connector::Connector;

@@ -10,6 +10,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("show", show),
     ("show --format json", show_json),
     ("show: connections", show_connections),
+    ("show: doubts", show_doubts),
     ("show --node", show_node),
     ("show --format properties", show_properties),
     ("show --compose", show_compose),
@@ -105,6 +106,20 @@ fn show_connections(c: &mut Complaints) {
     let ran = run::run(&folder, &["show"]);
     c.has(&ran.out, &["and PLAIN"]);
     c.lacks(&ran.out, &["sea-salt"]);
+}
+
+/// A doubt reaches the clusters that it concerns, and a comment raises none.
+fn show_doubts(c: &mut Complaints) {
+    let folder = cluster("show-doubts", "correct");
+    let script =
+        "# ssh -L 1:localhost:9092 a\nssh -L 19092:localhost:9092 a\nkubectl scale sts a --replicas 3\n";
+    fs::write(folder.join("tunnel.sh"), script).unwrap();
+    let shown = json(&run::run(&folder, &["show", "--format", "json"]));
+    let expected = serde_json::json!([{
+        "cluster": shown.0["clusters"][0]["name"], "about": "ports", "subject": "19092", "workload": null,
+        "file": "tunnel.sh", "start": 28, "end": 57,
+    }]);
+    c.equal("doubts", &expected, &shown.0["doubts"]);
 }
 
 fn show_node(c: &mut Complaints) {

@@ -10,6 +10,8 @@ use reading::text::{Slice, Text};
 /// A tool that is given the address of a broker.
 #[derive(Debug, Clone)]
 pub struct Call {
+    /// The tool, without its folder.
+    pub tool: String,
     /// The option with the addresses.
     pub option: &'static str,
     /// The addresses.
@@ -163,6 +165,7 @@ fn options(tool: &str) -> Option<(&'static [&'static str], &'static str)> {
             (&["--bootstrap-server", "--broker-list"], "--producer.config")
         }
         "kafka-console-consumer"
+        | "kafka-console-share-consumer"
         | "kafka-avro-console-consumer"
         | "kafka-json-schema-console-consumer"
         | "kafka-protobuf-console-consumer" => (SERVER, "--consumer.config"),
@@ -176,6 +179,7 @@ fn options(tool: &str) -> Option<(&'static [&'static str], &'static str)> {
         | "kafka-log-dirs"
         | "kafka-metadata-quorum"
         | "kafka-reassign-partitions"
+        | "kafka-share-groups"
         | "kafka-topics" => (SERVER, "--command-config"),
         _ => return None,
     })
@@ -207,6 +211,7 @@ fn call(command: &Command) -> Option<Call> {
         .filter(|word| !word.ends_with(servers.as_str()))
         .collect();
     Some(Call {
+        tool: path::file_name(tool.text.as_str()).to_owned(),
         option,
         servers: servers.to_text(),
         task,

@@ -140,6 +140,20 @@ impl Script {
         found
     }
 
+    /// The last file of each `sed -i`, with each pattern that is replaced there.
+    #[must_use]
+    pub fn replacements(&self) -> Vec<(&Text, String)> {
+        let mut found = Vec::new();
+        for command in self.commands.iter().filter(|command| command.program() == "sed") {
+            let sed = Sed::new(&command.arguments());
+            let Some(file) = sed.files.last().filter(|_| sed.in_place) else { continue };
+            found.extend(
+                sed.scripts.iter().flat_map(|script| sed::replaced(script)).map(|pattern| (*file, pattern)),
+            );
+        }
+        found
+    }
+
     /// All that it may do to any file. Once Kafka has started for the last time, only what it certainly writes counts.
     pub fn possible_edits(&self) -> Vec<Edit> {
         let starts = |command: &Command| programs::is_kafkas(command.program()) && starts_server(command);

@@ -2,6 +2,7 @@
 
 use std::sync::LazyLock;
 
+use super::features;
 use crate::shared::reader::Reader;
 use knowledge::kafka::list;
 use knowledge::neighbour::{Scheme, library};
@@ -38,7 +39,8 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Application> {
         let folder = built.or_else(|| spring_folder(client));
         let mut libraries = folder.map_or_else(Vec::new, |folder| in_folder(reader, client, &folder));
         libraries.retain(|used| is_built || used.facts.name == library::SPRING_BOOT);
-        Application { libraries, is_built, misnamed: None, old_protocol: old_protocol(reader, client) }
+        let (old_protocol, features) = (old_protocol(reader, client), features::of(reader, client));
+        Application { libraries, is_built, misnamed: None, old_protocol, features }
     };
     model.clients.iter().map(application).collect()
 }

@@ -10,6 +10,7 @@ mod code_settings;
 mod connectors;
 mod defaults;
 mod exec;
+mod features;
 mod inline_programs;
 mod libraries;
 mod login;

@@ -1,7 +1,9 @@
 //! Finds the reasons why a deployment may differ from its files, with one file for each aspect or kind of source.
 
 mod files;
+mod formats;
 mod kubernetes;
+mod network;
 mod owners;
 mod reach;
 mod rights;
@@ -15,8 +17,16 @@ pub(crate) use reach::{Found, Whom, give};
 use search::Search;
 
 /// Each finder adds the doubts of its kind.
-const FINDERS: &[fn(&Search<'_>, &mut Found)] =
-    &[files::find, kubernetes::find, owners::find, rights::find, settings::find, topics::find];
+const FINDERS: &[fn(&Search<'_>, &mut Found)] = &[
+    files::find,
+    formats::find,
+    kubernetes::find,
+    network::find,
+    owners::find,
+    rights::find,
+    settings::find,
+    topics::find,
+];
 
 /// All doubts, each with whom it concerns.
 pub(crate) fn find(reader: &Reader<'_>, model: &Model) -> Found {

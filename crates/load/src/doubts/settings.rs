@@ -13,7 +13,7 @@ use reading::source::{FileId, Span};
 type Applies = fn(&Model) -> bool;
 
 /// The keys without which other settings do not work. Variables and constants have them in capitals.
-const KEYS: [(Applies, &[&str]); 6] = [
+const KEYS: [(Applies, &[&str]); 7] = [
     (
         |model| {
             model.nodes.iter().any(|node| !node.is_complete() && node.settings.get("super.users").is_some())
@@ -36,6 +36,23 @@ const KEYS: [(Applies, &[&str]); 6] = [
     (has_spring, &["basic.auth.credentials.source", "schema.registry.url", "security.protocol"]),
     (|model| !model.clients.is_empty(), &["transaction.timeout"]),
     (|model| !model.connectors.is_empty(), &["wal_level"]),
+    (
+        |model| {
+            !model.clients.is_empty()
+                && model.nodes.iter().any(|node| node.settings.get("message.max.bytes").is_some())
+        },
+        // What libraries call the largest message of a producer.
+        &[
+            "max.request.size",
+            "max_request_size",
+            "maxRequestSize",
+            "MaxRequestSize",
+            "message.max.bytes",
+            "MessageMaxBytes",
+            "MaxMessageBytes",
+            "max_message_bytes",
+        ],
+    ),
 ];
 
 pub(super) fn find(search: &Search<'_>, found: &mut Found) {

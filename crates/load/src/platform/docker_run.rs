@@ -22,7 +22,7 @@ use reading::yaml::Tree;
 /// The network of containers that name none.
 const DEFAULT: &str = "bridge";
 
-const WORKFLOWS: &str = ".github/workflows/";
+pub(crate) const WORKFLOWS: &str = ".github/workflows/";
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut deployments = Vec::new();
@@ -106,7 +106,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
 }
 
 /// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.
-fn steps(tree: &Tree) -> Vec<Vec<Text>> {
+pub(crate) fn steps(tree: &Tree) -> Vec<Vec<Text>> {
     let jobs = tree
         .documents()
         .iter()

@@ -2,7 +2,7 @@
 
 pub(crate) mod ansible;
 mod docker;
-mod docker_run;
+pub(crate) mod docker_run;
 mod gitlab;
 mod job;
 pub(crate) mod kubernetes;

@@ -11,7 +11,7 @@ use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::kafka::setting::Origin;
 use knowledge::neighbour::proxy::may_be_proxy;
-use model::{AdvertisedListener, Node, ProcessRef, Resolved, Stack, Through, is_local};
+use model::{AdvertisedListener, Aspect, Node, ProcessRef, Resolved, Stack, Through, is_local};
 use reading::container::Port;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -351,12 +351,11 @@ impl<'m> Look<'_, 'm> {
         })
     }
 
-    /// Does an application on the host ask this port, which no other file publishes either?
+    /// Does an application on the host ask this port?
     fn is_missed_on_host(&self, node: &Node, port: u16) -> bool {
         !self.cx.has_application()
             && self.cx.model.alone_in_stack(node)
             && self.callers.on_host(port).is_some()
-            && !self.cx.is_mentioned_near(node, &[&format!("{port}:{port}"), "forwardPorts"])
     }
 
     /// KL226: the port of the listener for containers is published in place of this one. No program on the host is known to need it.
@@ -407,12 +406,12 @@ impl<'m> Look<'_, 'm> {
         let is_named =
             !between && ["HOST", "EXTERN", "OUTSIDE"].iter().any(|word| listener.name.contains(word));
         // The steps of a workflow show who asks it.
-        let is_only = || {
+        let is_only = |host: &str| {
             node.broker_listeners().is_some_and(|all| all.len() == 1)
                 && !self.cx.model.is_in_workflow(node)
-                && !self.cx.is_mentioned_near(node, &["/etc/hosts"])
+                && !self.cx.model.is_in_doubt(node, Aspect::Names, host)
         };
-        let host = listener.host().filter(|host| is_plain(host) && (is_named || is_only()))?;
+        let host = listener.host().filter(|host| is_plain(host) && (is_named || is_only(host)))?;
         let Through::To(published, _) = self.cx.model.through(node, port) else { return None };
         let message = format!(
             "{} advertises {host} on its listener {}, a name that only containers know",
@@ -541,28 +540,10 @@ impl<'m> Look<'_, 'm> {
 
 /// Does a tunnel, or a proxy on the host, lead from the advertised address to the listener?
 fn is_forwarded(cx: &Context<'_>, node: &Node, (host, port): (&str, u16), published: Option<&Port>) -> bool {
-    if host.contains(".ngrok.") {
-        return true;
-    }
-    // Each port costs a search of all files, so first look for the programs.
-    if !cx.is_mentioned_near(node, &["ssh ", "socat", "cloudflared", "proxy_pass", "mode tcp"]) {
-        return false;
-    }
-    // ssh, socat, cloudflared
-    let mut signs = vec![
-        format!("-L {port}:"),
-        format!("-R {port}:"),
-        format!("LISTEN:{port}"),
-        format!("--url localhost:{port}"),
-    ];
-    if let Some(range) = published.and_then(|p| p.published) {
-        for at in ["127.0.0.1", "localhost"].map(|host| format!("{host}:{}", range.start)) {
-            // nginx, HAProxy
-            signs.extend([format!("proxy_pass {at};"), format!("server {at};"), format!("{at} check")]);
-        }
-    }
-    let signs: Vec<&str> = signs.iter().map(String::as_str).collect();
-    cx.is_mentioned_near(node, &signs)
+    let mut ports =
+        published.and_then(|entry| entry.published).map(|range| range.start).into_iter().chain([port]);
+    host.contains(".ngrok.")
+        || ports.any(|port| cx.model.is_in_doubt(node, Aspect::Ports, &*port.to_string()))
 }
 
 /// KL226: outside containers, the very address that the broker listens on, but with a port that it does not open.

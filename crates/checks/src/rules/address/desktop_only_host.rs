@@ -3,11 +3,9 @@
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::address;
-use memchr::memmem;
 use model::connections::Place;
-use model::{Node, ProcessRef};
+use model::{Aspect, Node, ProcessRef};
 use reading::container::Port;
-use reading::source::FileId;
 use reading::text::Text;
 
 const HOST: &str = "host.docker.internal";
@@ -46,11 +44,8 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
     let deployment = cx.model.deployments.get(node.process?.deployment).filter(|p| p.is_workflow())?;
     let (_, advertised) = node.advertised()?;
     let listener = advertised.iter().find(|l| l.host.known() == Some(HOST))?;
-    let adds_name = |file: &FileId| {
-        let text = cx.sources.file(*file).bytes();
-        [&b"/etc/hosts"[..], b"host-gateway"].iter().any(|sign| memmem::find(text, sign).is_some())
-    };
-    if deployment.files.iter().any(adds_name) {
+    let mut added = deployment.processes.iter().flat_map(|process| &process.instance.extra_hosts);
+    if added.any(|(name, _)| name.as_str() == HOST) || cx.model.is_in_doubt(node, Aspect::Names, HOST) {
         return None;
     }
     let message =
@@ -101,7 +96,7 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
 }
 
 fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Option<Diagnostic> {
-    let start = memmem::find(value.as_str().as_bytes(), HOST.as_bytes())?;
+    let start = value.as_str().find(HOST)?;
     let process = cx.model.process(at)?;
     if process.instance.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
         return None;

@@ -8,7 +8,7 @@ use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::{Context, OneCluster, Sink};
 use knowledge::kafka::address;
 use knowledge::kafka::listener::Listener;
-use model::{Node, ProcessRef, Stack};
+use model::{Aspect, Node, ProcessRef, Stack};
 use reading::container::Port;
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -86,7 +86,6 @@ fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Diagnostic {
 fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<'_>) -> Option<Listener<'m>> {
     // Such names are usually entered for the machine itself, and Docker Desktop forwards its own.
     const LOCAL: [&str; 6] = [".internal", ".local", ".localdomain", ".localhost", ".test", ".nip.io"];
-    const FORWARDING: [&str; 6] = ["ssh ", "socat", "proxy_pass", "mode tcp", "stunnel", "/etc/hosts"];
     let advertised = node.advertised()?.1.iter().find(|l| l.name == listener.name)?;
     let host = advertised.host().filter(|host| {
         host.contains('.') && !address::stays_on_machine(host) && !address::is_wildcard(host)
@@ -94,7 +93,7 @@ fn for_other_machines<'m>(cx: &Context<'m>, node: &'m Node, listener: &Listener<
     let is_astray = node.process.is_none()
         && advertised.port()? == listener.port()?
         && !LOCAL.iter().any(|end| host.ends_with(end))
-        && !cx.is_mentioned_near(node, &FORWARDING);
+        && !cx.model.is_in_doubt(node, Aspect::Ports, listener.port_text.as_str());
     is_astray.then_some(advertised)
 }
 

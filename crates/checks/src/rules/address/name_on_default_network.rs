@@ -4,8 +4,8 @@
 
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::{OneCluster, OneNode, Sink};
-use model::Networking;
 use model::connections::Place;
+use model::{Aspect, Networking};
 
 pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -72,7 +72,7 @@ pub(in crate::rules) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
         if !is_by_name
             || !is_default
             || own.file != broker.file
-            || cx.mentions(&["--link", "links:", "network connect", "--pod"])
+            || [name, own.name.as_str()].iter().any(|name| cx.model.is_in_doubt(at, Aspect::Names, *name))
         {
             continue;
         }

@@ -6,7 +6,7 @@ use crate::rules::replication::transactions;
 use crate::rules::sizes::client_limits::{Side, clients, workers, written};
 use crate::rules::sizes::limits::brokers;
 use crate::rules::{OneCluster, Sink};
-use model::{Aspect, ClientKind, Node};
+use model::{Aspect, ClientKind, Feature, Node};
 
 /// A client's timeout, and a limit of the brokers.
 struct Rule {
@@ -66,7 +66,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// Flink's sinks ask for an hour unless they are told otherwise (`KafkaSinkBuilder` of apache/flink-connector-kafka).
 fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) -> Option<Diagnostic> {
     const HOUR: i64 = 3_600_000;
-    let sink = transactions::flink_sink(cx).filter(|_| limit.value < HOUR)?;
+    let sink = transactions::in_code(cx, Feature::FlinkSink).filter(|_| limit.value < HOUR)?;
     if cx.model.is_in_doubt(node, Aspect::Settings, "transaction.timeout") {
         return None;
     }

@@ -4,7 +4,7 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::address;
 use model::connections::{Connection, Route};
-use model::{AdvertisedListener, Node, Stack, Through};
+use model::{AdvertisedListener, Aspect, Node, Stack, Through};
 
 /// How many connections of a cluster are looked at.
 const FEW: usize = 32;
@@ -41,9 +41,7 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
     // KL226 reports an address on `localhost` that is advertised, but not published.
     let is_advertised =
         inner.listener.host().is_some_and(address::is_loopback) && inner.listener.port() == Some(port);
-    let [a, b, c, d] = [' ', '"', '\'', ':'].map(|before| format!("{before}{port}:{port}"));
-    if is_advertised || cx.is_mentioned_near(node, &[&a, &b, &c, &d, "forwardPorts", "port-forward", "ssh -"])
-    {
+    if is_advertised || cx.model.is_in_doubt(client, Aspect::Ports, &*port.to_string()) {
         return None;
     }
     let message = format!(

@@ -71,7 +71,9 @@ fn near_own(cx: &OneNode<'_>, variable: &Variable) -> Option<Diagnostic> {
         .filter(|_| !variable.from_file && !OWN.contains(&name.trim()))?;
     let right = OWN.into_iter().find(|own| is_slip(&plain, own) && cx.node.variable(own).is_none())?;
     // A command or a health check may use it.
-    if cx.is_mentioned_near(cx.node, &[&format!("$${name}"), &format!("$${{{name}}}")]) {
+    let process = cx.process_of(cx.node)?;
+    let mut words = process.words().chain(process.health_test.iter().flat_map(|test| &test.words));
+    if words.any(|word| word.as_str().replace("${", "$").contains(&format!("${name}"))) {
         return None;
     }
     let finding = Diagnostic::at(

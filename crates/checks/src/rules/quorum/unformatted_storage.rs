@@ -4,17 +4,12 @@ use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::{Sink, WholeRun};
 use knowledge::kafka::version::VersionSet;
 use knowledge::script::Command;
-use memchr::memmem;
-use model::Node;
+use model::{Aspect, Node};
 use reading::source::FileId;
 
 pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
-    let names_kafka =
-        |file: &FileId| memchr::memmem::find(cx.sources.file(*file).bytes(), b"kafka").is_some();
-    for script in
-        cx.model.scripts.iter().filter(|script| names_kafka(&script.file) && !upgrades(cx, script.file))
-    {
+    for script in cx.model.scripts.iter() {
         let file = script.file;
         let is_new = |c: &&Command| unpacks_kafka(c) || creates_log_dir(cx, file, c);
         let Some(install) = script.commands.iter().find(is_new) else { continue };
@@ -22,11 +17,10 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let spans = starts.iter().map(|start| start.span);
         let by_service = script.commands.iter().filter(|c| starts_service(c)).map(|c| c.span);
         let Some(start) = spans.chain(by_service).next() else { continue };
-        let node = cx
-            .started_by(file)
-            .or_else(|| cx.model.nodes.iter().find(|n| n.process.is_none() && n.is_kraft()));
+        let node =
+            cx.started_by(file).or_else(|| cx.nodes_near(file).find(|n| n.process.is_none() && n.is_kraft()));
         let Some(node) = node.filter(|n| n.is_broker() || n.is_controller()) else { continue };
-        if !node.metas.is_empty() || may_format(cx) {
+        if !node.metas.is_empty() || script.commands.iter().any(upgrades) || may_format(cx, node, file) {
             continue;
         }
         let mut finding = Diagnostic::new(Code::KL137, start, format!("nothing formats the storage of {} before its first start", node.name))
@@ -62,7 +56,7 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let is_kraft = node.settings.get("process.roles").is_some()
         || node.versions.within(VersionSet::since((4, 0, 0)))
         || words.words.iter().any(|word| word.as_str().contains("/kraft/"));
-    if has_own || !is_kraft || !node.is_kraft() || may_format(cx) {
+    if has_own || !is_kraft || !node.is_kraft() || may_format(cx, node, node.anchor.file) {
         return None;
     }
     let message = format!("nothing formats the storage of {} before its first start", node.name);
@@ -77,16 +71,18 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     Some(finding)
 }
 
-/// Whether any file speaks of the tool, perhaps in a way that we do not recognise.
-fn may_format(cx: &WholeRun<'_>) -> bool {
-    cx.is_mentioned(&["kafka-storage", "StorageTool"])
+/// Does anything format the node, or another one in the setup of `file`? One command may serve several of them.
+fn may_format(cx: &WholeRun<'_>, node: &Node, file: FileId) -> bool {
+    cx.nodes_near(file).chain([node]).any(|node| !node.formats.is_empty())
+        || cx.model.is_in_doubt(node, Aspect::Files, "meta.properties")
+        || cx.model.is_in_doubt(cx.sources.name(file), Aspect::Files, "meta.properties")
 }
 
-/// Does the script replace the release of a Kafka that runs already, with formatted storage?
-fn upgrades(cx: &WholeRun<'_>, file: FileId) -> bool {
-    const SIGNS: [&str; 4] = ["systemctl stop", "kafka-server-stop", "ln -sfn", "systemctl restart"];
-    let text = cx.sources.file(file).bytes();
-    SIGNS.iter().any(|sign| memmem::find(text, sign.as_bytes()).is_some())
+/// Does the command replace the release of a Kafka that runs already, with formatted storage?
+fn upgrades(command: &Command) -> bool {
+    let first = command.words.get(1).map_or("", |word| word.text.as_str());
+    matches!((command.program(), first), ("systemctl", "stop" | "restart") | ("ln", "-sfn"))
+        || command.program().starts_with("kafka-server-stop")
 }
 
 /// `tar xzf kafka_2.13-3.9.1.tgz`, also with a variable as the release.

@@ -1,5 +1,7 @@
 //! KL310: replication factors that are higher than the number of brokers.
 
+use std::cell::LazyCell;
+
 use super::brokers::{Brokers, Certainty};
 use super::transactions;
 use crate::diagnostic::{Code, Diagnostic, Severity};
@@ -9,7 +11,8 @@ use crate::rules::{OneCluster, Sink, join_names};
 use knowledge::image::Family;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
-use model::{Lookup, Node, Topic};
+use knowledge::script::Call;
+use model::{Feature, Lookup, Node, Topic};
 use reading::hash::HashSet;
 use reading::source::Span;
 use reading::text::Text;
@@ -19,10 +22,6 @@ const TRANSACTIONS: &str = "transaction.state.log.replication.factor";
 const SHARE: &str = "share.coordinator.state.topic.replication.factor";
 const DEFAULT: &str = "default.replication.factor";
 const TIERED: &str = "rlmm.config.remote.log.metadata.topic.replication.factor";
-
-/// Signs that somebody uses share groups.
-const SHARE_GROUPS: [&str; 6] =
-    ["group.share.", "GROUP_SHARE_", "share.version", "share-consumer", "share-groups", "ShareConsumer"];
 
 const ON_SOME: &str = "A broker with the default cannot create the topic, so clients hang until a request reaches another broker.";
 
@@ -54,6 +53,7 @@ const FACTORS: [(&str, Severity, &str); 5] = [
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(brokers) = Brokers::of(cx) else { return };
     let start = out.len();
+    let has_share_groups = LazyCell::new(|| has_share_groups(cx));
     let mut unset: Vec<(usize, Vec<&Node>)> = Vec::new();
     for (i, (key, ..)) in FACTORS.iter().enumerate() {
         let mut set: Vec<(&Node, &Setting, i64)> = Vec::new();
@@ -62,7 +62,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             match factor(node, key) {
                 Some(Number { value, .. }) if value <= i64::from(brokers.count) => {}
                 Some(Number { value, setting: Some(setting) }) => set.push((node, setting, value)),
-                Some(_) if *key == SHARE && !cx.is_mentioned_near(node, &SHARE_GROUPS) => {}
+                Some(_) if *key == SHARE && !*has_share_groups => {}
                 Some(_) => by_default.push(*node),
                 None => {}
             }
@@ -81,8 +81,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
     }
     out.extend(not_set(&brokers, &unset, || transactions::user(cx)).map(|finding| {
-        let is_needed =
-            finding.keys.iter().any(|key| key == SHARE) && cx.mentions(&["share-consumer", "ShareConsumer"]);
+        let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
         if is_needed { finding.severity(Severity::Warning) } else { finding }
     }));
     let topics = || cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
@@ -113,6 +112,27 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             Certainty::Voters => Severity::Info,
         });
     }
+}
+
+fn calls<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Call> {
+    cx.cluster.tools.iter().filter_map(|at| Some(&cx.model.tools.get(*at)?.call))
+}
+
+fn has_share_consumer(cx: &OneCluster<'_>) -> bool {
+    calls(cx).any(|call| call.tool.contains("share-consumer"))
+        || transactions::in_code(cx, Feature::ShareGroups).is_some()
+}
+
+/// Does anybody use, manage or set up share groups?
+fn has_share_groups(cx: &OneCluster<'_>) -> bool {
+    let sets_up = |node: &Node| {
+        let mut features = node.formats.iter().flat_map(|format| &format.features);
+        node.settings.iter().any(|setting| setting.key().starts_with("group.share."))
+            || features.any(|feature| feature.as_str().starts_with("share.version"))
+    };
+    has_share_consumer(cx)
+        || calls(cx).any(|call| call.tool.contains("share-groups") || call.task.contains("share.version"))
+        || cx.nodes(cx.cluster).any(sets_up)
 }
 
 /// The factor that a broker uses, unless the feature is off or unknown.

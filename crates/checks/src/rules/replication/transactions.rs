@@ -4,19 +4,8 @@ use crate::rules::OneCluster;
 use knowledge::kafka::setting::Setting;
 use knowledge::neighbour::KSQLDB;
 use knowledge::neighbour::variables::bare;
-use model::Client;
-use reading::source::{Content, FileId, Span};
-
-/// How code asks for them: a word on the line, and the one to point at.
-const IN_LIBRARIES: [(&str, &str); 7] = [
-    ("", "transactional.id"),
-    ("", "transactional_id"),
-    ("", "transactionalId"),
-    ("", "TransactionalId"),
-    ("", "TRANSACTIONAL_ID_CONFIG"),
-    ("", "setTransactionIdPrefix"),
-    ("PROCESSING_GUARANTEE_CONFIG", "EXACTLY_ONCE"),
-];
+use model::{Client, Feature};
+use reading::source::Span;
 
 /// The place at which a program asks for them.
 pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
@@ -42,8 +31,8 @@ pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
     setting
         .map(|setting| setting.place().span())
         .or_else(|| in_variable(cx))
-        .or_else(|| flink_sink(cx))
-        .or_else(|| in_code(cx, &IN_LIBRARIES))
+        .or_else(|| in_code(cx, Feature::FlinkSink))
+        .or_else(|| in_code(cx, Feature::Transactions))
 }
 
 fn clients<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Client> + use<'m> {
@@ -60,35 +49,8 @@ fn in_variable(cx: &OneCluster<'_>) -> Option<Span> {
         .map(|v| v.span())
 }
 
-/// A sink of Flink that writes each record exactly once, in SQL or in code.
-pub(in crate::rules) fn flink_sink(cx: &OneCluster<'_>) -> Option<Span> {
-    const SIGNS: [(&str, &str); 3] = [
-        ("'sink.delivery-guarantee'", "'exactly-once'"),
-        ("'sink.semantic'", "'exactly-once'"),
-        ("Guarantee(", "DeliveryGuarantee.EXACTLY_ONCE"),
-    ];
-    in_code(cx, &SIGNS)
-}
-
-/// The first of these `signs` in the code that names the brokers.
-fn in_code(cx: &OneCluster<'_>, signs: &[(&str, &str)]) -> Option<Span> {
-    let is_code = |file: &FileId| {
-        [".sql", ".java", ".scala", ".kt", ".py", ".go", ".js", ".ts", ".cs"]
-            .iter()
-            .any(|end| cx.sources.name(*file).ends_with(end))
-    };
-    let files = clients(cx).flat_map(|client| &client.bootstrap).map(|(_, servers)| servers.file());
-    files.filter(is_code).find_map(|file| {
-        let Content::Text(text) = cx.sources.file(file).content() else { return None };
-        signs.iter().find_map(|(key, value)| {
-            let counts = |start: &usize| {
-                let line =
-                    text.get(..*start).and_then(|before| before.rsplit('\n').next()).unwrap_or_default();
-                line.contains(key)
-                    && !["--", "//", "#", "*"].iter().any(|mark| line.trim_start().starts_with(mark))
-            };
-            let start = text.match_indices(value).map(|(start, _)| start).find(counts)?;
-            Some(Span::new(file, start..start + value.len()))
-        })
-    })
+/// The place at which the code of a program asks for a feature.
+pub(in crate::rules) fn in_code(cx: &OneCluster<'_>, wanted: Feature) -> Option<Span> {
+    let mut all = clients(cx).flat_map(|client| &client.application.features);
+    all.find(|(feature, _)| *feature == wanted).map(|(_, place)| *place)
 }

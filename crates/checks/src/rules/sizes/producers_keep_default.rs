@@ -7,27 +7,15 @@ use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::{OneCluster, Sink};
 use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::connect;
-use model::{Client, ClientKind, Neighbour, Node};
+use knowledge::neighbour::variables::bare;
+use model::{Aspect, Client, ClientKind, Neighbour, Node};
+use reading::text::Text;
 
 const KEY: &str = "max.request.size";
 const IN_WORKER: &str = "producer.max.request.size";
 
 /// Less than this is room for the overhead of a batch.
 const RAISED: i64 = 2 << 20;
-
-/// How settings and libraries call the limit of a producer.
-const NAMES: [&str; 10] = [
-    "message.max.bytes'",
-    "message.max.bytes\"",
-    "max.request.size",
-    "MAX_REQUEST_SIZE",
-    "max_request_size",
-    "max-request-size",
-    "axRequestSize",
-    "MessageMaxBytes",
-    "MaxMessageBytes",
-    "max_message_bytes",
-];
 
 pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let all = brokers(cx, cx.cluster);
@@ -44,14 +32,10 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         out.push(finding);
         return;
     }
-    // For librdkafka, the key has the same name as for a broker.
-    let has_own = |client: &&Client| {
-        client.bootstrap.iter().any(|(_, servers)| {
-            !node.files.contains(&servers.file()) && cx.file_says(servers.file(), "message.max.bytes")
-        })
-    };
     let Some(producer) = clients.iter().find(|client| may_produce(cx, client)) else { return };
-    if clients.iter().any(has_own) || cx.is_mentioned_with(producer.anchor.file, &NAMES) {
+    if all.iter().any(|node| node.settings.iter().any(|s| s.key().ends_with(KEY)))
+        || clients.iter().any(|client| may_set_limit(cx, client))
+    {
         return;
     }
     let message = format!(
@@ -67,6 +51,21 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             .node(&node.name)
             .key("message.max.bytes"),
     );
+}
+
+/// For librdkafka, the key has the same name as for a broker.
+fn may_set_limit(cx: &OneCluster<'_>, client: &Client) -> bool {
+    let process = client.process.and_then(|at| cx.model.process(at));
+    let variables = process.iter().flat_map(|process| &process.environment);
+    let texts =
+        variables.flat_map(|variable| variable.value.iter().chain([&variable.name])).map(Text::as_str);
+    let keys = client.all_settings().flat_map(|settings| settings.iter()).map(Setting::key);
+    let doubted =
+        cx.model.doubts(client, Aspect::Settings).map(|doubt| doubt.subject.as_deref().unwrap_or(KEY));
+    let mut all = texts.chain(keys).chain(doubted).map(bare);
+    all.any(|text| {
+        ["maxrequestsize", "messagemaxbytes", "maxmessagebytes"].iter().any(|name| text.contains(name))
+    })
 }
 
 /// A raised limit for producers among the settings of a broker. It shows that large messages are meant to be sent.

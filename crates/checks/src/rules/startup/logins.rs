@@ -13,6 +13,7 @@ use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{jaas, list};
+use knowledge::script::Command;
 use model::{Aspect, Node};
 use reading::text::Text;
 
@@ -118,14 +119,10 @@ fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Diagnostic> {
 /// Nobody chose a mechanism, and the JAAS file has nothing for the default one.
 fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Diagnostic> {
     let node = channel.node;
-    let text = node
-        .jaas
-        .as_deref()
-        .filter(|file| wanted.by.is_none() && file.section(channel.name).is_some())?
-        .text()
-        .as_str();
-    if text.contains("Krb5")
-        || text.contains("serviceName")
+    let section = node.jaas.as_deref().filter(|_| wanted.by.is_none())?.section(channel.name)?;
+    let has_service =
+        |entry: &jaas::Entry| entry.options.iter().any(|(key, _)| key.as_deref() == Some("serviceName"));
+    if section.entries.iter().any(|entry| entry.module.contains("Krb5") || has_service(entry))
         || node.settings.iter().any(|s| s.key().ends_with("kerberos.service.name"))
     {
         return None;
@@ -149,16 +146,12 @@ fn starts_without_file(cx: &OneNode<'_>) -> bool {
         let [start] = cx.node.starts.as_slice() else { return None };
         let script = cx.model.scripts.get(start.span.file)?;
         let (_, options) = script.exports().filter(|(name, _)| name.as_str() == "KAFKA_OPTS").last()?;
-        let between = cx
-            .sources
-            .file(start.span.file)
-            .text(options.span().range().end..start.span.range().start.max(options.span().range().end));
-        let reads_more = between
-            .lines()
-            .map(str::trim_start)
-            .any(|line| line.starts_with(". ") || line.contains("source "));
+        let between = options.span().end..start.span.start;
+        let reads_more = |command: &Command| {
+            matches!(command.program(), "." | "source") && between.contains(&command.span.start)
+        };
         let is_last_word = !between.is_empty()
-            && !reads_more
+            && !script.commands.iter().any(reads_more)
             && !cx.model.is_in_doubt(cx.node, Aspect::Settings, "java.security.auth.login.config");
         is_last_word.then(|| vec![options.clone()])
     };

@@ -1,0 +1,43 @@
+//! The features of Kafka that the code of an application asks for.
+
+use crate::shared::code_files::is_code;
+use crate::shared::reader::Reader;
+use model::{Client, Feature};
+use reading::source::{FileId, Span};
+
+/// How code asks for each: a word on the line, and the one to point at.
+const SIGNS: [(Feature, &str, &str); 11] = [
+    (Feature::FlinkSink, "'sink.delivery-guarantee'", "'exactly-once'"),
+    (Feature::FlinkSink, "'sink.semantic'", "'exactly-once'"),
+    (Feature::FlinkSink, "Guarantee(", "DeliveryGuarantee.EXACTLY_ONCE"),
+    (Feature::Transactions, "", "transactional.id"),
+    (Feature::Transactions, "", "transactional_id"),
+    (Feature::Transactions, "", "transactionalId"),
+    (Feature::Transactions, "", "TransactionalId"),
+    (Feature::Transactions, "", "TRANSACTIONAL_ID_CONFIG"),
+    (Feature::Transactions, "", "setTransactionIdPrefix"),
+    (Feature::Transactions, "PROCESSING_GUARANTEE_CONFIG", "EXACTLY_ONCE"),
+    (Feature::ShareGroups, "", "ShareConsumer"),
+];
+
+/// Those in the code that names the brokers.
+pub(super) fn of(reader: &Reader<'_>, client: &Client) -> Vec<(Feature, Span)> {
+    let has_code = |file: &FileId| {
+        let name = reader.sources.name(*file);
+        is_code(name) || name.ends_with(".sql") || name.ends_with(".scala")
+    };
+    let mut found = Vec::new();
+    for file in client.bootstrap.iter().map(|(_, servers)| servers.file()).filter(has_code) {
+        let code = reader.code(file);
+        for (feature, key, word) in SIGNS.into_iter().filter(|(_, _, word)| code.as_str().contains(word)) {
+            found.extend(code.slice().split(b'\n').find_map(|line| {
+                let start = line
+                    .as_str()
+                    .find(word)
+                    .filter(|start| line.as_str().get(..*start).is_some_and(|before| before.contains(key)))?;
+                Some((feature, line.range(start..start + word.len()).span()))
+            }));
+        }
+    }
+    found
+}
