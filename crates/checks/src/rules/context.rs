@@ -3,27 +3,21 @@
 //! Each view leads to a [`Context`], in which everything can be looked up but other clusters.
 
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
 use std::ops::Deref;
-use std::sync::{Mutex, PoisonError};
 
 use super::calls::{self, Call, Side};
 use super::links;
 use super::voter_lists::{self, Listed};
 use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
-use memchr::memmem;
 use model::connections::{self, Connection};
 use model::{
     Aspect, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model, Neighbour,
     Node, NodeRef, Process, ProcessRef, Table, cluster_of,
 };
 use reading::hash::HashMap;
-use reading::source::{FileId, Sources, path};
+use reading::source::{FileId, Sources};
 use reading::text::Text;
-
-/// Folders; see [`Model::setup`].
-type Setups = BTreeSet<String>;
 
 /// What all checks can look up.
 pub(crate) struct Context<'m> {
@@ -32,22 +26,13 @@ pub(crate) struct Context<'m> {
     pub(crate) settings: &'m Settings,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
     mirrors: HashMap<ClusterRef, Vec<&'m Neighbour>>,
-    /// The words that checks have looked for, and the setups of the files that have them.
-    mentioned: Mutex<HashMap<String, Setups>>,
 }
 
 impl<'m> Context<'m> {
     pub(super) fn new(loaded: &'m Loaded, settings: &'m Settings) -> Context<'m> {
         let Loaded { sources, model, clusters, .. } = loaded;
         let cluster_of = cluster_of(clusters, model);
-        let mut cx = Context {
-            sources,
-            model,
-            settings,
-            cluster_of,
-            mirrors: HashMap::default(),
-            mentioned: Mutex::default(),
-        };
+        let mut cx = Context { sources, model, settings, cluster_of, mirrors: HashMap::default() };
         cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
         cx
     }
@@ -72,33 +57,6 @@ impl<'m> Context<'m> {
         self.model.nodes.iter().find(|n| n.starts.iter().any(|s| s.span.file == file))
     }
 
-    /// Does any file that was read contain one of these words?
-    pub(crate) fn is_mentioned(&self, words: &[&str]) -> bool {
-        self.search(words, |setups| !setups.is_empty())
-    }
-
-    /// The same for the files that concern this node.
-    pub(crate) fn is_mentioned_near(&self, node: &Node, words: &[&str]) -> bool {
-        self.is_mentioned_around(&node.folder, words)
-    }
-
-    /// The same for the files that concern this file or folder.
-    pub(crate) fn is_mentioned_around(&self, place: &str, words: &[&str]) -> bool {
-        self.search(words, |setups| path::upwards(place).chain([""]).any(|folder| setups.contains(folder)))
-    }
-
-    /// The same for the files in the setup of this one, above it or below it, but not in the setups beside it.
-    pub(crate) fn is_mentioned_with(&self, file: FileId, words: &[&str]) -> bool {
-        let own = self.model.setup(self.sources.name(file));
-        let has_one_below = |setups: &Setups| {
-            setups.range(format!("{own}/")..).next().is_some_and(|next| path::is_below(next, own))
-        };
-        match own {
-            "" => self.is_mentioned(words),
-            _ => self.is_mentioned_around(own, words) || self.search(words, has_one_below),
-        }
-    }
-
     /// May the container of a program get a key that contains `part` in another way: as an option for Java, or in a variable whose value
     /// comes from the shell?
     pub(super) fn may_get(&self, program: &Neighbour, part: &str) -> bool {
@@ -111,11 +69,6 @@ impl<'m> Context<'m> {
         })
     }
 
-    /// Does this file contain the word?
-    pub(crate) fn file_says(&self, file: FileId, word: &str) -> bool {
-        memmem::find(self.sources.file(file).bytes(), word.as_bytes()).is_some()
-    }
-
     /// May this file be about the node? See [`Model::setup`].
     pub(crate) fn concerns(&self, file: FileId, node: &Node) -> bool {
         self.model.concerns(self.sources.name(file), node)
@@ -124,19 +77,6 @@ impl<'m> Context<'m> {
     /// The nodes that this file may be about.
     pub(crate) fn nodes_near(&self, file: FileId) -> impl Iterator<Item = &'m Node> + Clone + use<'m> {
         self.model.nodes_near(self.sources.name(file))
-    }
-
-    fn search(&self, words: &[&str], counts: impl Fn(&Setups) -> bool) -> bool {
-        let search = |word: &String| {
-            let finder = memmem::Finder::new(word);
-            let files = self.sources.ids().map(|file| self.sources.file(file));
-            files
-                .filter(|file| finder.find(file.bytes()).is_some())
-                .map(|file| self.model.setup(file.name()).to_owned())
-                .collect()
-        };
-        let mut known = self.mentioned.lock().unwrap_or_else(PoisonError::into_inner);
-        words.iter().any(|word| counts(known.entry((*word).to_owned()).or_insert_with_key(search)))
     }
 
     /// Makes a finding one about this node.
@@ -215,11 +155,6 @@ impl<'m> OneCluster<'m> {
         let [controllers, brokers] = &self.calls;
         let known = if side == Side::Controllers { controllers } else { brokers };
         known.get_or_init(|| calls::calls(self.nodes(self.cluster), side))
-    }
-
-    /// Does a file that concerns one of its nodes contain one of these words?
-    pub(crate) fn mentions(&self, words: &[&str]) -> bool {
-        self.nodes(self.cluster).any(|node| self.is_mentioned_near(node, words))
     }
 
     /// May this subject differ from the files for one of its nodes? See [`Model::is_in_doubt`].
