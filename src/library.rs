@@ -5,7 +5,6 @@ use report::Report;
 use settings::{Detail, NodeSettings, Settings};
 
 /// Checks everything below `roots`. [`engine::lint`] also gives the model behind the report.
-#[must_use]
 pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> Report {
     engine::lint(files, roots, &current(settings)).0
 }
@@ -51,7 +50,6 @@ pub mod rules {
     pub use engine::rules::*;
 
     /// Runs every rule on what was loaded.
-    #[must_use]
     pub fn check(loaded: engine::cluster::Loaded, settings: &super::Settings) -> super::Report {
         engine::rules::check(loaded, &super::current(settings)).0
     }

@@ -6,14 +6,12 @@ use engine::diagnostic::Code;
 const PAGES: &[&str] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// The page of a rule without its front matter and title.
-#[must_use]
 pub fn prose(code: Code) -> &'static str {
     let page = PAGES.get(code as usize).copied().unwrap_or_default();
     page.find("\n## ").and_then(|start| page.get(start..)).unwrap_or_default().trim()
 }
 
 /// The same with the findings that hide this one. `docs/build` puts them in the same place.
-#[must_use]
 pub fn page(code: Code) -> String {
     const NEXT: &str = "## Why it matters";
     let causes: String = code.meta().causes().map(|why| format!("- {why}\n")).collect();

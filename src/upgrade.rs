@@ -40,19 +40,16 @@ pub struct Upgrade {
 
 impl Upgrade {
     /// The number of findings of this kind.
-    #[must_use]
     pub fn count(&self, kind: Kind) -> usize {
         self.findings.iter().filter(|(k, _)| *k == kind).count()
     }
 
     /// True if a node would be rejected, a setting would be lost, or the step is too large.
-    #[must_use]
     pub fn fails(&self) -> bool {
         self.count(Kind::Refused) + self.count(Kind::Lost) > 0 || is_too_far(&self.nodes, self.to)
     }
 
     /// True if it is certainly not an upgrade, because every node runs something newer.
-    #[must_use]
     pub fn is_downgrade(&self) -> bool {
         !self.nodes.is_empty() && self.nodes.iter().all(|node| node.is_newer)
     }
@@ -102,7 +99,6 @@ pub struct NewDefault {
 }
 
 /// Compares the results for the files with `settings` and with the release `to`.
-#[must_use]
 pub fn compare(files: &dyn Files, roots: &[String], settings: &Settings, to: VersionSet) -> Upgrade {
     let (mut before, model) = lint(files, roots, settings);
     let (mut after, new_model) =

@@ -58,7 +58,6 @@ enum Outcome {
 }
 
 /// Runs the program with the arguments of the process.
-#[must_use]
 pub fn main() -> ExitCode {
     let args = match parse(std::env::args_os().collect()) {
         Ok(args) => args,

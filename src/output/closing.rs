@@ -23,7 +23,6 @@ const NODES: usize = 8;
 const WIDEST: usize = 28;
 
 /// The end of [`super::Format::Full`], without its line end; `fixed` findings were fixed just now.
-#[must_use]
 pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> String {
     let all = sections(report, true);
     let faults: Vec<&Fault<'_>> = all.iter().flat_map(|s| &s.faults).collect();

@@ -18,7 +18,6 @@ use reading::source::{Sources, Span};
 const CONTEXT: usize = 3;
 
 /// Files before and after as a unified diff without secrets.
-#[must_use]
 pub fn diff<'c>(changes: impl IntoIterator<Item = (&'c str, &'c [u8], &'c [u8])>) -> String {
     Patch::new(changes, &Sources::default()).text
 }

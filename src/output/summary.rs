@@ -19,7 +19,6 @@ pub(super) fn files(report: &Report) -> usize {
 }
 
 /// What was read and what was found, in one line without its end.
-#[must_use]
 pub fn summary(report: &Report) -> String {
     let found: Vec<String> = [Severity::Error, Severity::Warning, Severity::Info]
         .into_iter()

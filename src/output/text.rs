@@ -13,7 +13,6 @@ use reading::text::HOLE;
 
 /// `text` as one line without anything that moves the cursor, changes colours, hides or turns the direction of writing. An unknown
 /// part is shown as `…`.
-#[must_use]
 pub fn plain(text: &str) -> Cow<'_, str> {
     let bad = |c: char| c == HOLE || is_control(c);
     // Nearly every text is plain ASCII.
@@ -78,7 +77,6 @@ pub enum Audience {
 
 /// An output without commands to a build server: `##[group]` and `##vso[…]` anywhere in a line, `::error::` (actions/runner,
 /// `ActionCommand.cs`; microsoft/azure-pipelines-agent, `Command.cs`). Of JSON, controls are escaped too.
-#[must_use]
 pub fn tame(text: &str, reader: Audience) -> Cow<'_, str> {
     // Nearly every text is plain ASCII.
     let is_plain = |b| matches!(b, b'\n' | b' '..=b'~');

@@ -17,7 +17,6 @@ pub struct PathBase {
 
 impl PathBase {
     /// `path`, which is absolute or relative to the working directory, relative to this folder.
-    #[must_use]
     pub fn path<'p>(&self, path: &'p str) -> Cow<'p, str> {
         if self.working_directory == self.folder && !path.starts_with('/') {
             return path.into();

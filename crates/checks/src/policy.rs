@@ -103,7 +103,6 @@ impl Demand {
     }
 
     /// Is `value` what it must be?
-    #[must_use]
     pub fn is_met_by(&self, value: &str) -> bool {
         let (how, wanted) = match self {
             Demand::Matches(regex) => return regex.is_match(value),

@@ -26,19 +26,16 @@ pub struct Report {
 
 impl Report {
     /// The number of findings with `severity`.
-    #[must_use]
     pub fn count(&self, severity: Severity) -> usize {
         self.diagnostics.iter().filter(|d| d.severity == severity).count()
     }
 
     /// The number of clusters with nodes.
-    #[must_use]
     pub fn cluster_count(&self) -> usize {
         self.clusters.iter().filter(|c| !c.nodes.is_empty()).count()
     }
 
     /// The number of nodes.
-    #[must_use]
     pub fn node_count(&self) -> usize {
         self.clusters.iter().map(|c| c.nodes.len()).sum()
     }
@@ -49,13 +46,11 @@ impl Report {
     }
 
     /// The number of clients.
-    #[must_use]
     pub fn client_count(&self) -> usize {
         self.clusters.iter().map(|c| c.clients.len()).sum()
     }
 
     /// True if there is no Kafka configuration that could be checked.
-    #[must_use]
     pub fn nothing_found(&self) -> bool {
         let is_unread = |d: &Diagnostic| d.code == Code::KL903 && d.severity == Severity::Info;
         self.node_count() == 0 && self.client_count() == 0 && self.diagnostics.iter().all(is_unread)
@@ -75,7 +70,6 @@ pub struct Suppressed {
 
 impl Suppressed {
     /// The total.
-    #[must_use]
     pub fn total(self) -> usize {
         self.by_comments + self.by_baseline + self.not_new
     }
@@ -104,7 +98,6 @@ pub struct Cluster {
 
 impl Cluster {
     /// Is a voter missing? Brokers for ZooKeeper have none.
-    #[must_use]
     pub fn lacks_nodes(&self) -> bool {
         !self.complete && !self.nodes.iter().all(|node| node.roles.as_ref().is_some_and(Vec::is_empty))
     }
@@ -145,7 +138,6 @@ pub struct MayFail {
 
 impl Cluster {
     /// Every release that one of its nodes may run.
-    #[must_use]
     pub fn versions(&self) -> VersionSet {
         self.nodes.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions))
     }
@@ -165,7 +157,6 @@ pub enum Config {
 
 impl Config {
     /// The name used in JSON.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Config::Accepted => "accepted",

@@ -61,7 +61,6 @@ pub struct Settings {
 
 impl Settings {
     /// The settings of a run without options: fails on warnings.
-    #[must_use]
     pub fn new() -> Settings {
         Settings { fail_on: Some(Severity::Warning), ..Settings::default() }
     }
@@ -76,13 +75,11 @@ impl Settings {
     }
 
     /// True if there is a rule of the user's own called `name`.
-    #[must_use]
     pub fn has_policy(&self, name: &str) -> bool {
         self.policies.iter().any(|p| p.name.eq_ignore_ascii_case(name))
     }
 
     /// True if findings of `code` are enabled.
-    #[must_use]
     pub fn wants(&self, code: Code) -> bool {
         !self.selection.left_out.contains(&code)
     }
@@ -99,7 +96,6 @@ pub struct Pattern {
 
 impl Pattern {
     /// Parses a pattern. One that matches no rule is kept, but has no effect.
-    #[must_use]
     pub fn new(text: &str) -> Pattern {
         let codes = Code::matching(text);
         // Without a code, it may name a rule of the user's own.
@@ -108,25 +104,21 @@ impl Pattern {
     }
 
     /// How specific it is: of two patterns for the same rule, the more specific one counts.
-    #[must_use]
     pub fn weight(&self) -> usize {
         self.weight
     }
 
     /// The rules that it matches.
-    #[must_use]
     pub fn codes(&self) -> &[Code] {
         &self.codes
     }
 
     /// True if it is the name of the user's own rule `policy`.
-    #[must_use]
     pub fn names(&self, policy: &str) -> bool {
         self.text.eq_ignore_ascii_case(policy)
     }
 
     /// True if the rule of `finding` matches.
-    #[must_use]
     pub fn covers(&self, finding: &Diagnostic) -> bool {
         self.codes.contains(&finding.code) || finding.policy.as_ref().is_some_and(|name| self.names(name))
     }
@@ -190,7 +182,6 @@ pub struct Ignore {
 
 impl Ignore {
     /// True if `finding` is ignored for the file or node called `name`.
-    #[must_use]
     pub fn covers(&self, finding: &Diagnostic, name: &str) -> bool {
         self.rules.iter().any(|r| r.covers(finding)) && self.glob.matches(name)
     }

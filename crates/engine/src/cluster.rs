@@ -18,7 +18,6 @@ pub use model::{
 };
 
 /// Reads everything below `roots` and builds the model.
-#[must_use]
 pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded {
     let options = ::load::Options {
         kafka_version: settings.kafka_version,

@@ -17,14 +17,12 @@ use settings::Settings;
 
 /// Reads everything below `roots` (paths as the user gave them). Gives the report, and the model behind it for
 /// questions that the report does not answer. Never fails or panics: invalid input leads to findings.
-#[must_use]
 pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model) {
     let (report, model, _) = lint_for_fixes(files, roots, settings);
     (report, model)
 }
 
 /// The same, with what it takes to tell whether a fix makes things worse.
-#[must_use]
 pub fn lint_for_fixes(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model, Health) {
     let (mut report, model, health) = rules::examine(cluster::load(files, roots, settings), settings);
     fixes::review(&mut report, &model, &health, &fixes::ReportInput { files, roots, settings });

@@ -28,7 +28,6 @@ impl Names {
     }
 
     /// What Java says if it refuses the certificate for `host`.
-    #[must_use]
     pub fn refusal(&self, host: &str) -> Option<String> {
         let Ok(address) = host.parse::<IpAddr>() else {
             let is_valid = self.for_hosts().iter().any(|name| matches(name.as_str(), host));

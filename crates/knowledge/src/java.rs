@@ -3,7 +3,6 @@
 use std::ops::Range;
 
 /// Every release that `text` names, with its place, in order.
-#[must_use]
 pub fn releases(text: &str) -> Vec<(u32, Range<usize>)> {
     const NAMES: [&str; 4] = ["openjdk-", "/java-", " java-", "temurin-"];
     let names = NAMES.iter().flat_map(|name| text.match_indices(name));

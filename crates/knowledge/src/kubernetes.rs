@@ -9,7 +9,6 @@ pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
 pub const POD_LABELS: [&str; 2] = [POD_NAME_LABEL, "apps.kubernetes.io/pod-index"];
 
 /// Does Strimzi leave this setting out, because it makes it itself?
-#[must_use]
 pub fn is_dropped(key: &str, versions: VersionSet) -> bool {
     const PREFIXES: [&str; 21] = [
         "advertised.",

@@ -4,7 +4,6 @@
 pub const LONGEST_KEY: usize = 160;
 
 /// True if the value of `key` (a Kafka key, an environment variable or a command option) must be hidden.
-#[must_use]
 pub fn is_secret_key(key: &str) -> bool {
     if !may_be_secret(key) {
         return false;

@@ -9,7 +9,6 @@ use model::{Loaded, Node, Places};
 use reading::source::{Files, path};
 
 /// Reads everything below `roots` and builds the model.
-#[must_use]
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let mut reader = Reader::new(files, *options, Names::new(&normalised));
@@ -35,7 +34,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.nodes.iter_mut().for_each(Node::mark_provided_unknown);
     release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
-    model.places = Places::new(&model);
+    model.places = Places::new(&model.deployments, &model.nodes, &model.neighbours);
 
     // An application is recognised by an address that leads to a node.
     application::read(&mut reader, &mut model, &containers.unknown);

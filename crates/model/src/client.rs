@@ -29,7 +29,6 @@ pub enum ClientKind {
 
 impl ClientKind {
     /// The name used in JSON.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             ClientKind::Producer => "producer",
@@ -40,7 +39,6 @@ impl ClientKind {
     }
 
     /// The keys that such a client has; `None` for a program, which has its own.
-    #[must_use]
     pub fn scope(self) -> Option<Scope> {
         match self {
             ClientKind::Producer => Some(Scope::Producer),
@@ -117,7 +115,6 @@ impl Client {
     }
 
     /// The releases by which its settings are judged. The clients inside a service may have any.
-    #[must_use]
     pub fn releases(&self) -> VersionSet {
         if self.versions.is_empty() && !self.parts.is_empty() { VersionSet::all() } else { self.versions }
     }
@@ -136,7 +133,6 @@ impl Client {
 
     /// Does the value of `key` still have to be filled in, by a person or another program? In an incomplete
     /// file without an address, this is true for every empty value.
-    #[must_use]
     pub fn is_to_fill(&self, key: &str) -> bool {
         self.all_settings().any(|settings| {
             let is_empty = |key: &str| settings.get(key).is_some_and(|s| s.value.as_str().trim().is_empty());
@@ -182,13 +178,11 @@ pub enum Runner {
 
 impl Tool {
     /// Its container, if it runs in one.
-    #[must_use]
     pub fn process(&self) -> Option<ProcessRef> {
         if let Runner::Container(at) = self.runner { Some(at) } else { None }
     }
 
     /// The settings in its file. Those on its command line may be for librdkafka, which has other names.
-    #[must_use]
     pub fn file(&self) -> Option<&KafkaSettings> {
         self.settings.as_deref().filter(|_| self.call.file.is_some())
     }

@@ -38,13 +38,11 @@ impl Connector {
     }
 
     /// Does it read from Kafka? Nearly all such classes say so in their name.
-    #[must_use]
     pub fn is_sink(&self) -> bool {
         ["SinkConnector", "Sink"].iter().any(|end| self.class.as_str().ends_with(end))
     }
 
     /// Does it write to topics in its worker's cluster, with the worker's producer? MirrorMaker has clients of its own.
-    #[must_use]
     pub fn is_source(&self) -> bool {
         let class = self.class.as_str();
         let is_debezium = class.starts_with("io.debezium.connector.") && !self.is_sink();
@@ -52,7 +50,6 @@ impl Connector {
     }
 
     /// Does it read this key? Debezium's connectors for PostgreSQL and MongoDB keep no history of schemas.
-    #[must_use]
     pub fn reads(&self, key: &str) -> bool {
         let kind = self
             .class

@@ -39,7 +39,6 @@ pub fn patterns(path: &str) -> impl Iterator<Item = String> {
 }
 
 /// Does a folder or file have the name of a host: an IP address, or a word for a machine and a number or letter?
-#[must_use]
 pub fn names_host(name: &str) -> bool {
     if name.parse::<std::net::IpAddr>().is_ok() {
         return true;

@@ -35,8 +35,17 @@ pub enum Platform {
 }
 
 impl Platform {
+    /// Does a command start each container on its own, with all of its options and in no order?
+    pub fn starts_one_by_one(&self) -> bool {
+        matches!(self, Platform::DockerRun | Platform::Ansible | Platform::Dockerfile)
+    }
+
+    /// Are all instances on one network, where a name or a port of the platform may lead to several of them?
+    pub fn has_flat_network(&self) -> bool {
+        matches!(self, Platform::Kubernetes(_))
+    }
+
     /// How it reads a size of memory.
-    #[must_use]
     pub fn units(&self) -> reading::size::Units {
         match self {
             Platform::Kubernetes(_) => reading::size::Units::Kubernetes,
@@ -174,25 +183,16 @@ pub enum Phase {
 
 impl Deployment {
     /// Does Kubernetes run it?
-    #[must_use]
     pub fn is_kubernetes(&self) -> bool {
         matches!(self.platform, Platform::Kubernetes(_))
     }
 
     /// Does a job of a CI workflow run it?
-    #[must_use]
     pub fn is_workflow(&self) -> bool {
         matches!(self.platform, Platform::Workflow)
     }
 
-    /// Is each container started on its own, as with `docker run`?
-    #[must_use]
-    pub fn is_docker_run(&self) -> bool {
-        matches!(self.platform, Platform::DockerRun | Platform::Ansible | Platform::Dockerfile)
-    }
-
     /// Is the variable from an env file that several services get? Each of them may need only a part of it.
-    #[must_use]
     pub fn shares(&self, variable: &Variable) -> bool {
         let file = variable.name.span().file;
         let gets = |s: &&Process| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
@@ -200,7 +200,6 @@ impl Deployment {
     }
 
     /// The services of `names` and all that they cannot start without.
-    #[must_use]
     pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
         let services: HashMap<&str, &Process> = self.processes.iter().map(|s| (s.name.as_str(), s)).collect();
         let mut all: HashSet<&str> = names.collect();
@@ -219,7 +218,6 @@ impl Deployment {
 
     /// The name of this project's network `key` on the Docker host, which other projects can use; `None` if it
     /// is unknown.
-    #[must_use]
     pub fn network_name(&self, key: &str) -> Option<String> {
         let declared = self.networks.iter().find(|n| n.name.as_str() == key);
         match declared.and_then(|n| n.fixed_name.as_ref()) {
@@ -231,13 +229,11 @@ impl Deployment {
 
 impl Process {
     /// Does it set a command or an entrypoint?
-    #[must_use]
     pub fn has_command(&self) -> bool {
         self.command.is_some() || self.entrypoint.is_some()
     }
 
     /// A process of which only the name is known.
-    #[must_use]
     pub fn named(name: Text, file: FileId, instance: Arc<Instance>, phase: Phase) -> Process {
         Process {
             name,
@@ -299,7 +295,6 @@ impl Process {
     }
 
     /// Do other containers know it by this name, on any of its networks?
-    #[must_use]
     pub fn is_called(&self, host: &str) -> bool {
         self.names().any(|name| name.eq_ignore_ascii_case(host))
     }
@@ -313,19 +308,16 @@ impl Process {
     }
 
     /// The endpoints that lead to it.
-    #[must_use]
     pub fn endpoints(&self) -> &[Endpoint] {
         if self.phase == Phase::Main { &self.instance.endpoints } else { &[] }
     }
 
     /// What the user wrote once for all of its copies.
-    #[must_use]
     pub fn workload(&self) -> &Workload {
         &self.instance.workload
     }
 
     /// Whose addresses and ports it has.
-    #[must_use]
     pub fn networking(&self) -> &Networking {
         match &self.instance.networking {
             Networking::Own | Networking::Flat if self.phase == Phase::Sidecar => &Networking::Sidecar,
@@ -334,13 +326,11 @@ impl Process {
     }
 
     /// Does it have addresses of its own, on the networks of its instance?
-    #[must_use]
     pub fn has_own_addresses(&self) -> bool {
         matches!(self.networking(), Networking::Own | Networking::Flat)
     }
 
     /// The name of the process in its deployment whose addresses it has, if that is another one.
-    #[must_use]
     pub fn joined(&self) -> Option<&str> {
         match self.networking() {
             Networking::Of(name) => Some(name),
@@ -350,7 +340,6 @@ impl Process {
     }
 
     /// Is this number in the value of one of its variables?
-    #[must_use]
     pub fn names_number(&self, number: u16) -> bool {
         let values = self.environment.iter().filter_map(|v| v.value.as_ref());
         values.flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit())).any(|n| n.parse() == Ok(number))

@@ -27,7 +27,6 @@ pub enum Aspect {
 
 impl Aspect {
     /// The name used in output.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Aspect::Count => "count",
@@ -58,19 +57,16 @@ pub struct Doubt {
 
 impl Doubt {
     /// A doubt about any subject and any workload.
-    #[must_use]
     pub fn new(about: Aspect, span: Span) -> Doubt {
         Doubt { about, subject: None, workload: None, span }
     }
 
     /// Limits it to one subject, if that is known.
-    #[must_use]
     pub fn subject(self, subject: Option<&str>) -> Doubt {
         Doubt { subject: subject.map(str::to_owned), ..self }
     }
 
     /// Limits it to one workload, if that is known.
-    #[must_use]
     pub fn workload(self, name: Option<&str>) -> Doubt {
         Doubt { workload: name.map(str::to_owned), ..self }
     }

@@ -11,7 +11,6 @@ use reading::source::path;
 impl Model {
     /// The nearest folder above a file that has nodes, in it or below. The file says nothing about the nodes of other folders: a repository
     /// may have many examples side by side. A folder for scripts serves those beside it, even if one of them starts a node.
-    #[must_use]
     pub fn setup<'f>(&self, file: &'f str) -> &'f str {
         path::folders_above(file)
             .find(|folder| {
@@ -46,7 +45,6 @@ impl Model {
     }
 
     /// Is the node in the setup of this file?
-    #[must_use]
     pub fn concerns(&self, file: &str, node: &Node) -> bool {
         let setup = self.setup(file);
         setup.is_empty() || path::is_below(&node.folder, setup)

@@ -64,7 +64,6 @@ impl Model {
 
     /// Is there a doubt about this path, or about a folder above it? The folder in which a command starts is unknown, so the last part of
     /// its path decides.
-    #[must_use]
     pub fn is_path_in_doubt(&self, of: impl Deployed, about: Aspect, file: &str) -> bool {
         let reaches =
             |subject: &str| file.split('/').any(|part| script::fits(path::file_name(subject), part));
@@ -72,7 +71,6 @@ impl Model {
     }
 
     /// May this subject differ from the files? With `None`: may any?
-    #[must_use]
     pub fn is_in_doubt<'s>(
         &self,
         of: impl Deployed,

@@ -99,13 +99,11 @@ pub enum EndpointKind {
 
 impl Workload {
     /// One that always runs.
-    #[must_use]
     pub fn new(name: Text, count: Option<Text>) -> Workload {
         Workload { name, count, profiles: Vec::new(), swarm: None, is_template: false }
     }
 
     /// May it run at the same time as `other`? Workloads with different profiles are alternatives.
-    #[must_use]
     pub fn runs_with(&self, other: &Workload) -> bool {
         let (own, others) = (&self.profiles, &other.profiles);
         own.is_empty()
@@ -116,7 +114,6 @@ impl Workload {
 
 impl Instance {
     /// An instance with the name of its workload, which nobody reaches yet.
-    #[must_use]
     pub fn of(workload: Workload) -> Instance {
         Instance {
             name: workload.name.clone(),
@@ -133,7 +130,6 @@ impl Instance {
     }
 
     /// Is it on one network with all other instances of its platform?
-    #[must_use]
     pub fn is_on_flat_network(&self) -> bool {
         matches!(self.networking, Networking::Flat)
     }
@@ -144,19 +140,16 @@ impl Instance {
     }
 
     /// The name that it has for itself, if the files choose one.
-    #[must_use]
     pub fn hostname(&self) -> Option<&Text> {
         self.names(EndpointKind::Hostname).next()
     }
 
     /// The name of its container, if the files choose one.
-    #[must_use]
     pub fn container_name(&self) -> Option<&Text> {
         self.names(EndpointKind::Container).next()
     }
 
     /// Its fixed address on the network with this key.
-    #[must_use]
     pub fn address_on(&self, network: &str) -> Option<&Text> {
         let is_it =
             |to: &&Endpoint| to.kind == EndpointKind::Address && to.network.as_deref() == Some(network);

@@ -13,14 +13,12 @@ pub struct JaasFile {
 
 impl JaasFile {
     /// Parses the file. `None` if the JVM cannot read it.
-    #[must_use]
     pub fn parse(text: Text) -> Option<JaasFile> {
         let sections = jaas::sections(text.known()?)?;
         Some(JaasFile { text, sections })
     }
 
     /// Its whole text.
-    #[must_use]
     pub fn text(&self) -> &Text {
         &self.text
     }
@@ -37,7 +35,6 @@ impl JaasFile {
     }
 
     /// The section for a listener: `internal.KafkaServer`, or else `KafkaServer`.
-    #[must_use]
     pub fn section(&self, listener: &str) -> Option<&Section> {
         let own = format!("{}.KafkaServer", listener.to_lowercase());
         let named = |name: &str| self.sections.iter().find(|s| s.name == name);

@@ -91,7 +91,6 @@ fn is_open(text: &str) -> bool {
 impl Node {
     /// The security protocol of a listener (upper case), if it is known. Kafka maps the controller listeners to PLAINTEXT if nothing
     /// is mapped and no listener is called after a secure protocol (`KafkaConfig.effectiveListenerSecurityProtocolMap`).
-    #[must_use]
     pub fn protocol_of(&self, listener: &str) -> Option<&'static str> {
         let known = |name: &str| PROTOCOLS.into_iter().find(|p| p.eq_ignore_ascii_case(name));
         if let Some((_, map)) = self.protocols() {
@@ -112,7 +111,6 @@ impl Node {
     }
 
     /// The setting with which a listener requires clients to show a certificate. It must be one with SSL.
-    #[must_use]
     pub fn requires_certificate(&self, listener: &str) -> Option<&Setting> {
         let own = format!("listener.name.{}.ssl.client.auth", listener.to_lowercase());
         let setting = self.settings.get(&own).or_else(|| self.settings.get("ssl.client.auth"))?;
@@ -120,14 +118,12 @@ impl Node {
     }
 
     /// The setting with the SASL mechanisms of a listener: its own, or else that of the node.
-    #[must_use]
     pub fn enabled_mechanisms(&self, listener: &str) -> Option<&Setting> {
         let own = format!("listener.name.{}.{ENABLED}", listener.to_lowercase());
         self.settings.get(&own).or_else(|| self.settings.get(ENABLED))
     }
 
     /// Whether the listener (upper case) accepts a login. It must be one with SASL.
-    #[must_use]
     pub fn answer(&self, listener: &str, login: &Login<'_>) -> Answer<'_> {
         if self.incomplete.is_some() {
             return Answer::Unknown;
@@ -163,7 +159,6 @@ impl Node {
     }
 
     /// The login module of a listener (upper case) for PLAIN, if it has no users. Then nobody can log in.
-    #[must_use]
     pub fn module_without_users(&self, listener: &str) -> Option<Module<'_>> {
         let handler =
             format!("listener.name.{}.plain.sasl.server.callback.handler.class", listener.to_lowercase());
@@ -178,7 +173,6 @@ impl Node {
     }
 
     /// The user and password that the node brings to other nodes on a listener (upper case), if they are known.
-    #[must_use]
     pub fn own_login(&self, listener: &str, mechanism: &str) -> Option<OwnLogin<'_>> {
         let Module { entry, place, key } = self.module(listener, mechanism)?;
         let is_kafkas = entry.module == PLAIN_MODULE || entry.module.ends_with(".scram.ScramLoginModule");
@@ -187,7 +181,6 @@ impl Node {
     }
 
     /// Do Bitnami's scripts write the users of this listener, from variables such as `KAFKA_CLIENT_USERS`?
-    #[must_use]
     pub fn has_bitnami_users(&self, listener: &str) -> bool {
         let key = || format!("listener.name.{}.plain.sasl.jaas.config", listener.to_lowercase());
         self.image.family == Family::Bitnami
@@ -213,7 +206,6 @@ impl Node {
     }
 
     /// The login module of a listener for a mechanism, if it is known.
-    #[must_use]
     pub fn module(&self, listener: &str, mechanism: &str) -> Option<Module<'_>> {
         let (listener, mechanism) = (listener.to_lowercase(), mechanism.to_lowercase());
         if let Some(setting) =

@@ -59,7 +59,6 @@ pub struct Link<'n> {
 
 impl Neighbour {
     /// The setting of `key`, unless it is blank.
-    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Setting> {
         neighbour::login::filled(&self.settings, key)
     }
@@ -70,7 +69,6 @@ impl Neighbour {
     }
 
     /// `key` as it is written where `setting` is: a variable's name, or the key itself in a file.
-    #[must_use]
     pub fn written_like(&self, setting: &Setting, key: &str) -> String {
         let is_variable = setting.mapped.is_some() && setting.origin != Origin::File;
         if is_variable { self.program.variable(key) } else { key.to_owned() }
@@ -96,7 +94,6 @@ impl Neighbour {
     }
 
     /// Is `address` in a setting that it does not use: of a part that is turned off, or one that an argument overrides (`-E key=value`)?
-    #[must_use]
     pub fn ignores(&self, address: &Text, process: &Process) -> bool {
         self.links().filter(|link| link.servers.value.span().contains(address.span())).any(|link| {
             let key = link.servers.key();
@@ -109,7 +106,6 @@ impl Neighbour {
 
     /// What it uses to connect to the brokers in the setting called `name` (a variable, an option or a key, as written). `None` if
     /// that setting has no brokers' addresses.
-    #[must_use]
     pub fn credentials(&self, name: &str) -> Option<Credentials<'_>> {
         let link =
             self.links().find(|link| link.servers.name.as_str() == name && link.connection.who.is_none())?;
@@ -117,7 +113,6 @@ impl Neighbour {
     }
 
     /// Does it have settings for a login at these brokers, but not the one that turns it on? KL815 reports that.
-    #[must_use]
     pub fn has_unused_login(&self, name: &str) -> bool {
         let Some(link) = self.links().find(|link| link.servers.name.as_str() == name) else { return false };
         // The producers and consumers of a Connect worker have logins of their own.
@@ -140,7 +135,6 @@ impl Neighbour {
     }
 
     /// What it uses for one of its connections.
-    #[must_use]
     pub fn credentials_of<'n>(&'n self, link: &Link<'n>) -> Credentials<'n> {
         let common = link.connection.login.credentials(link.base, &self.settings, self.is_complete);
         // An application may have one address for all of its clients, and give each of them a login of its own.
@@ -158,13 +152,11 @@ impl Neighbour {
     }
 
     /// Does any of its settings choose a protocol, for whichever connection?
-    #[must_use]
     pub fn names_protocol(&self) -> bool {
         self.has_other_login || self.settings.iter().any(|s| s.key().ends_with("security.protocol"))
     }
 
     /// Its name, and which program it is: `console (Redpanda Console)`.
-    #[must_use]
     pub fn title(&self) -> String {
         match self.program.name.trim_start_matches("a ") {
             program if program == self.name => self.name.clone(),

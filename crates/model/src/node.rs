@@ -61,7 +61,6 @@ impl<'n> Lookup<'n> {
     }
 
     /// The setting, if it is set.
-    #[must_use]
     pub fn set(self) -> Option<&'n Setting> {
         match self {
             Lookup::Set(setting) => Some(setting),
@@ -70,7 +69,6 @@ impl<'n> Lookup<'n> {
     }
 
     /// The value, set or default, if it is known.
-    #[must_use]
     pub fn known(self) -> Option<&'n str> {
         match self {
             Lookup::Set(setting) => setting.value.known().map(str::trim),
@@ -80,7 +78,6 @@ impl<'n> Lookup<'n> {
     }
 
     /// True if it is certainly not set.
-    #[must_use]
     pub fn is_unset(self) -> bool {
         matches!(self, Lookup::Default(_) | Lookup::Unset)
     }
@@ -210,7 +207,6 @@ pub enum InterBroker<'m> {
 
 impl InterBroker<'_> {
     /// The listener's name, upper case.
-    #[must_use]
     pub fn name(&self) -> &str {
         match self {
             InterBroker::Named(_, name) | InterBroker::ByProtocol(_, name) => name,
@@ -241,7 +237,6 @@ impl Eq for Node {}
 
 impl Node {
     /// A node on some host, without files or settings.
-    #[must_use]
     pub fn new(name: &str, anchor: Span, folder: &str, versions: VersionSet) -> Node {
         Node {
             at: NodeRef::default(),
@@ -312,7 +307,6 @@ impl Node {
     }
 
     /// What is known about a server key of the node.
-    #[must_use]
     #[inline]
     pub fn lookup(&self, key: &str) -> Lookup<'_> {
         self.settings.get(key).map_or_else(|| self.not_set(key), Lookup::Set)
@@ -327,7 +321,6 @@ impl Node {
     }
 
     /// True if there cannot be any unknown settings. Only then can kraftlint report a missing one.
-    #[must_use]
     pub fn is_complete(&self) -> bool {
         if self.incomplete.is_some() || !self.image_known {
             return false;
@@ -345,7 +338,6 @@ impl Node {
     }
 
     /// The container's variable with this name, if it is set.
-    #[must_use]
     pub fn variable(&self, name: &str) -> Option<(&Text, &Text)> {
         if let Some(setting) = self.settings.of_variable(name) {
             return Some((&setting.name, &setting.value));
@@ -355,13 +347,11 @@ impl Node {
     }
 
     /// The setting with the node's id: `node.id`, or its synonym `broker.id`.
-    #[must_use]
     pub fn id_setting(&self) -> Option<&Setting> {
         self.settings.get("node.id").or_else(|| self.settings.get("broker.id"))
     }
 
     /// The node's id, if it is known.
-    #[must_use]
     pub fn id(&self) -> Option<i32> {
         *self.known.id.get_or_init(|| self.id_setting()?.value.known()?.trim().parse().ok())
     }
@@ -375,7 +365,6 @@ impl Node {
     }
 
     /// True if the node may run in KRaft mode: `process.roles` is set and not empty, or may be and nothing names ZooKeeper.
-    #[must_use]
     pub fn is_kraft(&self) -> bool {
         match self.lookup("process.roles") {
             Lookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
@@ -385,7 +374,6 @@ impl Node {
     }
 
     /// The node's roles, if they are known. A ZooKeeper-mode broker has none.
-    #[must_use]
     pub fn roles(&self) -> Option<Roles> {
         *self.known.roles.get_or_init(|| match self.lookup("process.roles") {
             Lookup::Set(setting) => Roles::parse(setting.value.slice()),
@@ -396,20 +384,17 @@ impl Node {
     }
 
     /// True if it is certainly a controller.
-    #[must_use]
     pub fn is_controller(&self) -> bool {
         self.roles().is_some_and(|r| r.controller)
     }
 
     /// True if it is certainly a broker.
-    #[must_use]
     pub fn is_broker(&self) -> bool {
         self.roles().is_some_and(|r| r.broker)
     }
 
     /// True for a broker in either mode. In ZooKeeper mode it has to list its advertised listeners: without that list, old releases have
     /// other settings for its address.
-    #[must_use]
     pub fn serves_clients(&self) -> bool {
         self.is_broker()
             || !self.is_kraft()
@@ -419,7 +404,6 @@ impl Node {
     }
 
     /// The setting and the entries of the static voter list, if it is set.
-    #[must_use]
     pub fn voters(&self) -> Option<(&Setting, Voters<'_>)> {
         let setting = self.settings.get("controller.quorum.voters")?;
         let read = self.known.voters.get_or_init(|| ReadVoters::of(&setting.value));
@@ -437,7 +421,6 @@ impl Node {
     }
 
     /// `listeners`, if they are set.
-    #[must_use]
     pub fn listeners(&self) -> Option<(&Setting, Listeners<'_>)> {
         let setting = self.settings.get("listeners")?;
         let read = self.known.listeners.get_or_init(|| ReadListeners::of(&setting.value));
@@ -445,7 +428,6 @@ impl Node {
     }
 
     /// `advertised.listeners`, if they are set.
-    #[must_use]
     pub fn advertised(&self) -> Option<(&Setting, Listeners<'_>)> {
         let setting = self.settings.get("advertised.listeners")?;
         let read = self.known.advertised.get_or_init(|| ReadListeners::of(&setting.value));
@@ -453,7 +435,6 @@ impl Node {
     }
 
     /// `listener.security.protocol.map`, if it is set.
-    #[must_use]
     pub fn protocols(&self) -> Option<(&Setting, ProtocolMap<'_>)> {
         let setting = self.settings.get("listener.security.protocol.map")?;
         let read = self.known.protocols.get_or_init(|| ReadProtocolMap::of(&setting.value));
@@ -461,7 +442,6 @@ impl Node {
     }
 
     /// The elements of `controller.listener.names`, if it is set.
-    #[must_use]
     pub fn controller_names(&self) -> Option<(&Setting, Slices<'_>)> {
         let setting = self.settings.get("controller.listener.names")?;
         let read = || list::filled(setting.value.slice()).map(Slice::extent).collect();
@@ -469,7 +449,6 @@ impl Node {
     }
 
     /// Is this one text for the machines of all voters, such as a template, in which only the id and some names differ?
-    #[must_use]
     pub fn is_for_each_voter(&self) -> bool {
         let mut hosts =
             self.voters().into_iter().flat_map(|(_, voters)| voters.iter()).filter_map(|voter| voter.host());
@@ -482,14 +461,12 @@ impl Node {
     }
 
     /// The listeners that the quorum uses. `None` if that is unknown.
-    #[must_use]
     pub fn controller_listeners(&self) -> Option<Vec<Listener<'_>>> {
         self.controller_names()?;
         self.listeners_of_quorum(true)
     }
 
     /// The listeners that the quorum does not use. `None` if that is unknown.
-    #[must_use]
     pub fn broker_listeners(&self) -> Option<Vec<Listener<'_>>> {
         self.listeners_of_quorum(false)
     }
@@ -508,7 +485,6 @@ impl Node {
     }
 
     /// True if no protocol in its map, and without a map no name of a listener, has TLS or a login.
-    #[must_use]
     pub fn is_plaintext(&self) -> bool {
         *self.known.is_plaintext.get_or_init(|| match self.protocols() {
             Some((_, map)) => map.iter().all(|entry| entry.protocol.as_str() == "PLAINTEXT"),
@@ -522,7 +498,6 @@ impl Node {
     }
 
     /// The listener for traffic between brokers. `None` if that is unknown.
-    #[must_use]
     pub fn inter_broker(&self) -> Option<InterBroker<'_>> {
         let name = |setting: &Setting| Some(setting.value.known()?.trim().to_uppercase());
         if let Some(setting) = self.settings.get("inter.broker.listener.name") {
@@ -537,7 +512,6 @@ impl Node {
 
     /// The configured broker listeners as others see them: the advertised ones, otherwise those that the broker
     /// opens. Empty if that is unknown.
-    #[must_use]
     pub fn advertised_listeners(&self) -> Vec<AdvertisedListener<'_>> {
         let Some(opened) = self.broker_listeners() else { return Vec::new() };
         let (setting, advertised) = match (self.advertised(), self.lookup("advertised.listeners")) {
@@ -556,7 +530,6 @@ impl Node {
     }
 
     /// Does it advertise a known address that leads to it from other places?
-    #[must_use]
     pub fn says_where_it_is(&self) -> bool {
         let leads_here = |host: &str| !address::is_loopback(host) && !address::is_wildcard(host);
         self.advertised().is_some_and(|(setting, listeners)| {
@@ -565,7 +538,6 @@ impl Node {
     }
 
     /// Its name, its id, or both, for display: `kafka-2 (id 2)`.
-    #[must_use]
     pub fn title(&self) -> String {
         match self.id() {
             Some(id) => format!("{} (id {id})", self.name),

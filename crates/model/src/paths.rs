@@ -16,7 +16,6 @@ pub struct Paths {
 
 impl Paths {
     /// Is this one of the files in mounted folders?
-    #[must_use]
     pub fn has(&self, file: &str) -> bool {
         self.below(file).next().is_some_and(|first| first == file)
     }

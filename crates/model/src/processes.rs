@@ -22,7 +22,6 @@ impl Model {
     }
 
     /// The process of a node, if it runs in a container.
-    #[must_use]
     pub fn process_of(&self, node: &Node) -> Option<&Process> {
         self.process(node.process?)
     }

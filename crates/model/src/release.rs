@@ -5,14 +5,12 @@ use crate::witness::{Evidence, Witness};
 
 impl Node {
     /// True if something names the Kafka release directly.
-    #[must_use]
     pub fn is_release_told(&self) -> bool {
         self.evidence.first().is_some_and(|e| e.witness <= Witness::Path)
     }
 
     /// True for a Kafka before 3.0. In that case, `versions` has the first release of the catalog, which reads
     /// settings in the same way, and later features are not checked.
-    #[must_use]
     pub fn is_early(&self) -> bool {
         self.evidence.last().is_some_and(|e| e.named.early)
     }

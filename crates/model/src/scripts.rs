@@ -106,7 +106,6 @@ impl Scripts {
     }
 
     /// The script in this file, if it is one.
-    #[must_use]
     pub fn get(&self, file: FileId) -> Option<&ScriptFile> {
         self.rows.get(*self.by_file.get(&file)?)
     }

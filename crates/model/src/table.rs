@@ -63,7 +63,6 @@ pub struct Table<R, T> {
 
 impl<R: Ref, T> Table<R, T> {
     /// The row of `at`.
-    #[must_use]
     pub fn get(&self, at: R) -> Option<&T> {
         self.rows.get(at.position())
     }
@@ -85,13 +84,11 @@ impl<R: Ref, T> Table<R, T> {
     }
 
     /// The reference that the next new row will have.
-    #[must_use]
     pub fn next(&self) -> R {
         R::of(self.rows.len())
     }
 
     /// The rows from `first` on.
-    #[must_use]
     pub fn since(&self, first: R) -> &[T] {
         self.rows.get(first.position()..).unwrap_or_default()
     }

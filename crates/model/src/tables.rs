@@ -8,11 +8,11 @@ use crate::client::{Client, ClientKind, Tool, Topic};
 use crate::connector::Connector;
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
-use crate::kubernetes::lookup;
+use crate::kubernetes::resources::Index;
 use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::paths::Paths;
-use crate::place::Places;
+use crate::place::index::Places;
 use crate::scripts::Scripts;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, Table};
 use crate::unread::Unread;
@@ -52,7 +52,7 @@ pub struct Model {
     /// Every node.
     pub nodes: Table<NodeRef, Node>,
     /// The resources of Kubernetes by their names. Empty until someone asks.
-    pub(crate) kubernetes: OnceLock<lookup::Index>,
+    pub(crate) kubernetes: OnceLock<Index>,
     /// Every client.
     pub clients: Vec<Client>,
     /// Every known program beside the brokers.
@@ -89,7 +89,6 @@ impl Model {
     }
 
     /// The files of all Compose projects.
-    #[must_use]
     pub fn files_of_deployments(&self) -> HashSet<FileId> {
         self.deployments
             .iter()
@@ -99,7 +98,6 @@ impl Model {
     }
 
     /// The node that `at` refers to.
-    #[must_use]
     pub fn node(&self, at: NodeRef) -> Option<&Node> {
         self.nodes.get(at)
     }
@@ -147,7 +145,6 @@ pub struct Document {
 
 impl Document {
     /// The `server.properties` of a node.
-    #[must_use]
     pub fn of_node(file: FileId, properties: Arc<Properties>, node: NodeRef) -> Document {
         Document { file, properties, kind: DocumentKind::Server, node: Some(node), client: None }
     }

@@ -10,7 +10,6 @@ use reading::text::Text;
 
 impl Model {
     /// The mount with such a file, or the copy in the node's Dockerfile.
-    #[must_use]
     pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         node.entry.as_ref().filter(|entry| entry.pristine && entry.file.is_none())?;
         let writes_own = matches!(

@@ -24,7 +24,6 @@ pub enum Witness {
 
 impl Witness {
     /// The name used in JSON.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Witness::Option => "option",

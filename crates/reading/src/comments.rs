@@ -100,7 +100,6 @@ impl Syntax {
 }
 
 /// The length of the string with which `text` begins, with its quotes; `None` if it does not end on its line.
-#[must_use]
 pub fn string_length(text: &str) -> Option<usize> {
     let mut bytes = text.bytes().enumerate();
     let (_, quote) = bytes.next()?;
@@ -115,7 +114,6 @@ pub fn string_length(text: &str) -> Option<usize> {
 }
 
 /// `text`, the content of the file `name`, with blanks in place of its comments and docstrings. Everything else keeps its place.
-#[must_use]
 pub fn blank<'t>(name: &str, text: &'t str) -> Cow<'t, str> {
     let syntax = Syntax::of(name);
     let mut code = Cow::Borrowed(text.as_bytes());

@@ -137,7 +137,6 @@ pub struct Words {
 
 impl Mount {
     /// The file or folder that it takes from beside the project. An absolute path is on a host, about which the files say nothing.
-    #[must_use]
     pub fn beside(&self) -> Option<&str> {
         match &self.source {
             MountSource::Bind(written, Some(source)) if !written.as_str().starts_with('/') => Some(source),
@@ -148,13 +147,11 @@ impl Mount {
 
 impl PortRange {
     /// True when `port` is in the range.
-    #[must_use]
     pub fn covers(self, port: u16) -> bool {
         self.start <= port && port <= self.end
     }
 
     /// How many ports are in it.
-    #[must_use]
     pub fn count(self) -> usize {
         usize::from(self.end.saturating_sub(self.start)) + 1
     }
@@ -162,13 +159,11 @@ impl PortRange {
 
 impl Port {
     /// True when `port` of the host is surely published by this entry.
-    #[must_use]
     pub fn publishes(&self, port: u16) -> bool {
         self.published.is_some_and(|p| p.covers(port))
     }
 
     /// The container's port behind `port` of the host: ranges of equal length map one to one.
-    #[must_use]
     pub fn target_of(&self, port: u16) -> Option<u16> {
         let published = self.published.filter(|p| p.covers(port))?;
         if self.target.start == self.target.end {

@@ -3,7 +3,6 @@
 use crate::text::{Slice, Text};
 
 /// The key and the value of each setting in `source`.
-#[must_use]
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
     let mut found = Vec::new();
     // The path of the section, and how many there are of each kind.
@@ -41,7 +40,6 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
 }
 
 /// Is this text in the format?
-#[must_use]
 pub fn is_it(text: &str) -> bool {
     const SECTIONS: [&str; 5] = ["[service]", "[input]", "[output]", "[filter]", "[parser]"];
     text.lines().any(|line| SECTIONS.contains(&line.trim().to_ascii_lowercase().as_str()))

@@ -76,7 +76,6 @@ pub struct Interpolated {
 
 impl Interpolated {
     /// True if Compose rejects the string, with [`Unset::Empty`].
-    #[must_use]
     pub fn is_refused(&self) -> bool {
         self.problems.iter().any(|p| !matches!(p.kind, ProblemKind::Unset { .. }))
     }
@@ -96,7 +95,6 @@ pub(crate) fn is_settled(text: &str, is_set: impl Fn(&str) -> bool) -> bool {
 ///
 /// Existing text keeps its place, and so does the word of a default. A variable's value has the place of the
 /// variable and records the use; a hole has the place of the `${…}`.
-#[must_use]
 pub fn interpolate<'v>(text: Slice<'_>, lookup: &dyn Fn(&str) -> Value<'v>, unset: Unset) -> Interpolated {
     let whole = text.bounds() == (0..text.text().as_str().len());
     let mut out = Text::at(if whole { text.text().place() } else { text.span() });

@@ -5,7 +5,6 @@
 
 /// The name of an invisible character; `None` for visible ones, spaces and control characters. The joiners
 /// U+200C and U+200D are part of words in some languages, and of many emoji.
-#[must_use]
 pub fn name(character: char) -> Option<&'static str> {
     Some(match character {
         '\u{a0}' => "no-break space",
@@ -22,20 +21,17 @@ pub fn name(character: char) -> Option<&'static str> {
 }
 
 /// What to write instead: a space if it looks like one, otherwise nothing.
-#[must_use]
 pub fn replacement(character: char) -> &'static str {
     if character.is_whitespace() { " " } else { "" }
 }
 
 /// `no-break space (U+00A0)`
-#[must_use]
 pub fn describe(character: char) -> String {
     format!("{} (U+{:04X})", name(character).unwrap_or("character"), u32::from(character))
 }
 
 /// The word that `text` looks like, and its first invisible character; `None` if it has none, or if other
 /// characters are not ASCII.
-#[must_use]
 pub fn meant(text: &str) -> Option<(String, char)> {
     if text.is_ascii() {
         return None;

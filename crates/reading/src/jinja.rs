@@ -20,14 +20,12 @@ const BLOCKS: [&str; 10] =
     ["if", "for", "range", "define", "macro", "call", "filter", "block", "raw", "with"];
 
 /// Does the name of a file say that it is a template?
-#[must_use]
 pub fn is_template(name: &str) -> bool {
     name.rsplit_once('.')
         .is_some_and(|(_, end)| ["j2", "jinja", "jinja2"].iter().any(|known| end.eq_ignore_ascii_case(known)))
 }
 
 /// Does it say that it is a template of Terraform?
-#[must_use]
 pub fn is_for_terraform(name: &str) -> bool {
     [".tftpl", ".tpl", ".tmpl"].iter().any(|end| name.ends_with(end))
 }
@@ -42,13 +40,11 @@ pub enum Syntax {
 }
 
 /// A value with a hole for all that Jinja or Helm fills in.
-#[must_use]
 pub fn with_holes(value: &Text) -> Text {
     if has_tags(value.as_str()) { render(value.slice(), Syntax::Jinja).text } else { value.clone() }
 }
 
 /// Does Jinja or Helm fill in a part of this text?
-#[must_use]
 pub fn has_tags(text: &str) -> bool {
     text.contains("{{") || text.contains("{%") && text.contains("%}")
 }
@@ -79,7 +75,6 @@ fn marks(template: Slice<'_>) -> (Marks<'_>, Slice<'_>) {
 }
 
 /// Reads a template. After a tag that does not end, everything is unknown.
-#[must_use]
 pub fn render(template: Slice<'_>, syntax: Syntax) -> Rendered<'_> {
     let (marks, mut rest) = marks(template);
     let [_, (opens_statement, _), (opens_comment, closes_comment)] = marks;

@@ -15,7 +15,6 @@ pub struct Object {
 
 impl Object {
     /// The innermost object around byte `at` of the file.
-    #[must_use]
     pub fn around(file: FileId, text: &str, at: usize) -> Option<Object> {
         let mut depth = 0;
         let start = text.get(..at)?.bytes().rposition(|b| {
@@ -52,19 +51,16 @@ impl Object {
     }
 
     /// The key and value of a member.
-    #[must_use]
     pub fn member(&self, key: &str) -> Option<&(Text, Text)> {
         self.members.iter().rfind(|(name, _)| name.as_str() == key)
     }
 
     /// The value of a member.
-    #[must_use]
     pub fn get(&self, key: &str) -> Option<&Text> {
         self.member(key).map(|(_, value)| value)
     }
 
     /// Does it certainly have no member whose key starts like this?
-    #[must_use]
     pub fn lacks(&self, start: &str) -> bool {
         self.is_complete && !self.members.iter().any(|(key, _)| key.as_str().starts_with(start))
     }

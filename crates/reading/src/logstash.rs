@@ -6,7 +6,6 @@ use crate::hash::HashMap;
 use crate::text::{Slice, Text};
 
 /// The key and the value of each setting in `source`.
-#[must_use]
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
     let mut reader = PipelineParser { source, at: 0, found: Vec::new(), counts: HashMap::default() };
     while reader.skip_blanks().is_some() {
@@ -22,7 +21,6 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
 }
 
 /// Is this text a pipeline?
-#[must_use]
 pub fn is_it(text: &str) -> bool {
     text.contains("=>")
         && ["input", "output", "filter"].iter().any(|section| {

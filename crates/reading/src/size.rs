@@ -11,7 +11,6 @@ pub enum Units {
 
 impl Units {
     /// The bytes that `text` stands for; `None` if it is not a size, or a negative one.
-    #[must_use]
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number from 0 on")]
     pub fn bytes(self, text: &str) -> Option<u64> {
         let size = match self {

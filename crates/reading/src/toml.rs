@@ -8,7 +8,6 @@ use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 /// The key and the value of each setting in `source`.
-#[must_use]
 pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
     let mut collector = SettingCollector { source, found: Vec::new() };
     let (table, _) = DeTable::parse_recoverable(source.as_str());

@@ -82,7 +82,6 @@ impl Baseline {
     }
 
     /// A baseline with all of `findings`.
-    #[must_use]
     pub fn of(findings: &[Diagnostic], sources: &Sources, path_base: &PathBase) -> Baseline {
         let known = |d: &Diagnostic| Known {
             code: d.rule().to_owned(),
@@ -101,7 +100,6 @@ impl Baseline {
     }
 
     /// True if the finding is known, and has not become worse.
-    #[must_use]
     pub fn knows(&self, finding: &Diagnostic) -> bool {
         let known =
             self.known.get(&finding.fingerprint).or_else(|| self.known.get(&finding.former_fingerprint?));
@@ -109,26 +107,22 @@ impl Baseline {
     }
 
     /// The number of known findings.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.known.len()
     }
 
     /// True if there are none.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.known.is_empty()
     }
 
     /// The number of findings that it has and `other` does not.
-    #[must_use]
     pub fn more_than(&self, other: &Baseline) -> usize {
         self.known.keys().filter(|f| !other.known.contains_key(f)).count()
     }
 
     /// The findings of `self` that are also in `found`, and those in files outside `folders`, which were not
     /// checked.
-    #[must_use]
     pub fn pruned(&self, found: &Baseline, folders: &[String]) -> Baseline {
         let outside = |file: &str| !folders.iter().any(|folder| path::is_below(file, folder));
         let kept = |(fingerprint, entry): (&u64, &Known)| {
@@ -149,7 +143,6 @@ impl Baseline {
     }
 
     /// The contents of the file: one finding per line, sorted by place, so that changes are easy to review.
-    #[must_use]
     pub fn text(&self) -> String {
         let mut all: Vec<&Known> = self.known.values().collect();
         all.sort_by(|a, b| {

@@ -88,26 +88,22 @@ impl Meta {
 
 impl Code {
     /// The metadata on the rule's page.
-    #[must_use]
     #[expect(clippy::indexing_slicing, reason = "one macro writes the variants and the rows")]
     pub fn meta(self) -> &'static Meta {
         &META[self as usize]
     }
 
     /// `KL101`.
-    #[must_use]
     pub fn id(self) -> &'static str {
         self.meta().id
     }
 
     /// `duplicate-node-id`.
-    #[must_use]
     pub fn name(self) -> &'static str {
         self.meta().name
     }
 
     /// The code or name that is closest to `pattern`, for a suggestion.
-    #[must_use]
     pub fn nearest(pattern: &str) -> Option<&'static str> {
         nearest(pattern, META.iter().flat_map(|m| [m.id, m.name]))
     }

@@ -13,7 +13,6 @@ pub enum Severity {
 
 impl Severity {
     /// `error`, `warning` or `info`.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Severity::Error => "error",
@@ -40,7 +39,6 @@ pub enum Effect {
 
 impl Effect {
     /// The name used in JSON and on rule pages.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Effect::RefusesStart => "refuses-start",
@@ -71,7 +69,6 @@ pub enum RefusedBy {
 
 impl RefusedBy {
     /// The name used in JSON and on rule pages.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             RefusedBy::Compose => "compose",

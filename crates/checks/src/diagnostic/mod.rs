@@ -127,7 +127,6 @@ impl Place for &Setting {
 
 impl Diagnostic {
     /// A finding of `code` at `span` with the severity and effect of the rule's page.
-    #[must_use]
     pub fn new(code: Code, span: Span, message: impl Into<String>) -> Diagnostic {
         let meta = code.meta();
         Diagnostic {
@@ -155,7 +154,6 @@ impl Diagnostic {
 
     /// A finding at a value. If the value came from a variable, the places where the variable is used become
     /// related labels.
-    #[must_use]
     pub fn at(code: Code, value: Slice<'_>, message: impl Into<String>) -> Diagnostic {
         let mut diagnostic = Diagnostic::new(code, value.span(), message);
         diagnostic.add_uses(value);
@@ -205,13 +203,11 @@ impl Diagnostic {
     }
 
     /// Adds evidence at a text.
-    #[must_use]
     pub fn related_text(self, value: &Text, message: impl Into<Cow<'static, str>>) -> Diagnostic {
         self.related_value(value.slice(), message)
     }
 
     /// Adds evidence at `place`, if there is one.
-    #[must_use]
     pub fn related_if(self, place: Option<impl Place>, message: impl Into<Cow<'static, str>>) -> Diagnostic {
         match place {
             Some(place) => place.add_to(self, message.into()),
@@ -242,7 +238,6 @@ impl Diagnostic {
     }
 
     /// Adds several Kafka keys.
-    #[must_use]
     pub fn keys<const N: usize>(self, keys: [&str; N]) -> Diagnostic {
         keys.into_iter().fold(self, Diagnostic::key)
     }
@@ -282,13 +277,11 @@ impl Diagnostic {
     }
 
     /// The name of the rule: `duplicate-node-id`, or that of the user's own rule.
-    #[must_use]
     pub fn rule_name(&self) -> &str {
         self.policy.as_deref().unwrap_or(self.code.name())
     }
 
     /// What identifies the rule in comments and options: `KL101`, or the name of the user's own rule.
-    #[must_use]
     pub fn rule(&self) -> &str {
         self.policy.as_deref().unwrap_or(self.code.id())
     }

@@ -30,14 +30,12 @@ pub struct Secrets<'s> {
 
 impl<'s> Secrets<'s> {
     /// The secrets of `sources`.
-    #[must_use]
     pub fn new(sources: &'s Sources) -> Secrets<'s> {
         // One more than there are files, for an id of another run.
         Secrets { sources, files: (0..=sources.len()).map(|_| OnceCell::new()).collect() }
     }
 
     /// The secrets in a file that overlap `range`. They are sorted and do not overlap each other.
-    #[must_use]
     pub fn touching(&self, file: FileId, range: Range<usize>) -> &[Range<usize>] {
         let cell = self.files.get((file.0 as usize).min(self.sources.len()));
         let all = cell.map(|c| c.get_or_init(|| mask::of_file(self.sources.file(file))));
@@ -45,7 +43,6 @@ impl<'s> Secrets<'s> {
     }
 
     /// The `value` of `key` as it may be shown. It was put together from the bytes at `spans`, of which some may be secret.
-    #[must_use]
     pub fn value<'a>(&self, key: &str, value: &'a str, spans: &[Span]) -> Cow<'a, str> {
         let is_secret = |span: &&Span| {
             let range = span.range();
@@ -68,7 +65,6 @@ impl<'s> Secrets<'s> {
     }
 
     /// The secrets that a text about these places may quote.
-    #[must_use]
     pub fn near(&self, places: impl IntoIterator<Item = Span>) -> Near {
         let mut near = Near::default();
         let (mut outside, mut users) = (Vec::new(), Vec::new());
@@ -181,7 +177,6 @@ impl Near {
     }
 
     /// `text` with its secrets hidden. If it is about a secret itself, `instead`.
-    #[must_use]
     pub fn clean<'t>(&self, text: &'t str, names: &[String], instead: &'t str) -> Cow<'t, str> {
         if self.is_told_by(text, names) {
             return instead.into();
@@ -203,7 +198,6 @@ impl Near {
     }
 
     /// True if `text` has no secret and so can be shown unchanged.
-    #[must_use]
     pub fn allows(&self, text: &str) -> bool {
         matches!(mask::mask_lines(text), Cow::Borrowed(_))
             && !self.whole.iter().any(|s| text.contains(s.as_str()))

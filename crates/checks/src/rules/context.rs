@@ -7,6 +7,7 @@ use std::ops::Deref;
 
 use super::calls::{self, Call, Side};
 use super::links;
+use super::platform::wording::{Wording, wording};
 use super::voter_lists::{self, Listed};
 use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
@@ -45,6 +46,11 @@ impl<'m> Context<'m> {
     /// The service of a node.
     pub(super) fn process_of(&self, node: &Node) -> Option<&'m Process> {
         self.model.process_of(node)
+    }
+
+    /// How the platform of a process says things.
+    pub(super) fn wording(&self, at: impl Into<Option<ProcessRef>>) -> &'static Wording {
+        wording(self.model.platform(at))
     }
 
     /// The image that a node names.

@@ -5,9 +5,8 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use memchr::memmem;
-
 use crate::diagnostic::code::{Code, META};
+use memchr::memmem;
 
 /// The longest text, in letters, that `…` in a log line of a page stands for.
 const LONGEST_GAP: usize = 200;
@@ -25,7 +24,6 @@ pub struct KnownLine {
 }
 
 /// The lines of `log` that are known, in order. What is repeated is reported once.
-#[must_use]
 pub fn known_lines(log: &str) -> Vec<KnownLine> {
     let log = Letters::of(log);
     let lines = META.iter().flat_map(|meta| meta.log.iter().map(|line| (*line, meta.code)));

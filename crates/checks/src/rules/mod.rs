@@ -29,6 +29,7 @@ mod numbers;
 mod outside;
 mod passed_secrets;
 mod platform;
+mod prelude;
 mod quorum;
 mod refusal;
 mod replication;
@@ -62,7 +63,7 @@ use reading::source::Sources;
 pub(crate) type Sink = Vec<Diagnostic>;
 
 /// The table of checks, a part for each theme.
-const CHECKS: [&[Check]; 17] = [
+const CHECKS: [&[Check]; 18] = [
     syntax::CHECKS,
     files::CHECKS,
     quorum::CHECKS,
@@ -78,6 +79,7 @@ const CHECKS: [&[Check]; 17] = [
     containers::CHECKS,
     clients::CHECKS,
     neighbours::CHECKS,
+    platform::docker::CHECKS,
     platform::kubernetes::CHECKS,
     platform::kubernetes::strimzi::CHECKS,
 ];
@@ -116,7 +118,6 @@ const _: () = {
 
 /// Runs every rule on what was loaded. Gives the report, and the model behind it. No fix is safe here: only `lint` has the files
 /// to try them on.
-#[must_use]
 pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
     let (mut report, model, _) = examine(loaded, settings);
     report
@@ -128,7 +129,6 @@ pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
 }
 
 /// The same with the fixes as the rules propose them.
-#[must_use]
 pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
     let mut found = check::search(&CHECKS, &loaded, settings);
     let clusters = report::clusters(&loaded, &found, settings.detail);

@@ -1,7 +1,7 @@
 //! New lines that fixes add beside existing ones: a setting of a node, a variable or a port of its container.
 
+use super::Context;
 use crate::diagnostic::Edit;
-use crate::rules::Context;
 use knowledge::image::{Family, variable};
 use knowledge::kafka::setting::Origin;
 use model::{Node, Process};

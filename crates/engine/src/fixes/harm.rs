@@ -35,7 +35,6 @@ impl fmt::Display for Harm {
 }
 
 /// Compares the runs before and after the fixes of findings with the severity `fixed`. Only the fix of an error may uncover a warning.
-#[must_use]
 pub fn harm(before: (&Model, &Health), after: (&Model, &Health), fixed: Severity) -> Option<Harm> {
     let old: HashMap<&str, &Node> = before.0.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
     let ids: HashSet<&str> = before.0.nodes.iter().flat_map(binding_ids).collect();

@@ -21,7 +21,6 @@ pub struct Plan {
 
 impl Plan {
     /// The new contents of the changed files, by name.
-    #[must_use]
     pub fn texts(&self, sources: &Sources) -> HashMap<String, Vec<u8>> {
         let files = self.files.iter().map(|(id, edits)| (sources.file(*id), edits));
         files.map(|(file, edits)| (file.name().to_owned(), apply(file, edits))).collect()
@@ -30,13 +29,11 @@ impl Plan {
 
 /// Collects the first allowed fix of each finding. If fixes overlap, the first one in the order of the report
 /// is applied; the others may fit when the files have been read again.
-#[must_use]
 pub fn plan(report: &Report, allow_unsafe: bool) -> Plan {
     plan_for(report, allow_unsafe, |_| true)
 }
 
 /// The same for the findings that are `wanted`.
-#[must_use]
 pub fn plan_for(report: &Report, allow_unsafe: bool, wanted: impl Fn(&Diagnostic) -> bool) -> Plan {
     let mut plan = Plan::default();
     let mut taken: BTreeMap<FileId, BTreeMap<u32, Edit>> = BTreeMap::new();
@@ -104,7 +101,6 @@ fn fits_file(file: &File, edit: &Edit) -> bool {
 }
 
 /// A new line gets the same line end as the others in the file.
-#[must_use]
 pub fn with_line_ends_of(file: &File, replacement: &str) -> String {
     let first = || file.bytes().iter().position(|b| *b == b'\n').and_then(|i| i.checked_sub(1));
     let crlf = || first().is_some_and(|i| file.bytes().get(i) == Some(&b'\r'));
@@ -116,7 +112,6 @@ pub fn with_line_ends_of(file: &File, replacement: &str) -> String {
 }
 
 /// The new contents on disk of `file` after `edits`, which are sorted and do not overlap.
-#[must_use]
 pub fn apply(file: &File, edits: &[Edit]) -> Vec<u8> {
     let bytes = file.bytes();
     let mut out = Vec::with_capacity(bytes.len());

@@ -133,7 +133,6 @@ fn default_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
 }
 
 /// Kafka's own sample file at `path`, without the comments that are prose. `None` if the path or the release is another.
-#[must_use]
 pub fn sample_file(path: &str, versions: VersionSet) -> Option<String> {
     const SWITCHED_OFF: &str =
         "#log.flush.interval.messages=10000\n#log.flush.interval.ms=1000\n#log.retention.bytes=1073741824\n";

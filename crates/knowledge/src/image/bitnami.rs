@@ -372,7 +372,6 @@ pub enum Purpose {
 
 /// The login module for PLAIN that `kafka_configure_server_jaas` writes for a listener. `get` looks up a whole variable. `None` if a
 /// variable is read from a file.
-#[must_use]
 pub fn login_module<'t>(purpose: Purpose, get: impl Fn(&str) -> Option<&'t str>) -> Option<Entry> {
     let or = |name: &str, default: &'t str| match get(&format!("{name}_FILE")) {
         Some(_) => None,

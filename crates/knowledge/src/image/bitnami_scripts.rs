@@ -24,7 +24,6 @@ const REVISIONS: [(&str, u32, Option<u32>); 5] = [
 
 impl Scripts {
     /// `None` for earlier and later images, and if the tag does not say.
-    #[must_use]
     pub fn of(image: &Reference<'_>) -> Option<Scripts> {
         let tag = image.tag.filter(|_| !image.digest)?;
         let (name, rest) = tag.split_once('-').unwrap_or((tag, ""));

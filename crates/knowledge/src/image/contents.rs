@@ -44,7 +44,6 @@ pub struct Config {
 impl Config {
     /// Is a container with this `user` unable to write to the folder? Without a `group`, Docker takes group 0 for a user that the image does
     /// not have (moby `daemon/oci_linux.go`).
-    #[must_use]
     pub fn denies(&self, user: u32, group: Option<u32>) -> bool {
         user != 0 && user != self.owner && group.unwrap_or(0) != self.group
     }
@@ -194,7 +193,6 @@ const KAFKA_NATIVE: Contents =
     Contents { user: 1001, has_more_folders: true, programs: &[], sh_is_bash: true, ..USUAL };
 
 /// The folder in which images of this family expect data, and the uid that needs it, whatever the image is called.
-#[must_use]
 pub fn data(family: Family) -> Option<(&'static str, u32)> {
     let contents = match family {
         // The native image has no such folder, but it can be mounted.
@@ -209,7 +207,6 @@ pub fn data(family: Family) -> Option<(&'static str, u32)> {
 }
 
 /// The inside of the image `reference`; `None` if it is unknown.
-#[must_use]
 pub fn of(reference: &str, family: Family, versions: VersionSet) -> Option<&'static Contents> {
     let image = Reference::parse(reference);
     Some(match (family, image.space, image.name) {
@@ -240,7 +237,6 @@ pub enum Probe {
 }
 
 /// What the image of a program beside Kafka has instead of `tool`, if it certainly lacks that.
-#[must_use]
 pub fn instead_of(tool: &str, image: &Reference<'_>) -> Option<Probe> {
     let is_since =
         |minor: u32| matches!(image.numbers().as_slice(), [major, own, ..] if (*major, *own) >= (8, minor));
@@ -260,20 +256,17 @@ pub fn instead_of(tool: &str, image: &Reference<'_>) -> Option<Probe> {
 
 impl Contents {
     /// Can Kafka write to a new volume at `path`? `None` if that is unknown.
-    #[must_use]
     pub fn gives_volume(&self, path: &str) -> Option<bool> {
         let is_listed = self.folders.contains(&path);
         (is_listed || !self.has_more_folders || is_below(path, "/tmp")).then_some(is_listed)
     }
 
     /// Is Kafka unable to create the folder `path` in the container itself?
-    #[must_use]
     pub fn denies_folder(&self, path: &str) -> bool {
         !self.has_more_folders && !self.folders.iter().any(|folder| is_below(path, folder))
     }
 
     /// Does the image lack `tool` in all of these Kafka releases?
-    #[must_use]
     pub fn lacks(&self, tool: &str, versions: VersionSet) -> bool {
         let is_lacking = |(from, tools): &(Parts, &[&str])| {
             tools.contains(&tool) && (*from == EVER || versions.within(VersionSet::since(*from)))

@@ -42,7 +42,6 @@ pub struct Demand {
 
 impl Demand {
     /// The releases whose image requires it.
-    #[must_use]
     pub fn versions(&self) -> VersionSet {
         VersionSet::between(self.from, self.until)
     }

@@ -38,7 +38,6 @@ impl<'v> Environment<'v> {
     }
 
     /// The value of a variable, if it is set.
-    #[must_use]
     pub fn get(&self, name: &str) -> Option<&Text> {
         self.iter().rfind(|v| v.name.as_str() == name)?.value.as_ref()
     }

@@ -89,31 +89,26 @@ families! {
 
 impl Family {
     /// The name for display and JSON; `None` if the family is unknown.
-    #[must_use]
     pub fn name(self) -> Option<&'static str> {
         Some(self.facts().name).filter(|name| !name.is_empty())
     }
 
     /// The family of that [`name`](Family::name).
-    #[must_use]
     pub fn named(name: &str) -> Option<Family> {
         Family::NAMED.iter().copied().find(|f| f.name() == Some(name))
     }
 
     /// The image's name in a sentence.
-    #[must_use]
     pub fn title(self) -> &'static str {
         self.facts().title
     }
 
     /// True for an image whose default entrypoint starts a Kafka server.
-    #[must_use]
     pub fn is_kafka(self) -> bool {
         !matches!(self, Family::NotKafka | Family::Tool | Family::Unknown)
     }
 
     /// Does the entrypoint format a new data directory with the cluster id alone, without users or initial voters?
-    #[must_use]
     pub fn formats_plainly(self) -> bool {
         matches!(
             self,
@@ -126,25 +121,21 @@ impl Family {
     }
 
     /// Where the entrypoint looks for a complete configuration file.
-    #[must_use]
     pub fn config_files(self) -> &'static [&'static str] {
         self.facts().config_files
     }
 
     /// The file that its entrypoint uses if there is none of these, and no variable becomes a setting.
-    #[must_use]
     pub fn default_file(self) -> Option<&'static str> {
         self.facts().default_file
     }
 
     /// The variable that names another folder with this file.
-    #[must_use]
     pub fn config_folder(self) -> Option<&'static str> {
         self.facts().config_folder
     }
 
     /// Whether the entrypoint starts a server if the command begins with `word`. `None` if it runs the command instead.
-    #[must_use]
     pub fn serves(self, word: &str) -> Option<bool> {
         (self.facts().command)(word)
     }
@@ -155,13 +146,11 @@ impl Family {
     }
 
     /// Variables that must be empty, or the entrypoint stops, in every release. With the names that it uses for them.
-    #[must_use]
     pub fn refused_variables(self) -> &'static [(&'static str, &'static str)] {
         self.facts().refused
     }
 
     /// The releases whose entrypoint rejects KAFKA_ADVERTISED_LISTENERS if KAFKA_PROCESS_ROLES is `controller`.
-    #[must_use]
     pub fn refuses_advertised_on_controller(self) -> VersionSet {
         (self.facts().refuses_advertised_on_controller)()
     }

@@ -20,7 +20,6 @@ pub struct Image {
 
 impl Image {
     /// An unknown image.
-    #[must_use]
     pub fn unknown() -> Image {
         Image { family: Family::Unknown, versions: VersionSet::all(), tagged: false, early: false }
     }
@@ -28,7 +27,6 @@ impl Image {
 
 /// Parses an image reference. Only the last segments count, because private mirrors change registry hosts and
 /// namespaces. `aliases` are repositories whose family the user gave, with or without the registry host.
-#[must_use]
 pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> Image {
     let reference = Reference::parse(reference.as_str());
     let is_alias = |alias: &str| {

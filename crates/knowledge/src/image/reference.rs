@@ -22,7 +22,6 @@ pub struct Reference<'r> {
 
 impl<'r> Reference<'r> {
     /// Parses `reference`. Unknown parts remain as [`HOLE`].
-    #[must_use]
     pub fn parse(reference: &'r str) -> Reference<'r> {
         let whole = reference.trim();
         let at_sign = memchr::memchr(b'@', whole.as_bytes());
@@ -39,13 +38,11 @@ impl<'r> Reference<'r> {
 
     /// True for a repository of the image's vendor, or a mirror with the same name. Its entrypoint is then
     /// known, because people who build their own image give it a different name.
-    #[must_use]
     pub fn is_official(&self) -> bool {
         Family::NAMED.iter().any(|f| f.facts().official.contains(&(self.space, self.name)))
     }
 
     /// True if it is pulled from Docker Hub.
-    #[must_use]
     pub fn is_of_docker_hub(&self) -> bool {
         let first = self.repository.split_once('/').map(|(first, _)| first);
         let host = first.filter(|first| first.contains(['.', ':']) || *first == "localhost");
@@ -53,7 +50,6 @@ impl<'r> Reference<'r> {
     }
 
     /// True if it is the newest image.
-    #[must_use]
     pub fn is_latest(&self) -> bool {
         // A digest alone does not show the release, so it need not be the newest.
         self.tag.map_or(!self.digest, |tag| tag.starts_with("latest"))
@@ -77,7 +73,6 @@ impl<'r> Reference<'r> {
     }
 
     /// The leading numbers of the tag: `[3, 6]` for `3.6-debian-12`. Empty if they are unknown.
-    #[must_use]
     pub fn numbers(&self) -> Vec<u32> {
         let tag = self.tag.unwrap_or("");
         let tag = tag.strip_prefix('v').unwrap_or(tag);

@@ -6,14 +6,12 @@ use reading::container::Mount;
 use reading::source::path;
 
 /// Does a word of a command mention the entrypoint of an image?
-#[must_use]
 pub fn mentions_entrypoint(word: &str) -> bool {
     let mut scripts = Family::NAMED.iter().flat_map(|f| f.facts().entrypoint);
     scripts.any(|script| word.len() >= script.len() && word.contains(script)) || word.trim() == "/run.sh"
 }
 
 /// Does a script run the whole entrypoint of an image, after nothing but waiting, printing, and exporting settings?
-#[must_use]
 pub fn only_leads_to_entrypoint(script: &Script) -> bool {
     const WHOLE: [&str; 3] =
         ["/etc/confluent/docker/run", "/etc/kafka/docker/run", "/opt/bitnami/scripts/kafka/run.sh"];
@@ -70,7 +68,6 @@ fn changes_nothing(command: &Command) -> bool {
 }
 
 /// Does a mount at `target` replace the scripts of an entrypoint?
-#[must_use]
 pub fn replaces_scripts(target: &str) -> bool {
     const FOLDERS: [&str; 8] = [
         "/etc/confluent",
@@ -94,7 +91,6 @@ pub fn replaces_scripts(target: &str) -> bool {
 }
 
 /// Where the host folder `source` needs the start scripts of Apache's images, if it is mounted over them.
-#[must_use]
 pub fn start_scripts(mount: &Mount, source: &str) -> Option<String> {
     (mount.target.as_str().trim_end_matches('/') == "/etc/kafka").then(|| path::child(source, "docker"))
 }

@@ -73,7 +73,6 @@ pub enum MissingId {
 }
 
 /// What the image's own entrypoint makes of `container`.
-#[must_use]
 pub fn start(container: Container<'_>) -> Started {
     let has_file = container.file.is_some();
     let file = container.file.unwrap_or_default();

@@ -23,13 +23,11 @@ pub fn style<'a>(family: Family, mut names: impl Iterator<Item = &'a str>) -> Op
 }
 
 /// The property that the variable `name` becomes, if any.
-#[must_use]
 pub fn property(family: Family, name: &str, versions: VersionSet) -> Option<String> {
     (family.facts().property)(name, versions)
 }
 
 /// The variable that becomes `key`, if there is one.
-#[must_use]
 pub fn variable(family: Family, key: &str, versions: VersionSet) -> Option<String> {
     let name = (family.facts().variable)(key);
     (property(family, &name, versions).as_deref() == Some(key)).then_some(name)
@@ -47,7 +45,6 @@ const MARKS: [&str; 6] = [
 
 /// True for a variable that only a Kafka server uses, whatever its image is called. Includes variables for
 /// ZooKeeper mode.
-#[must_use]
 pub fn names_server(name: &str) -> bool {
     const MORE: [&str; 4] =
         ["KAFKA_BROKER_ID", "KAFKA_LISTENERS", "KAFKA_ZOOKEEPER_CONNECT", "KAFKA_LOG_DIRS"];
@@ -69,7 +66,6 @@ pub(super) const FOR_SCRIPTS: [&str; 8] = [
 ];
 
 /// True for a `KAFKA_…` variable that is not a setting in any image, because the start scripts read it.
-#[must_use]
 pub fn is_for_scripts(name: &str) -> bool {
     const MORE: [&str; 4] = ["HEAP_OPTS", "LOG4J_OPTS", "JMX_PORT", "JMX_HOSTNAME"];
     name.strip_prefix("KAFKA_").is_some_and(|rest| FOR_SCRIPTS.contains(&rest) || MORE.contains(&rest))

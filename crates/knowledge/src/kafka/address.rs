@@ -11,7 +11,6 @@ use reading::text::{HOLE, Slice};
 
 /// Releases whose host pattern skips a prefix that it does not understand: up to 3.7, and 3.9.1 and later
 /// patches of 3.9.
-#[must_use]
 pub fn lax_releases() -> VersionSet {
     let late = VersionSet::between((3, 9, 1), (4, 0, 0));
     VersionSet::before((3, 8, 0)).or(late)
@@ -30,14 +29,12 @@ pub struct HostPort<'t> {
 
 impl HostPort<'_> {
     /// The port as a number; `None` when it is unknown or above 65535.
-    #[must_use]
     pub fn port(&self) -> Option<u16> {
         self.port.known()?.parse().ok()
     }
 }
 
 /// True for characters that a host may have; a hole may be anything.
-#[must_use]
 #[inline]
 pub fn is_host_char(c: char) -> bool {
     c.is_ascii_lowercase() || matches!(c, '0'..='9' | 'A'..='Z' | '-' | '%' | '.' | '_' | ':' | HOLE)
@@ -53,7 +50,6 @@ fn host_length(text: &str) -> usize {
 }
 
 /// Parses `host:port`. `None` if no release accepts it.
-#[must_use]
 pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
     let (before, port) = text.rsplit_once(b':')?;
     let digits = port.as_str();
@@ -73,7 +69,6 @@ pub fn host_port(text: Slice<'_>) -> Option<HostPort<'_>> {
 }
 
 /// The host in `host`, `host:port` or `scheme://[host]:port`, whether it is valid or not.
-#[must_use]
 pub fn host_of(address: &str) -> &str {
     let address = address.split_once("://").map_or(address, |(_, rest)| rest);
     address.rsplit_once(':').map_or(address, |(host, _)| host).trim_matches(['[', ']'])
@@ -82,25 +77,21 @@ pub fn host_of(address: &str) -> &str {
 /// True for addresses that mean the machine itself everywhere: `localhost`, 127.0.0.1, `::1`, and 127.0.1.1,
 /// which Debian assigns to a machine's own name. Other addresses in 127.0.0.0/8 are used to simulate several
 /// hosts on one.
-#[must_use]
 pub fn is_loopback(host: &str) -> bool {
     host.eq_ignore_ascii_case("localhost") || matches!(host, "127.0.0.1" | "127.0.1.1" | "::1")
 }
 
 /// True for every address that never leaves its machine: [`is_loopback`], and all of 127.0.0.0/8.
-#[must_use]
 pub fn stays_on_machine(host: &str) -> bool {
     is_loopback(host) || host.starts_with("127.")
 }
 
 /// Is this a name by which containers call the machine that they run on?
-#[must_use]
 pub fn is_docker_host(host: &str) -> bool {
     matches!(host, "host.docker.internal" | "gateway.docker.internal" | "host.containers.internal")
 }
 
 /// `host` in lower case, which is how most are written.
-#[must_use]
 pub fn lower(host: &str) -> Cow<'_, str> {
     // Looks at all bytes, because the processor does that faster than stopping at the first odd one.
     let is_lower = host.bytes().fold(true, |all, b| all & b.is_ascii() & !b.is_ascii_uppercase());
@@ -108,19 +99,16 @@ pub fn lower(host: &str) -> Cow<'_, str> {
 }
 
 /// True for an IPv4 or IPv6 literal.
-#[must_use]
 pub fn is_ip(host: &str) -> bool {
     host.parse::<std::net::IpAddr>().is_ok()
 }
 
 /// True for an address that means every interface.
-#[must_use]
 pub fn is_wildcard(host: &str) -> bool {
     host.is_empty() || host == "0.0.0.0" || host == "::" || host == "0"
 }
 
 /// Is `host` a name of this Service of Kubernetes: `kafka`, `kafka.NAMESPACE` or `kafka.NAMESPACE.svc…`, but not `kafka.example.com`?
-#[must_use]
 pub fn is_name_of_service(host: &str, service: &str) -> bool {
     let mut parts = host.split('.');
     parts.next() == Some(service) && parts.nth(1).is_none_or(|third| third == "svc")

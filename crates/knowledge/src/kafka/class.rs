@@ -43,7 +43,6 @@ pub enum Found {
 
 /// What `release` finds when it loads the class `name` for use as `kind`: `serializer`, `login`, as in the
 /// catalog.
-#[must_use]
 pub fn find(name: &str, kind: &str, release: Release) -> Found {
     let own = catalog::class(name);
     if let Some(class) = own.filter(|class| class.releases >> release.index() & 1 == 1) {
@@ -66,7 +65,6 @@ pub fn find(name: &str, kind: &str, release: Release) -> Found {
 /// Is `name`, which is not one of Kafka's plugins, a misspelling? Then there is no such class: the 3,500 other
 /// classes in the jars from 3.0.0 to 4.4.0 start with a capital letter, and none has a name similar to that of
 /// a plugin.
-#[must_use]
 pub fn is_misspelt(name: &str) -> bool {
     fn last(name: &str) -> &str {
         name.rsplit(['.', '$']).next().unwrap_or(name)
@@ -80,7 +78,6 @@ pub fn is_misspelt(name: &str) -> bool {
 
 /// The plugin of Kafka that a wrong package was probably meant for: a letter or two differ, as in `corg.apache.kafka…`, a part is missing, or a
 /// login module is in another package of Kafka or of Java. Copies of Kafka's classes inside other libraries have longer names.
-#[must_use]
 pub fn meant(name: &str) -> Option<&'static str> {
     let (package, word) = name.rsplit_once('.')?;
     let is_module = word.ends_with("LoginModule")
@@ -102,7 +99,6 @@ pub fn meant(name: &str) -> Option<&'static str> {
 }
 
 /// Can a class have this name? A class without a package is not a plugin, because Java cannot even import it.
-#[must_use]
 pub fn is_name(name: &str) -> bool {
     let begins = |c: char| c.is_alphabetic() || matches!(c, '_' | '$');
     name.contains('.')

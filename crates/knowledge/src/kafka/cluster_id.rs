@@ -48,13 +48,11 @@ pub enum IdSource {
 }
 
 /// Releases that check the id.
-#[must_use]
 pub fn checking_releases() -> VersionSet {
     VersionSet::before((3, 7, 0))
 }
 
 /// An id that depends on `texts` only: a 16-byte UUID in URL-safe base64.
-#[must_use]
 pub fn made_from<'t>(texts: impl Iterator<Item = &'t [u8]>) -> String {
     // FNV-1a with 128 bits.
     let mut hash: u128 = 0x6c62_272e_07bb_0142_62b8_2175_6295_c58d;
@@ -89,7 +87,6 @@ pub(super) fn uuid(id: &str) -> Result<u128, String> {
 }
 
 /// The resulting id of a node with one of `releases`; `None` if that depends on the release or is rejected.
-#[must_use]
 pub fn stored(id: &str, releases: VersionSet) -> Option<String> {
     if !releases.meets(checking_releases()) {
         return Some(id.to_owned());

@@ -1,7 +1,6 @@
 //! Durations as `java.time.Duration.parse` accepts them: `P1DT2H30M1.5S`.
 
 /// True for a duration that is not negative.
-#[must_use]
 pub fn is_not_negative(text: &str) -> bool {
     nanoseconds(text).is_some_and(|nanoseconds| nanoseconds >= 0)
 }

@@ -17,7 +17,6 @@ pub struct Step {
 }
 
 /// The changes of a key, oldest first. Empty if no release knows the key.
-#[must_use]
 pub fn steps(scope: Scope, key: &str) -> Vec<Step> {
     let deprecated = VersionSet::from_bits(catalog::deprecated_in(scope, key, true));
     let mut steps: Vec<Step> = Vec::new();
@@ -38,7 +37,6 @@ fn same(a: &Step, b: &Step) -> bool {
 }
 
 /// The values that a key's validator accepts, in words; empty if it accepts all values of the type.
-#[must_use]
 pub fn words(def: &Def) -> String {
     let text = def.validator.get();
     // The list of all levels, which differs between releases.
@@ -73,7 +71,6 @@ pub fn words(def: &Def) -> String {
 }
 
 /// The values that a key's validator names; empty if there is no such list.
-#[must_use]
 pub fn accepted(def: &Def) -> Vec<String> {
     let words = words(def);
     let list =
@@ -85,7 +82,6 @@ pub fn accepted(def: &Def) -> Vec<String> {
 /// The link to a key in Kafka's documentation, for the newest of `releases` that documents it. The anchors are
 /// those of `ConfigDef.toHtml`, with prefixes from its callers (`KafkaConfig.main`, `AdminClientConfig.main`
 /// and so on).
-#[must_use]
 pub fn documentation(scope: Scope, key: &str, releases: VersionSet) -> Option<String> {
     let public = catalog::defs(scope, key).iter().filter(|def| !def.internal);
     let releases = VersionSet::from_bits(public.fold(0, |all, def| all | def.releases)).and(releases);

@@ -56,7 +56,6 @@ static SERVICES: [Service; 5] = [
 
 impl Service {
     /// Other ports of the same service that fit, in words.
-    #[must_use]
     pub fn sibling(&self, fits: impl Fn(&Service) -> bool) -> Option<String> {
         let other = SERVICES.iter().find(|s| s.name == self.name && s.ports != self.ports && fits(s))?;
         let [private, public] = other.ports else { return None };
@@ -65,7 +64,6 @@ impl Service {
 }
 
 /// The service that has this address, `host:port`, and only accepts TLS there.
-#[must_use]
 pub fn service(address: &str) -> Option<&'static Service> {
     let (host, port) = address.trim().rsplit_once(':')?;
     let port = port.parse().ok()?;
@@ -76,7 +74,6 @@ pub fn service(address: &str) -> Option<&'static Service> {
 }
 
 /// Are all addresses in this list those of such a service?
-#[must_use]
 pub fn is_only_hosted(servers: &str) -> bool {
     servers.split(',').all(|address| service(address).is_some())
 }

@@ -14,7 +14,6 @@ pub struct Entry {
 
 impl Entry {
     /// The option without which nobody can log in at others with this module.
-    #[must_use]
     pub fn lacks(&self) -> Option<&'static str> {
         let is_kafkas = matches!(
             self.module.strip_prefix("org.apache.kafka.common.security."),
@@ -24,7 +23,6 @@ impl Entry {
     }
 
     /// The value of an option; if there are several, the last one counts.
-    #[must_use]
     pub fn option(&self, key: &str) -> Option<&str> {
         self.options.iter().rev().find(|(k, _)| k.as_deref() == Some(key)).map(|(_, value)| value.as_str())
     }
@@ -85,7 +83,6 @@ pub struct Section {
 }
 
 /// May an unknown part, or one that another program fills in, change what the text means? Inside quotes it is only a value.
-#[must_use]
 pub fn is_open(text: &str) -> bool {
     const SIGNS: [char; 4] = [reading::text::HOLE, '$', '<', '%'];
     let is_plain = !text.contains(['\\', '\'']) && text.matches('"').count().is_multiple_of(2);
@@ -94,7 +91,6 @@ pub fn is_open(text: &str) -> bool {
 }
 
 /// Parses a JAAS file. `None` if the JVM cannot read it.
-#[must_use]
 pub fn sections(text: &str) -> Option<Vec<Section>> {
     let mut tokens = Tokens::new(text);
     let mut found = Vec::new();

@@ -18,7 +18,6 @@ pub struct Mistake {
 }
 
 /// The first mistake of each section in `text`.
-#[must_use]
 pub fn mistakes(text: &str) -> Vec<Mistake> {
     let mut found = Vec::new();
     for (brace, _) in text.match_indices('{') {
@@ -41,7 +40,6 @@ pub fn mistakes(text: &str) -> Vec<Mistake> {
 }
 
 /// The login module of a file that is one section without its first line.
-#[must_use]
 pub fn without_name(text: &str) -> Option<Range<usize>> {
     let module = text
         .split_whitespace()
@@ -52,7 +50,6 @@ pub fn without_name(text: &str) -> Option<Range<usize>> {
 }
 
 /// The first `#` outside the sections of a JAAS file. Java only has the comments of its own language there.
-#[must_use]
 pub fn hash_comment(text: &str) -> Option<Range<usize>> {
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     // Other files may have a login in a value.

@@ -1,7 +1,6 @@
 //! Java's methods for strings, where they differ from Rust's.
 
 /// `String.trim`, which also removes control characters.
-#[must_use]
 pub fn trim(text: &str) -> &str {
     text.trim_matches(|c: char| c <= ' ')
 }

@@ -13,7 +13,6 @@ pub fn elements(value: Slice<'_>) -> impl Iterator<Item = Slice<'_>> {
 }
 
 /// Where to point for an `entry` of `all`. For an empty one, the comma before it, or at the start of the list the one after it.
-#[must_use]
 pub fn place_of<'t>(entry: Slice<'t>, all: Slice<'t>) -> Slice<'t> {
     let before = all.as_str().get(..entry.bounds().start).and_then(|text| text.rfind(','));
     let comma = before.or_else(|| all.as_str().find(','));

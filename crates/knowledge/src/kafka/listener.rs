@@ -25,20 +25,17 @@ pub struct Listener<'t> {
 
 impl<'t> Listener<'t> {
     /// The port, if it is known and valid.
-    #[must_use]
     pub fn port(&self) -> Option<u16> {
         self.port
     }
 
     /// The number that Kafka reads, which may not be a valid port; `None` if it is unknown or too large for
     /// Kafka.
-    #[must_use]
     pub fn number(&self) -> Option<i32> {
         self.port_text.known()?.parse().ok()
     }
 
     /// The host, if it is known.
-    #[must_use]
     pub fn host(&self) -> Option<&'t str> {
         self.host.known()
     }
@@ -87,7 +84,6 @@ impl ReadName {
 
 impl ReadListeners {
     /// Parses a list of listeners.
-    #[must_use]
     pub fn of(value: &Text) -> ReadListeners {
         let mut out =
             ReadListeners { listeners: Vec::with_capacity(2), faults: Vec::new(), incomplete: false };
@@ -102,7 +98,6 @@ impl ReadListeners {
     }
 
     /// The list; `text` is what it was parsed from.
-    #[must_use]
     pub fn over<'t>(&'t self, text: &'t Text) -> Listeners<'t> {
         let faults = Slices::new(text, &self.faults);
         Listeners { text: Some(text), listeners: &self.listeners, faults, incomplete: self.incomplete }
@@ -137,7 +132,6 @@ impl<'t> Listeners<'t> {
     }
 
     /// True if no entry can be parsed.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.listeners.is_empty()
     }
@@ -148,13 +142,11 @@ impl<'t> Listeners<'t> {
     }
 
     /// The listener called `name` (upper case).
-    #[must_use]
     pub fn named(&self, name: &str) -> Option<Listener<'t>> {
         self.iter().find(|l| l.name == name)
     }
 
     /// True if all names are known.
-    #[must_use]
     pub fn names_known(&self) -> bool {
         !self.incomplete && self.names().all(|name| !name.has_hole())
     }
@@ -185,7 +177,6 @@ fn listener(entry: Slice<'_>) -> Option<ReadListener> {
 }
 
 /// `name` in upper case.
-#[must_use]
 pub fn upper(name: &str) -> Cow<'_, str> {
     let is_upper = |b: u8| b.is_ascii() && !b.is_ascii_lowercase();
     if name.bytes().all(is_upper) { name.into() } else { name.to_uppercase().into() }
@@ -223,7 +214,6 @@ struct ReadMapping {
 impl ReadProtocolMap {
     /// Parses `NAME:PROTOCOL,…`: entries are split at the last `:`; a trailing comma is allowed, a leading one
     /// is not (`CoreUtils.parseCsvMap`).
-    #[must_use]
     pub fn of(value: &Text) -> ReadProtocolMap {
         let mut out = ReadProtocolMap { mappings: Vec::new(), faults: Vec::new(), incomplete: false };
         let all: Vec<_> = list::elements(value.slice()).collect();
@@ -252,7 +242,6 @@ impl ReadProtocolMap {
     }
 
     /// The map; `text` is what it was parsed from.
-    #[must_use]
     pub fn over<'t>(&'t self, text: &'t Text) -> ProtocolMap<'t> {
         ProtocolMap {
             text,
@@ -286,7 +275,6 @@ impl<'t> ProtocolMap<'t> {
     }
 
     /// The protocol of `name` (upper case); the last entry wins.
-    #[must_use]
     pub fn get(&self, name: &str) -> Option<Mapping<'t>> {
         self.iter().rev().find(|m| m.name == name)
     }

@@ -20,7 +20,6 @@ pub struct Mention {
 const VARIABLES: [&str; 4] = ["kafka_version", "kafka_release", "confluent_version", "cp_version"];
 
 /// Every release that `text` names.
-#[must_use]
 pub fn releases(text: &str) -> Vec<Mention> {
     // Most texts have no number with a dot.
     let has_number = |w: &[u8]| matches!(w, [a, b'.', c] if a.is_ascii_digit() && c.is_ascii_digit());
@@ -98,7 +97,6 @@ fn number(text: &str, at: usize) -> Option<Range<usize>> {
 }
 
 /// Does the text contain the word Kafka, in any case?
-#[must_use]
 pub fn says_kafka(text: &str) -> bool {
     text.as_bytes().windows(5).any(|word| word.eq_ignore_ascii_case(b"kafka"))
 }

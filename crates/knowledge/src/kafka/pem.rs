@@ -21,7 +21,6 @@ pub enum Pem {
 }
 
 /// The certificates of `text`.
-#[must_use]
 pub fn certificates(text: &str) -> Pem {
     let Some(entries) = entries(text, "CERTIFICATE") else {
         return Pem::Bad("has no base64 between BEGIN and END");
@@ -38,7 +37,6 @@ pub fn certificates(text: &str) -> Pem {
 }
 
 /// The names in the first certificate of `text`, which is at `place`.
-#[must_use]
 pub fn names(text: &str, place: Span) -> Option<Names> {
     // Certificate ::= SEQUENCE { SEQUENCE { version, …, subject, key, extensions }, … }
     let entries = entries(text, "CERTIFICATE")?;
@@ -78,7 +76,6 @@ fn address(bytes: &[u8]) -> Option<IpAddr> {
 }
 
 /// The private key in `text`; `password` says whether there is a password to decrypt it.
-#[must_use]
 pub fn private_key(text: &str, password: bool) -> Pem {
     let Some(entries) = entries(text, "PRIVATE KEY") else {
         return Pem::Bad("has no base64 between BEGIN and END");

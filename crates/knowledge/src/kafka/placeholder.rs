@@ -8,13 +8,11 @@ use reading::jinja;
 use reading::text::Text;
 
 /// Does `text` have a placeholder, or an empty name or password to fill in?
-#[must_use]
 pub fn is_in(text: &str) -> bool {
     text.contains('=') && ["=\"\"", "=''"].iter().any(|empty| text.contains(empty)) || find(text).is_some()
 }
 
 /// Was the whole value left out before the file was shared? `XXXXXXXX`, `changeme`, `<cluster id>`.
-#[must_use]
 pub fn is_blanked(text: &str) -> bool {
     let mut letters = text.chars();
     let first = letters.next();
@@ -24,7 +22,6 @@ pub fn is_blanked(text: &str) -> bool {
 }
 
 /// `value` with a hole for each placeholder.
-#[must_use]
 pub fn unknown(value: &Text) -> Text {
     let value = &jinja::with_holes(value);
     let (text, mut at) = (value.as_str(), 0);

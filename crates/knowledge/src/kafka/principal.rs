@@ -11,13 +11,11 @@ pub fn entries(users: &Text) -> impl Iterator<Item = Slice<'_>> {
 }
 
 /// Is the user `name` among these super users?
-#[must_use]
 pub fn is_among(name: &str, users: &Text) -> bool {
     entries(users).any(|entry| entry.as_str().strip_prefix("User:") == Some(name))
 }
 
 /// The user for the certificate called `name`, if a rule changes it. `None` also if a rule cannot be read here.
-#[must_use]
 pub fn mapped(rules: &str, name: &str) -> Option<String> {
     let mut rest = rules.trim();
     // `RULE:pattern/replacement/L`, up to `DEFAULT`, which keeps the name.

@@ -7,7 +7,6 @@ use std::ops::Range;
 
 /// Can Kafka itself replace `${name:…}` if it is configured to? These are common names for its configuration
 /// providers.
-#[must_use]
 pub fn is_usual(name: &str) -> bool {
     const NAMES: [&str; 10] = [
         "file",
@@ -25,7 +24,6 @@ pub fn is_usual(name: &str) -> bool {
 }
 
 /// The class that a provider of this name usually has.
-#[must_use]
 pub fn usual_class(name: &str) -> &'static str {
     match name {
         "file" => "org.apache.kafka.common.config.provider.FileConfigProvider",
@@ -36,7 +34,6 @@ pub fn usual_class(name: &str) -> &'static str {
 }
 
 /// Do these settings list the provider, exactly as written, and give it a class?
-#[must_use]
 pub fn resolves(settings: &KafkaSettings, name: &str) -> bool {
     settings
         .get("config.providers")
@@ -45,7 +42,6 @@ pub fn resolves(settings: &KafkaSettings, name: &str) -> bool {
 }
 
 /// The settings with a hole for each part that a provider replaces; `None` if there are no providers.
-#[must_use]
 pub fn with_holes(settings: &KafkaSettings) -> Option<KafkaSettings> {
     settings.get("config.providers")?;
     let mut all = KafkaSettings::default();

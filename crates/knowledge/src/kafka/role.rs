@@ -15,7 +15,6 @@ pub struct Roles {
 impl Roles {
     /// Parses `broker,controller`: lower case only, spaces around commas are ignored. `None` if a part is
     /// unknown or not a valid role.
-    #[must_use]
     pub fn parse(value: Slice<'_>) -> Option<Roles> {
         let mut roles = Roles::default();
         for element in list::elements(value) {
@@ -29,7 +28,6 @@ impl Roles {
     }
 
     /// The names, in Kafka's order.
-    #[must_use]
     pub fn names(self) -> Vec<String> {
         let mut names = Vec::new();
         if self.broker {

@@ -21,7 +21,6 @@ pub enum Origin {
 
 impl Origin {
     /// The name used in JSON.
-    #[must_use]
     pub fn name(self) -> &'static str {
         match self {
             Origin::Environment => "environment",
@@ -50,26 +49,22 @@ pub struct Setting {
 
 impl Setting {
     /// A setting whose name is its key, and that overrides nothing.
-    #[must_use]
     pub fn new(name: Text, value: Text, origin: Origin) -> Setting {
         Setting { name, mapped: None, value, origin, overrides: Vec::new() }
     }
 
     /// The same for a `key` that is not its name.
-    #[must_use]
     pub fn for_key(self, key: impl Into<Box<str>>) -> Setting {
         Setting { mapped: Some(key.into()), ..self }
     }
 
     /// The Kafka key.
-    #[must_use]
     pub fn key(&self) -> &str {
         self.mapped.as_deref().unwrap_or(self.name.as_str())
     }
 
     /// The place for a finding about its value: the value without surrounding spaces, or the name if it is
     /// empty.
-    #[must_use]
     pub fn place(&self) -> Slice<'_> {
         let value = self.value.slice().trim();
         if value.is_empty() { self.name.slice() } else { value }
@@ -177,20 +172,17 @@ impl KafkaSettings {
     }
 
     /// The setting of `key`.
-    #[must_use]
     #[inline]
     pub fn get(&self, key: &str) -> Option<&Setting> {
         self.list.get(self.find(key)?)
     }
 
     /// `log.dirs`, or else `log.dir`.
-    #[must_use]
     pub fn log_dirs(&self) -> Option<&Setting> {
         self.get("log.dirs").or_else(|| self.get("log.dir"))
     }
 
     /// The setting that the variable `name` has become.
-    #[must_use]
     #[inline]
     pub fn of_variable(&self, name: &str) -> Option<&Setting> {
         let may_have = self.variables & (1 << slot(name)) != 0;
@@ -203,7 +195,6 @@ impl KafkaSettings {
     }
 
     /// True if there are none.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.list.is_empty()
     }

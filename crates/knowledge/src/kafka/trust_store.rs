@@ -2,7 +2,6 @@
 
 /// True for a PKCS12 store without a password: Java skips the certificates in it, which usually are encrypted.
 /// Then nothing is trusted: `the trustAnchors parameter must be non-empty`.
-#[must_use]
 pub fn needs_password(location: &str, kind: Option<&str>) -> bool {
     let location = location.trim().to_lowercase();
     match kind {

@@ -15,25 +15,21 @@ pub struct Release(u8);
 
 impl Release {
     /// The release called exactly `name` (`3.9.1`), if Kafka published it.
-    #[must_use]
     pub fn named(name: &str) -> Option<Release> {
         RELEASES.iter().position(|r| *r == name).and_then(|i| u8::try_from(i).ok()).map(Release)
     }
 
     /// Its index in [`RELEASES`].
-    #[must_use]
     pub fn index(self) -> usize {
         usize::from(self.0)
     }
 
     /// The version as Kafka writes it: `3.9.1`.
-    #[must_use]
     pub fn name(self) -> &'static str {
         RELEASES.get(self.index()).copied().unwrap_or("")
     }
 
     /// Major, minor and patch number.
-    #[must_use]
     pub fn parts(self) -> Parts {
         NUMBERS.get(self.index()).copied().unwrap_or_default()
     }
@@ -48,32 +44,27 @@ impl VersionSet {
     pub const NONE: VersionSet = VersionSet(0);
 
     /// Every supported release: the version is unknown.
-    #[must_use]
     pub fn all() -> VersionSet {
         VersionSet(low_bits(RELEASES.len()))
     }
 
     /// The set from a bit mask, where bit i is for `RELEASES[i]`.
-    #[must_use]
     pub fn from_bits(bits: u64) -> VersionSet {
         VersionSet(bits & Self::all().0)
     }
 
     /// The bit mask, where bit i is for `RELEASES[i]`.
-    #[must_use]
     pub fn bits(self) -> u64 {
         self.0
     }
 
     /// All patch releases of `major.minor`.
-    #[must_use]
     pub fn minor(major: u32, minor: u32) -> VersionSet {
         Self::matching(|v| v.0 == major && v.1 == minor)
     }
 
     /// The releases that a user's version stands for: `3.9.1` is one release, `3.9` all of its patches, `4` all
     /// of its minor versions. Empty if no supported release matches.
-    #[must_use]
     pub fn parse(text: &str) -> VersionSet {
         let text = text.trim();
         let mut numbers = text.split('.').map(|part| part.parse().ok().filter(|_| !part.starts_with('+')));
@@ -88,7 +79,6 @@ impl VersionSet {
     }
 
     /// `V` or `V1..V2`, including both ends with all of their patches.
-    #[must_use]
     pub fn parse_range(text: &str) -> VersionSet {
         let Some((from, to)) = text.split_once("..") else { return Self::parse(text) };
         let (from, to) = (Self::parse(from), Self::parse(to));
@@ -100,14 +90,12 @@ impl VersionSet {
     }
 
     /// `from` and every later release. `from` is major, minor, patch.
-    #[must_use]
     #[inline]
     pub fn since(from: Parts) -> VersionSet {
         VersionSet(Self::all().0 & !Self::before(from).0)
     }
 
     /// Every release before `end`.
-    #[must_use]
     #[inline]
     pub fn before(end: Parts) -> VersionSet {
         // In this form, the compiler knows the answer for a release in the code.
@@ -118,7 +106,6 @@ impl VersionSet {
     }
 
     /// The releases from `from` up to, but not including, `end`.
-    #[must_use]
     #[inline]
     pub fn between(from: Parts, end: Parts) -> VersionSet {
         Self::before(end).without(Self::before(from))
@@ -129,43 +116,36 @@ impl VersionSet {
     }
 
     /// Releases in both sets.
-    #[must_use]
     pub fn and(self, other: VersionSet) -> VersionSet {
         VersionSet(self.0 & other.0)
     }
 
     /// Releases in either set.
-    #[must_use]
     pub fn or(self, other: VersionSet) -> VersionSet {
         VersionSet(self.0 | other.0)
     }
 
     /// Releases of this set that are not in `other`.
-    #[must_use]
     pub fn without(self, other: VersionSet) -> VersionSet {
         VersionSet(self.0 & !other.0)
     }
 
     /// True if every release of this set is in `other`. The empty set is in every set.
-    #[must_use]
     pub fn within(self, other: VersionSet) -> bool {
         self.0 & !other.0 == 0
     }
 
     /// True if there is a release in both.
-    #[must_use]
     pub fn meets(self, other: VersionSet) -> bool {
         self.0 & other.0 != 0
     }
 
     /// True if the set is empty.
-    #[must_use]
     pub fn is_empty(self) -> bool {
         self.0 == 0
     }
 
     /// True if there is exactly one release.
-    #[must_use]
     pub fn is_single(self) -> bool {
         self.0.count_ones() == 1
     }
@@ -181,19 +161,16 @@ impl VersionSet {
     }
 
     /// The newest release.
-    #[must_use]
     pub fn newest(self) -> Option<Release> {
         self.iter().last()
     }
 
     /// The oldest release.
-    #[must_use]
     pub fn oldest(self) -> Option<Release> {
         self.iter().next()
     }
 
     /// For display: `3.9.1`, `3.0–3.7, 3.9.1–3.9.2`, `4.2 and later`.
-    #[must_use]
     pub fn describe(self) -> String {
         let mut runs: Vec<(usize, usize)> = Vec::new();
         for release in self.iter() {
@@ -251,20 +228,17 @@ pub struct Named {
 
 impl Named {
     /// A release before 3.0.
-    #[must_use]
     pub fn early() -> Named {
         Named { versions: Release(0).into(), early: true }
     }
 
     /// Releases of the catalog.
-    #[must_use]
     pub fn of(versions: VersionSet) -> Named {
         Named { versions, early: false }
     }
 
     /// Parses `3.9.1`, `3.9` or `2.8.1`. `None` for a major version alone, and for versions that Kafka never
     /// released.
-    #[must_use]
     pub fn parse(number: &str) -> Option<Named> {
         let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
         match (numbers.next()??, numbers.next()??) {
@@ -276,7 +250,6 @@ impl Named {
     /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
     /// numbers are independent. Only of 7.9.0 it is known that it has the faults of 3.9.0
     /// (confluentinc/kafka-images#373).
-    #[must_use]
     pub fn parse_confluent(number: &str) -> Option<Named> {
         let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
         let kafka = match (numbers.next()??, numbers.next()??) {
@@ -315,7 +288,6 @@ fn short_end(index: usize) -> String {
 /// The releases with which people run KRaft, as of late 2026. It was a preview until 3.3, and clusters with a
 /// preview could not be upgraded (KIP-833); the images of Confluent and Bitnami added it even later. Anyone who
 /// runs a preview says so in a tag or a path.
-#[must_use]
 pub fn with_kraft() -> VersionSet {
     VersionSet::since((3, 3, 0))
 }

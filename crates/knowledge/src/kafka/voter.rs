@@ -21,13 +21,11 @@ pub struct Voter<'t> {
 
 impl<'t> Voter<'t> {
     /// The host, if it is known.
-    #[must_use]
     pub fn host(&self) -> Option<&'t str> {
         self.address.host.known()
     }
 
     /// The port, if it is known.
-    #[must_use]
     pub fn port(&self) -> Option<u16> {
         self.address.port()
     }
@@ -71,7 +69,6 @@ struct ReadVoter {
 
 impl ReadVoters {
     /// Parses a voter list.
-    #[must_use]
     pub fn of(value: &Text) -> ReadVoters {
         let mut out = ReadVoters { voters: Vec::with_capacity(3), faults: Vec::new(), incomplete: false };
         for (n, entry) in list::elements(value.slice()).enumerate() {
@@ -95,7 +92,6 @@ impl ReadVoters {
     }
 
     /// The list; `text` is what it was parsed from.
-    #[must_use]
     pub fn over<'t>(&'t self, text: &'t Text) -> Voters<'t> {
         Voters { text, voters: &self.voters, faults: &self.faults, incomplete: self.incomplete }
     }
@@ -128,13 +124,11 @@ impl<'t> Voters<'t> {
     }
 
     /// The number of entries that can be parsed.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.voters.len()
     }
 
     /// True if no entry can be parsed.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.voters.is_empty()
     }
@@ -146,7 +140,6 @@ impl<'t> Voters<'t> {
     }
 
     /// The entry for `id`; if there are several, Kafka keeps the last one (a `HashMap` put).
-    #[must_use]
     pub fn get(&self, id: i32) -> Option<Voter<'t>> {
         self.iter().rev().find(|v| v.id == Some(id))
     }
@@ -188,7 +181,6 @@ pub struct Server<'t> {
 }
 
 /// Parses a list of `host:port`, for the quorum or for a client.
-#[must_use]
 pub fn bootstrap_servers(value: Slice<'_>) -> Vec<Server<'_>> {
     list::filled(value).map(|entry| Server { entry, address: address::host_port(entry) }).collect()
 }

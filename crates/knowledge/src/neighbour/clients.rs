@@ -43,13 +43,11 @@ pub(super) const fn renamed(clients: Clients) -> Clients {
 
 impl Clients {
     /// Does the program have its own names for these settings?
-    #[must_use]
     pub fn is_renamed(&self) -> bool {
         self.renamed
     }
 
     /// Kafka's key for the program's setting `key`. `None` if that is not one of these.
-    #[must_use]
     pub fn key<'k>(&self, key: &'k str, value: &str) -> Option<&'k str> {
         let rest = match self.below.split_once('*') {
             None => key.strip_prefix(self.below)?,
@@ -62,7 +60,6 @@ impl Clients {
     }
 
     /// Does one of these clients know `key`? Programs have settings of their own with similar names.
-    #[must_use]
     pub fn knows(kind: Scope, key: &str) -> bool {
         !catalog::defs(kind, key).is_empty()
     }
@@ -80,7 +77,6 @@ pub struct ClientSetting {
 }
 
 /// What the variable `name` sets for such clients. As in the programs that read them, `_`, `-` and `.` are equal, and so are capitals.
-#[must_use]
 pub fn of_variable(name: &str, value: &str) -> Option<ClientSetting> {
     let is_theirs = |c: char| c.is_ascii_lowercase() || matches!(c, '-' | '.');
     let plain = name.contains(is_theirs).then(|| super::variables::plain(name));

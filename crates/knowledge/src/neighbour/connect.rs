@@ -194,7 +194,6 @@ pub const DEBEZIUM: Program = Program {
 };
 
 /// Does a connector of this class copy from one cluster to another? Those read `producer.…` and `consumer.…` themselves.
-#[must_use]
 pub fn has_own_clients(class: &str) -> bool {
     let simple = class.rsplit('.').next().unwrap_or(class);
     ["Mirror", "Replicator", "Kafka"].iter().any(|word| simple.contains(word))

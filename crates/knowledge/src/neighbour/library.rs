@@ -138,7 +138,6 @@ pub fn find<'t>(
 }
 
 /// Is the text before `start` on its line no comment?
-#[must_use]
 pub fn is_line(text: &str, start: usize) -> bool {
     let before = text.get(..start).unwrap_or("").rsplit('\n').next().unwrap_or("").trim_start();
     !["#", "//", "/*", "*"].iter().any(|sign| before.starts_with(sign))
@@ -261,13 +260,11 @@ pub fn misplaced(text: &str) -> impl Iterator<Item = (&'static Misplaced, std::o
 }
 
 /// Does this code use librdkafka? It then often passes on all settings of a file.
-#[must_use]
 pub fn uses_librdkafka(code: &str) -> bool {
     LIBRDKAFKA.iter().any(|sign| code.contains(sign))
 }
 
 /// The facts about a key that librdkafka does not know.
-#[must_use]
 pub fn foreign_to_librdkafka(key: &str) -> Option<&'static Misplaced> {
     MISPLACED.iter().find(|row| row.signs == LIBRDKAFKA && row.key == key)
 }

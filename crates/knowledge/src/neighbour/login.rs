@@ -99,7 +99,6 @@ impl Credentials<'_> {
 
 impl<'s> Used<By<'s>> {
     /// The value, set or default, if it is known.
-    #[must_use]
     pub fn known(&self) -> Option<&str> {
         match self {
             Used::Set(by) => Some(&by.value),
@@ -109,7 +108,6 @@ impl<'s> Used<By<'s>> {
     }
 
     /// The setting that decides it.
-    #[must_use]
     pub fn setting(&self) -> Option<&'s Setting> {
         if let Used::Set(by) = self { Some(by.setting) } else { None }
     }
@@ -132,7 +130,6 @@ impl<'s> Used<By<'s>> {
 impl Login {
     /// What a program with these `settings` uses. `base` is the part before each key. If it may have other settings
     /// (`is_complete` is false), whatever is not set is unknown.
-    #[must_use]
     pub fn credentials<'s>(
         &self,
         base: &str,
@@ -201,14 +198,12 @@ fn kafkas<'s>(prefixes: &[&str], base: &str, settings: &'s KafkaSettings) -> Cre
 
 impl Own {
     /// The settings for a login that are set; these have no effect without the switch.
-    #[must_use]
     pub fn set_for_login<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
         let keys = [self.user, self.password, self.mechanism.0];
         keys.iter().filter_map(|key| filled(settings, &format!("{base}{key}"))).collect()
     }
 
     /// The settings for encryption that are set; none if one of them turns it off.
-    #[must_use]
     pub fn set_for_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Vec<&'s Setting> {
         if self.without_tls(base, settings).is_some() {
             return Vec::new();
@@ -226,7 +221,6 @@ impl Own {
 
     /// The setting that turns encryption off, whatever else is set for it. `insecure` does not with a certificate to trust
     /// (OpenTelemetry's `configtls`).
-    #[must_use]
     pub fn without_tls<'s>(&self, base: &str, settings: &'s KafkaSettings) -> Option<&'s Setting> {
         let trusts = || self.about_tls(base, settings).any(|s| s.key().contains(".ca_"));
         let turns_off = |s: &&Setting| {
@@ -300,7 +294,6 @@ impl Own {
 }
 
 /// The setting of `key`, unless it is blank.
-#[must_use]
 pub fn filled<'s>(settings: &'s KafkaSettings, key: &str) -> Option<&'s Setting> {
     settings.get(key).filter(|setting| !is_blank(setting))
 }
@@ -317,7 +310,6 @@ fn is_blank(setting: &Setting) -> bool {
 }
 
 /// Does this value turn a switch on?
-#[must_use]
 pub fn is_on(value: &str) -> bool {
     matches!(value.trim().to_ascii_lowercase().as_str(), "true" | "1" | "t" | "yes" | "on")
 }

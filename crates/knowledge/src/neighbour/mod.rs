@@ -449,7 +449,6 @@ pub enum Change {
 }
 
 /// The program in an image.
-#[must_use]
 pub fn of_image(reference: &str) -> Option<&'static Program> {
     static BY_NAME: LazyLock<HashMap<&str, Vec<(&str, &Program)>>> = LazyLock::new(|| {
         let mut by_name: HashMap<_, Vec<_>> = HashMap::default();
@@ -471,14 +470,12 @@ pub fn of_image(reference: &str) -> Option<&'static Program> {
 }
 
 /// The program that a property file with these keys is for.
-#[must_use]
 pub fn of_keys(keys: &[&str]) -> Option<&'static Program> {
     let has = |mark: &&str| keys.iter().any(|key| fits(key, mark));
     PROGRAMS.into_iter().find(|program| program.marks.iter().any(has) && !program.unless.iter().any(has))
 }
 
 /// May a file with this name and text configure a known program?
-#[must_use]
 pub fn may_read(file: &str, text: &str) -> bool {
     // In YAML, the first part of a key is in the text. Other formats may write it differently.
     let first = |connection: &Connection| {
@@ -489,14 +486,12 @@ pub fn may_read(file: &str, text: &str) -> bool {
 }
 
 /// The program whose configuration file this is, because the keys have the brokers' addresses of one of its connections.
-#[must_use]
 pub fn of_servers(file: &str, keys: &[&str]) -> Option<&'static Program> {
     let has = |connection: &Connection| keys.iter().any(|key| base(connection.servers, key).is_some());
     PROGRAMS.into_iter().find(|program| program.has_file(file) && program.connections.iter().any(has))
 }
 
 /// The program that has these variables.
-#[must_use]
 pub fn of_variables<'v>(mut names: impl Iterator<Item = &'v str>) -> Option<&'static Program> {
     let is_of = |program: &&Program, name: &str| {
         program.told_by.iter().any(|told| *told == name || told.ends_with('_') && name.starts_with(told))
@@ -505,7 +500,6 @@ pub fn of_variables<'v>(mut names: impl Iterator<Item = &'v str>) -> Option<&'st
 }
 
 /// Is `key` one that `mark` describes? See [`Program::marks`].
-#[must_use]
 pub fn fits(key: &str, mark: &str) -> bool {
     match mark {
         "->" => key.contains("->"),
@@ -516,13 +510,11 @@ pub fn fits(key: &str, mark: &str) -> bool {
 
 impl Program {
     /// Is this the last part of the name of one of its images?
-    #[must_use]
     pub fn has_image(&self, name: &str) -> bool {
         self.images.contains(&name)
     }
 
     /// Is the value of `key` a whole property file?
-    #[must_use]
     pub fn is_packed(&self, key: &str) -> bool {
         self.packed.iter().any(|pattern| base(pattern, key).is_some())
     }
@@ -533,7 +525,6 @@ impl Program {
     }
 
     /// The key that the variable `name` sets.
-    #[must_use]
     pub fn key(&self, name: &str) -> Option<String> {
         let whole = |(variable, _): &&(&str, &str)| !variable.ends_with('_') && *variable == name;
         if let Some((_, key)) = self.variables.iter().find(whole) {
@@ -549,7 +540,6 @@ impl Program {
     }
 
     /// The variable that sets `key`; the key itself if there is none.
-    #[must_use]
     pub fn variable(&self, key: &str) -> String {
         let mut ends = key.match_indices('.').map(|(dot, _)| key.split_at(dot));
         if let Some((file, inner)) = ends.find(|(file, _)| self.is_packed(file)) {
@@ -579,7 +569,6 @@ fn dotted(name: &str) -> String {
 
 /// The part of `key` that the pattern covers up to its last `*`, with the dot behind it: `kafka.clusters.0.` for
 /// `kafka.clusters.*.name`. Empty for a pattern without `*`. `None` if the key does not fit.
-#[must_use]
 pub fn base<'k>(pattern: &str, key: &'k str) -> Option<&'k str> {
     // Most keys differ from the pattern at once.
     if !pattern.starts_with('*') && pattern.as_bytes().first() != key.as_bytes().first() {

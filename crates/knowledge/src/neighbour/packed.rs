@@ -6,7 +6,6 @@ use reading::properties;
 use reading::text::Text;
 
 /// The settings in the property file that is the value of `packed`. Their keys begin with its key.
-#[must_use]
 pub fn settings(packed: &Setting, is_base64: bool) -> Vec<Setting> {
     let text = match is_base64 {
         false => packed.value.clone(),

@@ -1,7 +1,6 @@
 //! Programs that only pass connections on.
 
 /// May this image forward a port? A wrong yes only costs a finding, so a part of the name is enough.
-#[must_use]
 pub fn may_be_proxy(image: &str) -> bool {
     PROXIES.iter().chain(&["proxy", "gateway", "kroxylicious"]).any(|name| image.contains(name))
 }

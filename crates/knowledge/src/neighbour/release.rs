@@ -12,19 +12,16 @@ impl Releases {
     pub const ALL: Releases = Releases { from: &[], before: &[] };
 
     /// That release and later ones.
-    #[must_use]
     pub const fn since(from: &'static [u32]) -> Releases {
         Releases { from, before: &[] }
     }
 
     /// The releases before that one.
-    #[must_use]
     pub const fn before(before: &'static [u32]) -> Releases {
         Releases { from: &[], before }
     }
 
     /// Is the release with these numbers one of them? `None` if the numbers do not decide that: `7` may be before 7.4 or not.
-    #[must_use]
     pub fn has(self, numbers: &[u32]) -> Option<bool> {
         let since = self.from.is_empty().then_some(true).or_else(|| is_since(numbers, self.from));
         let before =
@@ -38,7 +35,6 @@ impl Releases {
 }
 
 /// Is the release with these numbers `from` or later?
-#[must_use]
 pub fn is_since(numbers: &[u32], from: &[u32]) -> Option<bool> {
     for (number, bound) in numbers.iter().zip(from) {
         if number != bound {
@@ -50,7 +46,6 @@ pub fn is_since(numbers: &[u32], from: &[u32]) -> Option<bool> {
 }
 
 /// The leading numbers of a release: `[0, 10, 2]` for `0.10.2.0-rc1`, without zeros at the end.
-#[must_use]
 pub fn numbers(text: &str) -> Vec<u32> {
     let text = text.trim();
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());

@@ -26,7 +26,6 @@ const SERVERS: [&str; 10] = [
 ];
 
 /// A key or variable without what Spring's relaxed binding and similar programs ignore: letter case, `.`, `-` and `_`.
-#[must_use]
 pub fn bare(name: &str) -> String {
     name.to_lowercase().replace(['.', '-', '_'], "")
 }
@@ -43,7 +42,6 @@ pub fn without_index(name: &str) -> &str {
 
 /// True if the variable or key `name` may contain bootstrap servers. `_`, `-` and `.` are equal and letter case is ignored, as in the
 /// programs that read them (Spring's relaxed binding, kafka-ui, Conduktor).
-#[must_use]
 pub fn names_servers(name: &str) -> bool {
     let name = without_index(name);
     // Excludes nearly all variables.
@@ -56,13 +54,11 @@ pub fn names_servers(name: &str) -> bool {
 }
 
 /// Does what reads the variable or key `name` use port 9092 for an address without one?
-#[must_use]
 pub fn adds_port(name: &str) -> bool {
     plain(without_index(name)).replace("_STREAMS_", "_").ends_with(OF_BINDER)
 }
 
 /// As [`names_servers`] for an option, with or without its value: `--brokers`, `--bootstrap-servers=kafka:9092`.
-#[must_use]
 pub fn is_servers_option(word: &str) -> bool {
     let name = word.strip_prefix("--").and_then(|option| option.split('=').next());
     name.is_some_and(|name| name == "brokers" || names_servers(name))

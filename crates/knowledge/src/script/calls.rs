@@ -49,7 +49,6 @@ impl Call {
 
 impl Command {
     /// `exec` or `run`, if this runs a command in a service's container; `None` for `docker run`, which starts any image.
-    #[must_use]
     pub fn docker_verb(&self) -> Option<&str> {
         let words: Vec<&str> = self.words.iter().map(|w| w.text.as_str()).collect();
         let at = words.iter().position(|w| matches!(*w, "exec" | "run"))?;
@@ -73,7 +72,6 @@ impl Script {
     }
 
     /// The calls of such tools in the containers of services, each with the name of its container. Their files are unknown.
-    #[must_use]
     pub fn calls_in_containers(&self) -> Vec<(Text, Call)> {
         let found = self.docker_calls().filter_map(|(command, container, docker)| {
             let call = call(command)?;
@@ -87,7 +85,6 @@ impl Script {
     }
 
     /// The calls of such tools in the place where the script itself runs.
-    #[must_use]
     pub fn calls(&self) -> Vec<Call> {
         // `$EXEC kafka-topics …` and `in_kafka kafka-topics …` may run anywhere.
         let leaves = self.commands.iter().any(|command| !command.hosts.is_empty());

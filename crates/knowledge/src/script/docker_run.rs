@@ -6,7 +6,6 @@ use super::wrapper::{bare, program};
 use reading::text::Text;
 
 /// The first word of a container's command, if it is an option of `docker run` that stands behind the image.
-#[must_use]
 pub fn late_option(command: &[Text]) -> Option<&Text> {
     let (first, rest) = command.split_first()?;
     let value = rest.first().map_or("", Text::as_str);

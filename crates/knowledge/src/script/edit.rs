@@ -86,7 +86,6 @@ impl Edit {
 
     /// True if the command may change the value of `key` in the file: it contains the key, the value, or part
     /// of the line to replace.
-    #[must_use]
     pub fn speaks_of(&self, key: &str, value: &str) -> bool {
         let line = format!("{key}={value}");
         let may_match = |pattern: &String| {
@@ -102,7 +101,6 @@ impl Edit {
     }
 
     /// The files that `cat` joins, if there are several.
-    #[must_use]
     pub fn parts(&self) -> &[Text] {
         match self.words.split_first() {
             Some((first, parts)) if program(first) == "cat" && parts.len() > 1 => parts,
@@ -111,7 +109,6 @@ impl Edit {
     }
 
     /// Is the command `sed`?
-    #[must_use]
     pub fn is_sed(&self) -> bool {
         self.program() == "sed"
     }
@@ -119,7 +116,6 @@ impl Edit {
 
 impl Script {
     /// The property files that it writes or changes.
-    #[must_use]
     pub fn edits(&self) -> Vec<Edit> {
         let mut found = Vec::new();
         // `sed … FILE > next && mv next FILE`
@@ -141,7 +137,6 @@ impl Script {
     }
 
     /// The last file of each `sed -i`, with each pattern that is replaced there.
-    #[must_use]
     pub fn replacements(&self) -> Vec<(&Text, String)> {
         let mut found = Vec::new();
         for command in self.commands.iter().filter(|command| command.program() == "sed") {

@@ -17,13 +17,11 @@ pub struct HereDocument {
 }
 
 /// Every here-document in a script.
-#[must_use]
 pub fn here_documents(file: FileId, bytes: &[u8]) -> Vec<HereDocument> {
     here_documents_in(text_of(file, bytes).slice())
 }
 
 /// The same for a script that is inside another file.
-#[must_use]
 pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
     let lines: Vec<Slice<'_>> = script.split(b'\n').collect();
     let mut expanded = None;
@@ -63,7 +61,6 @@ pub fn here_documents_in(script: Slice<'_>) -> Vec<HereDocument> {
 }
 
 /// What a script writes to the file `path`, if it does so with one `cat`.
-#[must_use]
 pub fn written_to(script: Slice<'_>, path: &str) -> Option<Text> {
     let mut documents = here_documents_in(script);
     documents.retain(|document| document.command.split([' ', '>', '<', '"', '\'']).any(|part| part == path));

@@ -104,13 +104,11 @@ pub struct ServerStart {
 
 impl ServerStart {
     /// The value that overrides `key`.
-    #[must_use]
     pub fn value(&self, key: &str) -> Option<&Text> {
         self.overrides.iter().rfind(|(k, _)| k.as_str() == key).map(|(_, value)| value)
     }
 
     /// The node id that it sets; `None` for that of the file.
-    #[must_use]
     pub fn id(&self) -> Option<&Text> {
         self.value("node.id").or_else(|| self.value("broker.id"))
     }
@@ -348,7 +346,6 @@ fn by_class(command: &Command) -> Option<(&Word, &[Word])> {
 }
 
 /// The call, if the command is one of `kafka-server-start`.
-#[must_use]
 pub fn server_start(command: &Command) -> Option<ServerStart> {
     let (tool, mut rest) = behind(command, "kafka-server-start").or_else(|| by_class(command))?;
     // The script accepts this one, but only as the first argument.

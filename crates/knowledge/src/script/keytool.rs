@@ -20,7 +20,6 @@ pub struct Certificate {
 
 impl Script {
     /// The certificates whose names are all known.
-    #[must_use]
     pub fn certificates(&self) -> Vec<Certificate> {
         let made =
             self.commands.iter().filter(|c| is(c, "keytool") && (has(c, "-genkeypair") || has(c, "-genkey")));

@@ -160,7 +160,6 @@ impl Command {
     }
 
     /// The value of the first option with this name: `--name value` or `--name=value`.
-    #[must_use]
     pub fn value(&self, option: &str) -> Option<Slice<'_>> {
         self.words.iter().enumerate().find_map(|(i, word)| match word.text.as_str().strip_prefix(option)? {
             "" => Some(self.words.get(i + 1)?.text.slice()),
@@ -194,7 +193,6 @@ pub struct Shell<'v> {
 
 impl Shell<'_> {
     /// See [`parse_words`].
-    #[must_use]
     pub fn words(self, text: Slice<'_>) -> Script {
         topics::one_by_one(parse::run(text, self), text, self)
     }
@@ -206,7 +204,6 @@ impl Shell<'_> {
     }
 
     /// See [`parse_argv`].
-    #[must_use]
     pub fn argv(self, words: &[Text]) -> Script {
         words
             .iter()
@@ -215,7 +212,6 @@ impl Shell<'_> {
 }
 
 /// Parses a shell script, a systemd unit, a Quadlet or a makefile, which its `name` tells.
-#[must_use]
 pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
     if name.ends_with(".service") || unit_of_drop_in(name).is_some() {
         parse_unit(file, bytes)
@@ -235,19 +231,16 @@ pub fn parse_file(file: FileId, name: &str, bytes: &[u8]) -> Script {
 }
 
 /// Does [`parse_file`] read a file with this name as a shell script?
-#[must_use]
 pub fn is_shell_script(name: &str) -> bool {
     !name.ends_with(".service") && !name.ends_with(".container") && !is_makefile(name)
 }
 
 /// Parses a shell script.
-#[must_use]
 pub fn parse_script(file: FileId, bytes: &[u8]) -> Script {
     parse_words(text_of(file, bytes).slice())
 }
 
 /// Parses a health check: a list starts with CMD or CMD-SHELL, a string goes to the shell.
-#[must_use]
 pub fn parse_health_test(words: &[Text]) -> Script {
     match words {
         [first, rest @ ..] if first.as_str() == "CMD" => parse_argv(rest),
@@ -258,7 +251,6 @@ pub fn parse_health_test(words: &[Text]) -> Script {
 }
 
 /// Parses a systemd unit.
-#[must_use]
 pub fn parse_unit(file: FileId, bytes: &[u8]) -> Script {
     Script { comments: comment_lines(file, bytes), ..unit::script(&[text_of(file, bytes)]) }
 }
@@ -295,7 +287,6 @@ pub fn unit_of_drop_in(name: &str) -> Option<&str> {
 }
 
 /// The lines of a unit or a Dockerfile that only have a comment.
-#[must_use]
 pub fn comment_lines(file: FileId, bytes: &[u8]) -> Vec<Span> {
     let text = text_of(file, bytes);
     let lines = text.slice().split(b'\n').map(Slice::trim);
@@ -303,7 +294,6 @@ pub fn comment_lines(file: FileId, bytes: &[u8]) -> Vec<Span> {
 }
 
 /// The text of a script. Bytes that are not UTF-8 are replaced.
-#[must_use]
 pub fn text_of(file: FileId, bytes: &[u8]) -> Text {
     let mut text = Text::at(Span::new(file, 0..bytes.len()));
     let mut at = 0;
@@ -322,20 +312,17 @@ pub fn text_of(file: FileId, bytes: &[u8]) -> Text {
 const SHELL: Encoding = Encoding { base: Base::Shell, dollar: false, properties: None };
 
 /// Parses a script that is inside another file, after that file's own layers.
-#[must_use]
 pub fn parse_words(text: Slice<'_>) -> Script {
     Shell::default().words(text)
 }
 
 /// Parses a command that is already split into words: `["bash", "-c", "…"]`, or a `command:` string that
 /// Compose split.
-#[must_use]
 pub fn parse_argv(words: &[Text]) -> Script {
     Shell::default().argv(words)
 }
 
 /// True for a command that starts a Kafka server.
-#[must_use]
 pub fn starts_server(command: &Command) -> bool {
     kafka_tools::server_start(command).is_some()
 }
@@ -355,7 +342,6 @@ fn removed_folders(command: &Command) -> Vec<Text> {
 }
 
 /// The options in a text such as `--name kafka --health-cmd "nc -z localhost 9092"`.
-#[must_use]
 pub fn docker_options(text: &Text) -> Option<DockerRun> {
     let mut command = Text::decoded("docker run ", text.span());
     command.push(text.slice());
@@ -371,7 +357,6 @@ impl Script {
     }
 
     /// The place of `export CLUSTER_ID=$(kafka-storage random-uuid)`, if it always runs.
-    #[must_use]
     pub fn random_cluster_id(&self) -> Option<Span> {
         let mut words =
             self.commands.iter().filter(|c| c.is_export && !c.is_conditional).flat_map(|c| &c.words);
@@ -398,7 +383,6 @@ impl Script {
     }
 
     /// The calls of `kafka-storage format`.
-    #[must_use]
     pub fn formats(&self) -> Vec<Format> {
         let speaks = |c: &Command| c.words.iter().any(|w| w.text.as_str().contains("meta.properties"));
         let looks_for_meta = self.commands.iter().any(speaks);
@@ -424,7 +408,6 @@ impl Script {
     }
 
     /// The calls of `kafka-topics --create`.
-    #[must_use]
     pub fn created_topics(&self) -> Vec<CreateTopic> {
         let mut outer: Vec<&Command> = self.commands.iter().filter(|c| c.hosts.is_empty()).collect();
         outer.sort_by_key(|c| c.span.start);
@@ -443,13 +426,11 @@ impl Script {
     }
 
     /// The calls of `kafka-server-start`.
-    #[must_use]
     pub fn server_starts(&self) -> Vec<ServerStart> {
         self.commands.iter().filter_map(kafka_tools::server_start).collect()
     }
 
     /// The calls of `docker run` and `podman run`.
-    #[must_use]
     pub fn docker_runs(&self) -> Vec<DockerRun> {
         self.commands.iter().filter_map(docker_run::docker_run).collect()
     }

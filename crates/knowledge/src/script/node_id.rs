@@ -5,7 +5,6 @@ use reading::text::{HOLE, Text};
 
 impl Script {
     /// The last id that it sets: as a variable for an image, or behind `node.id=`. `None` if that is unknown.
-    #[must_use]
     pub fn node_id(&self) -> Option<i32> {
         let last = |prefix: &str| {
             self.commands.iter().rev().find_map(|command| Some((command, id_in(command, prefix)?)))

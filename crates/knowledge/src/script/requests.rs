@@ -34,7 +34,6 @@ pub struct Envelope {
 
 impl Envelope {
     /// `None` if this is not a connector.
-    #[must_use]
     pub fn of(json: &str) -> Option<Envelope> {
         let body: serde_json::Value = serde_json::from_str(json).ok()?;
         body.get("config").unwrap_or(&body).get("connector.class")?;
@@ -44,7 +43,6 @@ impl Envelope {
 
 impl Script {
     /// Its requests that create or change a connector.
-    #[must_use]
     pub fn requests(&self) -> Vec<Request> {
         // A function of that name may add anything.
         let mut all: Vec<Request> =

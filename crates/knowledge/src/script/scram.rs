@@ -20,7 +20,6 @@ pub struct ScramUser {
 
 impl Script {
     /// The users that it creates.
-    #[must_use]
     pub fn scram_users(&self) -> Vec<ScramUser> {
         self.commands.iter().filter_map(created).flatten().collect()
     }

@@ -64,7 +64,6 @@ impl Created {
     }
 
     /// Does a script create `file`?
-    #[must_use]
     pub fn has(&self, file: &str) -> bool {
         let name = path::file_name(file);
         let ends = file.match_indices('/').map(|(i, _)| file.get(i + 1..).unwrap_or("")).chain([file]);

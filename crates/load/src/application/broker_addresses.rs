@@ -68,7 +68,7 @@ pub(super) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool
     let is_like_service = |host: &str| {
         host.contains("kafka")
             && !host.contains('.')
-            && model.deployments.get(at.deployment).is_some_and(|p| p.is_kubernetes())
+            && model.deployment_of(at).is_some_and(|p| p.is_kubernetes())
     };
     match model.resolve_from(Some(at), host) {
         Resolved::Node(node) => {
@@ -87,8 +87,7 @@ pub(super) fn just_misses(model: &Model, at: ProcessRef, address: &Text) -> bool
             let is_next_door = || {
                 let mut nodes =
                     model.claimed(host).iter().take(MOST_NODES).filter_map(|node| model.node(*node));
-                model.deployments.get(at.deployment).is_some_and(|p| p.is_docker_run())
-                    && nodes.any(|node| opens(node, port))
+                model.platform(at).starts_one_by_one() && nodes.any(|node| opens(node, port))
             };
             model.out_of_reach(at, host).is_some()
                 || is_next_door()

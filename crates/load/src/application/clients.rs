@@ -23,8 +23,7 @@ pub(super) fn of_process(
     name: &str,
     bootstrap: Vec<(Text, Text)>,
 ) -> Option<Client> {
-    let place =
-        model.deployments.get(at.deployment).zip(model.process(at)).filter(|_| !bootstrap.is_empty())?;
+    let place = model.deployment_of(at).zip(model.process(at)).filter(|_| !bootstrap.is_empty())?;
     Some(Client::of_process(name.to_owned(), at, place, bootstrap))
 }
 

@@ -38,8 +38,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
     let mut listed: Option<Vec<String>> = None;
     let known: HashSet<ProcessRef> = model.clients.iter().filter_map(|client| client.process).collect();
     for (at, name) in unknown {
-        let (Some(process), Some(deployment)) = (model.process(*at), model.deployments.get(at.deployment))
-        else {
+        let (Some(process), Some(deployment)) = (model.process(*at), model.deployment_of(*at)) else {
             continue;
         };
         if known.contains(at) || process.environment_incomplete.is_some() || !model.has_own_container(*at) {

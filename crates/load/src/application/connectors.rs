@@ -65,7 +65,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> (Vec<Client>, Vec<
             continue;
         };
         // In another folder, it may be for a worker elsewhere, and only the usual names count.
-        let Some(deployment) = model.deployments.get(worker.deployment) else { continue };
+        let Some(deployment) = model.deployment_of(worker) else { continue };
         let is_linked = || {
             path::upwards(name)
                 .take(3)

@@ -27,7 +27,7 @@ fn is_named(process: &Process, mount: &Mount) -> bool {
 }
 
 fn read(model: &Model, at: ProcessRef, name: &str) -> Option<Neighbour> {
-    let (deployment, process) = model.deployments.get(at.deployment).zip(model.process(at))?;
+    let (deployment, process) = model.deployment_of(at).zip(model.process(at))?;
     let MountSource::Content(text) = &process.mounts.iter().find(|mount| is_named(process, mount))?.source
     else {
         return None;

@@ -112,7 +112,7 @@ fn best_addresses(
     at: ProcessRef,
     listed: &OnceCell<Vec<String>>,
 ) -> Option<Named> {
-    let (deployment, process) = model.deployments.get(at.deployment).zip(model.process(at))?;
+    let (deployment, process) = model.deployment_of(at).zip(model.process(at))?;
     let among = |named: &Named, fits: fn(&Model, ProcessRef, &Text) -> bool| {
         let found: Named = named.iter().filter(|(_, address)| fits(model, at, address)).cloned().collect();
         (!found.is_empty()).then_some(found)

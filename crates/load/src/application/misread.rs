@@ -160,7 +160,7 @@ fn read_instead(
     files: &[String],
 ) -> Option<Misnamed> {
     let at = client.process?;
-    let (process, deployment) = (model.process(at)?, model.deployments.get(at.deployment)?);
+    let (process, deployment) = (model.process(at)?, model.deployment_of(at)?);
     if process.environment_incomplete.is_some() || model.neighbour_of(at).is_some() {
         return None;
     }

@@ -73,7 +73,7 @@ impl<'m> ContainerLogins<'m> {
         };
         let giving = model.processes().filter(|(at, process)| is_application(*at) && gives_login(process));
         let folder = |(at, process): (ProcessRef, _)| {
-            built_from(process, path::parent(&model.deployments.get(at.deployment)?.folder))
+            built_from(process, path::parent(&model.deployment_of(at)?.folder))
         };
         ContainerLogins(giving.filter_map(folder).collect())
     }

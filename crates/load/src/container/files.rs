@@ -104,7 +104,7 @@ pub(super) fn stays_empty(deployment: &Deployment, container: &Container<'_>, mo
     is_plain
         && process.environment.iter().any(|variable| variable.name.as_str() == "KAFKA_PROCESS_ROLES")
         && mount.target.as_str().starts_with("/mnt/")
-        && !deployment.is_docker_run()
+        && !deployment.platform.starts_one_by_one()
         && !deployment.is_kubernetes()
         && deployment
             .volumes

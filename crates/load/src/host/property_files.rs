@@ -48,7 +48,9 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
     }
     read.sort_by(|a, b| reader.sources.name(a.0).cmp(reader.sources.name(b.0)));
     let on_hosts = HostMounts::of_nodes(model);
-    let is_alone = candidates.iter().all(|(candidate, _)| candidate.role == Role::Properties);
+    let may_fill_in =
+        |file: FileId| reader.says(file, &["properties", "envsubst", "kafka", "Kafka", "KAFKA"]);
+    let is_alone = candidates.iter().all(|(c, file)| c.role == Role::Properties || !may_fill_in(*file));
     for (file, is_mounted) in read {
         let name = reader.sources.name(file).to_owned();
         let parsed = reader.parse(file);

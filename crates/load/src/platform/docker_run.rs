@@ -76,7 +76,7 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         let is_open = |run: &DockerRun| {
             run.open || [name(run), run.image.clone()].iter().flatten().any(|text| text.known().is_none())
         };
-        let is_remote = || ["DOCKER_HOST", "docker -H", "--context"].into_iter().any(has);
+        let is_remote = || reader.says(file, &["DOCKER_HOST", "docker -H", "--context"]);
         (script.docker_runs().iter().any(is_open) && !is_remote())
             .then(|| Shell { repeats: true, ..Shell::default() }.words(text.slice()))
             .filter(|repeated| !repeated.commands.is_empty())
@@ -262,8 +262,7 @@ pub(crate) fn project(
         for attachment in &service.networks {
             if !project.networks.iter().any(|n| n.name.as_str() == attachment.name) {
                 // Docker's default network has no names.
-                let shared =
-                    attachment.name != DEFAULT || reader.mentions(file, &["--link", "network connect"]);
+                let shared = attachment.name != DEFAULT || reader.says(file, &["--link", "network connect"]);
                 project.networks.push(Network { shared, ..network(&attachment.name, &service.name) });
             }
         }

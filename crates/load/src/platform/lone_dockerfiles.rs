@@ -4,7 +4,6 @@
 use super::docker;
 use crate::shared::dockerfiles;
 use crate::shared::reader::Reader;
-use knowledge::script;
 use model::{Deployment, Model, Platform, gap};
 use reading::compose::{Build, Project, Service};
 use reading::container::Variable;
@@ -41,8 +40,7 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[Strin
     files.retain(|name| !built.contains(path::parent(name)) && !is_near_node(path::parent(name)));
     let project = |name: &String| {
         let file = reader.open(name).ok()?;
-        let text = Some(script::text_of(file, reader.sources.file(file).bytes()))
-            .filter(|text| SIGNS.iter().any(|sign| text.as_str().contains(sign)))?;
+        let text = reader.says(file, &SIGNS).then(|| reader.code(file))?;
         (named.contains(name) || !reader.files.is_ignored(name)).then_some(())?;
         let project = project(reader, name, &text)?;
         reader.log.note(name, true, "an image for Kafka");

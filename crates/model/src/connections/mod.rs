@@ -55,13 +55,11 @@ pub struct Connection<'m> {
 
 impl<'m> Connection<'m> {
     /// The command of its tool.
-    #[must_use]
     pub fn call(&self) -> Option<&'m Call> {
         self.tool.map(|tool| &tool.call)
     }
 
     /// With which protocol, mechanism and user it connects.
-    #[must_use]
     pub fn credentials(&self, model: &'m Model, cluster: &'m Cluster) -> Credentials<'m> {
         if self.call().is_some_and(|call| call.is_plain) {
             return Credentials { is_guessed: true, ..Credentials::NONE };
@@ -127,7 +125,6 @@ impl<'m> Connection<'m> {
     }
 
     /// The broker and its listener that answer, if a broker does.
-    #[must_use]
     pub fn answer(&self) -> Option<Answer<'m>> {
         match self.route {
             Route::Broker(answer) => Some(answer),
@@ -136,7 +133,6 @@ impl<'m> Connection<'m> {
     }
 
     /// Where the caller ends up if it goes on to what `broker` advertises.
-    #[must_use]
     pub fn onward(&self, model: &Model, broker: &Node, advertised: &Listener<'_>) -> Onward {
         // A container on the network of the host has its own names.
         let process = self
@@ -153,7 +149,6 @@ impl<'m> Connection<'m> {
 }
 
 /// Every connection to a cluster: of its clients, and of the tools that containers and scripts run.
-#[must_use]
 pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<Connection<'m>> {
     let mut out = Vec::new();
     let own = cluster.clients.iter().flat_map(|i| {

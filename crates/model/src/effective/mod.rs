@@ -28,7 +28,6 @@ pub enum Value {
 
 impl Value {
     /// The text, set or default.
-    #[must_use]
     pub fn text(&self) -> Option<&str> {
         match self {
             Value::Set(text, _) => Some(text),
@@ -53,7 +52,6 @@ pub struct Change {
 }
 
 /// The values that differ, for the programs that have the same name in both models.
-#[must_use]
 pub fn changes(before: (&Model, &Sources), after: (&Model, &Sources)) -> Vec<Change> {
     let (before, after) = (programs(before.0, before.1), programs(after.0, after.1));
     let mut seen = BTreeSet::new();

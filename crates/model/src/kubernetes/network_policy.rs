@@ -40,19 +40,16 @@ pub struct Peer {
 
 impl NetworkPolicy {
     /// Is it for all pods of its namespace?
-    #[must_use]
     pub fn is_for_all(&self) -> bool {
         self.pods.as_ref().is_some_and(Vec::is_empty)
     }
 
     /// Is it for pods with these labels? `None` if that is unknown.
-    #[must_use]
     pub fn selects(&self, labels: &Labels) -> Option<bool> {
         self.pods.as_deref().map(|wanted| fits(wanted, labels))
     }
 
     /// May it allow a connection to `port` from a pod with these labels? If they are unknown, from any pod.
-    #[must_use]
     pub fn allows(&self, from: Option<&Labels>, is_in_other_namespace: bool, port: u16) -> bool {
         let is_it = |peer: &Peer| {
             from.is_none_or(|labels| fits(&peer.labels, labels)) && !(peer.is_local && is_in_other_namespace)

@@ -70,25 +70,21 @@ pub struct Pod {
 
 impl Pod {
     /// Is this its host name, which it finds without a Service?
-    #[must_use]
     pub fn is_called(&self, host: &str) -> bool {
         self.hostname.as_ref().is_some_and(|name| name.as_str() == host)
     }
 
     /// May its command change the settings of `node`, which it runs, in ways that are unknown?
-    #[must_use]
     pub fn may_change(&self, node: &Node) -> bool {
         self.script.is_some() && !node.is_complete()
     }
 
     /// Does nothing in its command change the settings of `node` in unknown ways? A patch may still add some.
-    #[must_use]
     pub fn starts_as_usual(&self, node: &Node) -> bool {
         node.entry.is_some() || !self.may_change(node)
     }
 
     /// Does each of its copies have a Service of its own?
-    #[must_use]
     pub fn has_own_services(&self) -> bool {
         self.services.iter().any(|service| service.is_for_one_pod())
     }
@@ -134,7 +130,6 @@ pub struct PodCommand {
 
 impl PodCommand {
     /// The mount of a ConfigMap or a Secret that has this file. Nobody can write there.
-    #[must_use]
     pub fn read_only_mount(&self, file: &str) -> Option<&Text> {
         let around = self
             .mounts

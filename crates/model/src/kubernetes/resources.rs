@@ -6,6 +6,8 @@ use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
 use super::service::Service;
 use super::strimzi::Strimzi;
+use crate::table::{DeploymentRef, NodeRef};
+use reading::hash::{HashMap, HashSet};
 
 /// What a deployment has in Kubernetes, beyond its processes.
 #[derive(Debug)]
@@ -22,4 +24,17 @@ pub struct Resources {
     pub machine_ports: Vec<u16>,
     /// It is for a cluster on a developer's machine, such as minikube or kind.
     pub is_local: bool,
+}
+
+/// The resources of all deployments. Made when someone asks, when all nodes are there.
+#[derive(Debug, Default)]
+pub(crate) struct Index {
+    pub(super) services: HashMap<String, Vec<Arc<Service>>>,
+    pub(super) machine_ports: HashSet<u16>,
+    /// A broker among the pods in each folder or below it.
+    pub(super) brokers: HashMap<String, NodeRef>,
+    /// The deployments with NetworkPolicies in each setup.
+    pub(super) policies: HashMap<String, Vec<DeploymentRef>>,
+    /// The deployment of each node that stands for a cluster of Strimzi.
+    pub(super) clusters: HashMap<NodeRef, DeploymentRef>,
 }

@@ -33,7 +33,6 @@ pub struct Service {
 
 impl Service {
     /// Does it select one pod of a StatefulSet, by its name or number?
-    #[must_use]
     pub fn is_for_one_pod(&self) -> bool {
         self.selector.iter().any(|(key, _)| POD_LABELS.contains(&key.as_str()))
     }
@@ -52,7 +51,6 @@ pub struct ServicePort {
 
 impl ServicePort {
     /// The container's port, unless it has a name.
-    #[must_use]
     pub fn number(&self) -> Option<u16> {
         self.target.as_str().parse().ok()
     }

@@ -61,7 +61,6 @@ pub struct StrimziCluster {
 
 impl StrimziCluster {
     /// Is this the address of its Service for clients? Without a namespace of its own, it may be in `kafka`, as in Strimzi's guides.
-    #[must_use]
     pub fn is_at(&self, address: &str) -> bool {
         let rest =
             address.strip_prefix(self.name.as_str()).and_then(|rest| rest.strip_prefix("-kafka-bootstrap"));
@@ -91,7 +90,6 @@ pub struct StrimziListener {
 
 impl StrimziListener {
     /// Does it have the type `internal`?
-    #[must_use]
     pub fn is_internal(&self) -> bool {
         self.kind.as_str() == "internal"
     }

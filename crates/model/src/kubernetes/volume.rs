@@ -19,7 +19,6 @@ pub struct PodVolume {
 
 impl PodVolume {
     /// Its storage class, if the files name one.
-    #[must_use]
     pub fn class(&self) -> Option<&str> {
         Some(self.claim.as_ref()?.class.as_ref()?.as_str())
     }

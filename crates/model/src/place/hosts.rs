@@ -12,13 +12,11 @@ use reading::hash::HashSet;
 
 impl Model {
     /// Is the node on a network that may have containers of other projects?
-    #[must_use]
     pub fn on_shared_network(&self, node: &Node) -> bool {
         node.process.is_some_and(|at| self.joins_other_deployments(at))
     }
 
     /// Is the service on a network that may have containers of other projects?
-    #[must_use]
     pub fn joins_other_deployments(&self, at: ProcessRef) -> bool {
         let (Some(deployment), Some(process)) = (self.deployments.get(at.deployment), self.process(at))
         else {
@@ -33,26 +31,22 @@ impl Model {
     }
 
     /// Does this container have its own network stack, without any other service in it?
-    #[must_use]
     pub fn alone_in_stack(&self, node: &Node) -> bool {
         node.process.is_some_and(|at| !self.is_joined(at))
     }
 
     /// How many containers or pods run the node; `None` if that is unknown.
-    #[must_use]
     pub fn copies(&self, node: &Node) -> Option<u32> {
         let replicas = node.process.and_then(|at| self.process(at)?.workload().count.as_ref());
         replicas.map_or(Some(1), |replicas| replicas.known()?.trim().parse().ok())
     }
 
     /// Does the service have a container with its own addresses?
-    #[must_use]
     pub fn has_own_container(&self, at: ProcessRef) -> bool {
         self.process(at).is_some_and(|s| s.has_own_addresses())
     }
 
     /// May another container, such as a tunnel to a broker, be behind the service's `localhost`?
-    #[must_use]
     pub fn is_joined(&self, at: ProcessRef) -> bool {
         let Some((names, process)) = self.places.deployments.get(at.deployment).zip(self.process(at)) else {
             return true;
@@ -64,21 +58,18 @@ impl Model {
     }
 
     /// The service whose addresses this one has: itself, unless it has `network_mode: service:NAME`.
-    #[must_use]
     pub fn stack_owner(&self, at: ProcessRef) -> ProcessRef {
         let name = self.process(at).and_then(Process::joined);
         name.and_then(|name| self.process_named(at.deployment, name)).unwrap_or(at)
     }
 
     /// Does the service use the network of its host?
-    #[must_use]
     pub fn is_on_host(&self, at: ProcessRef) -> bool {
         self.process(at).is_some_and(|process| matches!(process.networking(), Networking::Host(_)))
     }
 
     /// Can two nodes run on one host and share its ports? Containers cannot; nodes that use the ports of some
     /// host can, unless both open the same port.
-    #[must_use]
     pub fn may_share_host(&self, a: &Node, b: &Node) -> bool {
         if let Some(known) = self.same_stack(a, b) {
             return known;
@@ -109,7 +100,6 @@ impl Model {
 
     /// Do two nodes run at the same time? Services with different profiles are alternatives, and a service
     /// without containers never runs.
-    #[must_use]
     pub fn together(&self, a: &Node, b: &Node) -> bool {
         let (Some(x), Some(y)) = (a.process, b.process) else { return true };
         if x.deployment != y.deployment {
@@ -120,7 +110,6 @@ impl Model {
     }
 
     /// Do two nodes share a network stack? `Some` if that is known.
-    #[must_use]
     pub fn same_stack(&self, a: &Node, b: &Node) -> Option<bool> {
         if a == b {
             return Some(true);
@@ -147,7 +136,6 @@ impl Model {
 impl Node {
     /// The host of a node without a container, if its files show which one it is: because of a command that
     /// starts it there, or because all voters are on loopback, with a different port each. With only one voter, a script must start it.
-    #[must_use]
     pub fn machine(&self) -> Option<&str> {
         self.known.machine.get_or_init(|| machine(self)).as_deref()
     }

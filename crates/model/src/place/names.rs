@@ -31,7 +31,6 @@ pub enum Resolved<'m, 'h> {
 
 impl Model {
     /// What `host` refers to from node `from`.
-    #[must_use]
     pub fn resolve<'h>(&self, from: &Node, host: &'h str) -> Resolved<'_, 'h> {
         match self.resolve_from(from.process, host) {
             Resolved::Node(node) if node == from => Resolved::Own,
@@ -40,7 +39,6 @@ impl Model {
     }
 
     /// What `host` refers to from service `from`, or from a program on some host.
-    #[must_use]
     pub fn resolve_from<'h>(&self, from: Option<ProcessRef>, host: &'h str) -> Resolved<'_, 'h> {
         // Behind Docker's host, the port decides which node answers.
         if host.has_hole() || host.is_empty() || address::is_docker_host(host) {
@@ -113,7 +111,6 @@ impl Model {
 
     /// Does the voter `host` only name containers of other setups? A list with several containers of the node's own project cannot mean those
     /// of a project that has one of these names, too.
-    #[must_use]
     pub fn is_of_other_setup(&self, node: &Node, host: &str) -> bool {
         const FEW: usize = 16;
         let Some((own, (_, voters))) = node.process.filter(|_| !host.contains('.')).zip(node.voters()) else {
@@ -139,7 +136,6 @@ impl Model {
 
     /// The node of the same project that is called `host`, but only on networks that `from` does not use, so
     /// that it cannot resolve the name.
-    #[must_use]
     pub fn out_of_reach(&self, from: ProcessRef, host: &str) -> Option<&Node> {
         let own = self.process(from)?;
         let called = self.places.deployments.get(from.deployment)?.called(&address::lower(host));
@@ -156,7 +152,6 @@ impl Model {
     }
 
     /// Can this container certainly not resolve `host`? A name with a dot may be that of any machine.
-    #[must_use]
     pub fn is_unknown_to(&self, from: ProcessRef, host: &str) -> bool {
         !host.contains(['.', ':'])
             && self.deployments.get(from.deployment).is_some_and(|deployment| !deployment.fragment)
@@ -169,13 +164,11 @@ impl Model {
     }
 
     /// The namespace of a pod, if it is known.
-    #[must_use]
     pub fn namespace(&self, at: ProcessRef) -> Option<&str> {
         self.deployments.get(at.deployment)?.namespace.as_deref()
     }
 
     /// The namespace that a pod has to add to `host`, a name of this node, because it is in another one itself.
-    #[must_use]
     pub fn missing_namespace(&self, from: ProcessRef, node: &Node, host: &str) -> Option<&str> {
         let (own, other) = (self.namespace(from)?, self.namespace(node.process?)?);
         (own != other && !host.split('.').skip(1).any(|part| part == other)).then_some(other)
@@ -183,7 +176,6 @@ impl Model {
 
     /// Is `host` (lower case) a name that is not defined in this project and not claimed by a node of another
     /// one?
-    #[must_use]
     pub fn is_nobodys(&self, deployment: DeploymentRef, host: &str) -> bool {
         let Some(names) = self.places.deployments.get(deployment) else { return false };
         let claimed = self.claimed(host).iter().filter_map(|n| self.node(*n));

@@ -22,14 +22,12 @@ pub enum Through<'m> {
 
 impl Model {
     /// Does `port` of the host of node `to` lead into the node, as far as the files show?
-    #[must_use]
     pub fn is_machine_port(&self, to: &Node, port: u16) -> bool {
         matches!(self.through(to, port), Through::Direct | Through::To(..))
     }
 
     /// Where `port` of the host of node `to` leads. If there are several entries, one that is open to other
     /// hosts counts.
-    #[must_use]
     pub fn through(&self, to: &Node, port: u16) -> Through<'_> {
         match to.stack {
             Stack::Container => {}
@@ -61,7 +59,6 @@ impl Model {
     }
 
     /// Can any service of the project publish `port` of the host?
-    #[must_use]
     pub fn may_publish(&self, deployment: DeploymentRef, port: u16) -> bool {
         self.places
             .deployments
@@ -71,7 +68,6 @@ impl Model {
 
     /// Do the ports that a service publishes lead to its container? Not if its networks give it an address that
     /// others reach directly (macvlan), or no address at all; `None` if that is unknown.
-    #[must_use]
     pub fn maps_ports(&self, at: ProcessRef) -> Option<bool> {
         let (deployment, process) = (self.deployments.get(at.deployment)?, self.process(at)?);
         if process.instance.networks.is_empty() {
@@ -93,7 +89,6 @@ impl Model {
 }
 
 /// Is the port only open to the host itself?
-#[must_use]
 pub fn is_local(port: &Port) -> bool {
     port.host_ip.as_deref().is_some_and(address::stays_on_machine)
 }

@@ -24,7 +24,6 @@ pub struct CommandLine<'w> {
 
 impl<'w> CommandLine<'w> {
     /// Reads a command. `None` if it runs another program.
-    #[must_use]
     pub fn of(words: &[&'w str]) -> Option<CommandLine<'w>> {
         let program = words.iter().take(2).position(|word| is_program(word))?;
         Some(CommandLine::from_options(words, program + 1))

@@ -188,7 +188,6 @@ fn commands(text: &str) -> Vec<Written> {
 }
 
 /// Does a command in a script or guide start compose files with `--project-directory`?
-#[must_use]
 pub fn sets_project_directory(text: &str) -> bool {
     commands(text).iter().any(|command| command.has_project_directory)
 }

@@ -107,7 +107,6 @@ pub(super) fn short_key(text: &Text, folder: &str) -> Option<String> {
 }
 
 /// The mount of an entry in short form, which `docker run -v` also takes. `None` if it is not valid.
-#[must_use]
 pub fn mount(text: &Text, folder: &str) -> Option<Mount> {
     short(text, folder).ok().map(|found| found.mount)
 }

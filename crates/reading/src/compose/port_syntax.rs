@@ -42,7 +42,6 @@ pub(super) fn entry(values: &Values, item: NodeId) -> Parsed {
 }
 
 /// The ports of an entry in short form, which `docker run -p` also takes. `None` if it is not valid or not known.
-#[must_use]
 pub fn ports(text: &Text) -> Option<Vec<Port>> {
     match short(text) {
         Parsed::Ports(ports, _) => Some(ports),

@@ -140,7 +140,6 @@ pub enum Problem {
 
 impl Problem {
     /// Why compose-go refuses the project for it, and where; `None` when it does not.
-    #[must_use]
     pub fn refusal(&self, sources: &Sources) -> Option<(String, Option<Span>)> {
         Some(match self {
             Problem::Unreadable { asked, path, reason } => {

@@ -173,13 +173,11 @@ pub struct HealthLimits {
 
 impl Service {
     /// Does it set a command or an entrypoint?
-    #[must_use]
     pub fn has_command(&self) -> bool {
         self.command.is_some() || self.entrypoint.is_some()
     }
 
     /// A service of which only the name is known.
-    #[must_use]
     pub fn named(name: Text, file: FileId) -> Service {
         Service {
             name,
@@ -221,7 +219,6 @@ impl Service {
 
 impl Project {
     /// Is the variable from an env file that several services get? Each of them may need only a part of it.
-    #[must_use]
     pub fn shares(&self, variable: &Variable) -> bool {
         let file = variable.name.span().file;
         let gets = |s: &&Service| s.environment.iter().any(|v| v.from_file && v.name.span().file == file);
@@ -229,7 +226,6 @@ impl Project {
     }
 
     /// The services of `names` and all that they cannot start without.
-    #[must_use]
     pub fn needed_by<'p>(&'p self, names: impl Iterator<Item = &'p str>) -> HashSet<&'p str> {
         let services: HashMap<&str, &Service> = self.services.iter().map(|s| (s.name.as_str(), s)).collect();
         let mut all: HashSet<&str> = names.collect();
@@ -248,7 +244,6 @@ impl Project {
 
     /// The name of this project's network `key` on the Docker host, which other projects can use; `None` if it
     /// is unknown.
-    #[must_use]
     pub fn network_name(&self, key: &str) -> Option<String> {
         let declared = self.networks.iter().find(|n| n.name.as_str() == key);
         match declared.and_then(|n| n.fixed_name.as_ref()) {
@@ -265,7 +260,6 @@ impl Service {
     }
 
     /// Do other containers know it by this name, on any of its networks?
-    #[must_use]
     pub fn is_called(&self, host: &str) -> bool {
         self.names().any(|name| name.eq_ignore_ascii_case(host))
     }
@@ -277,7 +271,6 @@ impl Service {
     }
 
     /// Is this number in the value of one of its variables?
-    #[must_use]
     pub fn names_number(&self, number: u16) -> bool {
         let values = self.environment.iter().filter_map(|v| v.value.as_ref());
         values.flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit())).any(|n| n.parse() == Ok(number))
@@ -301,7 +294,6 @@ pub struct Build {
 
 impl Build {
     /// The path of the Dockerfile, if it is known and is a file.
-    #[must_use]
     pub fn file(&self) -> Option<String> {
         let name = match &self.dockerfile {
             Some(name) => name.known()?,

@@ -107,14 +107,12 @@ pub struct Dotenv {
 impl Dotenv {
     /// True if Compose rejects the file because of its syntax. It may also reject it for problems that
     /// [`resolve`] finds.
-    #[must_use]
     pub fn is_refused(&self) -> bool {
         self.problems.iter().any(|p| !matches!(p.kind, ProblemKind::NoLineEnd { .. }))
     }
 }
 
 /// Parses a file in the usual format.
-#[must_use]
 pub fn parse(file: FileId, content: &Content) -> Dotenv {
     let source = decode(file, content.bytes());
     let mut parser = Parser { source: &source, at: 0, found: start(file, content) };
@@ -125,7 +123,6 @@ pub fn parse(file: FileId, content: &Content) -> Dotenv {
 }
 
 /// Parses a file in `format: raw`.
-#[must_use]
 pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
     let source = decode(file, content.bytes());
     let mut found = start(file, content);
@@ -172,7 +169,6 @@ pub struct Resolved {
 
 impl Resolved {
     /// True if Compose rejects the file because of one of its values (with [`Unset::Empty`]).
-    #[must_use]
     pub fn is_refused(&self) -> bool {
         self.problems.iter().any(|p| !matches!(p.kind, interpolate::ProblemKind::Unset { .. }))
     }
@@ -184,7 +180,6 @@ impl Resolved {
 /// shell's environment and `after` the `.env` files read earlier; for `env_file`, `before` is the project's
 /// environment followed by the service's own, and `after` the env files read earlier. A name on its own only
 /// uses `before`.
-#[must_use]
 pub fn resolve<'v>(
     dotenv: &Dotenv,
     before: &dyn Fn(&str) -> Value<'v>,

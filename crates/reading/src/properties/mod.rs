@@ -37,7 +37,6 @@ pub struct Property {
 
 impl Property {
     /// Where the value is written; `None` if a part of it comes from another line, as with a variable in a here-document.
-    #[must_use]
     pub fn written(&self) -> Option<Span> {
         Some(self.value.span())
             .filter(|span| span.file == self.separator.file && span.start >= self.separator.start)
@@ -93,7 +92,6 @@ pub struct Properties {
 
 impl Properties {
     /// True if Java throws an exception, so nothing of the file is read.
-    #[must_use]
     pub fn is_refused(&self) -> bool {
         self.problems.iter().any(|p| matches!(p, Problem::BadEscape { .. }))
     }
@@ -102,7 +100,6 @@ impl Properties {
 const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
 /// Parses a file.
-#[must_use]
 pub fn parse_file(file: FileId, content: &Content) -> Properties {
     let bytes = content.bytes();
     let utf8 = !matches!(content, Content::Bytes(_));
@@ -147,7 +144,6 @@ pub fn plain_value(value: Text) -> Result<Text, Text> {
 
 /// Parses `key=value` as a script writes it into a file, where `key` is known and needs no decoding. The first
 /// property is `key` with the resulting value; if `value` has line breaks, more properties may follow.
-#[must_use]
 pub fn parse_value(key: Text, value: &Text) -> Properties {
     let string = value.as_str();
     let mut lexer = Lexer::new(Input::Value(value.slice()), string.as_bytes());
@@ -156,7 +152,6 @@ pub fn parse_value(key: Text, value: &Text) -> Properties {
 }
 
 /// Parses a complete property file that is inside another file, such as the content of a Compose config.
-#[must_use]
 pub fn parse_text(text: Slice<'_>) -> Properties {
     let mut lexer = Lexer::new(Input::Value(text), text.as_str().as_bytes());
     lexer.is_whole_file = true;

@@ -38,7 +38,6 @@ impl From<Vec<u8>> for Content {
 
 impl Content {
     /// Its bytes as on disk; for UTF-16, the same text in UTF-8.
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         match self {
             Content::Text(text) | Content::Utf16(text, _) => text.as_bytes(),
@@ -47,13 +46,11 @@ impl Content {
     }
 
     /// Its variant, if it is UTF-16.
-    #[must_use]
     pub fn utf16(&self) -> Option<Utf16> {
         if let Content::Utf16(_, form) = self { Some(*form) } else { None }
     }
 
     /// Converts `bytes`, a changed version of [`Content::bytes`], to what must be written to disk.
-    #[must_use]
     pub fn on_disk(&self, bytes: Vec<u8>) -> Vec<u8> {
         match self.utf16() {
             Some(form) => form.encode(&String::from_utf8_lossy(&bytes)),

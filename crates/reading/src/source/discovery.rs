@@ -30,7 +30,6 @@ pub struct Candidate {
 }
 
 /// The role of `path` by its name, in any letter case; `None` if kraftlint does not use such files.
-#[must_use]
 pub fn role_of(path: &str) -> Option<Role> {
     const EXTENSIONS: [(&str, Role); 7] = [
         ("yml", Role::Yaml),
@@ -57,14 +56,12 @@ pub fn role_of(path: &str) -> Option<Role> {
 }
 
 /// Is this a file for make, by its name?
-#[must_use]
 pub fn is_makefile(path: &str) -> bool {
     let name = path::file_name(path);
     matches!(name, "Makefile" | "makefile" | "GNUmakefile") || name.ends_with(".mk")
 }
 
 /// Is this what cloud-init gets, by its name? It is YAML or a script.
-#[must_use]
 pub fn is_user_data(path: &str) -> bool {
     let name = path::file_name(path);
     let name = name.strip_suffix(".txt").unwrap_or(name);
@@ -72,7 +69,6 @@ pub fn is_user_data(path: &str) -> bool {
 }
 
 /// The same by its first line.
-#[must_use]
 pub fn is_cloud_config(text: &[u8]) -> bool {
     text.starts_with(b"#cloud-config")
 }
@@ -105,7 +101,6 @@ pub(super) fn candidate(path: &str, named: bool) -> Option<Candidate> {
 
 /// A file that the user names is always read: `compose.yml.txt` as YAML. If no part of the name says what it is, its text decides, or else
 /// it is read as the most common kind.
-#[must_use]
 pub fn role_of_named(path: &str, text: &[u8]) -> Role {
     match role_of(path) {
         Some(_) if is_user_data(path) && text.starts_with(b"#!") => Role::Script,
@@ -129,7 +124,6 @@ fn inner_role(path: &str) -> Option<Role> {
 }
 
 /// What a text is, by its first line that says something; `None` if that could be anything.
-#[must_use]
 pub fn role_of_text(text: &[u8]) -> Option<Role> {
     let text = String::from_utf8_lossy(text);
     let text = text.trim_start_matches('\u{feff}');

@@ -12,7 +12,6 @@ pub struct Excluded {
 
 impl Excluded {
     /// Nothing yet. `working_directory` is absolute.
-    #[must_use]
     pub fn new(working_directory: &str) -> Excluded {
         Excluded { working_directory: working_directory.to_owned(), patterns: Vec::new() }
     }

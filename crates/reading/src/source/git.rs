@@ -101,7 +101,6 @@ impl GitFiles {
 
     /// How many requested contents this clone does not have, as in a partial clone. If there are any, the
     /// result is incomplete.
-    #[must_use]
     pub fn missing(&self) -> usize {
         self.reader.lock().unwrap_or_else(PoisonError::into_inner).missing
     }

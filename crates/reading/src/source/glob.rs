@@ -32,7 +32,6 @@ impl Glob {
 
     /// Does it match the file at `path`, or a folder that contains it? Absolute paths and paths that lead
     /// upwards never match.
-    #[must_use]
     pub fn matches(&self, path: &str) -> bool {
         let mut parents = path.match_indices('/').filter_map(|(slash, _)| path.get(..slash));
         !path.starts_with('/')

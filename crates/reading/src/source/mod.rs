@@ -59,26 +59,22 @@ pub struct Span {
 
 impl Span {
     /// `range` of `file`. Offsets beyond 4 GiB cannot occur (see [`SIZE_LIMIT`]) and are truncated.
-    #[must_use]
     pub fn new(file: FileId, range: Range<usize>) -> Span {
         let cut = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
         Span { file, start: cut(range.start), end: cut(range.end.max(range.start)) }
     }
 
     /// The byte range, for slicing.
-    #[must_use]
     pub fn range(self) -> Range<usize> {
         self.start as usize..self.end as usize
     }
 
     /// True if it is empty.
-    #[must_use]
     pub fn is_empty(self) -> bool {
         self.start >= self.end
     }
 
     /// The smallest span that covers both; `self` if they are in different files.
-    #[must_use]
     pub fn cover(self, other: Span) -> Span {
         if self.file != other.file {
             return self;
@@ -87,7 +83,6 @@ impl Span {
     }
 
     /// True if `other` is inside.
-    #[must_use]
     pub fn contains(self, other: Span) -> bool {
         self.file == other.file && self.start <= other.start && other.end <= self.end
     }
@@ -209,50 +204,42 @@ impl File {
     }
 
     /// The parts that [`Sources::hide`] has marked.
-    #[must_use]
     pub fn hidden(&self) -> &[Range<usize>] {
         &self.hidden
     }
 
     /// Its path for display: relative to the working directory, with `/`.
-    #[must_use]
     pub fn name(&self) -> &str {
         &self.name
     }
 
     /// Its bytes; see [`Content::bytes`].
-    #[must_use]
     pub fn bytes(&self) -> &[u8] {
         self.content.bytes()
     }
 
     #[doc(hidden)]
-    #[must_use]
     pub fn may_address_us(&self) -> bool {
         self.may_have_directive()
     }
 
     /// False if no comment in it can be for kraftlint, as in nearly every file.
-    #[must_use]
     pub fn may_have_directive(&self) -> bool {
         static FINDER: LazyLock<Finder<'_>> = LazyLock::new(|| Finder::new(MARK));
         FINDER.find(self.bytes()).is_some()
     }
 
     /// Its contents, for sharing.
-    #[must_use]
     pub fn content(&self) -> &Content {
         &self.content
     }
 
     /// True if the bytes are valid UTF-8; otherwise they are shown as ISO-8859-1, one character per byte.
-    #[must_use]
     pub fn is_utf8(&self) -> bool {
         !matches!(self.content, Content::Bytes(_))
     }
 
     /// The offsets at which lines start. LF, CR and CRLF end a line.
-    #[must_use]
     pub fn lines(&self) -> &[u32] {
         self.lines.get_or_init(|| {
             let mut starts = vec![0];
@@ -267,14 +254,12 @@ impl File {
     }
 
     /// The 0-based line that contains byte `offset`.
-    #[must_use]
     pub fn line_of(&self, offset: u32) -> usize {
         self.lines().partition_point(|start| *start <= offset).saturating_sub(1)
     }
 
     /// Line and column of byte `offset`, both 1-based, the column in characters. A byte order mark does not
     /// count.
-    #[must_use]
     pub fn position(&self, offset: u32) -> (usize, usize) {
         let line = self.line_of(offset);
         let start = self.lines().get(line).copied().unwrap_or(0) as usize;
@@ -286,7 +271,6 @@ impl File {
     }
 
     /// The bytes of `range` as text, limited to the file.
-    #[must_use]
     pub fn text(&self, range: Range<usize>) -> std::borrow::Cow<'_, str> {
         let end = range.end.min(self.bytes().len());
         let bytes = self.bytes().get(range.start.min(end)..end).unwrap_or_default();
@@ -318,13 +302,11 @@ impl Sources {
     }
 
     /// The file read under `name`, if it was.
-    #[must_use]
     pub fn find(&self, name: &str) -> Option<FileId> {
         self.by_name.get(name).copied()
     }
 
     /// The file `id`. An id of another run returns an empty file.
-    #[must_use]
     pub fn file(&self, id: FileId) -> &File {
         static NOTHING: OnceLock<File> = OnceLock::new();
         self.files
@@ -340,25 +322,21 @@ impl Sources {
     }
 
     /// The path of `id` for display.
-    #[must_use]
     pub fn name(&self, id: FileId) -> &str {
         self.file(id).name()
     }
 
     /// The text at `span`.
-    #[must_use]
     pub fn text(&self, span: Span) -> std::borrow::Cow<'_, str> {
         self.file(span.file).text(span.range())
     }
 
     /// How many files were read.
-    #[must_use]
     pub fn len(&self) -> usize {
         self.files.len()
     }
 
     /// True if nothing was read.
-    #[must_use]
     pub fn is_empty(&self) -> bool {
         self.files.is_empty()
     }

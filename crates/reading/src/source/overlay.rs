@@ -15,7 +15,6 @@ pub struct Overlay<'a> {
 
 impl<'a> Overlay<'a> {
     /// `under`, with the contents of the files in `changed` replaced. Those that do not exist there are added.
-    #[must_use]
     pub fn new(under: &'a dyn Files, changed: HashMap<String, Vec<u8>>) -> Overlay<'a> {
         let mut new: Vec<String> =
             changed.keys().filter(|name| under.kind(name) == Kind::Missing).cloned().collect();

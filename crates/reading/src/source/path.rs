@@ -3,7 +3,6 @@
 //! This is purely lexical: [`super::DiskFiles`] handles links.
 
 /// `path` relative to the folder `base`, normalised. An absolute `path` remains unchanged.
-#[must_use]
 pub fn join(base: &str, path: &str) -> String {
     if path.starts_with('/') || base.is_empty() {
         return normalise(path);
@@ -13,7 +12,6 @@ pub fn join(base: &str, path: &str) -> String {
 }
 
 /// The entry `name` of `folder`; both are already normalised.
-#[must_use]
 pub fn child(folder: &str, name: &str) -> String {
     let mut path = String::with_capacity(folder.len() + 1 + name.len());
     path.push_str(folder);
@@ -26,7 +24,6 @@ pub fn child(folder: &str, name: &str) -> String {
 
 /// `target` relative to the folder `from`; both are absolute and normalised. If they only have the root in
 /// common, the absolute path is clearer.
-#[must_use]
 pub fn relative(target: &str, from: &str) -> String {
     let parts = |path: &str| -> Vec<String> {
         path.split('/').filter(|p| !p.is_empty()).map(str::to_owned).collect()
@@ -41,7 +38,6 @@ pub fn relative(target: &str, from: &str) -> String {
 }
 
 /// `path` without `.`, empty parts and `x/..`.
-#[must_use]
 pub fn normalise(path: &str) -> String {
     if is_normal(path) {
         return path.to_owned();
@@ -72,7 +68,6 @@ fn is_normal(path: &str) -> bool {
 }
 
 /// The folder that contains `path`; empty for the working directory.
-#[must_use]
 pub fn parent(path: &str) -> &str {
     match last_slash(path) {
         Some(0) => "/",
@@ -92,13 +87,11 @@ pub fn folders_above(file: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The deepest folder that both are in; the working directory if there is none.
-#[must_use]
 pub fn common<'a>(a: &'a str, b: &str) -> &'a str {
     upwards(a).find(|above| is_below(b, above)).unwrap_or("")
 }
 
 /// The last part of `path`.
-#[must_use]
 pub fn file_name(path: &str) -> &str {
     last_slash(path).and_then(|i| path.get(i + 1..)).unwrap_or(path)
 }
@@ -114,7 +107,6 @@ pub fn all_below<'p>(sorted: &'p [String], folder: &str) -> impl Iterator<Item =
 }
 
 /// True if `path` is `folder` or is below it.
-#[must_use]
 pub fn is_below(path: &str, folder: &str) -> bool {
     folder.is_empty() && !path.starts_with('/') && !path.starts_with("..")
         || path == folder

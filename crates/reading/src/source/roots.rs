@@ -29,7 +29,6 @@ pub struct DiskFiles {
 impl DiskFiles {
     /// The disk below `paths` (for a file, below its folder) and below the git work tree that contains each of
     /// them.
-    #[must_use]
     pub fn below<S: AsRef<str>>(paths: &[S]) -> DiskFiles {
         let mut roots = Vec::new();
         for p in paths {
@@ -49,13 +48,11 @@ impl DiskFiles {
     }
 
     /// Discovery skips what `excluded` matches.
-    #[must_use]
     pub fn excluding(self, excluded: &Excluded) -> DiskFiles {
         DiskFiles { excluded: excluded.clone(), ..self }
     }
 
     /// Counts each file that is read in `reads`.
-    #[must_use]
     pub fn counted(self, reads: &Arc<AtomicUsize>) -> DiskFiles {
         DiskFiles { reads: Arc::clone(reads), ..self }
     }

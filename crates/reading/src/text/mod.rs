@@ -132,21 +132,18 @@ impl fmt::Debug for Text {
 
 impl Text {
     /// An empty text at `place` that will be filled piece by piece.
-    #[must_use]
     #[inline]
     pub fn at(place: Span) -> Text {
         Text { body: Body::Plain(Substr::new()), place, sole: None }
     }
 
     /// A text that is unchanged at `span`.
-    #[must_use]
     #[inline]
     pub fn literal(string: impl AsRef<str>, span: Span, encoding: Encoding) -> Text {
         Text::literal_in(span, string, span, encoding)
     }
 
     /// A text that is unchanged at `span`, and whose whole (for example, with its quotes) is at `place`.
-    #[must_use]
     #[inline]
     pub fn literal_in(place: Span, string: impl AsRef<str>, span: Span, encoding: Encoding) -> Text {
         let mut text = Text::at(place);
@@ -163,7 +160,6 @@ impl Text {
     }
 
     /// A text that corresponds to `span` as a whole.
-    #[must_use]
     pub fn decoded(string: impl AsRef<str>, span: Span) -> Text {
         let mut text = Text::at(span);
         text.push_decoded(string.as_ref(), span);
@@ -171,7 +167,6 @@ impl Text {
     }
 
     /// A completely unknown text for `span`.
-    #[must_use]
     pub fn hole(span: Span) -> Text {
         let mut text = Text::at(span);
         text.push_hole(span);
@@ -312,7 +307,6 @@ impl Text {
     }
 
     /// The decoded string, with [`HOLE`] for each unknown part.
-    #[must_use]
     #[inline]
     pub fn as_str(&self) -> &str {
         match &self.body {
@@ -322,28 +316,24 @@ impl Text {
     }
 
     /// The whole text as a slice.
-    #[must_use]
     #[inline]
     pub fn slice(&self) -> Slice<'_> {
         Slice { text: self, start: 0, end: self.as_str().len() }
     }
 
     /// The part of this text at `extent`.
-    #[must_use]
     #[inline]
     pub fn part(&self, extent: Extent) -> Slice<'_> {
         Slice { text: self, start: extent.start as usize, end: extent.end as usize }
     }
 
     /// The decoded string, if it is completely known.
-    #[must_use]
     #[inline]
     pub fn known(&self) -> Option<&str> {
         Some(self.as_str()).filter(|string| !(self.pieced().is_some() && string.has_hole()))
     }
 
     /// The bytes it came from, or the place where it would be.
-    #[must_use]
     #[inline]
     pub fn span(&self) -> Span {
         match self.body {
@@ -353,14 +343,12 @@ impl Text {
     }
 
     /// The place of the whole text in its own file, including quotes.
-    #[must_use]
     #[inline]
     pub fn place(&self) -> Span {
         self.place
     }
 
     /// The file of [`Text::place`].
-    #[must_use]
     pub fn file(&self) -> FileId {
         self.place.file
     }
@@ -395,14 +383,12 @@ impl Text {
 
     /// Replaces `range` of the decoded string with `new`, encoded for each layer. `None` if that is not safe:
     /// the range has an escape or a hole, came from a variable, or `new` cannot be written there.
-    #[must_use]
     pub fn edit(&self, range: Range<usize>, new: &str) -> Option<Edit> {
         let is_own = self.slice().range(range.clone()).parts().all(|(piece, _, _)| piece.via == 0);
         if is_own { self.edit_at_source(range, new) } else { None }
     }
 
     /// The same, but if the range came from a variable, changes the place that sets it. Other values may use that variable, too.
-    #[must_use]
     pub fn edit_at_source(&self, range: Range<usize>, new: &str) -> Option<Edit> {
         let slice = self.slice().range(range);
         let mut span: Option<Span> = None;

@@ -31,7 +31,6 @@ pub struct Slices<'t> {
 
 impl<'t> Slices<'t> {
     /// The slices of `text` at `extents`.
-    #[must_use]
     pub fn new(text: &'t Text, extents: &'t [Extent]) -> Slices<'t> {
         Slices { text: Some(text), extents }
     }
@@ -42,14 +41,12 @@ impl<'t> Slices<'t> {
     }
 
     /// True if there are none.
-    #[must_use]
     #[inline]
     pub fn is_empty(self) -> bool {
         self.extents.is_empty()
     }
 
     /// How many there are.
-    #[must_use]
     pub fn len(self) -> usize {
         self.extents.len()
     }
@@ -63,61 +60,52 @@ impl fmt::Debug for Slice<'_> {
 
 impl<'t> Slice<'t> {
     /// The text that contains it.
-    #[must_use]
     pub fn text(self) -> &'t Text {
         self.text
     }
 
     /// Its position in [`Slice::text`].
-    #[must_use]
     #[inline]
     pub fn extent(self) -> Extent {
         Extent { start: cut(self.start), end: cut(self.end) }
     }
 
     /// Its range in the decoded string of [`Slice::text`].
-    #[must_use]
     pub fn bounds(self) -> Range<usize> {
         self.start..self.end
     }
 
     /// The decoded string, with [`HOLE`] for each unknown part.
-    #[must_use]
     #[inline]
     pub fn as_str(self) -> &'t str {
         self.text.as_str().get(self.start..self.end).unwrap_or("")
     }
 
     /// The decoded string, if it is completely known.
-    #[must_use]
     #[inline]
     pub fn known(self) -> Option<&'t str> {
         (!self.has_hole()).then(|| self.as_str())
     }
 
     /// True if a part is unknown.
-    #[must_use]
     #[inline]
     pub fn has_hole(self) -> bool {
         self.text.pieced().is_some() && self.as_str().has_hole()
     }
 
     /// True if it only has holes (and spaces).
-    #[must_use]
     #[inline]
     pub fn is_all_hole(self) -> bool {
         self.has_hole() && self.as_str().chars().all(|c| c == HOLE || c.is_whitespace())
     }
 
     /// True if the decoded string is empty.
-    #[must_use]
     #[inline]
     pub fn is_empty(self) -> bool {
         self.start >= self.end
     }
 
     /// `range` of this slice (offsets in its own string), limited to the slice and to character boundaries.
-    #[must_use]
     #[inline]
     pub fn range(self, range: Range<usize>) -> Slice<'t> {
         let border = |mut i: usize| {
@@ -133,7 +121,6 @@ impl<'t> Slice<'t> {
     }
 
     /// Without white space at both ends. As in Java's `trim`, everything up to U+0020 counts.
-    #[must_use]
     #[inline]
     pub fn trim(self) -> Slice<'t> {
         let s = self.as_str().as_bytes();
@@ -154,13 +141,11 @@ impl<'t> Slice<'t> {
     }
 
     /// The parts before and after the first `separator` (ASCII).
-    #[must_use]
     pub fn split_once(self, separator: u8) -> Option<(Slice<'t>, Slice<'t>)> {
         Some(self.cut_at(self.as_str().bytes().position(|b| b == separator)?))
     }
 
     /// The parts before and after the last `separator` (ASCII).
-    #[must_use]
     pub fn rsplit_once(self, separator: u8) -> Option<(Slice<'t>, Slice<'t>)> {
         Some(self.cut_at(self.as_str().bytes().rposition(|b| b == separator)?))
     }
@@ -199,7 +184,6 @@ impl<'t> Slice<'t> {
 
     /// The bytes it came from: from the first to the last of those in the same file as the first. An empty
     /// slice has an empty span at its position.
-    #[must_use]
     pub fn span(self) -> Span {
         let mut parts = self.parts();
         if let Some((_, first, _)) = parts.next() {
@@ -236,7 +220,6 @@ impl<'t> Slice<'t> {
     }
 
     /// All of its spans, one for each range of bytes.
-    #[must_use]
     pub fn spans(self) -> Vec<Span> {
         let mut out: Vec<Span> = Vec::new();
         for (_, span, _) in self.parts() {
@@ -252,7 +235,6 @@ impl<'t> Slice<'t> {
     }
 
     /// The slice as an independent text.
-    #[must_use]
     pub fn to_text(self) -> Text {
         let mut text = Text::at(self.span());
         text.push(self);
@@ -260,7 +242,6 @@ impl<'t> Slice<'t> {
     }
 
     /// Three-valued equality. With `fold`, letter case is ignored.
-    #[must_use]
     pub fn same(self, other: Slice<'_>, fold: bool) -> Same {
         let (a, b) = (self.as_str(), other.as_str());
         let equal = |x: &str, y: &str| if fold { x.eq_ignore_ascii_case(y) } else { x == y };

@@ -44,7 +44,6 @@ impl Tree {
     }
 
     /// True for an unquoted `<<` as a key.
-    #[must_use]
     pub fn is_merge_key(&self, key: NodeId) -> bool {
         self.bytes(key) == Some(b"<<") && self.plain(key) == Some(Plain::Merge)
     }
@@ -52,7 +51,6 @@ impl Tree {
     /// The entries of a mapping with merge keys applied, following an alias: first its own in file order, then
     /// the merged ones. Own keys override merged ones, an earlier source overrides a later one, and merging is
     /// shallow.
-    #[must_use]
     pub fn entries(&self, mapping: NodeId) -> Vec<Entry> {
         match self.pairs(mapping) {
             None => Vec::new(),
@@ -81,7 +79,6 @@ impl Tree {
     }
 
     /// The entry `key` of a mapping, as in [`Tree::entries`].
-    #[must_use]
     pub fn get(&self, mapping: NodeId, key: &str) -> Option<Entry> {
         let root = self.resolve(mapping)?;
         match self.pairs(root) {

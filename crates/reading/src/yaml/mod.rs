@@ -217,19 +217,16 @@ impl Tree {
     }
 
     /// The whole file; empty if it is not UTF-8.
-    #[must_use]
     pub fn source(&self) -> &str {
         &self.source
     }
 
     /// Does `{{` occur anywhere in the file, as in a template? The file is searched only once.
-    #[must_use]
     pub fn has_braces(&self) -> bool {
         *self.has_braces.get_or_init(|| self.source.contains("{{"))
     }
 
     /// Does the ASCII character `byte` occur anywhere in the file, or in an escape (`"\x24"`)?
-    #[must_use]
     pub fn has(&self, byte: u8) -> bool {
         [self.source.as_str(), self.decoded.as_str()]
             .iter()
@@ -246,26 +243,22 @@ impl Tree {
     }
 
     /// The file it was read from.
-    #[must_use]
     pub fn file(&self) -> FileId {
         self.file
     }
 
     /// The root of each document, in file order. An empty document has an empty scalar as its root; a document
     /// that broke before its root has none.
-    #[must_use]
     pub fn documents(&self) -> &[NodeId] {
         &self.documents
     }
 
     /// The problems, in file order.
-    #[must_use]
     pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
     /// The place of a problem, which a label would underline.
-    #[must_use]
     pub fn place(&self, problem: &Problem) -> Span {
         match problem {
             Problem::Syntax { span, .. } | Problem::NoValue { span, .. } | Problem::Refused { span, .. } => {
@@ -278,13 +271,11 @@ impl Tree {
 
     /// Every comment, from its `#` to the end of its line, in file order, if [`parse()`] was asked for them.
     /// Comments after a syntax error may be missing.
-    #[must_use]
     pub fn comments(&self) -> &[Span] {
         &self.comments
     }
 
     /// The contents of a node.
-    #[must_use]
     pub fn kind(&self, id: NodeId) -> Kind<'_> {
         match self.node(id).shape {
             Shape::Scalar { .. } => Kind::Scalar(self.own_str(id)),
@@ -297,21 +288,18 @@ impl Tree {
     /// The bytes of the node, without its tag and anchor. A quoted scalar includes its quotes; a block scalar
     /// goes from its `|` or `>` to the end of its content; a block collection from its first child to the end
     /// of its last. A missing value is an empty span after the character that requires it, usually a `:`.
-    #[must_use]
     pub fn span(&self, id: NodeId) -> Span {
         let node = self.node(id);
         Span { file: self.file, start: node.start, end: node.end }
     }
 
     /// True for a value without any text (`key:`).
-    #[must_use]
     pub fn is_empty_value(&self, id: NodeId) -> bool {
         let node = self.node(id);
         matches!(node.shape, Shape::Scalar { style: Style::Plain, .. }) && node.start == node.end
     }
 
     /// True for a collection in brackets.
-    #[must_use]
     pub fn is_flow(&self, id: NodeId) -> bool {
         let node = self.node(id);
         let source = self.source.as_bytes();
@@ -326,14 +314,12 @@ impl Tree {
     }
 
     /// The node's own tag as written (`!reset`, `!!str`), and its place.
-    #[must_use]
     pub fn tag(&self, id: NodeId) -> Option<(&str, Span)> {
         let run = self.properties(id).tag?;
         Some((self.source_text(run), self.span_of(run)))
     }
 
     /// The name of the node's own anchor, and the place of the whole `&name`.
-    #[must_use]
     pub fn anchor(&self, id: NodeId) -> Option<(&str, Span)> {
         let run = self.properties(id).anchor?;
         let name = self.source_text(run);
@@ -341,7 +327,6 @@ impl Tree {
     }
 
     /// The name that an alias refers to, without its `*`.
-    #[must_use]
     pub fn alias_name(&self, id: NodeId) -> Option<&str> {
         let node = self.node(id);
         let name = self.source_text(Stretch { start: node.start, end: node.end });
@@ -349,7 +334,6 @@ impl Tree {
     }
 
     /// The node itself, or the target of an alias.
-    #[must_use]
     #[inline]
     pub fn resolve(&self, id: NodeId) -> Option<NodeId> {
         match self.node(id).shape {
@@ -370,14 +354,12 @@ impl Tree {
     }
 
     /// The decoded text of a scalar, following an alias.
-    #[must_use]
     pub fn str(&self, id: NodeId) -> Option<&str> {
         let id = self.resolve(id)?;
         matches!(self.node(id).shape, Shape::Scalar { .. }).then(|| self.own_str(id))
     }
 
     /// The style of a scalar, following an alias.
-    #[must_use]
     pub fn style(&self, id: NodeId) -> Option<Style> {
         match self.node(self.resolve(id)?).shape {
             Shape::Scalar { style, .. } => Some(style),
@@ -386,7 +368,6 @@ impl Tree {
     }
 
     /// The type of a scalar in go-yaml, following an alias: quotes and tags count.
-    #[must_use]
     #[inline]
     pub fn plain(&self, id: NodeId) -> Option<Plain> {
         let id = self.resolve(id)?;
@@ -406,7 +387,6 @@ impl Tree {
 
     /// The decoded text of a scalar with the origin of every piece, following an alias: the bytes are at the
     /// anchor.
-    #[must_use]
     pub fn text(&self, id: NodeId) -> Option<Text> {
         let id = self.resolve(id)?;
         match self.node(id).shape {
@@ -433,7 +413,6 @@ impl Tree {
     }
 
     /// The entries of a list, following an alias; none for other nodes.
-    #[must_use]
     pub fn items(&self, sequence: NodeId) -> &[NodeId] {
         match self.resolve(sequence).map(|id| self.node(id).shape) {
             Some(Shape::Sequence(run)) => run.of(&self.items),
@@ -442,13 +421,11 @@ impl Tree {
     }
 
     /// The entries of a list, following an alias; for any other node, the node itself.
-    #[must_use]
     pub fn listed<'n>(&'n self, node: &'n NodeId) -> &'n [NodeId] {
         if self.is_sequence(*node) { self.items(*node) } else { std::slice::from_ref(node) }
     }
 
     /// True for a mapping, following an alias.
-    #[must_use]
     pub fn is_mapping(&self, id: NodeId) -> bool {
         self.resolve(id).is_some_and(|id| matches!(self.node(id).shape, Shape::Mapping { .. }))
     }
@@ -490,7 +467,6 @@ impl Tree {
     }
 
     /// True for a list, following an alias.
-    #[must_use]
     pub fn is_sequence(&self, id: NodeId) -> bool {
         self.resolve(id).is_some_and(|id| matches!(self.node(id).shape, Shape::Sequence(_)))
     }

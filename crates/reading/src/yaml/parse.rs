@@ -14,14 +14,12 @@ const READ_AGAIN: usize = 16 * 1024 * 1024;
 
 /// The number of events that the parser produces for `source`, or `None` if it finds an error. This is the cost
 /// of parsing alone, for the benchmark, which needs the parser as it is compiled here.
-#[must_use]
 pub fn count_events(source: &str) -> Option<usize> {
     Parser::new_from_str(source).try_fold(0, |n: usize, event| event.ok().map(|_| n + 1))
 }
 
 /// Parses `source`, which should be text, as YAML. It never fails: see [`Tree::problems`]. Looking for comments
 /// takes time even if there are none, so [`Tree::comments`] only has them `with_comments`.
-#[must_use]
 pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
     let mut tree;
     match source {

@@ -23,7 +23,6 @@ pub enum Plain {
 }
 
 /// The type of an unquoted, untagged scalar.
-#[must_use]
 #[inline]
 pub fn plain(text: &str) -> Plain {
     match text.bytes().next() {

@@ -125,7 +125,6 @@ pub(super) fn is_option(word: &str) -> bool {
 }
 
 /// Does `word` consist of what people write in names: words, numbers and units? Tokens and strong passwords do not.
-#[must_use]
 pub fn is_ordinary(word: &str) -> bool {
     let is_of_java = ["-Xm", "-Xss", "-XX:"].iter().any(|start| word.starts_with(start));
     is_of_java || is_address(word) || word.split(|c: char| !c.is_ascii_alphanumeric()).all(is_ordinary_run)

@@ -48,7 +48,6 @@ impl State {
 }
 
 /// The byte ranges of `file` that must be hidden, as returned by [`secrets`].
-#[must_use]
 pub fn of_file(file: &File) -> Vec<Range<usize>> {
     let mut found = secrets(&text_of(file));
     found.extend_from_slice(file.hidden());
@@ -62,7 +61,6 @@ pub(super) fn text_of(file: &File) -> Cow<'_, str> {
 }
 
 /// Those of `secrets` that overlap `range`. They are sorted and do not overlap each other.
-#[must_use]
 pub fn touching(secrets: &[Range<usize>], range: Range<usize>) -> &[Range<usize>] {
     let first = secrets.partition_point(|s| s.end <= range.start);
     let last = secrets.partition_point(|s| s.start < range.end);
@@ -70,7 +68,6 @@ pub fn touching(secrets: &[Range<usize>], range: Range<usize>) -> &[Range<usize>
 }
 
 /// The byte ranges of `text` that must be hidden: sorted, without overlaps, on character boundaries.
-#[must_use]
 pub fn secrets(text: &str) -> Vec<Range<usize>> {
     let mut found = Vec::new();
     super::manifests::secrets(text, &mut found);
@@ -107,7 +104,6 @@ fn urls(text: &str, found: &mut Vec<Range<usize>>) {
 }
 
 /// The same bytes in sorted ranges that do not overlap.
-#[must_use]
 pub fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.retain(|r| r.start < r.end);
     ranges.sort_by_key(|r| (r.start, r.end));

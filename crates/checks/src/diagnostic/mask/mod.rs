@@ -26,7 +26,6 @@ use phrases::inside;
 pub const HIDDEN: &str = "********";
 
 /// `value` of `key`, with secrets hidden, and words that are not ordinary unless the key is known to be harmless.
-#[must_use]
 pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     // `user_alice="…"`: an option of a JAAS entry that has become a separate setting.
     if !is_secret_key(key) && !key.starts_with("user_") {
@@ -38,7 +37,6 @@ pub fn value<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
 }
 
 /// What is known to be harmless of a [`value`], for a report that lists it unasked.
-#[must_use]
 pub fn only_harmless<'a>(key: &str, value: &'a str) -> Cow<'a, str> {
     star(value, &unknown::in_value(key, value, Trust::Nothing))
 }
@@ -53,14 +51,12 @@ pub(super) fn tokens(line: &str) -> Vec<Range<usize>> {
 
 /// The text of a file or of a part of it, with `*` for every character of a secret. Lines and columns stay the
 /// same.
-#[must_use]
 pub fn mask_lines(text: &str) -> Cow<'_, str> {
     star(text, &secrets(text))
 }
 
 /// A sentence with its secrets hidden. Here, `password: not set` is prose, and only text that cannot be prose
 /// counts as a secret.
-#[must_use]
 pub fn mask_message(text: &str) -> Cow<'_, str> {
     let mut found = Vec::new();
     inside(text, 0, true, &mut found);

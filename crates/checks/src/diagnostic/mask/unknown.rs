@@ -16,7 +16,6 @@ const QUOTES: [char; 3] = ['"', '\'', '`'];
 const ID: usize = 22;
 
 /// Does `file` consist of keys and values? In scripts and source code, only the position of a word tells what it is.
-#[must_use]
 pub fn is_configuration(file: &File) -> bool {
     const KINDS: &str = "yml yaml json properties env conf config cfg ini toml service container";
     let has = |kinds: &str| extensions(file).any(|extension| kinds.split(' ').any(|kind| kind == extension));
@@ -33,7 +32,6 @@ fn extensions(file: &File) -> impl Iterator<Item = &str> {
 }
 
 /// The byte ranges of `file` that are not known to be harmless: sorted, without overlaps, each within a line.
-#[must_use]
 pub fn unknown(file: &File) -> Vec<Range<usize>> {
     WordScanner { is_code: is_code(file), ..WordScanner::default() }.read(&text_of(file))
 }

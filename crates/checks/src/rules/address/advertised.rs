@@ -5,16 +5,14 @@
 use super::peers::Peers;
 use super::projects::{Projects, in_one_project, is_plain};
 use super::sent_astray::Callers;
-use super::{misspelt_host, mixed_up, moved_port, publish_fix};
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::kafka::address;
-use knowledge::kafka::setting::Origin;
+use super::{mixed_up, moved_port, publish_fix};
+use crate::rules::prelude::*;
+use crate::rules::quorum::unresolvable_voter_host::misspelt;
 use knowledge::neighbour::proxy::may_be_proxy;
-use model::{AdvertisedListener, Aspect, Node, ProcessRef, Resolved, Stack, Through, is_local};
+use model::{AdvertisedListener, Through, is_local};
 use reading::container::Port;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let look = Look {
         cx,
@@ -28,7 +26,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         for advertised in node.advertised_listeners() {
             let between = inter.as_ref().is_some_and(|inter| inter.name() == advertised.listener.name);
             let found = look.listener(node, &advertised, between).or_else(|| {
-                misspelt_host::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
+                misspelt::judge(cx, Code::KL227, node, advertised.listener.host, look.in_one_project)
             });
             let Some(finding) = found else { continue };
             out.push(finding.node(&node.name).key(advertised.setting.key()));
@@ -344,7 +342,7 @@ impl<'m> Look<'_, 'm> {
 
     /// Does a proxy in the same project publish this port?
     fn is_behind_proxy(&self, node: &Node, port: u16) -> bool {
-        let deployment = node.process.and_then(|at| self.cx.model.deployments.get(at.deployment));
+        let deployment = node.process.and_then(|at| self.cx.model.deployment_of(at));
         deployment.into_iter().flat_map(|deployment| &deployment.processes).any(|process| {
             process.instance.ports.iter().any(|p| p.publishes(port))
                 && process.image.as_ref().is_some_and(|image| may_be_proxy(image.as_str()))
@@ -458,7 +456,9 @@ impl<'m> Look<'_, 'm> {
             .filter(|p| between && self.cx.model.resolve(p, host) == Resolved::Node(node));
         let from_host = match self.cx.model.through(node, port) {
             Through::To(p, target) if target == own => Some(p),
-            Through::Unknown if !(between && self.cx.model.is_pod(node)) => return None,
+            Through::Unknown if !(between && self.cx.model.platform(node.process).has_flat_network()) => {
+                return None;
+            }
             _ => None,
         };
         if peer.is_none() && from_host.is_some() {

@@ -3,15 +3,11 @@
 
 use super::projects::{Projects, project_of};
 use super::publish_fix::publish;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
+use crate::rules::prelude::*;
 use knowledge::kafka::voter::{self, Voter};
-use model::{DeploymentRef, Node, Process, Resolved, Stack, is_local};
-use reading::hash::HashSet;
+use model::{DeploymentRef, is_local};
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let deployments = Projects::new(cx, cluster, |_| true);
     // Which ids each project has.
@@ -20,7 +16,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if node.stack != Stack::Container || !node.is_controller() {
             continue;
         }
-        let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { continue };
+        let Some(process) = cx.process_of(node) else { continue };
         if let Some(finding) = judge(cx, &deployments, &homes, node, process) {
             out.push(finding);
         }

@@ -4,14 +4,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{Context, OneCluster, OneDeployment, Sink};
-use knowledge::kafka::address;
-use model::{ClusterRef, Networking, Node, Process};
+use crate::rules::prelude::*;
+use model::{ClusterRef, Networking};
 use reading::container::Port;
-use reading::text::Slice;
 
-pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut hosts: BTreeMap<&str, Ports<'_>> = BTreeMap::new();
     for node in cx.nodes(cx.cluster) {
         let Some(host) = node.machine() else { continue };
@@ -83,7 +80,7 @@ struct Claim<'m> {
 /// The claims on each port and protocol.
 type Ports<'m> = BTreeMap<(u16, &'m str), Vec<Claim<'m>>>;
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let mut ports: Ports<'_> = BTreeMap::new();
     for (at, process) in cx.processes() {
         let node = cx.model.node_of(at);

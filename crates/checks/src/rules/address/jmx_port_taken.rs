@@ -1,10 +1,9 @@
 //! KL208: JMX or a Java agent on the port of a listener.
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::jvm;
-use crate::rules::{OneNode, Sink};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some((setting, listeners)) = node.listeners() else { return };
     for (place, port, what, key) in jvm::ports(node) {

@@ -4,14 +4,10 @@
 
 use super::peers::Peers;
 use super::sent_astray::Callers;
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
-use model::{Aspect, Node, ProcessRef, Stack};
+use crate::rules::prelude::*;
 use reading::container::Port;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let members = Peers::new(cx, cluster, |n| n.is_controller() || n.is_broker());
     let brokers = Peers::new(cx, cluster, Node::is_broker);

@@ -4,12 +4,9 @@
 //! Booted clusters of 3.9.2 and 4.3.1 with a wrong address in a dynamic quorum.
 
 use super::peers::Peers;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::address;
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));
     let peers = Peers::new(cx, cx.cluster, |n| n.is_controller() || n.is_broker());
     let mut found: Option<Diagnostic> = None;

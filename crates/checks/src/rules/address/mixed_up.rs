@@ -1,9 +1,7 @@
 //! KL226: an advertised address with the port of another listener, or with the name of another node.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::Context;
-use knowledge::kafka::address;
-use model::{AdvertisedListener, Node, Stack, Through};
+use crate::rules::prelude::*;
+use model::{AdvertisedListener, Through};
 
 /// The node's own name, with the port of a listener that is of no use to these clients.
 pub(super) fn other_listener(
@@ -52,7 +50,7 @@ pub(super) fn other_node(
     let (setting, listeners) = other.listeners()?;
     let is_apart = cx.model.same_stack(node, other) == Some(false)
         && cx.model.alone_in_stack(other)
-        && !cx.model.is_pod(node);
+        && !cx.model.platform(node.process).has_flat_network();
     // Several services may have this name, and the host may have it, too.
     let process = cx.model.process(node.process?)?;
     let has_alias = process.instance.aliases().next().is_some();

@@ -2,18 +2,14 @@
 
 mod advertised;
 mod controller_port_not_exposed;
-mod desktop_only_host;
 mod duplicate_advertised_endpoint;
 mod host_port_clash;
 mod jmx_port_taken;
 mod listener_bound_to_loopback;
 mod loopback_advertised_controller;
 mod missing_client_listener;
-mod misspelt_host;
 mod mixed_up;
 mod moved_port;
-mod name_on_default_network;
-mod odd_client_listener;
 pub(super) mod peers;
 mod ports_on_host_network;
 pub(super) mod projects;
@@ -26,7 +22,6 @@ pub(super) mod unbindable_listener;
 use super::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
-    cluster(misspelt_host::check, &[KL119]),
     node(jmx_port_taken::check, &[KL208]),
     cluster(advertised::check, &[KL221, KL226, KL227, KL228, KL241]),
     cluster(duplicate_advertised_endpoint::check, &[KL225]),
@@ -39,10 +34,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(unbindable_listener::check, &[KL246]),
     cluster(unbindable_listener::on_machines, &[KL246]),
     cluster(missing_client_listener::check, &[KL236]),
-    cluster(odd_client_listener::check, &[KL236]),
+    cluster(missing_client_listener::odd_one::check, &[KL236]),
     cluster(unadvertised_listener::check, &[KL247]),
-    cluster_or_clients(desktop_only_host::check, &[KL248]),
-    node(name_on_default_network::check, &[KL249]),
-    cluster(name_on_default_network::of_clients, &[KL249]),
     node(ports_on_host_network::check, &[KL260]),
 ];

@@ -2,9 +2,8 @@
 //! does not help here.
 
 use super::sent_astray::Callers;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::Context;
-use model::{AdvertisedListener, Node, Stack, Through};
+use crate::rules::prelude::*;
+use model::{AdvertisedListener, Through};
 
 pub(super) fn judge<'m>(
     cx: &Context<'m>,

@@ -1,21 +1,16 @@
 //! Finds a node that runs in another network stack than a given one.
 
-use crate::rules::Context;
-use model::{Cluster, Node};
+use crate::rules::prelude::*;
 
 /// The nodes of one kind in a cluster. Finds one in another network stack without comparing all pairs.
-pub(in crate::rules) struct Peers<'m> {
+pub(crate) struct Peers<'m> {
     /// Nodes in different stacks, one per stack.
     apart: Vec<&'m Node>,
 }
 
 impl<'m> Peers<'m> {
     /// From the nodes that `wanted` accepts.
-    pub(in crate::rules) fn new(
-        cx: &Context<'m>,
-        cluster: &'m Cluster,
-        wanted: impl Fn(&Node) -> bool,
-    ) -> Peers<'m> {
+    pub(crate) fn new(cx: &Context<'m>, cluster: &'m Cluster, wanted: impl Fn(&Node) -> bool) -> Peers<'m> {
         const ENOUGH: usize = 8;
         let mut apart: Vec<&Node> = Vec::new();
         for node in cx.nodes(cluster) {
@@ -31,7 +26,7 @@ impl<'m> Peers<'m> {
     }
 
     /// A node that is certainly in another stack than `node`.
-    pub(in crate::rules) fn apart_from(&self, cx: &Context<'_>, node: &Node) -> Option<&'m Node> {
+    pub(crate) fn apart_from(&self, cx: &Context<'_>, node: &Node) -> Option<&'m Node> {
         self.apart.iter().copied().find(|p| *p != node && !cx.model.may_share_host(node, p))
     }
 
@@ -47,6 +42,6 @@ impl<'m> Peers<'m> {
 
 /// False for a service that is scaled to zero.
 pub(super) fn runs(cx: &Context<'_>, node: &Node) -> bool {
-    let replicas = node.process.and_then(|at| cx.model.process(at)).and_then(|s| s.workload().count.as_ref());
+    let replicas = cx.process_of(node).and_then(|s| s.workload().count.as_ref());
     replicas.is_none_or(|r| r.known().is_none_or(|r| r.trim() != "0"))
 }

@@ -2,13 +2,12 @@
 //!
 //! Source: moby `daemon/daemon_unix.go`, which drops them with a warning.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
-use model::{Networking, Node};
+use crate::rules::prelude::*;
+use model::Networking;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node: &Node = cx.node;
-    let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { return };
+    let Some(process) = cx.process_of(node) else { return };
     let Networking::Host(mode) = process.networking() else { return };
     let Some((_, listeners)) = node.listeners().filter(|(_, all)| !all.incomplete) else { return };
     let is_other = |port: u16| !listeners.iter().any(|l| l.port() == Some(port));

@@ -1,7 +1,7 @@
 //! Whether the nodes of a cluster are in one project, where names without dots are enough.
 
-use crate::rules::Context;
-use model::{Cluster, DeploymentRef, Node};
+use crate::rules::prelude::*;
+use model::DeploymentRef;
 
 /// The projects that the nodes of one kind belong to.
 pub(super) struct Projects<'m> {
@@ -28,7 +28,7 @@ impl<'m> Projects<'m> {
 }
 
 /// Is the whole cluster in one project, so that a name without dots must be defined there?
-pub(in crate::rules) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
+pub(crate) fn in_one_project<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> bool {
     cluster.complete && Projects::new(cx, cluster, |_| true).two.is_none()
 }
 

@@ -1,8 +1,7 @@
 //! The fix that publishes a port of a container.
 
-use crate::diagnostic::{Diagnostic, Fix, Safety};
-use crate::rules::{Context, new_lines};
-use model::{Node, Process};
+use crate::rules::new_lines;
+use crate::rules::prelude::*;
 
 /// Adds the fix that publishes the container's port `target` as `port`, unless another service may have that port.
 pub(super) fn publish(

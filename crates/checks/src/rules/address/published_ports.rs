@@ -1,15 +1,11 @@
 //! KL243, KL244: published ports of a Kafka container that have no listener behind them, and published controller ports.
 
 use super::projects::in_one_project;
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::image::Family;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::setting::Setting;
-use model::{Cluster, Node, Process, Resolved, Stack, is_local};
+use crate::rules::prelude::*;
+use model::is_local;
 use reading::container::Port;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let meet = meet_inside(cx, cluster);
     for node in cx.nodes(cluster) {

@@ -1,11 +1,8 @@
 //! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Context, OneCluster};
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use model::connections::{Connection, Onward, Place};
-use model::{AdvertisedListener, Node, Resolved, Through};
-use reading::hash::HashMap;
+use model::{AdvertisedListener, Through};
 
 /// How many programs each advertised address is checked for.
 const FEW: usize = 32;

@@ -1,14 +1,9 @@
 //! KL247: a published port, or the address that a client asks, that leads to a listener that the broker does not advertise.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, OneNode, Sink};
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 use model::connections::{Answer, Connection};
-use model::{Lookup, Node, Stack};
-use reading::hash::HashSet;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();
     cx.each().for_each(|node| published(&node, out));
     if out.len() == start {

@@ -2,20 +2,14 @@
 
 use std::net::Ipv4Addr;
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, OneNode, Sink};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
-use model::{Deployment, Node, Process, Resolved, Stack};
+use crate::rules::prelude::*;
 use reading::compose::Network;
-use reading::hash::HashMap;
 use reading::text::Holes as _;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(at) = node.process.filter(|_| node.stack == Stack::Container) else { return };
-    let (Some(deployment), Some(process)) = (cx.model.deployments.get(at.deployment), cx.model.process(at))
-    else {
+    let (Some(deployment), Some(process)) = (cx.model.deployment_of(at), cx.model.process(at)) else {
         return;
     };
     if !cx.model.has_own_container(at) {
@@ -64,7 +58,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// A file that was copied from another machine, and still has that one's address in `listeners`.
-pub(in crate::rules) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
     let on_hosts = || cx.nodes(cx.cluster).filter(|node| node.process.is_none());
     let is_machine = |host: &&str| !address::is_wildcard(host) && !address::stays_on_machine(host);
     // The voter list says where each controller is.
@@ -119,7 +113,7 @@ fn is_own_name(process: &Process, host: &str) -> bool {
         .any(|name| name.has_hole() || name.eq_ignore_ascii_case(host) || name.eq_ignore_ascii_case(first))
 }
 
-pub(in crate::rules) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Diagnostic {
+pub(crate) fn finding(node: &Node, listener: &Listener<'_>, label: &'static str) -> Diagnostic {
     let (name, host, port) = (listener.name, listener.host.as_str(), listener.port_text.as_str());
     let message = format!(
         "{} cannot open {name} on {host}, because its container does not have this address",

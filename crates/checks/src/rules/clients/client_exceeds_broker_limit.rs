@@ -1,12 +1,11 @@
 //! KL806: timeouts of clients that the brokers do not allow.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::numbers::{Number, number};
+use crate::rules::prelude::*;
 use crate::rules::replication::transactions;
 use crate::rules::sizes::client_limits::{Side, clients, workers, written};
 use crate::rules::sizes::limits::brokers;
-use crate::rules::{OneCluster, Sink};
-use model::{Aspect, ClientKind, Feature, Node};
+use model::Feature;
 
 /// A client's timeout, and a limit of the brokers.
 struct Rule {
@@ -44,7 +43,7 @@ const RULES: [Rule; 3] = [
 const TRANSACTION: &str = "transaction.timeout.ms";
 const JOIN: &str = "The consumer cannot join its group (InvalidSessionTimeoutException).";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = brokers(cx, cx.cluster);
     for rule in &RULES {
         // Any broker may coordinate a group or a transaction, so the strictest limit counts.

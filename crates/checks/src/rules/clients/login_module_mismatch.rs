@@ -3,14 +3,11 @@
 //! `SaslClientAuthenticator.createSaslClient`: the module of a mechanism registers its client when the JVM loads the class. That of PLAIN is
 //! part of the JVM, so PLAIN works with any module that has a user and a password.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
-use knowledge::kafka::setting::{KafkaSettings, Setting};
+use knowledge::kafka::setting::KafkaSettings;
 use knowledge::neighbour::login::{Credentials, Login, Own, Used};
-use model::{Client, Link, Neighbour};
-use reading::hash::HashSet;
-use reading::source::Span;
+use model::Link;
 
 /// The modules of Kafka, and the mechanism to write with each.
 const MODULES: [(&str, &str); 3] = [
@@ -19,7 +16,7 @@ const MODULES: [(&str, &str); 3] = [
     ("org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule", "OAUTHBEARER"),
 ];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen: HashSet<Span> = HashSet::default();
     let clients = cx.model.clients.iter().filter_map(of_client);
     let neighbours = cx.model.neighbours.iter().flat_map(of_neighbour);

@@ -3,36 +3,31 @@
 mod bootstrap;
 mod client_exceeds_broker_limit;
 pub(super) mod constructor;
-mod hosted_kafka;
 mod incomplete_client_tls;
 mod login_module_mismatch;
-mod port_not_published;
 mod protocol_mismatch;
-mod scram_login;
 mod single_bootstrap_server;
-mod store_passwords;
-mod store_with_scheme;
 mod unsafe_producer;
 mod unsupported_group_protocol;
-mod waits_for_nobody;
 
 use super::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
     cluster(bootstrap::check, &[KL801, KL802]),
     cluster_or_clients(bootstrap::alone, &[KL801]),
-    cluster(port_not_published::check, &[KL801]),
-    deployment(waits_for_nobody::check, &[KL801]),
+    cluster(bootstrap::port_not_published::check, &[KL801]),
+    deployment(bootstrap::waits_for_nobody::check, &[KL801]),
     cluster(protocol_mismatch::check, &[KL803, KL807]),
-    cluster_or_clients(hosted_kafka::check, &[KL803]),
+    cluster_or_clients(protocol_mismatch::hosted_kafka::check, &[KL803]),
     cluster_or_clients(constructor::check, &[KL505, KL804]),
+    run(constructor::address_without_port::check, &[KL804]),
     cluster(unsafe_producer::check, &[KL805]),
     cluster(client_exceeds_broker_limit::check, &[KL806]),
     run(login_module_mismatch::check, &[KL808]),
     cluster_or_clients(incomplete_client_tls::check, &[KL809]),
     cluster(unsupported_group_protocol::check, &[KL824]),
-    cluster(store_passwords::check, &[KL809]),
-    run(store_with_scheme::check, &[KL809]),
-    cluster(scram_login::check, &[KL807]),
+    cluster(incomplete_client_tls::store_passwords::check, &[KL809]),
+    run(incomplete_client_tls::store_with_scheme::check, &[KL809]),
+    cluster(protocol_mismatch::scram_login::check, &[KL807]),
     cluster(single_bootstrap_server::check, &[KL834]),
 ];

@@ -1,18 +1,13 @@
 //! KL834: a client that only knows one broker of a cluster that would survive without it.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use model::connections::Connection;
-use model::{Client, ClientKind, Node};
 
 /// How many other nodes are asked whether they have the same address.
 const FEW: usize = 16;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let is_optional = |node: &Node| {
-        node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| !s.workload().profiles.is_empty())
-    };
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let is_optional = |node: &Node| cx.process_of(node).is_some_and(|s| !s.workload().profiles.is_empty());
     let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_optional(node)).count();
     if brokers < 2 {
         return;
@@ -55,8 +50,7 @@ fn is_its_alone(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
         return false;
     };
     let host = address::lower(address.host.as_str());
-    let is_called =
-        |node: &Node| node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| s.is_called(&host));
+    let is_called = |node: &Node| cx.process_of(node).is_some_and(|s| s.is_called(&host));
     let answers_too = |node: &Node| {
         is_called(node)
             || node.advertised_listeners().iter().any(|a| {
@@ -64,6 +58,6 @@ fn is_its_alone(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
                     && a.listener.port() == address.port()
             })
     };
-    !cx.model.is_pod(answer.node)
+    !cx.model.platform(answer.node.process).has_flat_network()
         && !cx.nodes(cx.cluster).take(FEW).any(|node| node != answer.node && answers_too(node))
 }

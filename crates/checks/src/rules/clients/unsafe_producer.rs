@@ -1,10 +1,8 @@
 //! KL805: producers that do not wait until all replicas have a record.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use model::ClientKind;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With a single broker, there is nobody else to wait for.
     if cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() < 2 {
         return;

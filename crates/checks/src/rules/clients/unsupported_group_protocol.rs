@@ -2,15 +2,12 @@
 //!
 //! Source: KIP-848, `GroupCoordinatorConfig`: on by default since 4.0, a preview before. Seen with real clusters (`oracle/kafka/boot`).
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::prelude::*;
 use crate::rules::sizes::limits::brokers;
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::version::VersionSet;
-use model::{ClientKind, Node};
 
 const PROTOCOLS: &str = "group.coordinator.rebalance.protocols";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = brokers(cx, cx.cluster);
     let Some((node, why)) = brokers.iter().find_map(|node| Some((node, refuses(node)?))) else { return };
     let clients = cx.cluster.clients.iter().filter_map(|c| cx.model.clients.get(*c));

@@ -1,11 +1,9 @@
 //! KL640: Kafka is unpacked on Alpine, which has no bash for its scripts.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(built) = &cx.node.built else { return };
     let base = Reference::parse(built.base.as_str());
     let is_java = matches!(base.name, "eclipse-temurin" | "amazoncorretto" | "openjdk");

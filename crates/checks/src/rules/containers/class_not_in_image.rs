@@ -3,14 +3,9 @@
 //! Sources: confluentinc/kafka-images, whose cp-kafka lacks the plugins of cp-server; the Dockerfiles of the other images, which have
 //! Kafka's own classes only.
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::has_unknown_mount;
-use crate::rules::{OneNode, Sink};
-use knowledge::image::{Family, contents};
-use knowledge::kafka::list;
-use knowledge::kafka::setting::Setting;
-use reading::container::Mount;
-use reading::text::{Slice, Text};
+use crate::rules::prelude::*;
+use knowledge::image::contents;
 
 /// The settings whose classes a broker loads when it starts.
 const KEYS: [&str; 8] = [
@@ -27,7 +22,7 @@ const KEYS: [&str; 8] = [
 /// The folders with Kafka's own jars.
 const LIBS: [&str; 3] = ["/usr/share/java/kafka/", "/opt/kafka/libs/", "/opt/bitnami/kafka/libs/"];
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let family = node.image.family;
     let is_stock =

@@ -1,29 +1,25 @@
 //! The shell scripts that a Dockerfile copies into an image, and that the build or the container starts.
 
-use crate::rules::Context;
+use crate::rules::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::script::Script;
-use model::Process;
-use reading::container::Mount;
-use reading::source::{FileId, path};
-use reading::text::Text;
 
 /// A script that is started by its path, and not by a shell before it.
-pub(in crate::rules) struct Started {
+pub(crate) struct Started {
     /// The script, before it was copied.
-    pub(in crate::rules) file: FileId,
+    pub(crate) file: FileId,
     /// Its path in the command.
-    pub(in crate::rules) word: Text,
+    pub(crate) word: Text,
 }
 
 /// The scripts of each `RUN`.
-pub(in crate::rules) fn in_build(cx: &Context<'_>, built: &Built) -> Vec<Started> {
+pub(crate) fn in_build(cx: &Context<'_>, built: &Built) -> Vec<Started> {
     let runs = built.runs.iter().filter(|run| run.text.as_str().contains(".sh"));
     runs.flat_map(|run| started(cx, built, run.script())).collect()
 }
 
 /// The scripts of the container's entrypoint and command.
-pub(in crate::rules) fn at_start(cx: &Context<'_>, process: &Process, built: &Built) -> Vec<Started> {
+pub(crate) fn at_start(cx: &Context<'_>, process: &Process, built: &Built) -> Vec<Started> {
     let mut found = started(cx, built, process.start_script(built));
     found.retain(|script| {
         !process.mounts.iter().any(|mount| path::is_below(script.word.as_str(), mount.target.as_str()))

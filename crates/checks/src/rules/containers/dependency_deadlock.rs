@@ -1,14 +1,11 @@
 //! KL610: voters that wait until a node is healthy, although that node needs a majority of the voters to become healthy.
 
 use super::health_command::{TOOLS, is_one_command};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink, join_names};
-use model::{Process, ProcessRef};
+use crate::rules::prelude::*;
 use reading::compose::Dependency;
 use reading::container::Words;
-use reading::hash::HashMap;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(judge(cx));
 }
 

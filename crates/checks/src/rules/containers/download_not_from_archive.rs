@@ -2,14 +2,12 @@
 //!
 //! Source: the download page of Kafka (apache/kafka-site#194, #624, #638 and #809).
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 use model::Download;
 
 const ARCHIVE: &str = "archive.apache.org/dist/kafka/";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.scripts.downloads.iter().filter_map(judge));
 }
 

@@ -2,15 +2,11 @@
 //!
 //! Source: `StorageTool` and `Formatter` in Kafka. A stopped container keeps its files, so the directory is formatted when it starts again.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::prelude::*;
 use crate::rules::storage::dirs::dirs;
-use crate::rules::{OneNode, Sink};
 use knowledge::script::{ClusterId, Format};
-use model::Node;
-use reading::container::MountSource;
-use reading::source::path;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let fails =
         |f: &&Format| f.ignore_formatted.is_none() && !f.looks_for_meta && !f.open && f.host.is_none();
@@ -78,8 +74,8 @@ fn is_before_each_start(cx: &OneNode<'_>, format: &Format) -> bool {
 /// for a container that is removed when it ends.
 fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
     let at = node.process?;
-    let (process, deployment) = (cx.model.process(at)?, cx.model.deployments.get(at.deployment)?);
-    if deployment.is_docker_run() {
+    let (process, deployment) = (cx.model.process(at)?, cx.model.deployment_of(at)?);
+    if deployment.platform.starts_one_by_one() {
         return (!process.switches.is_removed).then_some(Severity::Warning);
     }
     let dirs = dirs(node);

@@ -4,12 +4,9 @@
 //! on Java 17: with 128 MiB for the cleaner, it starts from 160 MiB on with the G1 collector, and from 220 MiB on with the serial one.
 
 use super::memory::{MEBIBYTE, heap_of, limit_of, shown};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
-use knowledge::image::Family;
-use model::Node;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(judge(cx, cx.node).map(|finding| finding.key("KAFKA_HEAP_OPTS")));
 }
 

@@ -3,15 +3,10 @@
 //! Source: OpenJDK 17, which was asked for each of them; JEP 158 and 271 (Java 9), JEP 363 (Java 14).
 
 use super::jvm;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 use knowledge::kafka::placeholder;
-use knowledge::kafka::version::VersionSet;
-use model::{Node, ScriptFile};
+use model::ScriptFile;
 use reading::size::Units;
-use reading::source::{FileId, path};
-use reading::text::{Slice, Text};
 
 /// `-XX` options that no longer exist: the first Java release with long-term support that refuses them, and the start of their names.
 const REMOVED: [(u32, &[&str]); 2] = [
@@ -47,7 +42,7 @@ const REMOVED: [(u32, &[&str]); 2] = [
     ),
 ];
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if node.image.family != Family::ApacheNative {
         let found = jvm::variables(node).find_map(|(name, value)| judge(name, value, java_of(node)));
@@ -55,7 +50,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
 }
 
-pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
         if script.server_starts().is_empty() {
             continue;

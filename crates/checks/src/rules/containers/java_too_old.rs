@@ -2,13 +2,11 @@
 //!
 //! Source: the upgrade notes of 4.0: brokers and tools need Java 17 (KIP-1013).
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 
 const NEEDED: u32 = 17;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in
         cx.model.scripts.for_kafka().filter(|script| script.only_names(VersionSet::since((4, 0, 0))))
     {

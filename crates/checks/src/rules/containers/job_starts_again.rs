@@ -1,10 +1,8 @@
 //! KL641: a container that only creates topics, and that Docker starts again whenever it has finished.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use reading::text::Text;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in cx.model.processes().map(|(_, process)| process).filter(|process| process.is_job) {
         let always =
             process.restart.as_ref().filter(|r| matches!(r.known(), Some("always" | "unless-stopped")));

@@ -1,13 +1,9 @@
 //! The options that a container or a systemd unit gives to Kafka's Java virtual machine.
 
-use crate::rules::{Context, OneNode};
-use knowledge::image::Family;
-use model::Node;
-use reading::source::FileId;
-use reading::text::{Slice, Text};
+use crate::rules::prelude::*;
 
 /// The variables that `kafka-run-class.sh`, `kafka-server-start.sh` and Java itself read.
-pub(in crate::rules) const VARIABLES: [&str; 9] = [
+pub(crate) const VARIABLES: [&str; 9] = [
     "KAFKA_HEAP_OPTS",
     "KAFKA_JVM_PERFORMANCE_OPTS",
     "KAFKA_GC_LOG_OPTS",
@@ -20,12 +16,12 @@ pub(in crate::rules) const VARIABLES: [&str; 9] = [
 ];
 
 /// The variables of a node that hold options: name and value.
-pub(in crate::rules) fn variables(node: &Node) -> impl Iterator<Item = (&Text, &Text)> {
+pub(crate) fn variables(node: &Node) -> impl Iterator<Item = (&Text, &Text)> {
     VARIABLES.iter().filter_map(|name| node.variable(name))
 }
 
 /// The variables with options for the Java machine, if all of them are known: those of a container, or of the unit that starts the node.
-pub(in crate::rules) fn all_options(cx: &OneNode<'_>) -> Option<Vec<Text>> {
+pub(crate) fn all_options(cx: &OneNode<'_>) -> Option<Vec<Text>> {
     let node = cx.node;
     if let Some(entry) = &node.entry {
         let is_known = entry.complete && entry.pristine;
@@ -38,7 +34,7 @@ pub(in crate::rules) fn all_options(cx: &OneNode<'_>) -> Option<Vec<Text>> {
 }
 
 /// Only a unit does, unless it reads more from a file. A script inherits variables.
-pub(in crate::rules) fn shows_all_variables(cx: &Context<'_>, file: FileId) -> bool {
+pub(crate) fn shows_all_variables(cx: &Context<'_>, file: FileId) -> bool {
     cx.sources.name(file).ends_with(".service")
         && cx
             .model
@@ -48,18 +44,18 @@ pub(in crate::rules) fn shows_all_variables(cx: &Context<'_>, file: FileId) -> b
 }
 
 /// Each option, without the quotes that Compose keeps in a list.
-pub(in crate::rules) fn options(value: &Text) -> impl Iterator<Item = Slice<'_>> {
+pub(crate) fn options(value: &Text) -> impl Iterator<Item = Slice<'_>> {
     value.slice().split(b' ').filter(|option| !option.as_str().trim().is_empty())
 }
 
 /// What follows `prefix` in an option.
-pub(in crate::rules) fn after<'t>(option: Slice<'t>, prefix: &str) -> Option<Slice<'t>> {
+pub(crate) fn after<'t>(option: Slice<'t>, prefix: &str) -> Option<Slice<'t>> {
     let text = option.as_str();
     text.starts_with(prefix).then(|| option.range(prefix.len()..text.len()))
 }
 
 /// The port that a Java agent opens: `-javaagent:exporter.jar=7071:rules.yml` or `…=0.0.0.0:7071:rules.yml`.
-pub(in crate::rules) fn agent_port(option: &str) -> Option<u16> {
+pub(crate) fn agent_port(option: &str) -> Option<u16> {
     let (_, settings) = option.strip_prefix("-javaagent:")?.split_once('=')?;
     let mut parts = settings.split(':');
     let first = parts.next()?;
@@ -67,7 +63,7 @@ pub(in crate::rules) fn agent_port(option: &str) -> Option<u16> {
 }
 
 /// The ports that the JVM opens besides the listeners: place, port, what opens it, and the variable.
-pub(in crate::rules) fn ports(node: &Node) -> Vec<(Slice<'_>, u16, &'static str, &str)> {
+pub(crate) fn ports(node: &Node) -> Vec<(Slice<'_>, u16, &'static str, &str)> {
     let mut out = Vec::new();
     let names: &[&str] = match node.image.family {
         Family::Apache | Family::Confluent | Family::ConfluentServer => &["JMX_PORT", "KAFKA_JMX_PORT"],

@@ -1,27 +1,22 @@
 //! KL615: a Java heap that does not fit into the memory limit of its container.
 
 use super::jvm;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 use knowledge::neighbour::{Parser, connect};
-use model::{Model, Neighbour, Node, Process, ProcessRef};
-use reading::container::Variable;
 use reading::size::Units;
-use reading::text::Text;
 
-pub(super) const MEBIBYTE: u64 = 1 << 20;
+pub(crate) const MEBIBYTE: u64 = 1 << 20;
 
 /// What Kafka's JVM needs besides the heap, at the very least: classes, threads, buffers and the collector's own data.
 const OVERHEAD: u64 = 192 * MEBIBYTE;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let found = share(cx, cx.node).or_else(|| judge(cx, cx.node));
     out.extend(found.map(|f| f.key("KAFKA_HEAP_OPTS")));
 }
 
 /// Connect, Schema Registry and Confluent's other programs have a start script like Kafka's, with a variable of their own.
-pub(in crate::rules) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
     let programs =
         cx.model.neighbours.iter().filter(|n| n.is_started_by_image && n.program.parser == Parser::Java);
     out.extend(programs.filter_map(|program| {
@@ -135,7 +130,7 @@ fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Diagnostic {
 }
 
 /// The maximum heap of the broker, and where it is set.
-pub(super) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
+pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
     // `HEAP_OPTS` counts in Debezium's image, and a native program has no such heap.
     let is_plain = matches!(
         node.image.family,
@@ -172,7 +167,7 @@ pub(super) fn heap(options: &str) -> Option<u64> {
 /// The memory limit of a container, as it is written and in bytes.
 pub(super) fn limit_of(model: &Model, at: ProcessRef) -> Option<(&Text, u64)> {
     let limit = model.process(at)?.memory.as_ref()?;
-    let most = model.deployments.get(at.deployment)?.platform.units().bytes(limit.known()?)?;
+    let most = model.deployment_of(at)?.platform.units().bytes(limit.known()?)?;
     (most > 0).then_some((limit, most))
 }
 
@@ -187,7 +182,7 @@ fn help((limit, most): (&Text, u64), usual: String) -> String {
 }
 
 /// `1.5 GiB`, `768 MiB`.
-pub(super) fn shown(bytes: u64) -> String {
+pub(crate) fn shown(bytes: u64) -> String {
     let mebibytes = bytes / MEBIBYTE;
     match mebibytes {
         0 if bytes == 1 => "1 byte".to_owned(),

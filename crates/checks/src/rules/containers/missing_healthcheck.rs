@@ -1,12 +1,9 @@
 //! KL614: a service that waits for the health of a node that has no health check.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneDeployment, Sink};
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use model::{Node, Process, ProcessRef};
-use reading::hash::HashMap;
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // One finding for each service without a health check that others wait for.
     let mut reported: HashMap<ProcessRef, Diagnostic> = HashMap::default();
     let mut order = Vec::new();

@@ -3,8 +3,6 @@
 mod base_image_without_bash;
 pub(super) mod broken_healthcheck;
 mod class_not_in_image;
-mod connect_healthcheck;
-mod coordinator_buffers;
 pub(super) mod copied_scripts;
 mod dependency_deadlock;
 mod download_not_from_archive;
@@ -14,67 +12,55 @@ mod heap_too_small;
 mod invalid_java_option;
 mod java_too_old;
 mod job_starts_again;
-pub(in crate::rules) mod jvm;
-mod memory;
+pub(crate) mod jvm;
+pub(crate) mod memory;
 mod missing_container_file;
 mod missing_healthcheck;
-mod missing_program_file;
-mod missing_script;
 pub(super) mod mounted_scripts;
 mod moved_config_file;
 pub(super) mod name_hidden_by_healthcheck;
-mod option_behind_image;
-mod program_healthcheck;
 mod read_only_config_folder;
 mod removed_tool_option;
 mod replicated_identity;
-mod script_not_executable;
 mod start_commands;
 mod tool_in_container;
 mod tool_not_in_image;
 mod unread_config_file;
-mod unread_program_file;
-mod volume_for_a_file;
 mod wrong_user;
 
 use super::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
-    run(missing_script::check, &[KL617]),
-    run(script_not_executable::check, &[KL017]),
+    run(missing_container_file::script::check, &[KL617]),
     node(replicated_identity::check, &[KL608]),
     node(broken_healthcheck::check, &[KL609]),
-    deployment(connect_healthcheck::check, &[KL609]),
-    deployment(program_healthcheck::check, &[KL609]),
+    deployment(broken_healthcheck::connect::check, &[KL609]),
+    deployment(broken_healthcheck::program::check, &[KL609]),
     cluster(dependency_deadlock::check, &[KL610]),
     deployment(missing_healthcheck::check, &[KL614]),
     node(memory::check, &[KL615]),
     run(memory::of_programs, &[KL615]),
     run(name_hidden_by_healthcheck::check, &[KL616]),
     node(missing_container_file::check, &[KL617]),
-    run(missing_program_file::check, &[KL617]),
-    deployment(volume_for_a_file::check, &[KL617]),
+    run(missing_container_file::program::check, &[KL617]),
     node(invalid_java_option::check, &[KL618]),
     run(invalid_java_option::in_scripts, &[KL618]),
     node(class_not_in_image::check, &[KL619]),
     node(unread_config_file::check, &[KL620]),
-    run(unread_program_file::check, &[KL307, KL620]),
+    run(unread_config_file::program::check, &[KL307, KL620]),
     run(moved_config_file::check, &[KL621]),
     deployment(removed_tool_option::check, &[KL622]),
     run(removed_tool_option::in_scripts, &[KL622]),
     run(java_too_old::check, &[KL623]),
     node(format_at_each_start::check, &[KL624]),
-    cluster(coordinator_buffers::check, &[KL613]),
     node(heap_too_small::check, &[KL625]),
     deployment(tool_not_in_image::check, &[KL626]),
     node(tool_not_in_image::in_dockerfile, &[KL626]),
     run(tool_in_container::check, &[KL226, KL626, KL628, KL801]),
     run(tool_in_container::in_start_script, &[KL628]),
     node(read_only_config_folder::check, &[KL629]),
-    node(read_only_config_folder::in_pod, &[KL629]),
     node(wrong_user::check, &[KL636]),
     run(start_commands::check, &[KL608, KL637, KL638]),
-    run(option_behind_image::check, &[KL639]),
     node(base_image_without_bash::check, &[KL640]),
     run(job_starts_again::check, &[KL641]),
     run(download_not_from_archive::check, &[KL642]),

@@ -1,17 +1,10 @@
 //! The shell scripts that are mounted into a container.
 
-use crate::rules::Context;
-use model::{Process, ScriptFile};
-use reading::container::MountSource;
-use reading::source::path;
-use reading::text::Text;
+use crate::rules::prelude::*;
+use model::ScriptFile;
 
 /// The shell script that `word` names, if it is mounted from an available file.
-pub(in crate::rules) fn mounted_script<'m>(
-    cx: &Context<'m>,
-    process: &Process,
-    word: &Text,
-) -> Option<&'m ScriptFile> {
+pub(crate) fn mounted_script<'m>(cx: &Context<'m>, process: &Process, word: &Text) -> Option<&'m ScriptFile> {
     let file = cx.sources.find(&on_host(process, word)?)?;
     cx.model.scripts.get(file).filter(|_| cx.sources.name(file).ends_with(".sh"))
 }

@@ -2,16 +2,12 @@
 //!
 //! Source: apache/kafka#18389 (KAFKA-18229), which moved these files to `config` in 4.0.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 use knowledge::script::Command;
-use reading::source::path;
-use reading::text::Text;
 
 const FOLDER: &str = "config/kraft/";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let four = VersionSet::since((4, 0, 0));
     for node in cx.model.nodes.iter().filter(|n| !n.versions.is_empty() && n.versions.within(four)) {
         let Some(process) = cx.process_of(node).filter(|s| s.build.is_none()) else { continue };

@@ -3,15 +3,11 @@
 //! Swarm adds the names of a task to its DNS only after the first successful health check (moby
 //! `daemon/cluster/executor/container/controller.go`).
 
-use super::connect_healthcheck::rest_host;
+use super::broken_healthcheck::connect::rest_host;
 use super::health_command::is_one_command;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use model::{Deployment, Process, ProcessRef};
-use reading::source::Span;
-use reading::text::{Slice, Text};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let stacks = super::start_commands::stacks(cx);
     for (p, deployment) in cx.model.deployments.entries().filter(|(_, p)| !p.fragment) {
         for (s, service) in deployment.processes.iter().enumerate() {
@@ -102,6 +98,6 @@ fn connect(service: &Process) -> Option<Diagnostic> {
     )))
 }
 
-pub(in crate::rules) fn finding(place: Slice<'_>, message: String) -> Diagnostic {
+pub(crate) fn finding(place: Slice<'_>, message: String) -> Diagnostic {
     Diagnostic::at(Code::KL616, place, message).label("not in the DNS yet").key("healthcheck")
 }

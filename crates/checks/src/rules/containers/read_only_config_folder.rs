@@ -2,32 +2,10 @@
 //!
 //! Source: confluentinc/kafka-images `configure` ("dub path /etc/kafka/ writable"); apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::mounts::is_at_or_below;
-use crate::rules::{OneNode, Sink, join_names};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 
-/// A command in a pod that changes a file of a ConfigMap.
-pub(in crate::rules) fn in_pod(cx: &OneNode<'_>, out: &mut Sink) {
-    for command in cx.model.pod(cx.node).into_iter().flat_map(|pod| &pod.commands) {
-        let edits = command.script.edits();
-        let Some((file, mount)) =
-            edits.iter().find_map(|edit| Some((&edit.file, command.read_only_mount(edit.file.known()?)?)))
-        else {
-            continue;
-        };
-        let message =
-            format!("a command of {} changes {}, but that file is read-only", cx.node.name, file.as_str());
-        let finding = Diagnostic::at(Code::KL629, file.slice(), message)
-            .label("cannot be changed")
-            .severity(Severity::Warning)
-            .related_text(mount, "ConfigMaps and Secrets are always mounted read-only")
-            .help("The command fails, so the pod does not start, or Kafka gets the file as it is. Copy the file to an emptyDir, and change and use that copy.");
-        out.push(finding.key("server.properties"));
-    }
-}
-
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (folder, logs) = match node.image.family {
         Family::Apache | Family::ApacheNative => ("/opt/kafka/config", "/opt/kafka/logs"),
@@ -46,7 +24,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let mut read_only =
         process.mounts.iter().filter(|m| m.read_only).map(|m| &m.target).chain(of_pod.map(|v| &v.target));
     if let Some(target) = read_only.find(|target| is_there(target.as_str())) {
-        let how = if cx.model.is_pod(node) { "with subPath" } else { "at its own path" };
+        let how = cx.wording(node.process).single_file;
         out.push(
             Diagnostic::at(
                 Code::KL629,
@@ -65,13 +43,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let read_only = process.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
     let is_writable = process.mounts.iter().any(|m| is_at_or_below(folder, m.target.as_str()));
     let Some(value) = read_only.filter(|_| !is_writable && process.build.is_none()) else { return };
-    let folders = [folder, logs, "/tmp"];
-    let writable = if cx.model.is_pod(node) {
-        format!("mount an emptyDir at {}", join_names(&folders))
-    } else {
-        let entries = folders.map(|folder| format!("\"{folder}:uid=1000,gid=1000\""));
-        format!("give Kafka's user the folders that it writes to: tmpfs: [{}]", entries.join(", "))
-    };
+    let writable = (cx.wording(node.process).writable)(&[folder, logs, "/tmp"]);
     // An empty folder would hide the files from which Bitnami's scripts start.
     let advice =
         if node.image.family == Family::Bitnami { String::new() } else { format!(", or {writable}") };

@@ -3,14 +3,11 @@
 //! Source: the upgrade notes of 3.0 (`--zookeeper`) and 4.0 (KIP-499: `--broker-list`; `--whitelist`); the classes in each release.
 
 use super::health_command::TOOLS;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneDeployment, Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::image;
-use knowledge::kafka::version::{Parts, VersionSet};
+use knowledge::kafka::version::Parts;
 use knowledge::script::Script;
 use knowledge::spelling::is_near;
-use reading::source::path;
-use reading::text::{Slice, Text};
 
 /// The tools, the option, the first release without it, and what to write instead.
 type Row = (&'static [&'static str], &'static str, Parts, &'static str);
@@ -45,7 +42,7 @@ const MOVED: [(&str, Parts, &str); 5] = [
     ("kafka.tools.JmxTool", (4, 0, 0), "JmxTool"),
 ];
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for process in &cx.deployment.processes {
         let mut scripts = [process.script()]
             .into_iter()
@@ -67,7 +64,7 @@ pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 }
 
 /// The tools of a script are those of the release that it names, or else of the nodes beside it.
-pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter().filter(|script| cx.sources.name(script.file).ends_with(".sh")) {
         if !runs_tool(script) {
             continue;

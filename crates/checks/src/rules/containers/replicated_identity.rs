@@ -1,10 +1,8 @@
 //! KL608: a service or pod with a fixed node id that runs several times.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, OneNode, Sink};
-use model::Node;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(if cx.model.is_pod(cx.node) { several_pods(cx, cx.node) } else { scaled(cx, cx.node) });
 }
 

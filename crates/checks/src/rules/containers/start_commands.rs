@@ -2,13 +2,10 @@
 //!
 //! Sources: compose-go `types/project.go` (profiles); docker/cli `cli/compose/types/types.go`, and moby#46827, for `docker stack deploy`.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, Sink, WholeRun, join_names};
-use model::{Deployment, DeploymentRef, Node, Process, Start};
-use reading::hash::HashMap;
-use reading::source::Span;
+use crate::rules::prelude::*;
+use model::{DeploymentRef, Start};
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for start in cx.model.scripts.iter().flat_map(|script| &script.starts) {
         let Some(deployment) = cx.model.deployments.get(start.deployment) else { continue };
         let started = Started { start, deployment };

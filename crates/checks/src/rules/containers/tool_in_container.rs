@@ -8,17 +8,10 @@ use super::broken_healthcheck::tool;
 use super::copied_scripts;
 use super::mounted_scripts::mounted_script;
 use super::tool_not_in_image::misnamed;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, Sink, WholeRun};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
+use crate::rules::prelude::*;
 use knowledge::script::{Command, Script};
-use model::{Node, Resolved, Stack};
-use reading::hash::HashSet;
-use reading::source::{Span, path};
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
         let mut calls = script.docker_calls().filter(|(command, ..)| tool(command).is_some()).peekable();
         while let Some((command, container, call)) = calls.next() {
@@ -47,7 +40,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// A tool in the start script of a node.
-pub(in crate::rules) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn in_start_script(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut told = HashSet::default();
     for tool in cx.model.tools.iter().filter(|tool| !tool.asks_own_node && tool.call.file_option != "-F") {
         let Some(node) = tool.process().and_then(|at| cx.model.node_of(at)) else { continue };
@@ -107,7 +100,7 @@ fn is_kubectl(call: &Command) -> bool {
 fn node_of<'m>(cx: &Context<'m>, name: &Text) -> Option<&'m Node> {
     let (file, name) = (name.file(), name.known()?);
     let is_it = |node: &&Node| {
-        let process = node.process.and_then(|at| cx.model.process(at));
+        let process = cx.process_of(node);
         process.is_some_and(|s| {
             s.name.as_str() == name
                 || s.instance.container_name().is_some_and(|n| n.as_str() == name)

@@ -4,23 +4,18 @@
 //! install the tools without `.sh`.
 
 use super::mounted_scripts::mounted_script;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Context, OneDeployment, OneNode, Sink};
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use knowledge::image::{self, Family, contents};
-use knowledge::kafka::version::VersionSet;
+use knowledge::image::{self, contents};
 use knowledge::neighbour::library::is_line;
 use knowledge::script::{Command, Script};
-use model::{Node, Process};
-use reading::source::path;
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);
     out.extend(processes.filter_map(|process| judge(cx, process).or_else(|| waits_without_nc(cx, process))));
 }
 
-pub(in crate::rules) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(install(cx.node));
 }
 

@@ -2,12 +2,11 @@
 //!
 //! Sources: the Dockerfiles of the images (`engine/src/image/contents.rs`); moby `daemon/oci_linux.go`.
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::is_at_or_below;
-use crate::rules::{OneNode, Sink};
-use knowledge::image::{Family, contents};
+use crate::rules::prelude::*;
+use knowledge::image::contents;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node).filter(|s| s.build.is_none() && !s.is_prepared) else { return };
     let (Some(user), Some(image)) = (&process.user, &process.image) else { return };
@@ -49,7 +48,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if is_mounted || !config.denies(number, group) || process.switches.has_more_groups {
         return;
     }
-    let lines = if cx.model.is_pod(node) { "runAsUser and runAsGroup" } else { "this line" };
+    let lines = cx.wording(node.process).user_lines;
     let message = format!(
         "{} runs as user {}, who may not write to {}",
         node.title(),

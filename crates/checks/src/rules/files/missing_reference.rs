@@ -2,15 +2,12 @@
 
 use std::cell::LazyCell;
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{Sink, WholeRun};
-use model::{Absent, Deployment, DeploymentRef, Node, Process, ProcessRef, Table};
+use crate::rules::prelude::*;
+use model::{Absent, DeploymentRef, Table};
 use reading::compose::Problem;
-use reading::container::{MountKind, MountSource};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Span, path};
+use reading::container::MountKind;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut nodes: Table<DeploymentRef, Vec<&Node>> =
         cx.model.deployments.iter().map(|_| Vec::new()).collect();
     for node in &cx.model.nodes {

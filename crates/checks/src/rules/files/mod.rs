@@ -5,8 +5,6 @@ mod missing_reference;
 mod partly_seen;
 mod setting_as_java_property;
 mod setting_not_passed;
-mod shell_signs;
-mod start_arguments;
 mod template_among_services;
 mod unread;
 
@@ -15,10 +13,11 @@ use super::check::*;
 pub(super) const CHECKS: &[Check] = &[
     run(missing_reference::check, &[KL009]),
     run(broken_start_script::check, &[KL017]),
-    run(shell_signs::in_scripts, &[KL017]),
-    node(shell_signs::in_container, &[KL017]),
-    run(start_arguments::in_scripts, &[KL017]),
-    deployment(start_arguments::in_containers, &[KL017]),
+    run(broken_start_script::not_executable::check, &[KL017]),
+    run(broken_start_script::shell_signs::in_scripts, &[KL017]),
+    node(broken_start_script::shell_signs::in_container, &[KL017]),
+    run(broken_start_script::arguments::in_scripts, &[KL017]),
+    deployment(broken_start_script::arguments::in_containers, &[KL017]),
     run(setting_not_passed::check, &[KL018]),
     node(setting_as_java_property::check, &[KL020]),
     run(setting_as_java_property::in_scripts, &[KL020]),

@@ -3,20 +3,17 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun, join_names};
-use knowledge::kafka::setting::Origin;
+use crate::rules::prelude::*;
 use knowledge::secret::is_secret_key;
-use model::{ClusterRef, DeploymentRef, Node};
+use model::{ClusterRef, DeploymentRef};
 use reading::compose::Problem;
-use reading::hash::HashSet;
-use reading::source::{ReadError, Span};
+use reading::source::ReadError;
 use reading::text::HOLE;
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // KL009 already reports the missing files of projects with nodes, if only as a hint; with `--strict` they count here too.
     let kafka: HashSet<DeploymentRef> =
         cx.model.nodes.iter().filter_map(|n| n.process).map(|s| s.deployment).collect();
@@ -40,9 +37,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             };
             reported.insert(gap.span);
-            let process = node
-                .process
-                .and_then(|at| cx.model.deployments.get(at.deployment)?.processes.get(at.process));
+            let process = node.process.and_then(|at| cx.model.deployment_of(at)?.processes.get(at.process));
             if let Some(image) = process.and_then(|s| s.image.as_ref()).filter(|_| gap.span == node.anchor) {
                 implied.entry((&gap.why, image.as_str())).or_default().push((c, node, gap.span));
                 continue;
@@ -113,7 +108,7 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let first = unknown.first().filter(|_| node.incomplete.is_none())?;
     let keys: Vec<&str> = unknown.iter().map(|setting| setting.key()).collect();
     let are = if keys.len() == 1 { "is" } else { "are" };
-    let deployment = node.process.and_then(|at| cx.model.deployments.get(at.deployment));
+    let deployment = cx.model.deployment_of(node.process);
     let is_unset = |problem: &Problem| matches!(problem, Problem::Unset { .. });
     let help = match deployment.is_some_and(|deployment| deployment.problems.iter().any(is_unset)) {
         true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",

@@ -2,17 +2,14 @@
 //!
 //! Source: `kafka.Kafka` reads its settings from a file and from `--override`, and no system properties.
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::jvm;
-use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::kafka::catalog::{self, Scope};
-use reading::text::{Slice, Text};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(jvm::variables(cx.node).find_map(|(name, value)| finding(name, value)));
 }
 
-pub(in crate::rules) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
         if script.server_starts().is_empty() {
             continue;

@@ -2,13 +2,11 @@
 //!
 //! Compose only replaces `${NAME}` in the compose file by it: https://docs.docker.com/compose/how-tos/environment-variables/
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::image::variable;
-use knowledge::kafka::catalog::{self, Scope};
-use model::{Deployment, EnvEntry, Node};
+use model::EnvEntry;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (at, deployment) in cx.model.deployments.entries() {
         let Some(node) = cx.model.nodes_of(at).find(|node| node.entry.is_some()) else { continue };
         let files = deployment.env_entries.chunk_by(|a, b| a.name.file() == b.name.file());

@@ -1,9 +1,8 @@
 //! KL021: the common settings of several nodes stand under `services`, where Compose starts them as one more container.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for process in
         cx.model.processes().map(|(_, process)| process).filter(|process| process.is_stray_template)
     {

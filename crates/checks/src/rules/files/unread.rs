@@ -1,14 +1,13 @@
 //! KL903 for whatever looks like a deployment and was not read, and KL002 for a manifest that does not parse.
 
-use crate::diagnostic::{Code, Diagnostic, Effect};
-use crate::rules::{Sink, WholeRun, join_names};
+use crate::rules::prelude::*;
 use model::{Form, Unread};
 
 const RENDER_CHART: &str = "Check what Helm makes of it: `helm template CHART -f VALUES | kraftlint -`.";
 const RENDER_FILES: &str =
     "Write the finished file of each host into a folder of its own, and check these folders together.";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.unread.iter().map(finding));
 }
 

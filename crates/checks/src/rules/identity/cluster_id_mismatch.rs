@@ -3,14 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::cluster_ids::{comparable, effective, source};
-use crate::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
+use crate::diagnostic::Edit;
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::agreed_voters;
-use crate::rules::{OneCluster, Sink, join_names};
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use knowledge::kafka::version::VersionSet;
-use model::Node;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let versions = cx.nodes(cluster).fold(VersionSet::NONE, |all, n| all.or(n.versions));
     let mut given: Vec<(Option<&Node>, &ClusterId)> =

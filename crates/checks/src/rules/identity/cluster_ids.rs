@@ -1,9 +1,8 @@
 //! The cluster id that a node ends up with, where it comes from, and how ids are compared.
 
+use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use knowledge::kafka::placeholder;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
 
 /// Where the id comes from, as findings put it.
 pub(super) fn source(id: &ClusterId) -> &'static str {

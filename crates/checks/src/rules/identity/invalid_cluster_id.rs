@@ -1,15 +1,11 @@
 //! KL132: an id that is not a 16-byte UUID in URL-safe base64. `kafka-storage format` checks this up to 3.6.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{OneCluster, Sink, refusal};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use knowledge::kafka::placeholder::is_blanked;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::container::{Mount, MountSource};
-use reading::text::Slice;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     for node in cx.nodes(cluster) {
         for id in &node.cluster_ids {
@@ -27,7 +23,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// compare the id as it is. That only matters for data of an earlier release, which a volume from elsewhere may hold.
 fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &str) -> Option<Diagnostic> {
     let at = node.process?;
-    let (deployment, process) = (cx.model.deployments.get(at.deployment)?, cx.model.process(at)?);
+    let (deployment, process) = (cx.model.deployment_of(at)?, cx.model.process(at)?);
     let named = |mount: &Mount| match &mount.source {
         MountSource::Volume(name) => Some(name.as_str().to_owned()),
         _ => None,

@@ -3,14 +3,13 @@
 use std::cell::OnceCell;
 
 use super::cluster_ids::effective;
-use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::rules::{OneCluster, Sink, join_names, new_lines};
-use knowledge::image::{Family, MissingId};
+use crate::diagnostic::Edit;
+use crate::rules::new_lines;
+use crate::rules::prelude::*;
+use knowledge::image::MissingId;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use knowledge::kafka::version::VersionSet;
-use model::Node;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let lacking = |wanted: MissingId| -> Vec<&Node> {
         let nodes = cx.nodes(cluster);

@@ -1,14 +1,10 @@
 //! KL133: format commands that each generate a new cluster id.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy};
-use crate::rules::{Context, OneCluster, Sink, refusal};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::container::MountSource;
-use reading::source::{Span, path};
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let is_random = |id: &&ClusterId| matches!(id.value, IdValue::Random);
     let mut random: Vec<(Option<&Node>, Span)> = Vec::new();
@@ -75,7 +71,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Whether the node keeps its data on a mount that outlives the container.
 fn keeps_data(cx: &Context<'_>, node: &Node) -> bool {
-    let Some(process) = node.process.and_then(|at| cx.model.process(at)) else { return false };
+    let Some(process) = cx.process_of(node) else { return false };
     let Some(dirs) = node.lookup("log.dirs").known().or_else(|| node.lookup("log.dir").known()) else {
         return false;
     };

@@ -3,17 +3,13 @@
 //! Sources: `BrokerMetadataCheckpoint` (up to 3.6), `MetaPropertiesEnsemble` (3.7 and later), and booted clusters.
 
 use super::cluster_ids::source;
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
+use crate::rules::prelude::*;
 use crate::rules::quorum::format_command;
-use crate::rules::{OneNode, Sink, refusal};
+use crate::rules::refusal;
 use knowledge::kafka::cluster_id::{IdSource, IdValue};
-use knowledge::kafka::list;
-use knowledge::kafka::version::VersionSet;
-use model::{Meta, Node};
-use reading::source::Span;
-use reading::text::Text;
+use model::Meta;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for (i, meta) in node.metas.iter().enumerate() {
         one(node, meta, out);

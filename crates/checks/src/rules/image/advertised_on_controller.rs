@@ -1,15 +1,10 @@
 //! KL222: advertised listeners on a node that is only a controller.
 
 use super::node_settings::is_blank;
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::image::Family;
-use knowledge::kafka::list;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let only = node.roles().is_some_and(|r| r.controller && !r.broker);
     let Some(setting) = node.settings.get("advertised.listeners").filter(|_| only) else { return };

@@ -5,16 +5,13 @@
 
 use super::bitnami_2023;
 use super::node_settings::{has, is_blank};
-use crate::diagnostic::{Code, Diagnostic, RefusedBy, Severity};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::image::reference::Reference;
-use knowledge::kafka::setting::Origin;
-use knowledge::kafka::version::{Parts, VersionSet};
-use model::{Entry, Node};
-use reading::text::Text;
+use knowledge::kafka::version::Parts;
+use model::Entry;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // The scripts check nothing if a server.properties is mounted.
     let is_plain = |e: &&Entry| e.pristine && e.file.is_none();
@@ -78,7 +75,7 @@ fn low_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     )
 }
 
-pub(in crate::rules) fn is_root(user: &str) -> bool {
+pub(crate) fn is_root(user: &str) -> bool {
     matches!(user.trim().split(':').next(), Some("0" | "root"))
 }
 

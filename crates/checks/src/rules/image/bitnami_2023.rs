@@ -3,12 +3,9 @@
 //! Sources: `kafka_validate` in `libkafka.sh` of `bitnami/kafka/3.4`; bitnami/containers#31580, #32673, #33271.
 
 use super::node_settings::has;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::OneNode;
+use crate::rules::prelude::*;
 use knowledge::image::bitnami_scripts::Scripts;
 use knowledge::image::reference::Reference;
-use model::Node;
-use reading::text::Text;
 
 const ID: &str = "KAFKA_CFG_NODE_ID";
 

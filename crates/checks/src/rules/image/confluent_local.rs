@@ -3,14 +3,9 @@
 //! Source: `local/include/etc/confluent/docker` in confluentinc/kafka-images; `ub.go` in confluentinc/common-docker.
 
 use super::node_settings::{is_blank, is_partly_known};
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
-use knowledge::image::Family;
-use knowledge::kafka::address;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let is_vendors = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
     if node.image.family == Family::ConfluentLocal && is_vendors {
@@ -23,7 +18,7 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let (name, port) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
     let message = format!("{} has no effect: confluent-local reads JMX_PORT", name.as_str());
     let port = port.as_str().trim();
-    let is_used = cx.model.deployments.get(node.process?.deployment)?.processes.iter().any(|process| {
+    let is_used = cx.model.deployment_of(node.process)?.processes.iter().any(|process| {
         let others = process.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
         let texts = others.filter_map(|v| v.value.as_ref()).chain(process.words());
         texts.chain(process.instance.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))

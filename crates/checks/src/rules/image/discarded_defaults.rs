@@ -1,14 +1,10 @@
 //! KL604: apache/kafka uses its own configuration only when no variable becomes a setting.
 
 use super::node_settings::{from_variables, has, lacking};
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy};
-use crate::rules::{OneNode, Sink, count as counted, join_names};
-use knowledge::image::Family;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::text::Text;
+use crate::rules::count as counted;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
     let ours = matches!(node.image.family, Family::Apache | Family::ApacheNative);

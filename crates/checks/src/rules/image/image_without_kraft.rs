@@ -1,15 +1,10 @@
 //! KL605: an image without KRaft mode, or with KRaft mode switched off.
 
 use super::node_settings::has;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
     let Some(roles) = node.settings.get("process.roles").filter(|_| has(node, "process.roles")) else {

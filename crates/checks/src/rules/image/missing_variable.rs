@@ -1,14 +1,10 @@
 //! KL603: a variable that the image's entrypoint requires.
 
 use super::node_settings::{has, is_blank};
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{OneNode, Sink, join_names, refusal};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::image::demand::{Demand, When};
-use knowledge::kafka::version::VersionSet;
-use model::{Entry, Node};
-use reading::source::Span;
-use reading::text::Text;
+use model::Entry;
 
 /// What Confluent's images need in KRaft mode.
 const KRAFT: &str = "KAFKA_PROCESS_ROLES, KAFKA_NODE_ID, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_CONTROLLER_LISTENER_NAMES, \
@@ -22,7 +18,7 @@ struct Missing<'d> {
     versions: VersionSet,
 }
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(program_logs(cx, node));
     let Some(entry) = node.entry.as_deref() else { return };

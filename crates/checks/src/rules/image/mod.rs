@@ -9,10 +9,8 @@ mod ignored_variable;
 mod image_without_kraft;
 mod missing_variable;
 mod node_settings;
-mod overwritten_variable;
 mod reference;
 mod refused_variable;
-mod without_variables;
 mod wrong_variable_prefix;
 
 use super::check::*;
@@ -20,7 +18,7 @@ use super::check::*;
 pub(super) const CHECKS: &[Check] = &[
     node(advertised_on_controller::check, &[KL222]),
     node(wrong_variable_prefix::check, &[KL601]),
-    node(overwritten_variable::check, &[KL602]),
+    node(ignored_variable::overwritten::check, &[KL602]),
     node(ignored_variable::check, &[KL602]),
     node(missing_variable::check, &[KL603]),
     node(discarded_defaults::check, &[KL604]),
@@ -29,5 +27,5 @@ pub(super) const CHECKS: &[Check] = &[
     node(refused_variable::check, &[KL612]),
     node(bitnami::check, &[KL602, KL603, KL612]),
     node(confluent_local::check, &[KL602, KL612, KL801]),
-    deployment(without_variables::check, &[KL602]),
+    deployment(ignored_variable::without_variables::check, &[KL602]),
 ];

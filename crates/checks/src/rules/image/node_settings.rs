@@ -1,8 +1,7 @@
 //! What a node sets, leaves blank or lacks.
 
-use knowledge::kafka::setting::Setting;
-use model::Node;
-use reading::text::{Holes as _, Text};
+use crate::rules::prelude::*;
+use reading::text::Holes as _;
 
 /// True for a blank text. A text with unknown parts is not blank.
 pub(super) fn is_blank(text: &Text) -> bool {

@@ -1,15 +1,12 @@
 //! KL606, KL607, KL613: the image that a node or a program beside it names.
 
-use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::prelude::*;
 use crate::rules::storage::keeper;
-use crate::rules::{OneDeployment, Sink};
+use knowledge::image;
 use knowledge::image::reference::Reference;
-use knowledge::image::{self, Family};
-use model::Node;
-use reading::hash::HashMap;
-use reading::text::{HOLE, Holes as _, Text};
+use reading::text::{HOLE, Holes as _};
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.
     let mut told: HashMap<(Code, &str), usize> = HashMap::default();
     let pulled = cx.deployment.processes.iter().filter(|process| process.build.is_none());

@@ -1,10 +1,9 @@
 //! KL612: a variable that makes the image's entrypoint stop.
 
 use super::node_settings::{is_blank, is_partly_known};
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
     if !entry.pristine {

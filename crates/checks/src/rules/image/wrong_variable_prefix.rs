@@ -1,15 +1,10 @@
 //! KL601: a variable with the prefix of another image, or spelt differently.
 
 use super::node_settings::{has, is_blank, lacking};
-use crate::diagnostic::{Code, Diagnostic, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::rules::{OneNode, Sink, join_names};
-use knowledge::image::{Family, variable};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
+use knowledge::image::variable;
 use knowledge::spelling::is_slip;
-use model::{Entry, Node};
-use reading::container::Variable;
-use reading::text::Text;
+use model::Entry;
 
 /// A variable that does not become the setting that its name suggests.
 struct Lost<'m> {
@@ -20,7 +15,7 @@ struct Lost<'m> {
     right: String,
 }
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(entry) = node.entry.as_deref() else { return };
     if node.image.family == Family::Bitnami && entry.pristine && !node.image.early {

@@ -1,10 +1,8 @@
 //! The parts of a finding about a key: its place, its name in the text, and the edit that renames it.
 
 use super::owner::Owner;
-use crate::diagnostic::Diagnostic;
-use knowledge::image::{Family, variable};
-use knowledge::kafka::catalog;
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
+use knowledge::image::variable;
 use reading::text::Edit;
 
 /// A finding about a setting's key.

@@ -5,10 +5,7 @@
 
 use super::finding::{at, rename, shown};
 use super::owner::Owner;
-use crate::diagnostic::{Code, Diagnostic, Fix, Safety};
-use knowledge::image::Family;
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 
 /// The mechanisms with a dash in their names, as variables without `___` spell them.
 const DOTTED: [(&str, &str); 2] =

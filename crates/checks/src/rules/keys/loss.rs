@@ -2,9 +2,8 @@
 //! hint. If a limit, a retention time or a guarantee differs from what the file says, people may rely on it.
 
 use super::owner::Owner;
-use knowledge::kafka::catalog::{self, Nearest, Scope};
-use knowledge::kafka::setting::Setting;
-use model::Node;
+use crate::rules::prelude::*;
+use knowledge::kafka::catalog::Nearest;
 
 /// What the program does instead of what the ignored setting asks for. `None` if that is the same, or unknown.
 pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {

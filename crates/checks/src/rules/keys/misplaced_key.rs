@@ -3,9 +3,7 @@
 use super::finding::{at, shown};
 use super::loss;
 use super::owner::Owner;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 
 pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> {
     let key = setting.key();

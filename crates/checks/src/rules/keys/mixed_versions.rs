@@ -1,11 +1,8 @@
 //! KL508: brokers that are too old for the metadata version of their controllers.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::version::VersionSet;
-use model::Node;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.nodes(cx.cluster).filter(|n| n.is_release_told() && !n.is_early());
     // Any controller may become the leader, whose metadata version counts.
     let newest = nodes()

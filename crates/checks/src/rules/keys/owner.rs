@@ -1,9 +1,7 @@
 //! The node or client whose keys are checked.
 
-use knowledge::kafka::catalog::Scope;
+use crate::rules::prelude::*;
 use knowledge::kafka::setting::KafkaSettings;
-use knowledge::kafka::version::VersionSet;
-use model::{Lookup, Node};
 
 /// The program whose settings are checked.
 pub(super) struct Owner<'m> {

@@ -4,12 +4,8 @@
 
 use super::finding::{at, rename, shown};
 use super::owner::{Owner, runs_kraft};
-use crate::diagnostic::{Code, Diagnostic, Fix, Safety, Severity};
-use crate::rules::join_names;
-use knowledge::image::Family;
-use knowledge::kafka::catalog::{self, ChangeKind, KeyChange, Scope};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
+use knowledge::kafka::catalog::{ChangeKind, KeyChange};
 
 /// What a server does with an unknown key.
 const IGNORED: &str = "Kafka silently ignores unknown keys.";

@@ -5,11 +5,7 @@
 
 use super::owner::Owner;
 use super::{config_provider, listener_prefix, misplaced_key, releases, unknown_key, zookeeper_key};
-use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::setting::Origin;
-use knowledge::kafka::version::VersionSet;
-use model::ClientKind;
+use crate::rules::prelude::*;
 use reading::text::Holes as _;
 
 pub(super) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {

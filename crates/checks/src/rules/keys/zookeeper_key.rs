@@ -6,12 +6,9 @@
 use super::finding::{at, shown};
 use super::owner::{Owner, runs_kraft};
 use super::releases;
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::count;
-use knowledge::kafka::catalog::{self, ChangeKind, Scope};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::{Lookup, Node};
+use crate::rules::prelude::*;
+use knowledge::kafka::catalog::ChangeKind;
 
 /// True for a key that KL507 reports.
 pub(super) fn is_one(key: &str) -> bool {

@@ -1,15 +1,13 @@
 //! Which programs and connections belong to a cluster.
 
 use crate::rules::links::clusters_at;
-use crate::rules::{Context, OneCluster};
+use crate::rules::prelude::*;
 use knowledge::neighbour::SPRING;
 use knowledge::neighbour::variables::bare;
-use model::{Aspect, Link, Neighbour};
-use reading::hash::HashSet;
-use reading::source::path;
+use model::Link;
 
 /// The programs beside the brokers of a cluster.
-pub(super) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
+pub(crate) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
     let model = cx.model;
     cx.cluster.neighbours.iter().filter_map(move |n| model.neighbours.get(*n))
 }

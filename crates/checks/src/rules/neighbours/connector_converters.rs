@@ -3,12 +3,9 @@
 //! Sources: `Worker.java` of Kafka Connect, in which a connector with its own converter gets none of the worker's settings for it;
 //! `AbstractKafkaAvroSerDeConfig`; `PreparedStatementBinder` and `RecordValidator` of the JDBC sink.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use model::{Aspect, Connector};
-use reading::text::Text;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // A ConfigMap or a script may have it.
     let lacking = cx.model.neighbours.iter().filter_map(|n| {
         n.code

@@ -1,8 +1,7 @@
 //! The databases that connectors ask, as far as containers beside their workers run them.
 
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use model::{Connector, Process};
-use reading::text::{Slice, Text};
 
 /// A kind of database.
 pub(super) struct Kind {

@@ -3,9 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::beside::{beside, of_absent_brokers, servers};
-use crate::rules::{Context, OneCluster};
+use crate::rules::prelude::*;
 use knowledge::neighbour::{Group, karapace};
-use model::Neighbour;
 
 /// Two programs that can be members of one kind of group, if both run at the same time.
 pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Group); 2]> {
@@ -54,7 +53,7 @@ pub(super) fn run_together(cx: &Context<'_>, a: &Neighbour, b: &Neighbour) -> bo
 }
 
 /// The value of a key with a default; `None` if it is unknown.
-pub(super) fn value<'n>(
+pub(crate) fn value<'n>(
     neighbour: &'n Neighbour,
     (key, default): (&str, Option<&'n str>),
 ) -> Option<&'n str> {

@@ -2,12 +2,8 @@
 //!
 //! Source: `ConnectorConfig` and `SinkConnectorConfig` of Kafka Connect 4.3.1, which were given each of these.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::list;
+use crate::rules::prelude::*;
 use knowledge::kafka::placeholder;
-use model::Connector;
-use reading::text::{Slice, Text};
 use regex::Regex;
 
 const TOPICS: &str = "topics";
@@ -28,7 +24,7 @@ const FOR_KEY_OR_VALUE: [&str; 10] = [
     "TimestampConverter",
 ];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for connector in &cx.model.connectors {
         if connector.is_sink() {
             out.extend(

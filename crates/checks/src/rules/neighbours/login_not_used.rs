@@ -2,15 +2,12 @@
 
 use super::beside::may_get_elsewhere;
 use super::unread_login_setting::{is_misspelt, lookalike};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun, join_names};
-use knowledge::kafka::setting::{Origin, Setting};
+use crate::rules::prelude::*;
 use knowledge::neighbour::login::{Login, Own, Used};
 use knowledge::neighbour::{Scheme, connect, fits};
-use model::{Connector, Link, Neighbour};
-use reading::source::path;
+use model::Link;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
             match &link.connection.login {

@@ -1,14 +1,10 @@
 //! KL825: a program that asks a broker for its metrics, but gets none.
 
 use super::beside::beside;
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::jvm;
-use crate::rules::{Context, OneCluster, Sink, WholeRun};
-use knowledge::image::Family;
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use knowledge::neighbour::KAFKA_EXPORTER;
-use model::{Node, Process, ProcessRef, Resolved, Scrape, Through};
-use reading::text::Slice;
+use model::{Scrape, Through};
 
 /// A program that asks for metrics.
 struct Caller<'m> {
@@ -21,7 +17,7 @@ struct Caller<'m> {
     is_http: bool,
 }
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = || cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.process.is_some());
     // kafka-ui asks every broker at the same port.
     for neighbour in beside(cx) {
@@ -39,7 +35,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The addresses from which a program such as Prometheus collects metrics.
-pub(in crate::rules) fn scrapes(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn scrapes(cx: &WholeRun<'_>, out: &mut Sink) {
     for (at, process) in cx.model.processes() {
         out.extend(process.outgoing.scrapes.iter().filter_map(|scrape| of_scrape(cx, at, process, scrape)));
     }

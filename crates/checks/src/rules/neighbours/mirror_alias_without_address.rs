@@ -1,13 +1,9 @@
 //! KL874: MirrorMaker has the name of a cluster in its list or in a flow, but no address for it.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun, join_names};
-use knowledge::kafka::list;
+use crate::rules::prelude::*;
 use knowledge::neighbour::mirror_maker;
-use model::Neighbour;
-use reading::text::Slice;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mirrors = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
     out.extend(mirrors.filter_map(without_address));
 }

@@ -1,12 +1,11 @@
 //! KL819: two MirrorMakers that mirror each other's topics, but call a cluster by different names; and one that has two names for the same cluster.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::{address, list, placeholder};
+use crate::rules::prelude::*;
+use knowledge::kafka::placeholder;
 use knowledge::neighbour::mirror_maker;
-use model::{Link, Neighbour};
+use model::Link;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all = cx.model.neighbours.iter().filter(|n| n.program.name == mirror_maker::PROGRAM.name);
     out.extend(all.filter_map(|mirror| flows(mirror).iter().find_map(|flow| into_itself(mirror, flow))));
     // Other replication policies give the copies other names.

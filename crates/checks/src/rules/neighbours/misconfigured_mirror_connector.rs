@@ -2,20 +2,15 @@
 //!
 //! Source: `MirrorSourceTask.convertRecord`, which hands on bytes.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun, join_names};
-use knowledge::kafka::{address, list};
-use knowledge::neighbour::connect;
-use model::{Connector, Neighbour};
-use reading::hash::HashMap;
-use reading::source::path;
-use reading::text::Text;
 use std::cell::LazyCell;
+
+use crate::rules::prelude::*;
+use knowledge::neighbour::connect;
 
 const BYTES: &str = "org.apache.kafka.connect.converters.ByteArrayConverter";
 const POLICY: &str = "replication.policy.class";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_class = |class: &'static str| {
         cx.model
             .connectors

@@ -3,11 +3,8 @@
 //! Source: `Worker.baseProducerConfigs`, `baseConsumerConfigs` and `connectorClientConfigOverrides` of Kafka Connect, and its package
 //! `connector.policy`.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::catalog::{self, Scope};
+use crate::rules::prelude::*;
 use knowledge::neighbour::connect::{self, has_own_clients};
-use model::{Connector, Neighbour};
 
 /// Settings that people give to a worker for the sake of its connectors. Without a prefix, they only reach the worker's own topics.
 const FOR_CONNECTORS: [(Scope, &str); 4] = [
@@ -17,7 +14,7 @@ const FOR_CONNECTORS: [(Scope, &str); 4] = [
     (Scope::Consumer, "auto.offset.reset"),
 ];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.connectors.iter().filter_map(of_connector));
     out.extend(cx.model.connectors.iter().filter_map(|connector| forbidden(cx, connector)));
     for worker in cx.model.neighbours.iter().filter(|n| connect::is_worker(n.program)) {

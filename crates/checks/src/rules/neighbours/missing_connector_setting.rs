@@ -3,10 +3,7 @@
 //! Sources: `HistorizedRelationalDatabaseConnectorConfig` and `KafkaSchemaHistory` of debezium/debezium; `SinkConnectorConfig` and
 //! `MirrorConnectorConfig` of Kafka Connect.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use model::Connector;
-use reading::text::Text;
+use crate::rules::prelude::*;
 
 /// The databases whose connectors keep a history.
 const WITH_HISTORY: [&str; 5] = [".mysql.", ".mariadb.", ".sqlserver.", ".oracle.", ".db2."];
@@ -14,7 +11,7 @@ const WITH_HISTORY: [&str; 5] = [".mysql.", ".mariadb.", ".sqlserver.", ".oracle
 /// `debezium-server` has the same settings behind a prefix.
 const SERVER: &str = "debezium.source.";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for connector in &cx.model.connectors {
         out.extend(without_history(&connector.class, "", |key| !connector.settings.lacks(key)));
         out.extend(without_topics(connector));

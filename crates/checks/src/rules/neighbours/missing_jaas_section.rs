@@ -2,15 +2,11 @@
 //!
 //! Source: `JaasContext` (3.0 … 4.4). A client looks for `KafkaClient`; a broker for `KafkaServer`, or `internal.KafkaServer` for one listener.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{Sink, WholeRun, join_names};
+use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
-use knowledge::kafka::setting::Setting;
 use knowledge::neighbour::login::{Login, Used};
-use model::{Neighbour, Node};
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.neighbours.iter().filter_map(of_program));
     for node in cx.model.nodes.iter().filter(|node| node.is_complete()) {
         out.extend(of_node(node).map(|mut finding| {

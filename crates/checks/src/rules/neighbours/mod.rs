@@ -1,41 +1,28 @@
 //! Programs beside the brokers: Connect, Schema Registry, user interfaces, exporters and others. The facts about them are in
 //! [`knowledge::neighbour`].
 
-mod address_without_port;
-mod beside;
+pub(crate) mod beside;
 mod client_too_old_for_broker;
-mod component_without_brokers;
-mod connect_not_shown;
 mod connector_converters;
-mod connector_topics;
 mod databases;
-mod default_consumer_group;
-mod groups;
-mod hosted_topics;
+pub(crate) mod groups;
 mod invalid_connector_setting;
-mod kerberos_without_service;
 mod login_not_used;
 mod metrics_out_of_reach;
 mod mirror_alias_without_address;
 mod mirror_names_differ;
-mod mirrors_without_rest;
 mod misconfigured_mirror_connector;
 mod misplaced_connect_setting;
 mod missing_connector_setting;
 mod missing_jaas_section;
 mod missing_program_variable;
 mod old_library;
-mod old_scram;
 mod plugin_not_installed;
-mod plugins_of_kafka;
 mod plugins_outside_plugin_path;
 mod postgres_not_ready;
 mod program_needs_zookeeper;
 mod program_starts_too_early;
-mod program_topics_exceed_brokers;
-mod program_topics_out_of_sync;
-mod provider_of_connector;
-mod quoted_connector_value;
+pub(crate) mod program_topics_exceed_brokers;
 mod refused_connector_request;
 mod registry_login_missing;
 mod renamed_program_variable;
@@ -43,10 +30,8 @@ mod scheme_in_bootstrap_servers;
 mod setting_of_another_client;
 mod shared_program_group;
 mod spring_listeners;
-mod spring_topics;
 mod topic_not_created;
 mod topics_created_elsewhere;
-mod unknown_client_setting;
 mod unknown_program_address;
 mod unreachable_database;
 mod unreachable_program;
@@ -62,29 +47,26 @@ use super::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
     run(missing_program_variable::check, &[KL810]),
-    run(component_without_brokers::check, &[KL810]),
+    run(missing_program_variable::component::check, &[KL810]),
     cluster(program_needs_zookeeper::check, &[KL811]),
     cluster(program_topics_exceed_brokers::check, &[KL812]),
-    cluster_or_clients(hosted_topics::check, &[KL822]),
-    cluster(connector_topics::check, &[KL812]),
-    cluster(spring_topics::check, &[KL812]),
-    cluster(program_topics_out_of_sync::check, &[KL311]),
+    cluster_or_clients(unsuitable_program_topic::hosted::check, &[KL822]),
+    cluster(program_topics_exceed_brokers::connectors::check, &[KL812]),
+    cluster(program_topics_exceed_brokers::spring::check, &[KL812]),
     cluster_or_clients(shared_program_group::check, &[KL813]),
-    cluster(default_consumer_group::check, &[KL813]),
+    cluster(shared_program_group::default_group::check, &[KL813]),
     cluster_or_clients(unknown_program_address::check, &[KL814]),
     run(unknown_program_address::of_replicas, &[KL814]),
-    run(mirrors_without_rest::check, &[KL814]),
+    run(unknown_program_address::mirrors::check, &[KL814]),
     run(login_not_used::check, &[KL815]),
     cluster(client_too_old_for_broker::check, &[KL816]),
     cluster_or_clients(old_library::check, &[KL801, KL816, KL817]),
-    cluster(old_scram::check, &[KL816]),
+    cluster(client_too_old_for_broker::scram::check, &[KL816]),
     run(scheme_in_bootstrap_servers::check, &[KL817]),
     run(value_changed_on_its_way::check, &[KL818]),
     run(mirror_names_differ::check, &[KL819]),
-    run(address_without_port::check, &[KL804]),
-    run(unknown_client_setting::check, &[KL501]),
     run(unreachable_program::check, &[KL609, KL820]),
-    run(connect_not_shown::check, &[KL820]),
+    run(unreachable_program::connect_not_shown::check, &[KL820]),
     run(plugins_outside_plugin_path::check, &[KL821]),
     cluster(unsuitable_program_topic::check, &[KL822]),
     run(unsuitable_program_topic::used_twice, &[KL822]),
@@ -95,10 +77,9 @@ pub(super) const CHECKS: &[Check] = &[
     run(unread_login_setting::check, &[KL862]),
     run(registry_login_missing::check, &[KL863]),
     run(unusable_http_login::check, &[KL864]),
-    run(kerberos_without_service::check, &[KL810]),
-    run(provider_of_connector::check, &[KL509]),
+    run(missing_program_variable::kerberos::check, &[KL810]),
     run(plugin_not_installed::check, &[KL826]),
-    run(plugins_of_kafka::check, &[KL826]),
+    run(plugin_not_installed::of_kafka::check, &[KL826]),
     cluster(program_starts_too_early::check, &[KL827]),
     cluster(topic_not_created::check, &[KL828]),
     run(variable_not_read::check, &[KL829]),
@@ -116,5 +97,4 @@ pub(super) const CHECKS: &[Check] = &[
     run(misconfigured_mirror_connector::check, &[KL880]),
     run(refused_connector_request::check, &[KL881]),
     run(invalid_connector_setting::check, &[KL882]),
-    run(quoted_connector_value::check, &[KL014]),
 ];

@@ -1,14 +1,11 @@
 //! KL816, KL817, KL801: what the library of an application does not do, according to the files beside its source code.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 use knowledge::neighbour::library::SPRING_BOOT;
 use knowledge::neighbour::release::{is_since, numbers};
-use model::{Aspect, Client, UsedLibrary};
-use reading::hash::HashSet;
+use model::UsedLibrary;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
     let kafka_4 = VersionSet::since((4, 0, 0));
     let is_kafka_4 = brokers.peek().is_some() && brokers.all(|node| node.versions.within(kafka_4));

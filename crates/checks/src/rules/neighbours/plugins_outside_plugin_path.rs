@@ -1,12 +1,7 @@
 //! KL821: connectors that are mounted or installed where the Connect worker does not look for them.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun, join_names};
+use crate::rules::prelude::*;
 use knowledge::neighbour::connect;
-use model::{Neighbour, Process};
-use reading::container::{Mount, MountSource};
-use reading::source::path;
-use reading::text::{Slice, Text};
 
 /// Confluent's start script puts the jars there on the class path.
 const ON_CLASS_PATH: &str = "/etc/kafka-connect/jars";
@@ -17,7 +12,7 @@ const FROM_HUB: &str = "/usr/share/confluent-hub-components";
 /// What folders with connectors are called.
 const PLUGINS: [&str; 3] = ["plugin", "connector", "jars"];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let Some(process) = neighbour.process.and_then(|at| cx.model.process(at)) else { continue };
         let Some((folders, is_set)) = folders(neighbour, process) else { continue };

@@ -3,17 +3,12 @@
 //! Sources: `checkWalLevel` in `PostgresConnectorTask` and `PLUGIN_NAME` in `PostgresConnectorConfig` of debezium/debezium.
 
 use super::databases::asked;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use model::{Aspect, Connector, Process};
-use reading::container::MountSource;
-use reading::hash::HashSet;
-use reading::text::Text;
 
 const PLUGIN: &str = "plugin.name";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for connector in &cx.model.connectors {
         let Some((database, image)) = official_database(cx, connector) else { continue };
@@ -87,12 +82,10 @@ fn without_level(
     {
         return None;
     }
-    let is_pod = cx.model.deployments.get(connector.worker?.deployment)?.is_kubernetes();
-    let help = match (is_off, database.has_command(), is_pod) {
-        (true, ..) => "Change wal_level=replica to wal_level=logical.",
-        (_, true, _) => "Add `-c wal_level=logical` to the arguments of postgres.",
-        (_, _, true) => "Give the container these args: [\"-c\", \"wal_level=logical\"].",
-        _ => "Give the service this command: [\"postgres\", \"-c\", \"wal_level=logical\"].",
+    let help = match (is_off, database.has_command()) {
+        (true, _) => "Change wal_level=replica to wal_level=logical.".to_owned(),
+        (_, true) => "Add `-c wal_level=logical` to the arguments of postgres.".to_owned(),
+        _ => (cx.wording(connector.worker?).with_option)(["postgres", "-c", "wal_level=logical"]),
     };
     let message = format!(
         "Debezium cannot read the changes of {}, because its wal_level is not logical",

@@ -1,14 +1,11 @@
 //! KL811: a program that looks for Kafka through ZooKeeper, beside a cluster in KRaft mode.
 
 use super::beside::beside;
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::links::hosts;
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 use knowledge::neighbour::{Parser, ZooKeeper, login};
-use model::{Neighbour, Resolved};
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_kraft = |node: &model::Node| {
         node.roles().is_some_and(|r| r.broker || r.controller)
             && node.settings.get("zookeeper.connect").is_none()
@@ -91,7 +88,7 @@ fn may_have_zookeeper(cx: &Context<'_>, neighbour: &Neighbour, setting: Option<&
             }
         });
     }
-    let Some(deployment) = neighbour.process.and_then(|at| cx.model.deployments.get(at.deployment)) else {
+    let Some(deployment) = cx.model.deployment_of(neighbour.process) else {
         return true;
     };
     let is_zookeeper = |image: &str| image.to_ascii_lowercase().contains("zookeeper");

@@ -1,18 +1,15 @@
 //! KL827: a program that ends if Kafka does not answer yet, beside a broker that starts at the same time.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use model::{Client, Process, ProcessRef};
+use crate::rules::prelude::*;
 use reading::compose::Dependency;
-use reading::hash::HashSet;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen: HashSet<ProcessRef> = HashSet::default();
     for connection in cx.connections() {
         let (Some(client), Some(answer)) = (connection.client, connection.answer()) else { continue };
         let (Some(at), Some(broker)) = (client.process, answer.node.process) else { continue };
         let is_together = at.deployment == broker.deployment
-            && cx.model.deployments.get(at.deployment).is_some_and(|p| !p.fragment && !p.is_docker_run());
+            && cx.model.deployment_of(at).is_some_and(|p| !p.fragment && !p.platform.starts_one_by_one());
         let (Some(process), Some(broker)) = (cx.model.process(at), cx.model.process(broker)) else {
             continue;
         };

@@ -2,15 +2,11 @@
 //!
 //! Source: the answers of a worker of Kafka 4.3.1.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::neighbour::connect;
 use knowledge::script::{Envelope, Request};
-use model::Process;
-use reading::hash::HashMap;
-use reading::source::path;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // `None` if several have the name.
     let mut files: HashMap<&str, Option<Envelope>> = HashMap::default();
     for connector in &cx.model.connectors {

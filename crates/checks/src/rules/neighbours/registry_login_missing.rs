@@ -4,11 +4,8 @@
 
 use super::beside::may_get_elsewhere;
 use super::unusable_http_login::demands_login;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::neighbour::{KSQLDB, SPRING, connect};
-use model::{Connector, Neighbour, ProcessRef};
-use reading::text::Text;
 
 const URL: &str = "schema.registry.url";
 const SOURCE: &str = "basic.auth.credentials.source";
@@ -35,7 +32,7 @@ struct Entry<'m> {
     value: &'m Text,
 }
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let of_programs = cx.model.neighbours.iter().flat_map(|program| of_program(cx, program));
     let of_connectors = cx.model.connectors.iter().flat_map(of_connector);
     for client in of_programs.chain(of_connectors) {

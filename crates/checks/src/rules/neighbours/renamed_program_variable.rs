@@ -1,13 +1,10 @@
 //! KL823: a variable that this release of a program no longer reads, because it has another name.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::setting::{Origin, Setting};
+use crate::rules::prelude::*;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{Renamed, connect};
-use model::{Connector, Neighbour, Process};
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let Some(process) = neighbour.process.and_then(|at| cx.model.process(at)) else { continue };
         out.extend(of_connector(cx, neighbour));

@@ -1,13 +1,10 @@
 //! KL817: `PLAINTEXT://kafka:9092` for a program that does not accept a scheme there.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::list;
+use crate::rules::prelude::*;
 use knowledge::neighbour::Scheme;
-use model::{Link, Neighbour};
-use reading::text::Slice;
+use model::Link;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
             let entries = list::filled(link.servers.value.slice());

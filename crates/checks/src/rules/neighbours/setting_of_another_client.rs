@@ -1,9 +1,8 @@
 //! KL830: a setting in source code that belongs to another client than the one that the code uses.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for found in &cx.model.foreign_settings {
         let (key, facts) = (found.key.as_str(), found.facts);
         out.push(

@@ -1,12 +1,11 @@
 //! KL832, KL833: a listener of a Spring application that has no consumer group, or cannot create its messages.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use model::{Neighbour, SpringListener};
+use crate::rules::prelude::*;
+use model::SpringListener;
 
 const JSON: [&str; 2] = ["serializer.JsonDeserializer", "serializer.JacksonJsonDeserializer"];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for application in &cx.model.neighbours {
         let listeners = application.code.listeners.iter();
         out.extend(listeners.clone().filter(|l| l.lacks_group).map(|l| without_group(application, l)));

@@ -1,16 +1,11 @@
 //! KL828: a topic that a program uses, but that nothing creates.
 
 use super::beside::beside;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use model::{Aspect, Connector, Lookup, Node};
-use reading::container::Variable;
-use reading::hash::HashSet;
-use reading::text::Slice;
+use crate::rules::prelude::*;
 
 const AUTOMATIC: &str = "auto.create.topics.enable";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
     let Some(first) = brokers.peek().copied() else { return };
     let is_off = |lookup: Lookup<'_>| match lookup {
@@ -33,7 +28,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A program that is known creates its own topics.
     let used = used.filter(|(client, _)| !cx.model.neighbours.iter().any(|n| n.process == client.process));
     for (client, process) in used {
-        let deployment = client.process.and_then(|at| cx.model.deployments.get(at.deployment));
+        let deployment = cx.model.deployment_of(client.process);
         let mut named: Vec<(&Variable, Slice<'_>)> = process.environment.iter().flat_map(topics).collect();
         named.retain(|(variable, _)| !deployment.is_some_and(|deployment| deployment.shares(variable)));
         // Programs may also create their topics themselves; those that the commands create show that this one does not.

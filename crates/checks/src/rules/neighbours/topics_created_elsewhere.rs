@@ -2,15 +2,11 @@
 //!
 //! Source: Spring Boot's `PropertiesKafkaConnectionDetails` and `KafkaAutoConfiguration.kafkaAdmin`.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::address;
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 use knowledge::neighbour::SPRING;
 use knowledge::neighbour::variables::bare;
-use model::Neighbour;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // Of a service, only the variables are known.
     let springs: Vec<&Neighbour> = cx.model.neighbours.iter().filter(|n| n.program.name == SPRING).collect();
     for neighbour in springs.iter().filter(|n| n.process.is_none()) {

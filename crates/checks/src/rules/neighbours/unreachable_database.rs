@@ -3,13 +3,9 @@
 use std::cell::LazyCell;
 
 use super::databases::{Asked, asked};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, Sink, WholeRun};
-use knowledge::kafka::address;
-use model::{Aspect, Connector, Process, ProcessRef};
-use reading::hash::HashSet;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let names = LazyCell::new(|| -> HashSet<String> {
         let processes = cx.model.deployments.iter().flat_map(|deployment| &deployment.processes);
         processes.flat_map(Process::names).map(str::to_ascii_lowercase).collect()
@@ -27,7 +23,7 @@ fn judge(cx: &Context<'_>, connector: &Connector, exists: &dyn Fn(&str) -> bool)
         |host: &&str| host.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'));
     let host = asked.host.known().filter(is_name)?;
     let port = asked.port.map_or(Some(asked.kind.port), |port| port.known()?.parse().ok())?;
-    let processes = &cx.model.deployments.get(worker.deployment)?.processes;
+    let processes = &cx.model.deployment_of(worker)?.processes;
     let found = match processes.iter().find(|process| process.is_called(host)) {
         Some(database) => port_of_host(&asked, port, database),
         None => {

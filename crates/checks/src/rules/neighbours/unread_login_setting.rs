@@ -1,15 +1,11 @@
 //! KL862: a setting for the login or for encryption that the program does not know: a misspelt one, or that of another client library.
 
-use super::unknown_client_setting::OF_LIBRDKAFKA;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::setting::Setting;
+use crate::rules::keys::unknown_key::client_setting::OF_LIBRDKAFKA;
+use crate::rules::prelude::*;
 use knowledge::neighbour::login::{Login, Own};
 use knowledge::neighbour::variables::bare;
 use knowledge::spelling;
-use model::{Link, Neighbour};
-use reading::hash::HashSet;
+use model::Link;
 
 const CLIENTS: [Scope; 3] = [Scope::Producer, Scope::Consumer, Scope::Admin];
 
@@ -33,7 +29,7 @@ const OF_BOTH: [&str; 8] = [
     "ssl.endpoint.identification.algorithm",
 ];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for neighbour in &cx.model.neighbours {
         for link in neighbour.links() {

@@ -1,11 +1,9 @@
 //! KL875: the file of a program takes the brokers' address from a variable that its container does not have.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::spelling;
-use model::{Neighbour, Process};
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         // A Dockerfile or a script may set it.

@@ -2,14 +2,10 @@
 //!
 //! Sources: see the rule's page.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun, join_names};
+use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
-use knowledge::kafka::setting::Setting;
 use knowledge::neighbour::connect;
 use knowledge::neighbour::release::Releases;
-use model::Neighbour;
-use reading::text::Text;
 
 const OPTION: &str = "java.security.auth.login.config";
 
@@ -19,7 +15,7 @@ const NEW: &str = "org.eclipse.jetty.security.jaas.";
 
 const EFFECT: &str = "It starts, but answers every request with `Unauthorized`.";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for program in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
         let Some(method) = demands_login(program) else { continue };
         out.extend(match &program.login_file {

@@ -3,15 +3,10 @@
 //! Sources: `RestService` of the Schema Registry client; kafka-ui, AKHQ and Kafdrop also give the
 //! value to a URL parser.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::setting::Origin;
-use knowledge::kafka::{address, list};
+use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
-use model::ClientKind;
-use reading::container::Variable;
-use reading::text::{HOLE, Text};
+use reading::text::HOLE;
 
 /// How the names of such settings end, in lower case and without `.`, `-` and `_`.
 const URLS: [&str; 6] = [
@@ -23,7 +18,7 @@ const URLS: [&str; 6] = [
     "ksqldbserver",
 ];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let process = neighbour.process.and_then(|at| cx.model.process(at));
         // The other variables of an application are its own, and an env file may be for several programs.

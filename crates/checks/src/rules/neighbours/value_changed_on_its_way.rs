@@ -2,17 +2,14 @@
 //!
 //! The messages never contain the value, which is nearly always a password.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Context, Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
-use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::login::{Login, is_on};
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{self, Change};
-use model::Neighbour;
 use reading::text::HOLE;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for change in neighbour.program.changes {
             match change {

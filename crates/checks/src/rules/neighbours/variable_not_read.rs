@@ -1,12 +1,10 @@
 //! KL829: a service sets a variable under another name than the one that its program reads.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
-use knowledge::image::{self, Family};
+use crate::rules::prelude::*;
+use knowledge::image;
 use knowledge::neighbour::connect;
-use model::{Client, Neighbour};
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let workers = cx.model.neighbours.iter().filter(|n| n.program.name == connect::DEBEZIUM.name);
     out.extend(
         workers.flat_map(|worker| [overwritten_converter(cx, worker), without_prefix(cx, worker)]).flatten(),

@@ -1,3 +1,5 @@
 //! Checks that are about one platform, and not about Kafka.
 
+pub(super) mod docker;
 pub(super) mod kubernetes;
+pub(super) mod wording;

@@ -2,19 +2,14 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::has_static_voters;
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::kafka::address;
-use knowledge::kafka::setting::Origin;
-use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::voter;
-use model::{Node, Resolved, Stack, Through};
-use reading::text::Slice;
+use model::Through;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cx.cluster).filter(|n| n.is_kraft()) {
         match has_static_voters(node) {
             Some(false) => out.extend(finding(cx, node)),

@@ -2,17 +2,12 @@
 //!
 //! Source: the tools of apache/kafka that have both options, such as `MetadataQuorumCommand`.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::containers::broken_healthcheck::address::{Asked, asked};
-use crate::rules::{Context, Sink, WholeRun};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
-use model::Node;
-use reading::text::Slice;
+use crate::rules::prelude::*;
 
 const OPTION: &str = "--bootstrap-controller";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
         for command in script.commands.iter().filter(|command| !command.delegates) {
             let has = |option: &str| command.words.iter().any(|w| w.text.as_str().starts_with(option));
@@ -54,9 +49,7 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
 
 fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
     let (host, port) = (asked.host.to_lowercase(), asked.port);
-    let named = |node: &&Node| {
-        node.process.and_then(|at| cx.model.process(at)).is_some_and(|s| s.name.as_str() == host)
-    };
+    let named = |node: &&Node| cx.process_of(node).is_some_and(|s| s.name.as_str() == host);
     let mut nodes: Vec<&Node> = cx.model.nodes.iter().filter(named).collect();
     if nodes.is_empty() {
         nodes.extend(cx.model.claimed(&host).iter().filter_map(|at| cx.model.node(*at)));

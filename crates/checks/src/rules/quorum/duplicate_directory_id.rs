@@ -2,15 +2,9 @@
 //!
 //! Source: booted clusters of 3.6.2, which ignores it, 3.9.2 and 4.3.1.
 
-use reading::hash::HashMap;
+use crate::rules::prelude::*;
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::text::Text;
-
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let checking = VersionSet::since((3, 7, 0));
     let mut seen: HashMap<&str, (&Node, &Text)> = HashMap::default();
     for node in cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.versions.meets(checking)) {

@@ -2,14 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic, Fix, Safety};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::leads_to;
-use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::kafka::voter::Voter;
-use model::{Node, Resolved, names_host};
-use reading::source::path;
+use model::names_host;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let mut by_id: BTreeMap<i32, Vec<&Node>> = BTreeMap::new();
     for node in cx.nodes(cluster) {

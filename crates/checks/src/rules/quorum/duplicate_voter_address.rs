@@ -1,12 +1,9 @@
 //! KL136: several voters with the same address.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use knowledge::kafka::voter::Voter;
-use reading::hash::HashMap;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
         let Some((first, second)) = twins(list.voters()) else { continue };
         let (host, port) = (second.address.host.as_str(), second.port().unwrap_or_default());

@@ -1,10 +1,8 @@
 //! KL112: the same id twice in a voter list. Kafka silently keeps only the last entry.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{OneCluster, Sink};
-use reading::hash::HashMap;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for listed in cx.listed() {
         let mut last = HashMap::default();
         for voter in listed.voters.iter() {

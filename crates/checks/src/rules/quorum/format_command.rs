@@ -2,18 +2,15 @@
 //!
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use crate::rules::voter_lists::has_static_voters;
-use crate::rules::{OneCluster, Sink, refusal};
-use knowledge::kafka::list;
 use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
-use knowledge::kafka::version::VersionSet;
 use knowledge::script::Format;
-use model::{Meta, Node};
-use reading::source::{Span, path};
+use model::Meta;
 use reading::text::HOLE;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     for node in cx.nodes(cluster) {
         for format in &node.formats {
@@ -27,7 +24,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.
-pub(in crate::rules) fn notices(node: &Node) -> VersionSet {
+pub(crate) fn notices(node: &Node) -> VersionSet {
     let (mut on, formats) = (VersionSet::NONE, node.formats.iter().filter(|f| !f.looks_for_meta));
     for (fault, releases) in formats.flat_map(|f| faults(node, f).0) {
         if matches!(fault.kind, Kind::Directory(_)) && fault.at.is_some() {

@@ -2,28 +2,22 @@
 //!
 //! Source: `StorageTool`, which formats the directories of its own `--config`; `KafkaRaftServer.initializeLogDirs`.
 
-use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::prelude::*;
 use crate::rules::storage::dirs::dirs;
-use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::kafka::list;
-use model::{Model, Node};
-use reading::source::path;
-use reading::text::Text;
 
 /// The log directory in the sample files `config/kraft/*.properties` of Kafka 3, and `config/server.properties` of Kafka 4.
 const SAMPLES: [&str; 3] =
     ["/tmp/kraft-combined-logs", "/tmp/kraft-broker-logs", "/tmp/kraft-controller-logs"];
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
-        let source = cx.sources.file(script.file);
         let (formats, starts) = (script.formats(), script.server_starts());
         let ([format], [start]) = (formats.as_slice(), starts.as_slice()) else { continue };
         let (Some(formatted), Some(started)) = (&format.config, &start.config) else { continue };
         if format.host.is_some() || start.host.is_some() || formatted.as_str() == started.as_str() {
             continue;
         }
-        let folder = path::parent(source.name());
+        let folder = path::parent(cx.sources.name(script.file));
         let Some(node) = node_of(cx.model, folder, started).filter(|node| node.formatted_dirs.is_none())
         else {
             continue;
@@ -59,7 +53,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// The script sets `log.dirs` only after it has formatted the storage, or with `--override`.
-pub(in crate::rules) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (Some(before), [format]) =
         (node.formatted_dirs.as_deref().and_then(Text::known), node.formats.as_slice())

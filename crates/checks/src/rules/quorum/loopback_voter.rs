@@ -1,15 +1,11 @@
 //! KL120: localhost in the voter list of nodes that do not share a network stack.
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::address::peers::Peers;
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::Listed;
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::kafka::address;
 use knowledge::kafka::voter::Voter;
-use model::{Cluster, Node};
-use reading::hash::HashMap;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let lists = cx.listed();
     let only_loopback = |n: &Node| {

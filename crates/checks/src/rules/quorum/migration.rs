@@ -2,17 +2,13 @@
 //!
 //! Source: real migrations on 3.6.2 and 3.9.2.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::{InterBroker, Node};
-use reading::hash::HashSet;
+use crate::rules::prelude::*;
+use model::InterBroker;
 use reading::text::HOLE;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let migrating = VersionSet::between((3, 4, 0), (4, 0, 0));
     let nodes = || cx.nodes(cx.cluster).filter(|n| n.versions.meets(migrating));
     let old = |n: &&Node| n.roles().is_some_and(|r| !r.broker && !r.controller);

@@ -2,16 +2,13 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::has_static_voters;
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::setting::Setting;
 use knowledge::script::Format;
-use model::Node;
 
 const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_kraft()).collect();
     let is_dynamic = is_formatted_as_dynamic(cx, &nodes);
     let servers =

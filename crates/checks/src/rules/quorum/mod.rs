@@ -8,14 +8,13 @@ mod duplicate_voter_address;
 mod duplicate_voter_id;
 pub(super) mod format_command;
 mod formatted_elsewhere;
-mod initial_controllers;
 mod loopback_voter;
 mod migration;
 mod mixed_quorum_modes;
 mod separate_quorums;
 mod split_cluster;
 mod unformatted_storage;
-mod unresolvable_voter_host;
+pub(crate) mod unresolvable_voter_host;
 mod voter_address_mismatch;
 mod voter_count;
 mod voter_without_node;
@@ -29,9 +28,10 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_voter_address::check, &[KL136]),
     cluster(voters_differ::check, &[KL116]),
     cluster(voter_address_mismatch::check, &[KL117]),
-    cluster(initial_controllers::check, &[KL117]),
+    cluster(voter_address_mismatch::initial_controllers::check, &[KL117]),
     cluster(voter_without_node::check, &[KL118]),
     cluster(unresolvable_voter_host::check, &[KL119]),
+    cluster(unresolvable_voter_host::misspelt::check, &[KL119]),
     cluster(loopback_voter::check, &[KL120]),
     cluster(voter_count::check, &[KL121, KL141]),
     cluster(mixed_quorum_modes::check, &[KL122]),

@@ -4,17 +4,13 @@
 
 use std::sync::LazyLock;
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use crate::rules::voter_lists::has_static_voters;
-use crate::rules::{OneCluster, Sink, join_names, refusal};
-use knowledge::image::Family;
 use knowledge::kafka::storage_tool;
-use knowledge::kafka::version::VersionSet;
 use knowledge::script::Format;
-use model::{Cluster, Node};
-use reading::source::Span;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let controllers: Vec<&Node> = cx.nodes(cluster).filter(|n| n.is_controller()).collect();
     for node in &controllers {

@@ -3,16 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, Sink, WholeRun, count, join_names};
+use crate::rules::count;
+use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
-use model::{Client, Naming, Node, Resolved, names_host};
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::Text;
+use model::{Naming, names_host};
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let start = out.len();
     copies(cx, out);
     if cx.model.nodes.iter().filter(|node| is_own_quorum(node)).nth(1).is_none() {
@@ -269,7 +266,7 @@ fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
     if let Some(slot) = pattern.get_mut(at) {
         *slot = "*";
     }
-    let process = node.process.and_then(|s| cx.model.process(s)).map_or("", |s| s.name.as_str());
+    let process = cx.process_of(node).map_or("", |s| s.name.as_str());
     // In a half-edited copy, the only voter already has the new id.
     let voters = setting.value.known()?.trim();
     let voters = match (node.id(), voters.split_once('@')) {

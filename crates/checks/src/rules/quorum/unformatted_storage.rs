@@ -1,13 +1,9 @@
 //! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 use knowledge::script::Command;
-use model::{Aspect, Node};
-use reading::source::FileId;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
     for script in cx.model.scripts.iter() {
         let file = script.file;
@@ -38,10 +34,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 /// A Dockerfile that installs Kafka, and whose command only starts it.
 fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     // Whoever runs an image by hand may format its volume in the same way.
-    let is_by_hand = node
-        .process
-        .and_then(|at| cx.model.deployments.get(at.deployment))
-        .is_some_and(|p| p.is_docker_run());
+    let is_by_hand = cx.model.deployment_of(node.process).is_some_and(|p| p.platform.starts_one_by_one());
     let built = node.built.as_deref().filter(|_| !is_by_hand && node.metas.is_empty())?;
     let install = built.runs.iter().map(|run| &run.text).find(|run| {
         let text = run.as_str();
@@ -49,10 +42,7 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     })?;
     let words = built.entrypoint.as_ref().or(built.command.as_ref())?;
     let start = words.words.iter().find(|w| w.as_str().contains("kafka-server-start"))?;
-    let has_own = node
-        .process
-        .and_then(|at| cx.model.process(at))
-        .is_some_and(|s| s.command.is_some() || s.entrypoint.is_some());
+    let has_own = cx.process_of(node).is_some_and(|s| s.command.is_some() || s.entrypoint.is_some());
     let is_kraft = node.settings.get("process.roles").is_some()
         || node.versions.within(VersionSet::since((4, 0, 0)))
         || words.words.iter().any(|word| word.as_str().contains("/kraft/"));

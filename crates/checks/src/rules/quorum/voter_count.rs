@@ -1,12 +1,9 @@
 //! KL121, KL141: an even number of voters, or a single one for several brokers.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::Listed;
-use crate::rules::{OneCluster, Sink};
-use model::Node;
-use reading::hash::HashSet;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(list) = cx.listed().iter().find(|l| l.node.is_controller()).or(cx.listed().first()) else {
         return;
     };

@@ -2,15 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::leads_to;
-use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::kafka::voter::Voter;
-use model::{Aspect, Cluster, Node, Resolved};
 use reading::compose::Problem;
-use reading::hash::HashSet;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let lists = cx.listed();
     let controllers = Controllers::new(cx, cluster);

@@ -1,14 +1,9 @@
 //! KL116: voter lists that are not the same set on all nodes. Order, spaces and the letter case of hosts do not matter.
 
-use reading::hash::HashMap;
-
-use crate::diagnostic::{Code, Diagnostic, Effect, Fix, Safety, Severity};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::{Listed, agreed_voters, leads_to};
-use crate::rules::{Context, OneCluster, Sink, join_names};
 use knowledge::kafka::address::is_loopback;
-use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter::Voter;
-use model::{Node, Resolved};
 use reading::text::Same;
 
 /// How many other lists a finding shows, and how many distinct lists are compared with each other. Real clusters have far fewer;
@@ -16,7 +11,7 @@ use reading::text::Same;
 const SHOWN: usize = 16;
 const COMPARED: usize = 64;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let lists: Vec<&Listed<'_>> = cx.listed().iter().filter(|l| !l.voters.incomplete).collect();
     // Nearly always, all nodes have the same text.
     let mut distinct: Vec<(&Listed<'_>, usize)> = Vec::new();

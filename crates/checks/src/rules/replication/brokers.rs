@@ -1,19 +1,18 @@
 //! How many brokers a cluster has, and how certain that is.
 
-use crate::rules::OneCluster;
-use model::Node;
+use crate::rules::prelude::*;
 
 /// The brokers of a cluster, if the files show all of them.
-pub(in crate::rules) struct Brokers<'m> {
-    pub(in crate::rules) nodes: Vec<&'m Node>,
+pub(crate) struct Brokers<'m> {
+    pub(crate) nodes: Vec<&'m Node>,
     /// More than there are nodes if a service runs several containers.
-    pub(in crate::rules) count: u32,
-    pub(in crate::rules) certainty: Certainty,
+    pub(crate) count: u32,
+    pub(crate) certainty: Certainty,
 }
 
 impl<'m> Brokers<'m> {
     /// `None` if there may be more of them, or if a node's roles are unknown.
-    pub(in crate::rules) fn of(cx: &OneCluster<'m>) -> Option<Brokers<'m>> {
+    pub(crate) fn of(cx: &OneCluster<'m>) -> Option<Brokers<'m>> {
         let cluster = cx.cluster;
         if !cluster.declared && (!cluster.complete || has_stray_broker(cx)) {
             return None;
@@ -46,14 +45,14 @@ impl<'m> Brokers<'m> {
     }
 
     /// `only 1 broker`
-    pub(in crate::rules) fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         format!("only {}", crate::rules::count(usize::try_from(self.count).unwrap_or(usize::MAX), "broker"))
     }
 }
 
 /// How certain it is that there are no other brokers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(in crate::rules) enum Certainty {
+pub(crate) enum Certainty {
     /// Only the voters are known to be complete. Other machines may have more brokers.
     Voters,
     /// Every node is broker and controller, or a pod, and all voters are here.

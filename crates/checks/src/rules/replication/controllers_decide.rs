@@ -1,18 +1,14 @@
 //! KL314, KL317: settings of brokers in whose place the dedicated controllers use their own.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::key_spelling::spelled;
 use crate::rules::numbers::{Number, number};
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
+use crate::rules::prelude::*;
 
 const FACTOR: &str = "default.replication.factor";
 const PARTITIONS: &str = "num.partitions";
 const IN_SYNC: &str = "min.insync.replicas";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.nodes(cx.cluster);
     let controllers: Vec<&Node> = nodes().filter(|n| n.is_controller()).collect();
     let brokers: Vec<&Node> = nodes().filter(|n| n.is_broker()).collect();

@@ -1,7 +1,6 @@
 //! Replication: factors, in-sync replicas, and how many brokers there are for them.
 
 pub(super) mod brokers;
-mod confluent_topics;
 mod controllers_decide;
 mod in_sync;
 mod replication_exceeds_brokers;
@@ -15,8 +14,9 @@ use super::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
     cluster(replication_exceeds_brokers::check, &[KL310]),
-    cluster(confluent_topics::check, &[KL310]),
+    cluster(replication_exceeds_brokers::confluent_topics::check, &[KL310]),
     cluster(in_sync::check, &[KL311, KL312, KL316]),
+    cluster(in_sync::program_topics::check, &[KL311]),
     cluster(unreplicated_internal_topic::check, &[KL313]),
     cluster(setting_drift::check, &[KL314]),
     cluster(controllers_decide::check, &[KL314, KL317]),

@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::kafka::setting::Setting;
-use model::Node;
+use crate::rules::prelude::*;
 
 /// Defaults for topics, and limits for clients, that each broker applies by itself.
 const KEYS: [&str; 19] = [
@@ -33,7 +30,7 @@ const KEYS: [&str; 19] = [
 /// Stands for all three keys that set the retention time.
 const RETENTION: &str = "log.retention.ms";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
     if brokers.len() > 1 {
         out.extend(KEYS.iter().filter_map(|key| difference(key, &brokers)));

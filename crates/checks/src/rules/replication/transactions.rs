@@ -1,11 +1,9 @@
 //! Signs that a program of a cluster uses transactions.
 
-use crate::rules::OneCluster;
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 use knowledge::neighbour::KSQLDB;
 use knowledge::neighbour::variables::bare;
-use model::{Client, Feature};
-use reading::source::Span;
+use model::Feature;
 
 /// The place at which a program asks for them.
 pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
@@ -50,7 +48,7 @@ fn in_variable(cx: &OneCluster<'_>) -> Option<Span> {
 }
 
 /// The place at which the code of a program asks for a feature.
-pub(in crate::rules) fn in_code(cx: &OneCluster<'_>, wanted: Feature) -> Option<Span> {
+pub(crate) fn in_code(cx: &OneCluster<'_>, wanted: Feature) -> Option<Span> {
     let mut all = clients(cx).flat_map(|client| &client.application.features);
     all.find(|(feature, _)| *feature == wanted).map(|(_, place)| *place)
 }

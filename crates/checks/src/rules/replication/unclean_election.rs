@@ -1,11 +1,10 @@
 //! KL315: a replica that lacks messages may become the leader.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
+use crate::rules::prelude::*;
 
 const KEY: &str = "unclean.leader.election.enable";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With one broker, there is no other replica.
     if cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() < 2 {
         return;

@@ -1,12 +1,9 @@
 //! KL313: a cluster of several brokers that keeps a single copy of Kafka's own topics.
 
 use super::transactions;
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::key_spelling::spelled;
 use crate::rules::numbers::number;
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::kafka::setting::{Origin, Setting};
-use model::Node;
+use crate::rules::prelude::*;
 
 const TOPICS: [(&str, &str); 2] = [
     (
@@ -19,7 +16,7 @@ const TOPICS: [(&str, &str); 2] = [
     ),
 ];
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
     let copies = |node: &&Node| u64::from(cx.model.copies(node).unwrap_or(1));
     let all: u64 = brokers.iter().map(copies).sum();

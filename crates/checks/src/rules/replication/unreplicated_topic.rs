@@ -1,11 +1,9 @@
 //! KL318: a command that creates topics with a single replica, in a cluster that has brokers for more.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink, join_names};
+use crate::rules::prelude::*;
 use model::Topic;
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).count();
     if brokers < 3 {
         return;

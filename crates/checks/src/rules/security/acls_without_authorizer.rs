@@ -1,16 +1,13 @@
 //! KL721: a command gives rights to users, but no node checks any.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::{address, voter};
+use crate::rules::prelude::*;
+use knowledge::kafka::voter;
 use knowledge::script::Call;
-use model::Node;
-use reading::source::{Span, path};
 
 const KEY: &str = "authorizer.class.name";
 const OPTION: &str = "--allow-principal";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let has_none = |node: &Node| node.is_kraft() && node.is_complete() && node.lookup(KEY).is_unset();
     let Some((caller, asked, node)) = in_container(cx).or_else(|| in_script(cx)) else { return };
     if !cx.nodes(cx.cluster).all(has_none) {

@@ -1,7 +1,6 @@
 //! Recognises the authorizer that Kafka has for KRaft mode.
 
-use knowledge::kafka::setting::Setting;
-use model::Node;
+use crate::rules::prelude::*;
 
 /// The authorizer, if it is the one that Kafka has for KRaft mode.
 pub(super) fn standard_authorizer(node: &Node) -> Option<&Setting> {

@@ -3,14 +3,11 @@
 //! Source: booted clusters of 3.6.2 and 4.3.1.
 
 use super::node_not_authorized::{guard, user_of};
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::calls::Side;
-use crate::rules::{OneCluster, Sink};
+use crate::rules::prelude::*;
 use knowledge::kafka::principal;
-use knowledge::kafka::setting::Setting;
-use model::Node;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let nodes = || cx.nodes(cx.cluster).filter(|n| n.is_broker() || n.is_controller());
     let Some((with, setting)) = nodes().find_map(|n| Some((n, authorizer(n)?))) else {
         return;

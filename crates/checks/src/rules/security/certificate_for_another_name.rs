@@ -4,14 +4,12 @@
 
 use std::net::IpAddr;
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
+use crate::rules::prelude::*;
 use knowledge::kafka::setting::KafkaSettings;
-use reading::source::path;
 
 const CHECK: &str = "ssl.endpoint.identification.algorithm";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
     let is_off = |settings: &KafkaSettings| {
         settings

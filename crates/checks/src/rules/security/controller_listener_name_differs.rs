@@ -3,12 +3,10 @@
 //! Source: booted clusters of 3.6.2, 3.8.1, 3.9.2 and 4.3.1. Brokers with another name work with static voters.
 
 use super::majority::by_count;
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::calls::{Call, Side};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let looks_up = VersionSet::since((3, 9, 0));
     let calls: Vec<&Call<'_>> = cx
         .calls(Side::Controllers)

@@ -3,12 +3,10 @@
 //! Source: booted clusters of 3.6.2, 3.9.2 and 4.3.1.
 
 use super::majority::by_count;
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::calls::{Call, Side};
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let calls = cx.calls(Side::Controllers);
     let controllers = calls.iter().filter(|c| c.is_answered()).filter_map(|c| Some((c, c.protocols()?)));
     // With the most common kind of controller first, the finding points at the odd one out.

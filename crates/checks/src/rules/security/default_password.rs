@@ -1,10 +1,7 @@
 //! KL709: passwords that everybody knows, from an image or an example.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::calls::{Call, Side};
-use crate::rules::{OneNode, Sink};
-use knowledge::image::Family;
-use model::Node;
+use crate::rules::prelude::*;
 
 /// From the documentation of Kafka and its images, and common placeholders.
 const KNOWN: [&str; 14] = [
@@ -24,7 +21,7 @@ const KNOWN: [&str; 14] = [
     "your-password",
 ];
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if node.is_plaintext() {
         return;

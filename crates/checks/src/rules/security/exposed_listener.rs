@@ -1,13 +1,10 @@
 //! KL707, KL708: listeners without encryption that others can reach.
 
 use super::listener_without_users::enables;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
-use knowledge::kafka::address;
-use knowledge::kafka::listener::Listener;
+use crate::rules::prelude::*;
 use model::is_local;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let production = cx.settings.production;
     let severity = if production { Severity::Warning } else { Severity::Info };

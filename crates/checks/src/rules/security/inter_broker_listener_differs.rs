@@ -3,11 +3,10 @@
 //! Different names are fine if every broker has all of them. Source: booted clusters of 3.6.2 and 4.3.1.
 
 use super::majority::by_count;
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::calls::Side;
-use crate::rules::{OneCluster, Sink};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let calls = cx.calls(Side::Brokers).iter().filter_map(|c| {
         let listeners = c.listeners()?;
         Some((c, listeners))

@@ -3,17 +3,13 @@
 //! Source: `StandardAuthorizer.getConfiguredSuperUsers`, `SecurityUtils.parseKafkaPrincipal` (3.2 … 4.4).
 
 use super::authorizer::standard_authorizer;
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::kafka::{placeholder, principal};
-use model::Node;
-use reading::text::{Slice, Text};
 
 const RULES: &str = "ssl.principal.mapping.rules";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(setting) = node.settings.get("super.users").filter(|_| standard_authorizer(node).is_some())
     else {

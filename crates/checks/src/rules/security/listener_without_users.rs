@@ -3,11 +3,8 @@
 //! Source: `PlainServerCallbackHandler`: a user is an option `user_NAME` of the module. `username` and `password` are what the node itself
 //! shows to others. The class of a module registers its mechanism when Java loads it; tried on nodes of 4.1.2.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::setting::Setting;
-use model::{Lookup, Module, Node};
+use crate::rules::prelude::*;
+use model::Module;
 
 const ENABLED: &str = "sasl.enabled.mechanisms";
 
@@ -40,7 +37,7 @@ fn other_module(node: &Node, listener: &Listener<'_>, mechanism: &str) -> Option
     )
 }
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !node.is_broker() || !node.is_complete() {
         return;

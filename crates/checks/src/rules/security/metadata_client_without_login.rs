@@ -3,14 +3,12 @@
 //! Source: `RemoteLogManager.configureRLMM`, `TopicBasedRemoteLogMetadataManagerConfig` (3.6 … 4.4): its clients get only the address
 //! and the protocol from the broker.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
-use model::{Lookup, Node};
+use crate::rules::prelude::*;
 
 const LISTENER: &str = "remote.log.metadata.manager.listener.name";
 const MANAGER: &str = "remote.log.metadata.manager.class.name";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(finding(cx.node));
 }
 

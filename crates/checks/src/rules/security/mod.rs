@@ -4,7 +4,6 @@ mod acls_without_authorizer;
 mod authorizer;
 mod authorizer_differs;
 mod certificate_for_another_name;
-mod certificates_with_sasl;
 mod controller_listener_name_differs;
 mod controller_protocol_differs;
 mod default_password;
@@ -32,7 +31,6 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(inter_broker_listener_differs::check, &[KL232]),
     cluster(controller_protocol_differs::check, &[KL233]),
     cluster(controller_listener_name_differs::check, &[KL235]),
-    node(certificates_with_sasl::check, &[KL330]),
     node(invalid_super_users::check, &[KL705]),
     cluster(authorizer_differs::check, &[KL706]),
     node(exposed_listener::check, &[KL707, KL708]),

@@ -1,12 +1,11 @@
 //! KL712, and KL232 and KL233 for mechanisms: a node logs in at another one that does not accept it.
 
 use super::majority::by_count;
-use crate::diagnostic::{Code, Diagnostic, Effect};
 use crate::rules::calls::{Call, Side};
-use crate::rules::{OneCluster, Sink, join_names};
+use crate::rules::prelude::*;
 use model::{Answer, Login, Misfit, Refusal};
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut first = None;
     for side in [Side::Controllers, Side::Brokers] {
         let calls: Vec<&Call<'_>> =

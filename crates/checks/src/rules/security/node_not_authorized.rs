@@ -5,16 +5,13 @@
 use super::authorizer::standard_authorizer;
 use super::invalid_super_users::{commas, joined_users};
 use super::majority::by_count;
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 use crate::rules::calls::{Call, Side};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
 use knowledge::kafka::{placeholder, principal};
-use model::{Aspect, Lookup, Node};
 
 const SUPER: &str = "super.users";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if !cx.nodes(cx.cluster).any(|n| standard_authorizer(n).is_some()) {
         return;
     }

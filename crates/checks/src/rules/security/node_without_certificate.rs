@@ -2,12 +2,10 @@
 //!
 //! Source: `SslFactory` and `DefaultSslEngineFactory` (3.0 … 4.4): without a key store, a client has no certificate to show.
 
-use crate::diagnostic::{Code, Diagnostic, Effect};
 use crate::rules::calls::Side;
-use crate::rules::{OneCluster, Sink};
-use model::{Lookup, Node};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
         let calls = cx.calls(side);
         let found = calls.iter().filter(|c| c.protocol == "SSL" && has_no_key(c.node, &c.listener)).find_map(

@@ -3,19 +3,15 @@
 //! Source: `ConfigurationUtils.throwIfURLIsNotAllowed` (4.0 and later); in 3.9 every address is allowed unless the property is set.
 //! `DefaultJwtValidator.configure` (4.1.0 to 4.1.2).
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::rules::containers::jvm;
-use crate::rules::{OneNode, Sink, WholeRun, refusal};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::image;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Aspect;
-use reading::text::Text;
 
 const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
 const VALIDATOR: &str = "sasl.oauthbearer.jwt.validator.class";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let is_new = !node.versions.is_empty() && node.versions.within(VersionSet::since((4, 0, 0)));
     if !is_new {
@@ -81,7 +77,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// A tool in an image of Kafka 4 that asks for a token.
-pub(in crate::rules) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.tools.iter().filter_map(|tool| {
         let setting = tool.file()?.get("sasl.oauthbearer.token.endpoint.url")?;
         let address = setting.value.known().map(str::trim).filter(|address| address.starts_with("http"))?;

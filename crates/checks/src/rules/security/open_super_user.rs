@@ -4,10 +4,9 @@
 
 use super::exposed_listener::is_reachable;
 use super::node_not_authorized::guard;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(guard) = guard(node).filter(|guard| guard.lets_in("ANONYMOUS") && node.is_broker()) else {
         return;

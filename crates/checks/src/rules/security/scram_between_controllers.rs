@@ -5,12 +5,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::calls::Side;
-use crate::rules::{OneCluster, Sink};
-use model::Node;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut calls = cx.calls(Side::Controllers).iter().filter(|call| call.is_answered());
     let ids: BTreeSet<i32> = calls.clone().filter_map(|call| call.node.id()).collect();
     let found = calls.find_map(|call| {

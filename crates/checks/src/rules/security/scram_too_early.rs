@@ -2,15 +2,12 @@
 //!
 //! Source: KIP-900; `kafka-storage format --add-scram` and `ScramImage` exist since 3.5.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::list;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
 const HELP: &str = "Before 3.5, a cluster in KRaft mode knows no SCRAM users, so every such login fails. Upgrade Kafka, or use PLAIN with TLS.";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !node.versions.within(VersionSet::before((3, 5, 0))) {
         return;

@@ -3,14 +3,11 @@
 //! Source: KIP-900. The users are in the cluster's metadata, so those of the nodes must exist before the first start.
 
 use super::scram_users;
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::calls::{Call, Side};
-use crate::rules::{OneCluster, Sink};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 use knowledge::kafka::placeholder;
-use model::{Aspect, Node};
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
         let several = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() > 1;
         let calls = cx.calls(side).iter();
@@ -50,7 +47,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// The format commands create users, but not the one with which a node logs in.
-pub(in crate::rules) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.cluster.scram_users.is_empty() {
         return;
     }

@@ -1,20 +1,19 @@
 //! A login with SCRAM, compared with the users that the commands in the files create.
 
-use crate::rules::OneCluster;
+use crate::rules::prelude::*;
 use knowledge::kafka::placeholder;
 use knowledge::script::ScramUser;
-use reading::source::Span;
 
 /// How a user is created differently from its login.
 #[derive(Clone, Copy)]
-pub(in crate::rules) enum Difference {
+pub(crate) enum Difference {
     Password,
     Mechanism,
 }
 
 impl Difference {
     /// What follows "is created", and the advice.
-    pub(in crate::rules) fn words(self, mechanism: &str) -> (String, &'static str) {
+    pub(crate) fn words(self, mechanism: &str) -> (String, &'static str) {
         match self {
             Difference::Password => {
                 ("with another password".to_owned(), "Use the same password in both places.")
@@ -27,15 +26,12 @@ impl Difference {
 }
 
 /// The commands that may create this user in the cluster.
-pub(in crate::rules) fn creating<'a>(
-    cx: &'a OneCluster<'_>,
-    user: &'a str,
-) -> impl Iterator<Item = &'a ScramUser> {
+pub(crate) fn creating<'a>(cx: &'a OneCluster<'_>, user: &'a str) -> impl Iterator<Item = &'a ScramUser> {
     cx.cluster.scram_users.iter().filter(move |u| may_be(&u.name, user))
 }
 
 /// A command that creates the user in another way, if none may fit the login.
-pub(in crate::rules) fn difference(
+pub(crate) fn difference(
     cx: &OneCluster<'_>,
     user: &str,
     mechanism: &str,

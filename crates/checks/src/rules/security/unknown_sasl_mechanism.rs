@@ -3,17 +3,12 @@
 //! Source: `SaslServerAuthenticator`, `JaasContext`, and real nodes of 3.9.2 and 4.1.2. Kafka accepts any name, because a plugin may have
 //! mechanisms of its own.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
-use knowledge::kafka::list;
+use crate::rules::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
-use knowledge::kafka::setting::Setting;
-use model::Node;
-use reading::text::Slice;
 
 const MECHANISMS: [&str; 5] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "GSSAPI", "OAUTHBEARER"];
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     for setting in cx.node.settings.iter().filter(|s| names_mechanisms(s.key())) {
         for name in list::filled(setting.value.slice()) {
             out.extend(name.known().and_then(|text| finding(cx.node, setting, name, text)));

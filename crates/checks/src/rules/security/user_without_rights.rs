@@ -3,13 +3,10 @@
 //! Source: `StandardAuthorizer`: without an ACL, only super users may use a resource.
 
 use super::node_not_authorized::{Guard, guard};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
+use crate::rules::prelude::*;
 use model::connections::Connection;
-use model::{Aspect, Node};
-use reading::hash::HashSet;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     let found = cx.connections().iter().filter_map(|c| finding(cx, c));
     let found: Vec<Diagnostic> = found.filter(|d| seen.insert(d.message.clone())).collect();

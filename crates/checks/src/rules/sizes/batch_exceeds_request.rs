@@ -2,17 +2,14 @@
 
 use super::client_limits::{clients, written};
 use super::limits::{brokers, smallest, topic_limits};
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::setting::Setting;
-use model::ClientKind;
+use crate::rules::prelude::*;
 
 /// Kafka's own defaults (`ProducerConfig`), the same in every release.
 const BATCH: i64 = 16_384;
 const REQUEST: i64 = 1_048_576;
 const BUFFER: i64 = 33_554_432;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let brokers = brokers(cx, cluster);
     for producer in clients(cx, cluster, ClientKind::Producer) {

@@ -1,27 +1,24 @@
 //! The size limits that producers and consumers set.
 
 use super::limits::number;
-use crate::rules::{Context, join_names};
-use knowledge::kafka::setting::{KafkaSettings, Setting};
+use crate::rules::prelude::*;
+use knowledge::kafka::setting::KafkaSettings;
 use knowledge::neighbour::connect;
-use model::{Client, ClientKind, Cluster};
-use reading::hash::HashMap;
-use reading::source::Span;
 
 /// The producer or the consumer of a client.
-pub(in crate::rules) struct Side<'m> {
-    pub(in crate::rules) name: &'m str,
+pub(crate) struct Side<'m> {
+    pub(crate) name: &'m str,
     settings: &'m KafkaSettings,
 }
 
 impl<'m> Side<'m> {
     /// The known text of a key.
-    pub(in crate::rules) fn text(&self, key: &str) -> Option<&'m str> {
+    pub(crate) fn text(&self, key: &str) -> Option<&'m str> {
         Some(self.settings.get(key)?.value.known()?.trim())
     }
 }
 
-pub(in crate::rules) fn clients<'m>(
+pub(crate) fn clients<'m>(
     cx: &Context<'m>,
     cluster: &'m Cluster,
     kind: ClientKind,
@@ -36,7 +33,7 @@ pub(in crate::rules) fn clients<'m>(
 }
 
 /// The workers of Connect that form a group, as consumers do.
-pub(in crate::rules) fn workers<'m>(
+pub(crate) fn workers<'m>(
     cx: &Context<'m>,
     cluster: &'m Cluster,
 ) -> impl Iterator<Item = Side<'m>> + use<'m> {
@@ -48,7 +45,7 @@ pub(in crate::rules) fn workers<'m>(
 }
 
 /// The value that a client sets for a key.
-pub(in crate::rules) fn written<'m>(client: &Side<'m>, key: &str) -> Option<(i64, &'m Setting)> {
+pub(crate) fn written<'m>(client: &Side<'m>, key: &str) -> Option<(i64, &'m Setting)> {
     let setting = client.settings.get(key)?;
     Some((number(setting.value.known()?)?, setting))
 }

@@ -2,11 +2,9 @@
 
 use super::client_limits::{clients, written};
 use super::limits::{brokers, limit, smallest, topic_limits};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use model::ClientKind;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     const HELP: &str = "Nothing fails, because a fetch always returns its first batch, whatever the size. But with large messages \
                         each fetch returns only one batch, which is slow. Set the fetch size to at least the largest message.";
     let cluster = cx.cluster;

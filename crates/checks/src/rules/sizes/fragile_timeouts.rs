@@ -2,17 +2,15 @@
 
 use super::client_limits::{clients, written};
 use super::limits::brokers;
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::numbers::{Number, number};
-use crate::rules::{OneCluster, Sink};
-use model::{ClientKind, Node};
+use crate::rules::prelude::*;
 
 const BEAT: &str = "broker.heartbeat.interval.ms";
 const SESSION: &str = "broker.session.timeout.ms";
 const MIN_SESSION: &str = "group.min.session.timeout.ms";
 const MAX_SESSION: &str = "group.max.session.timeout.ms";
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The controllers decide when a broker is gone.
     let controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
     let session = controllers.filter_map(|n| Some((n, number(n, SESSION)?))).min_by_key(|(_, l)| l.value);

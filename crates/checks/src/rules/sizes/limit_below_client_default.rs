@@ -1,9 +1,7 @@
 //! KL412: limits of a broker that reject clients with default settings.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::numbers::number;
-use crate::rules::{OneNode, Sink};
-use model::Client;
+use crate::rules::prelude::*;
 
 struct Limit {
     key: &'static str,
@@ -40,7 +38,7 @@ const LIMITS: [Limit; 3] = [
     },
 ];
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if cx.node.is_broker() {
         out.extend(LIMITS.iter().filter_map(|limit| finding(cx, limit)));
     }

@@ -1,9 +1,7 @@
 //! The size limits of brokers and topics.
 
-use crate::rules::Context;
-use knowledge::kafka::setting::Setting;
-use model::{Cluster, Node, Topic};
-use reading::text::Text;
+use crate::rules::prelude::*;
+use model::Topic;
 
 /// A limit in bytes, and what set it.
 #[derive(Clone, Copy)]
@@ -24,7 +22,7 @@ pub(super) fn number(text: &str) -> Option<i64> {
 }
 
 /// The brokers of a cluster, including ZooKeeper-mode ones.
-pub(in crate::rules) fn brokers<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<&'m Node> {
+pub(crate) fn brokers<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<&'m Node> {
     cx.nodes(cluster).filter(|n| n.roles().is_some_and(|r| r.broker || !r.controller)).collect()
 }
 

@@ -2,13 +2,9 @@
 
 use super::client_limits::{Wanted, wanted};
 use super::limits::{Limit, brokers, limit, number, smallest, topic_limits};
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::setting::Origin;
-use model::Node;
-use reading::text::Slice;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let brokers = brokers(cx, cluster);
     for node in &brokers {

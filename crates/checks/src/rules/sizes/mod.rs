@@ -9,13 +9,12 @@ pub(super) mod limits;
 mod message_exceeds_socket_request;
 mod message_size_mismatch;
 mod oversized_request_limit;
-mod producers_keep_default;
 
 use super::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
     cluster(message_size_mismatch::check, &[KL401]),
-    cluster(producers_keep_default::check, &[KL401]),
+    cluster(message_size_mismatch::producers_keep_default::check, &[KL401]),
     cluster(fetch_below_message_size::check, &[KL402]),
     cluster(message_exceeds_socket_request::check, &[KL403]),
     cluster_or_clients(fragile_timeouts::check, &[KL405]),

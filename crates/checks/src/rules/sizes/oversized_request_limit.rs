@@ -1,17 +1,15 @@
 //! KL411: a request limit so high that a TLS client at a plaintext port makes the broker reserve hundreds of megabytes.
 
 use super::limits::limit;
-use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::prelude::*;
 use crate::rules::startup::channels;
-use crate::rules::{OneNode, Sink};
-use model::Node;
 
 const KEY: &str = "socket.request.max.bytes";
 
 /// The first four bytes of a TLS handshake, read as the size of a request.
 const TLS_HELLO: i64 = 0x1603_0101;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(oversized(cx.node));
 }
 

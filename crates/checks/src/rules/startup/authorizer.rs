@@ -2,13 +2,12 @@
 //!
 //! Source: `AclAuthorizer.configure` (3.0 … 3.9), the class path of later releases, and real nodes of each minor release.
 
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
 const KEY: &str = "authorizer.class.name";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !(node.is_broker() || node.is_controller()) {
         return;

@@ -5,10 +5,8 @@
 
 use std::borrow::Cow;
 
+use crate::rules::prelude::*;
 use knowledge::kafka::listener::{PROTOCOLS, upper};
-use knowledge::kafka::setting::Setting;
-use model::Node;
-use reading::text::Slice;
 
 /// A listener that the node opens, or at which a broker connects to its controllers.
 pub(super) struct Channel<'n> {
@@ -88,7 +86,7 @@ impl<'n> Channel<'n> {
     }
 }
 
-pub(in crate::rules) fn protocol<'n>(node: &'n Node, name: &'n str) -> Option<Cow<'n, str>> {
+pub(crate) fn protocol<'n>(node: &'n Node, name: &'n str) -> Option<Cow<'n, str>> {
     match node.protocols() {
         Some((_, map)) => map.get(name)?.protocol.known().map(upper),
         None => PROTOCOLS.contains(&name).then(|| name.into()),

@@ -7,19 +7,17 @@
 //! with the real class run on 3.0 … 4.4.
 
 use std::net::{Ipv4Addr, Ipv6Addr};
+use std::sync::LazyLock;
 
 use super::listeners::Found;
 use super::{listeners as say, partly_known, protocols};
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::list;
-use knowledge::kafka::listener::{Listener, Listeners, PROTOCOLS, ProtocolMap};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
+use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
 use knowledge::kafka::role::Roles;
-use knowledge::kafka::version::{Parts, VersionSet};
-use model::{InterBroker, Node};
-use reading::hash::{HashMap, HashSet};
-use reading::text::{Holes as _, Slice};
-use std::sync::LazyLock;
+use knowledge::kafka::version::Parts;
+use model::InterBroker;
+use reading::text::Holes as _;
 
 /// The releases in which the way Kafka reads listeners changed.
 const BOUNDARIES: [Parts; 12] = [
@@ -43,7 +41,7 @@ static ERAS: LazyLock<Vec<(Parts, VersionSet)>> = LazyLock::new(|| {
     pairs.map(|(since, end)| (*since, VersionSet::between(*since, *end))).collect()
 });
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let mut found: Found = Vec::new();
     let written = Written::of(node);

@@ -3,16 +3,11 @@
 //! Sources: `KafkaConfig`, `KRaftConfigs`, `AbstractKafkaConfig.populateSynonyms`, `QuorumConfig`, with the real class run on
 //! 3.0 … 4.4.
 
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
 use crate::rules::key_spelling::spelled;
-use crate::rules::{OneNode, Sink, join_names, refusal};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use knowledge::kafka::{address, list};
-use model::{Lookup, Node};
-use reading::source::path;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for judge in [roles, missing_roles, id, two_ids, quorum, auto_join] {
         out.extend(judge(node));

@@ -1,13 +1,9 @@
 //! The findings about listeners, one function each. `endpoints` decides when to report them.
 
 use super::protocols;
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::join_names;
-use knowledge::kafka::listener::{Listener, PROTOCOLS, ProtocolMap};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::{InterBroker, Node};
-use reading::text::Slice;
+use crate::rules::prelude::*;
+use knowledge::kafka::listener::{PROTOCOLS, ProtocolMap};
+use model::InterBroker;
 
 /// Findings, each with the releases that refuse the setting.
 pub(super) type Found = Vec<(VersionSet, Diagnostic)>;

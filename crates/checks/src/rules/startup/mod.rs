@@ -7,14 +7,11 @@ mod identity;
 mod listeners;
 mod logins;
 mod partly_known;
-mod plugins;
 mod protocols;
 mod relations;
 mod security;
 mod storage;
 mod stores;
-mod tls_values;
-mod unusable_logins;
 pub(super) mod values;
 mod voters;
 mod zookeeper;
@@ -35,11 +32,11 @@ pub(super) const CHECKS: &[Check] = &[
     node(storage::check, &[KL301]),
     node(relations::check, &[KL404]),
     node(security::check, &[KL505, KL701]),
-    node(plugins::check, &[KL505]),
-    node(tls_values::check, &[KL505]),
-    cluster_or_clients(tls_values::of_clients, &[KL505]),
+    node(values::plugins::check, &[KL505]),
+    node(values::tls::check, &[KL505]),
+    cluster_or_clients(values::tls::of_clients, &[KL505]),
     node(logins::check, &[KL702]),
-    node(unusable_logins::check, &[KL702]),
+    node(logins::unusable::check, &[KL702]),
     node(stores::check, &[KL703]),
     node(authorizer::check, &[KL704]),
     node(zookeeper::check, &[KL102, KL404, KL505, KL850, KL852]),

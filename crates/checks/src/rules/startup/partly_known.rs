@@ -1,13 +1,11 @@
 //! KL205, KL216, KL220, KL224 for a node of which some listener settings are unknown: the faults that no value of those can put right.
 
-use super::listeners::{self as say, Found};
-use knowledge::image::Family;
-use knowledge::kafka::listener::{Listener, Listeners, PROTOCOLS};
+use super::listeners as say;
+use super::listeners::Found;
+use crate::rules::prelude::*;
+use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 use knowledge::kafka::role::Roles;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::text::{Holes as _, Slice};
+use reading::text::Holes as _;
 
 /// The roles of a node. If they are unknown, the only ones with which Kafka accepts its listeners.
 pub(super) fn roles(node: &Node) -> Option<Roles> {

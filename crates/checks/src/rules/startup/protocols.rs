@@ -1,10 +1,10 @@
 //! The fix for listeners without a security protocol: the entries that the protocol map lacks.
 
-use crate::diagnostic::{Fix, Safety};
-use crate::rules::{OneNode, new_lines};
+use crate::rules::new_lines;
+use crate::rules::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
-use model::{InterBroker, Node};
-use reading::text::{HOLE, Slice};
+use model::InterBroker;
+use reading::text::HOLE;
 
 /// Adds an entry for each listener that `node` names, if the protocols of all of them are [`evident`].
 pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {

@@ -6,13 +6,9 @@
 use std::sync::LazyLock;
 
 use super::values::unsound;
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::list;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::{Parts, Release, VersionSet};
-use model::Node;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
+use knowledge::kafka::version::{Parts, Release};
 
 /// A relation that must hold between the numbers of two keys.
 #[derive(Clone)]
@@ -126,7 +122,7 @@ static RELATIONS: LazyLock<Vec<Relation>> = LazyLock::new(|| {
     .concat()
 });
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !node.is_complete() {
         return;

@@ -3,14 +3,10 @@
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4. It checks every role, controllers too.
 
 use super::values;
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::list;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::{Lookup, Node};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !node.is_complete() {
         return;

@@ -2,15 +2,10 @@
 //!
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::list;
-use knowledge::kafka::setting::Origin;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::text::Slice;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let found =
         [no_directory(node), not_expanded(node), empty_metadata_dir(node), several(node), cordoned(node)];

@@ -4,14 +4,11 @@
 //! 3.6.2, 3.9.2, 4.0.0 and 4.3.1.
 
 use super::channels::{Channel, known};
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::setting::Setting;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::kafka::trust_store;
-use knowledge::kafka::version::VersionSet;
-use reading::source::path;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     if !node.is_kraft() {
         return;

@@ -2,15 +2,11 @@
 //!
 //! Sources: `QuorumConfig.parseVoterConnections`, `KafkaConfig.validateValues` (3.0 and later).
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::kafka::voter::{Fault, Voters};
-use knowledge::kafka::{address, list};
-use model::Node;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some((setting, voters)) = node.voters() else { return };
     entries(node, setting, &voters, out);

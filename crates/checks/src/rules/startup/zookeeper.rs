@@ -3,21 +3,16 @@
 //!
 //! Source: `KafkaConfig.validateValues` of 3.0 … 3.9, with the real class run.
 
-use crate::diagnostic::{Code, Diagnostic, RefusedBy};
-use crate::rules::{OneNode, Sink, refusal};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 use knowledge::kafka::accepted_values::version_rank;
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::list;
 use knowledge::kafka::role::Roles;
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 const PROTOCOL: &str = "inter.broker.protocol.version";
 const NAMES: &str = "controller.listener.names";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let old = VersionSet::before((4, 0, 0));
     let node = cx.node;
     if !(node.is_complete() && node.versions.meets(old)) {

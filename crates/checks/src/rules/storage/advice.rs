@@ -3,10 +3,8 @@
 use super::dirs::Dir;
 use super::keeper::image_volume;
 use crate::rules::mounts::is_at_or_below;
-use knowledge::image::{Family, contents};
-use knowledge::kafka::setting::Origin;
-use model::Node;
-use reading::container::{Mount, MountSource};
+use crate::rules::prelude::*;
+use knowledge::image::contents;
 
 /// What to do so that the data in `dir` survives a new container; `mount` is the volume that it should have gone to.
 ///

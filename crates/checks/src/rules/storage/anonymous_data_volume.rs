@@ -3,13 +3,10 @@
 use super::advice::advice;
 use super::dirs::{Dir, dirs};
 use super::keeper::{Keeper, keeper};
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::mounts::has_unknown_mount;
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::image::Family;
-use model::Node;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     // A single node without a volume is nearly always a throwaway, unless it is to start with its machine.
     let is_single = cluster.nodes.len() < 2;

@@ -1,13 +1,10 @@
 //! The directories in which a node stores its data.
 
-use knowledge::image::Family;
-use knowledge::kafka::setting::{Origin, Setting};
-use model::{Lookup, Node};
-use reading::source::Span;
+use crate::rules::prelude::*;
 
 /// A directory that holds data.
-pub(in crate::rules) struct Dir<'n> {
-    pub(in crate::rules) path: &'n str,
+pub(crate) struct Dir<'n> {
+    pub(crate) path: &'n str,
     /// Where it is set, if it is.
     pub(super) set: Option<Span>,
     /// The key or variable that sets it; `None` if that one lists several directories.
@@ -15,7 +12,7 @@ pub(in crate::rules) struct Dir<'n> {
 }
 
 /// The directories of a node, when all of them are known.
-pub(in crate::rules) fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
+pub(crate) fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
     let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
     let name = |setting: &'n Setting| match setting.origin {
         Origin::Image => log_dirs_setting(node),

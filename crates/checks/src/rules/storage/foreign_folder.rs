@@ -3,25 +3,23 @@
 //! Source: `LogManager.loadLogs` and `UnifiedLog.parseTopicPartitionName` (3.0 … 4.4), which only brokers call.
 
 use super::dirs::{Dir, dirs};
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{is_at_or_below, mount};
 use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
-use crate::rules::{Context, OneNode, Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::script::Command;
-use model::{Node, PodVolume};
-use reading::container::{MountKind, MountSource};
-use reading::source::Span;
+use model::PodVolume;
+use reading::container::MountKind;
 
 const HELP: &str = "A broker takes every folder in log.dirs for a partition and stops at any other: \"is not in the form of topic-partition\".";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(dirs) = dirs(node).filter(|_| node.is_broker()) else { return };
     out.extend(judge(cx, node, &dirs).map(|finding| finding.key("log.dirs")));
 }
 
 /// A script makes a file system on a disk, and a broker uses the top of it.
-pub(in crate::rules) fn on_new_disks(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn on_new_disks(cx: &WholeRun<'_>, out: &mut Sink) {
     let disks = new_disks(cx);
     for node in cx.model.nodes.iter().filter(|node| !disks.is_empty() && node.is_broker()) {
         let Some(dirs) = dirs(node).filter(|dirs| judge(cx, node, dirs).is_none()) else { continue };
@@ -168,7 +166,7 @@ fn own_logs(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
 /// A volume that is a whole file system with `lost+found` in its root.
 fn whole_volume(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnostic> {
     let process = cx.process_of(node)?;
-    let deployment = cx.model.deployments.get(node.process?.deployment)?;
+    let deployment = cx.model.deployment_of(node.process)?;
     dirs.iter().find_map(|dir| {
         let mount =
             mount(process, dir.path).filter(|m| m.target.as_str().trim_end_matches('/') == dir.path)?;

@@ -1,10 +1,6 @@
 //! KL321: values that Kafka accepts, but that break replication, compaction or topics.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneNode, Sink};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
+use crate::rules::prelude::*;
 
 struct Harmful {
     key: &'static str,
@@ -75,7 +71,7 @@ const VALUES: [Harmful; 8] = [
     },
 ];
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !cx.node.is_broker() {
         return;
     }

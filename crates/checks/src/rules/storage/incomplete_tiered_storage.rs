@@ -2,11 +2,8 @@
 //!
 //! Source: `RemoteLogManager`, `ControllerConfigurationValidator`, and real clusters of 3.9.2 and 4.1.2.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{OneCluster, Sink, refusal};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::version::VersionSet;
-use model::{Lookup, Node};
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
 const ENABLE: &str = "remote.log.storage.system.enable";
 const MANAGER: &str = "remote.log.storage.manager.class.name";
@@ -16,7 +13,7 @@ const METADATA: &str = "remote.log.metadata.manager.class.name";
 const LOCAL: [(&str, &str); 2] =
     [("log.local.retention.ms", "log.retention.ms"), ("log.local.retention.bytes", "log.retention.bytes")];
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let tiered = cx.nodes(cx.cluster).filter(|n| n.is_broker()).find_map(|n| Some((n, switched_on(n)?)));
     let Some((broker, setting)) = tiered else { return };
     out.extend(controller_without(cx, broker, setting));

@@ -2,9 +2,9 @@
 
 use super::dirs::{Dir, dirs};
 use crate::rules::mounts::{is_at_or_below, mount};
-use knowledge::image::{Family, contents};
-use model::{Node, Process};
-use reading::container::{MountKind, MountSource};
+use crate::rules::prelude::*;
+use knowledge::image::contents;
+use reading::container::MountKind;
 
 /// What keeps a directory of a container.
 #[derive(Clone, Copy)]
@@ -43,7 +43,7 @@ pub(super) fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
 }
 
 /// May a volume or a host folder have the node's data?
-pub(in crate::rules) fn may_keep_data(node: &Node, process: &Process) -> bool {
+pub(crate) fn may_keep_data(node: &Node, process: &Process) -> bool {
     let is_mounted = |dir: &Dir| mount(process, dir.path).is_some();
     !process.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
 }

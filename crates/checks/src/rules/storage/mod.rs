@@ -13,9 +13,8 @@ mod retention_below_segment;
 mod several_log_dirs;
 mod shared_log_dirs;
 mod short_retention;
-mod temporary_log_dirs;
+pub(crate) mod temporary_log_dirs;
 mod unwritable_data_directory;
-mod unwritable_mount;
 mod volume_misses_log_dirs;
 mod volume_over_programs;
 
@@ -36,9 +35,10 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(incomplete_tiered_storage::check, &[KL322, KL404]),
     node(retention_below_segment::check, &[KL323]),
     node(overruled_setting::check, &[KL330]),
+    node(overruled_setting::certificates_with_sasl::check, &[KL330]),
     cluster(anonymous_data_volume::check, &[KL611]),
     cluster(unwritable_data_directory::check, &[KL306]),
-    deployment(unwritable_mount::check, &[KL306]),
-    run(unwritable_mount::of_pods, &[KL306]),
-    node(unwritable_mount::read_only, &[KL306]),
+    deployment(unwritable_data_directory::mount::check, &[KL306]),
+    run(unwritable_data_directory::mount::of_pods, &[KL306]),
+    node(unwritable_data_directory::mount::read_only, &[KL306]),
 ];

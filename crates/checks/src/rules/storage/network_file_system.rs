@@ -3,18 +3,16 @@
 //! Kafka renames and deletes files that are still open, and locks its directories. NFS and SMB handle both differently from a disk.
 
 use super::dirs::dirs;
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{is_at_or_below, mount};
-use crate::rules::{OneNode, Sink, WholeRun};
-use reading::container::MountSource;
+use crate::rules::prelude::*;
 
 const HELP: &str = "Kafka deletes and renames files that are open, which fails here: the broker then gives up the whole directory. After a crash, \
                     the lock may also remain. Use a local disk; Kafka copies the data to other brokers itself.";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let (Some(process), Some(at)) = (cx.process_of(node), node.process) else { return };
-    let Some(deployment) = cx.model.deployments.get(at.deployment) else { return };
+    let Some(deployment) = cx.model.deployment_of(at) else { return };
     for dir in dirs(node).unwrap_or_default() {
         let Some(mount) = mount(process, dir.path) else { continue };
         let MountSource::Volume(name) = &mount.source else { continue };
@@ -33,7 +31,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// Nodes on machines where a script mounts the share, at the log directory or above it.
-pub(in crate::rules) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut shares = Vec::new();
     for script in cx.model.scripts.for_kafka() {
         for command in script.commands.iter().filter(|command| command.program() == "mount") {

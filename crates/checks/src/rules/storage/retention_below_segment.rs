@@ -3,15 +3,12 @@
 //! Source: `UnifiedLog.deleteRetentionSizeBreachedSegments`: a segment is only deleted if what remains is not below the limit, and never
 //! the one that is being written.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
-use knowledge::kafka::setting::Origin;
-use model::Node;
+use crate::rules::prelude::*;
 
 const RETENTION: &str = "log.retention.bytes";
 const SEGMENT: &str = "log.segment.bytes";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(finding(cx.node));
 }
 

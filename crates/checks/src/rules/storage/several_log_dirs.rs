@@ -1,15 +1,11 @@
 //! KL305: several log directories on a broker whose metadata version does not support them.
 
-use crate::diagnostic::{Code, Diagnostic, RefusedBy, Severity};
-use crate::rules::{OneNode, Sink, refusal};
-use knowledge::kafka::list;
-use knowledge::kafka::version::VersionSet;
-use model::Node;
-use reading::text::Text;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
 
 const PROTOCOL: &str = "inter.broker.protocol.version";
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     out.extend(several(cx.node));
 }
 

@@ -7,14 +7,10 @@ use std::collections::BTreeMap;
 
 use super::dirs::{Dir, dirs};
 use super::keeper::{Keeper, keeper};
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{has_unknown_mount, mount};
-use crate::rules::{OneCluster, Sink, join_names};
-use knowledge::kafka::address;
-use model::{DeploymentRef, Node, NodeRef, Stack};
-use reading::container::MountSource;
-use reading::source::path;
-use reading::text::{Holes as _, Text};
+use crate::rules::prelude::*;
+use model::{DeploymentRef, NodeRef};
+use reading::text::Holes as _;
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);
@@ -22,7 +18,7 @@ type User<'m> = (&'m Node, Dir<'m>);
 /// Where a directory really is, with the project in which that name counts.
 type Place = (Option<DeploymentRef>, String);
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.cluster.nodes.len() < 2 {
         return;
     }

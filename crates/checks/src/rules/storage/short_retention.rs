@@ -1,17 +1,13 @@
 //! KL320: a retention time that was probably meant in another unit, or that Kafka does not keep to.
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::numbers::number;
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::setting::Setting;
-use model::Node;
-use reading::text::Slice;
+use crate::rules::prelude::*;
 
 const KEY: &str = "log.retention.ms";
 const SECOND: i64 = 1000;
 const DAY: i64 = 86_400;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()) {
         let setting = node.settings.get(KEY);
         out.extend(setting.and_then(|s| of_node(node, s).or_else(|| between_checks(node, s))));

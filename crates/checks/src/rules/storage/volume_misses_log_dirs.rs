@@ -3,18 +3,15 @@
 use super::advice::advice;
 use super::dirs::dirs;
 use super::keeper::{Keeper, image_volume, keeper};
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::mounts::{has_unknown_mount, is_at_or_below};
-use crate::rules::{OneNode, Sink};
-use knowledge::image::{Family, contents};
-use model::{Node, Process, ProcessRef};
-use reading::container::{Mount, MountKind, MountSource};
-use reading::source::path;
+use crate::rules::prelude::*;
+use knowledge::image::contents;
+use reading::container::MountKind;
 
 /// How many other nodes are asked for their volumes.
 const FEW: usize = 16;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // The scripts of this image choose the directory.
     if node.image.family == Family::Wurstmeister {
@@ -54,13 +51,7 @@ pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             "Kafka writes nothing here",
         ),
     };
-    let loss = match node.process.and_then(|at| cx.model.deployments.get(at.deployment)) {
-        _ if cx.model.is_pod(node) => "A new pod starts without the data of the old one",
-        Some(deployment) if deployment.is_docker_run() => {
-            "A new container starts without the data of the old one"
-        }
-        _ => "`docker compose down` loses the data",
-    };
+    let loss = cx.wording(node.process).data_loss;
     // In a pod, the volume has the same owner at any path.
     let advice = match &dir.setting {
         Some(setting)
@@ -97,7 +88,7 @@ fn is_above(folder: &str, path: &str) -> bool {
 
 /// `k:/var/lib/kafka/data`: Compose takes a single letter for a drive of Windows (compose-go `format/volume.go`).
 fn drive(cx: &OneNode<'_>, node: &Node, process: &Process) -> Option<Diagnostic> {
-    let deployment = cx.model.deployments.get(node.process?.deployment)?;
+    let deployment = cx.model.deployment_of(node.process)?;
     let letter = |m: &Mount| {
         let (letter, path) = m.target.as_str().split_once(':')?;
         let is_declared = deployment.volumes.iter().any(|v| v.name.as_str() == letter);
@@ -122,7 +113,7 @@ fn is_exchange(cx: &OneNode<'_>, mount: &Mount) -> bool {
         return false;
     };
     let is_same = |other: &Mount| matches!(&other.source, MountSource::Bind(_, Some(f)) if f == folder);
-    let processes = cx.model.deployments.get(own.deployment).into_iter().flat_map(|p| &p.processes);
+    let processes = cx.model.deployment_of(own).into_iter().flat_map(|p| &p.processes);
     processes.enumerate().any(|(process, s)| {
         cx.model.neighbour_of(ProcessRef { process, ..own }).is_some() && s.mounts.iter().any(is_same)
     })

@@ -1,13 +1,10 @@
 //! KL307: a volume at the folder where the image has Kafka's programs.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
+use crate::rules::prelude::*;
+use knowledge::image::contents;
 use knowledge::image::scripts::start_scripts;
-use knowledge::image::{Family, contents};
-use reading::container::{Mount, MountSource};
-use reading::source::path;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node).filter(|s| s.build.is_none()) else { return };
     let Some(image) = &process.image else { return };

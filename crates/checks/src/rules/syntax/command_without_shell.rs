@@ -3,21 +3,17 @@
 //! Source: compose-go `types/command.go`: a string is split into words, and no shell runs them. `sh -c` takes one word as the command; the
 //! others are its arguments (POSIX `sh`).
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, OneDeployment, Sink};
+use crate::rules::prelude::*;
 use knowledge::image;
 use knowledge::image::scripts::mentions_entrypoint;
-use model::Process;
 use reading::container::Words;
-use reading::source::{Span, path};
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx
         .deployment
         .processes
         .iter()
-        .filter(|s| !cx.deployment.is_docker_run() && !s.workload().is_template);
+        .filter(|s| !cx.deployment.platform.starts_one_by_one() && !s.workload().is_template);
     out.extend(processes.filter_map(|process| judge(cx, process)));
 }
 

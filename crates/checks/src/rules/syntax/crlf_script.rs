@@ -2,15 +2,13 @@
 //!
 //! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
 
-use crate::diagnostic::{Code, Diagnostic, Edit, Fix, Safety};
+use crate::diagnostic::Edit;
 use crate::rules::containers::copied_scripts;
-use crate::rules::{Context, Sink, WholeRun};
-use model::{Node, Process, Saved};
-use reading::container::{Mount, MountSource};
-use reading::source::{File, FileId, Span, path};
-use reading::text::Text;
+use crate::rules::prelude::*;
+use model::Saved;
+use reading::source::File;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
         let Some(saved) = script.saved else { continue };
         let source = cx.sources.file(script.file);
@@ -84,7 +82,7 @@ struct Run {
 /// The place that makes the container of `node` run the script, which is `file` on the host and mounted or copied into the container.
 fn runs(cx: &Context<'_>, node: &Node, file: &str) -> Option<Run> {
     let at = node.process?;
-    let process: &Process = cx.model.deployments.get(at.deployment)?.processes.get(at.process)?;
+    let process: &Process = cx.model.deployment_of(at)?.processes.get(at.process)?;
     let built = node.built.as_deref();
     // A build may convert the scripts that it copies.
     let converts = |text: &Text| text.as_str().contains("dos2unix") || text.as_str().contains("\\r");

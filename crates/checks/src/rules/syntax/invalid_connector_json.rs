@@ -4,11 +4,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use reading::source::{Content, FileId, Span};
+use crate::rules::prelude::*;
+use reading::source::Content;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let files: BTreeSet<FileId> =
         cx.model.connectors.iter().map(|connector| connector.class.file()).collect();
     for file in files.into_iter().filter(|file| cx.sources.name(*file).ends_with(".json")) {

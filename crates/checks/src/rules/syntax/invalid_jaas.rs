@@ -1,18 +1,15 @@
 //! KL860: a login in JAAS form that Java cannot read, in a file of its own, a script, a manifest, or a setting of a program.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use knowledge::kafka::setting::{KafkaSettings, Setting};
+use crate::rules::prelude::*;
+use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
-use model::{Aspect, Neighbour, ProcessRef};
-use reading::hash::HashSet;
-use reading::source::{Content, FileId, Span, path};
+use reading::source::Content;
 
 const HELP: &str = "Java reads nothing of the login, so whoever uses it stops with \"Configuration Error\" or \"Could not find a … entry\". Write the \
                     module, the word required, the options with their values in double quotes, and one semicolon at the end.";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for file in cx.sources.ids().filter(|file| !cx.sources.name(*file).ends_with(".md")) {
         out.append(&mut in_file(cx, file));
     }

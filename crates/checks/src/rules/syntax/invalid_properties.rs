@@ -2,11 +2,10 @@
 //!
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
-use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::rules::{Context, Sink};
+use crate::diagnostic::Edit;
+use crate::rules::prelude::*;
 use model::{Document, DocumentKind};
 use reading::properties::{Problem, Property};
-use reading::source::Span;
 
 pub(super) fn check(cx: &Context<'_>, document: &Document, out: &mut Sink) {
     let by = if document.kind == DocumentKind::Server { RefusedBy::Config } else { RefusedBy::Client };

@@ -1,14 +1,11 @@
 //! KL004: invisible characters in the settings of a properties file or a container.
 
 use super::known_keys::{is_known, refuses};
-use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::rules::{Context, Sink, WholeRun};
-use knowledge::kafka::catalog;
-use knowledge::kafka::version::VersionSet;
+use crate::diagnostic::Edit;
+use crate::rules::prelude::*;
 use model::{Document, DocumentKind};
 use reading::invisible;
 use reading::properties::Problem;
-use reading::source::Span;
 use reading::text::Part;
 
 /// Keys without which a KRaft node does not start.
@@ -33,7 +30,7 @@ struct Unseen<'d> {
 }
 
 /// The invisible characters in containers: one finding for each node.
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for node in cx.model.nodes.iter().filter(|node| !node.invisible.is_empty()) {
         let all: Vec<Unseen<'_>> = node
             .invisible

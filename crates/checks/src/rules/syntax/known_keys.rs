@@ -1,9 +1,8 @@
 //! Which keys Kafka knows in each kind of properties file, and which values it refuses for them.
 
+use crate::rules::prelude::*;
 use knowledge::kafka::accepted_values;
-use knowledge::kafka::catalog::{self, Scope};
-use knowledge::kafka::version::VersionSet;
-use model::{ClientKind, DocumentKind};
+use model::DocumentKind;
 
 /// The scopes whose keys have a meaning in a document.
 pub(super) fn scopes(kind: DocumentKind) -> &'static [Scope] {

@@ -10,6 +10,7 @@ mod known_keys;
 mod problems;
 mod program_yaml;
 mod properties;
+mod quoted_connector_value;
 mod unquoted_options;
 mod unset_variable;
 mod values;
@@ -29,4 +30,5 @@ pub(super) const CHECKS: &[Check] = &[
     deployment(command_without_shell::check, &[KL627]),
     run(invalid_jaas::check, &[KL815, KL860]),
     run(invalid_connector_json::check, &[KL877]),
+    run(quoted_connector_value::check, &[KL014]),
 ];

@@ -3,16 +3,15 @@
 use std::collections::BTreeMap;
 
 use super::{properties, unset_variable};
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::rules::containers::jvm;
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
 use model::{ClusterRef, DeploymentRef, Table};
+use reading::comments;
 use reading::compose::Problem;
-use reading::hash::HashSet;
-use reading::source::{FileId, ReadError, Span};
+use reading::source::ReadError;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for problem in &cx.model.problems {
         // No other file refers to a file that the search found, so the finding points at the file itself.
         if let Problem::Unreadable { asked, path, reason } = problem {
@@ -155,8 +154,8 @@ impl<'m> Members<'m> {
 /// True when a file mentions Kafka, so that its unreadable part may be a node or a client; also for a file that is not text at all.
 fn speaks_of_kafka(cx: &WholeRun<'_>, file: FileId) -> bool {
     let file = cx.sources.file(file);
-    let has = |word: &[u8]| file.bytes().windows(word.len()).any(|w| w.eq_ignore_ascii_case(word));
-    has(b"kafka") || !file.is_utf8() && !has(b"image")
+    let code = comments::blank(file.name(), &String::from_utf8_lossy(file.bytes())).to_ascii_lowercase();
+    code.contains("kafka") || !file.is_utf8() && !code.contains("image")
 }
 
 /// Names that services use but the project does not declare. If no service that Kafka needs uses them, they only matter if

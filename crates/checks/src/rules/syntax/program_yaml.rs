@@ -1,9 +1,8 @@
 //! KL002 in the configuration file of a program beside Kafka.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         let Some((span, why)) = &neighbour.syntax_error else { continue };
         let finding = Diagnostic::new(

@@ -2,16 +2,11 @@
 //!
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
-use reading::hash::HashMap;
-
 use super::known_keys::{is_known, refuses, scopes};
-use crate::diagnostic::{Code, Diagnostic, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::rules::{Context, OneFile, Sink};
-use knowledge::kafka::catalog::{self, Type};
-use knowledge::kafka::version::VersionSet;
-use model::{ClientKind, Document, DocumentKind};
+use crate::rules::prelude::*;
+use knowledge::kafka::catalog::Type;
+use model::{Document, DocumentKind};
 use reading::properties::Property;
-use reading::text::Slice;
 
 /// Lists whose entries must have a certain form: a comment or a quote makes one invalid.
 pub(super) const FORMED: [&str; 5] = [
@@ -22,7 +17,7 @@ pub(super) const FORMED: [&str; 5] = [
     "inter.broker.listener.name",
 ];
 
-pub(in crate::rules) fn check(cx: &OneFile<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneFile<'_>, out: &mut Sink) {
     let document = cx.document;
     super::invalid_properties::check(cx, document, out);
     let mut first: HashMap<&str, &Property> = HashMap::default();

@@ -2,11 +2,9 @@
 //!
 //! Source: systemd.exec(5), systemd.syntax(7); the Bash manual, `export`.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use reading::source::{FileId, Span};
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
         let Ok(text) = std::str::from_utf8(cx.sources.file(script.file).bytes()) else { continue };
         for mut finding in lost_options(script.file, text) {

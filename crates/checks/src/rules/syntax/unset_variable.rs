@@ -4,11 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
-use model::Deployment;
-use reading::source::{FileId, Span};
-use reading::text::{HOLE, Text};
+use crate::rules::prelude::*;
+use reading::text::HOLE;
 use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
@@ -78,7 +75,7 @@ fn has_default_behind(cx: &WholeRun<'_>, used: Span) -> bool {
 }
 
 /// `${KAFKA-HOST}` is the variable KAFKA with the default HOST, but .env has KAFKA-HOST.
-pub(in crate::rules) fn hyphens(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn hyphens(cx: &WholeRun<'_>, out: &mut Sink) {
     for (p, deployment) in cx.model.deployments.entries() {
         if cx.model.nodes_of(p).next().is_some() {
             hyphens_of(cx, deployment, out);

@@ -2,17 +2,14 @@
 
 use super::known_keys::is_known;
 use super::properties::{FORMED, without_quotes};
-use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
-use crate::rules::{Context, OneFile, OneNode, Sink};
-use knowledge::image::Family;
-use knowledge::kafka::catalog::{self, Scope, Type};
-use knowledge::kafka::setting::{Origin, Setting};
-use model::{DocumentKind, Node};
+use crate::diagnostic::Edit;
+use crate::rules::prelude::*;
+use knowledge::kafka::catalog::Type;
+use model::DocumentKind;
 use reading::invisible;
-use reading::text::Text;
 
 /// The variables of a container.
-pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let mut value_of: Option<&Setting> = None;
     for setting in cx.node.settings.iter() {
         if !matches!(setting.origin, Origin::Environment | Origin::EnvFile) {
@@ -82,9 +79,8 @@ fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Diagnostic> {
     let sign = value.as_str().chars().next().filter(|sign| matches!(sign, '"' | '\''))?;
     let deployment = cx
         .model
-        .deployments
-        .get(cx.node.process?.deployment)
-        .filter(|deployment| deployment.is_docker_run())?;
+        .deployment_of(cx.node.process)
+        .filter(|deployment| deployment.platform.starts_one_by_one())?;
     value
         .known()?
         .get(1..)
@@ -150,7 +146,7 @@ const WHY: &str = "Kafka reads its properties as ISO-8859-1, which turns each su
                    longer match.";
 
 /// Non-ASCII letters in a properties file.
-pub(in crate::rules) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
+pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
     let document = cx.document;
     let source = cx.sources.file(document.file);
     if document.kind == DocumentKind::Meta || source.bytes().is_ascii() {

@@ -121,7 +121,6 @@ impl Built {
     }
 
     /// Does it leave the users and folders of its base as they are? It may set variables, and copy property files.
-    #[must_use]
     pub fn only_has_settings(&self) -> bool {
         let is_settings = |file: &Mount| file.target.as_str().ends_with(".properties");
         !self.is_changed && self.user.is_none() && self.folder == "/" && self.files.iter().all(is_settings)
@@ -129,7 +128,6 @@ impl Built {
 }
 
 /// What a file of this name is for, if it is a Dockerfile: `dev` for `Dockerfile.dev`; empty for `Dockerfile` and `kafka.Dockerfile`.
-#[must_use]
 pub fn variant(name: &str) -> Option<&str> {
     let is_it = |part: &str| matches!(part, "Dockerfile" | "dockerfile" | "Containerfile");
     match name.split_once(['.', '-', '_']) {
@@ -140,7 +138,6 @@ pub fn variant(name: &str) -> Option<&str> {
 
 /// Reads the Dockerfile in `file` for the settings in `build`. `is_folder` says whether a copied path is a
 /// folder. `None` if it does not define an image.
-#[must_use]
 pub fn read_file(
     file: FileId,
     bytes: &[u8],
@@ -151,7 +148,6 @@ pub fn read_file(
 }
 
 /// Reads a Dockerfile that is inside another file.
-#[must_use]
 pub fn read(text: Slice<'_>, build: &Build, is_folder: &dyn Fn(&str) -> bool) -> Option<Built> {
     let escape = escape_sign(text.as_str());
     let all = instructions(text, escape);

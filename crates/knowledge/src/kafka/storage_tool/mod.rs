@@ -61,7 +61,6 @@ fn grammar(release: Release) -> Grammar {
 }
 
 /// The arguments that the newest tool accepts.
-#[must_use]
 pub fn newest_grammar() -> Grammar {
     Grammar { options: OPTIONS, files: true }
 }
@@ -144,7 +143,6 @@ impl Fault {
 
 /// Why any of `releases` rejects `kafka-storage format` followed by these words, with the releases for each
 /// fault.
-#[must_use]
 pub fn faults(words: &[Word], server: &Server<'_>, releases: VersionSet) -> Vec<(Fault, VersionSet)> {
     let mut all: Vec<(Fault, VersionSet)> = Vec::new();
     for release in releases.iter() {

@@ -49,7 +49,6 @@ pub struct File {
 
 impl Disk {
     /// For a shell with these variables.
-    #[must_use]
     pub fn new(variables: &[(Text, Text)]) -> Disk {
         let variables =
             variables.iter().map(|(name, value)| (name.as_str().to_owned(), Some(value.clone()))).collect();
@@ -75,7 +74,6 @@ impl Disk {
     }
 
     /// The path for a name in the working directory.
-    #[must_use]
     pub fn path(&self, name: &str) -> String {
         if name.starts_with(['/', '~', HOLE]) {
             path::normalise(name)
@@ -85,7 +83,6 @@ impl Disk {
     }
 
     /// Was something written to this file?
-    #[must_use]
     pub fn has(&self, name: &str) -> bool {
         self.find(&self.path(name)).is_some()
     }

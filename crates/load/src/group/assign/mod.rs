@@ -52,7 +52,7 @@ pub(crate) fn assign(
             .or_else(|| near.meant(&client.folder, client.process, client.bootstrap.iter().map(|(_, v)| v)))
     };
     // Containers of Compose and pods never meet.
-    let is_pod = |at: ProcessRef| model.deployments.get(at.deployment).is_some_and(|p| p.is_kubernetes());
+    let is_pod = |at: ProcessRef| model.deployment_of(at).is_some_and(|p| p.is_kubernetes());
     let meets = |cluster: ClusterRef, from: Option<ProcessRef>| {
         let nodes = clusters.get(cluster).map(|c| c.nodes.as_slice()).unwrap_or_default();
         from.is_none_or(|from| {
@@ -137,7 +137,7 @@ pub(crate) fn assign(
         .iter()
         .map(|t| {
             let folder = match &t.runner {
-                Runner::Container(at) => &model.deployments.get(at.deployment)?.folder,
+                Runner::Container(at) => &model.deployment_of(*at)?.folder,
                 Runner::Script { folder, .. } => folder,
             };
             command(Some(&t.call.servers), t.process(), folder)
@@ -231,9 +231,9 @@ fn means<'t>(
         process.is_none()
             || node.broker_listeners().unwrap_or_default().iter().any(|l| l.port() == Some(port))
     };
-    let deployment = process.and_then(|at| model.deployments.get(at.deployment));
-    let is_free =
-        deployment.is_none_or(|deployment| deployment.is_docker_run() || deployment.is_kubernetes());
+    let deployment = process.and_then(|at| model.deployment_of(at));
+    let is_free = deployment
+        .is_none_or(|deployment| deployment.platform.starts_one_by_one() || deployment.is_kubernetes());
     let mut servers = servers.flat_map(grouping::servers);
     servers.any(|(host, port)| {
         let (Some(host), Some(port)) = (host, port) else { return false };
@@ -476,8 +476,8 @@ impl<'m> Near<'m> {
         if let Some(around) = at.and_then(|at| self.by_project.get(&at.deployment)) {
             return one(around);
         }
-        let deployment = at.and_then(|at| self.model.deployments.get(at.deployment));
-        let home = if deployment.is_some_and(|p| !p.is_docker_run() && !p.is_kubernetes()) {
+        let deployment = at.and_then(|at| self.model.deployment_of(at));
+        let home = if deployment.is_some_and(|p| !p.platform.starts_one_by_one() && !p.is_kubernetes()) {
             folder
         } else {
             home(folder)

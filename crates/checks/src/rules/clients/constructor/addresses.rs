@@ -1,12 +1,8 @@
 //! `bootstrap.servers` and `bootstrap.controllers`.
 
 use super::{ALL, Answer, At, Check, Fault, fault_if};
-use crate::diagnostic::Code;
-use knowledge::kafka::address::{self, HostPort};
-use knowledge::kafka::catalog::Scope;
-use knowledge::kafka::version::VersionSet;
-use reading::source::path;
-use reading::text::Slice;
+use crate::rules::prelude::*;
+use knowledge::kafka::address::HostPort;
 
 pub(super) const CHECKS: &[Check] = &[
     Check {

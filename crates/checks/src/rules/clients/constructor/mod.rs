@@ -5,6 +5,7 @@
 //! `KafkaConsumer`, `KafkaAdminClient` and their configuration classes, run in all releases (`oracle/kafka/clients.py`).
 //! What happens when a client connects is not checked here.
 
+pub(crate) mod address_without_port;
 mod addresses;
 mod plugins;
 mod relations;
@@ -14,15 +15,13 @@ mod unsecured;
 
 use std::borrow::Cow;
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{OneCluster, Sink, refusal_of_client};
+use crate::rules::prelude::*;
+use crate::rules::refusal_of_client;
 use knowledge::kafka::accepted_values::{Verdict, accepts};
-use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::java::trim;
-use knowledge::kafka::setting::{KafkaSettings, Setting};
-use knowledge::kafka::version::{Parts, Release, VersionSet};
-use model::Client;
-use reading::text::{Holes as _, Slice};
+use knowledge::kafka::setting::KafkaSettings;
+use knowledge::kafka::version::{Parts, Release};
+use reading::text::Holes as _;
 
 /// A value that decides the answer is unknown.
 struct Unknown;
@@ -157,15 +156,15 @@ impl<'c> At<'c> {
 }
 
 /// The result of the constructor checks for a client.
-pub(in crate::rules) struct Judged {
+pub(crate) struct Judged {
     /// The faults, each with the releases that refuse.
     found: Vec<(VersionSet, Diagnostic)>,
     /// Releases for which the answer depends on an unknown value.
-    pub(in crate::rules) unknown: VersionSet,
+    pub(crate) unknown: VersionSet,
 }
 
 /// Runs the constructor checks of each candidate release on `client`.
-pub(in crate::rules) fn judge(client: &Client) -> Judged {
+pub(crate) fn judge(client: &Client) -> Judged {
     let mut judged = Judged { found: Vec::new(), unknown: VersionSet::NONE };
     match client.kind.scope() {
         Some(scope) if client.incomplete.is_none() => {
@@ -239,7 +238,7 @@ fn diagnostic(
 }
 
 /// Is there a configuration provider, so that a `${…}` may stand for anything? A name without a class does not count.
-pub(in crate::rules) fn has_providers(settings: &KafkaSettings) -> bool {
+pub(crate) fn has_providers(settings: &KafkaSettings) -> bool {
     let named = settings.get("config.providers").map_or("", |s| s.value.as_str());
     named.split(',').any(|name| settings.get(&format!("config.providers.{name}.class")).is_some())
 }
@@ -261,7 +260,7 @@ fn open_values(client: &Client, side: Side<'_>, providers: bool) -> VersionSet {
     unknown.and(client.versions)
 }
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     for i in &cluster.clients {
         let Some(client) = cx.model.clients.get(*i) else { continue };

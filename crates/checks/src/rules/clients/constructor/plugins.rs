@@ -1,10 +1,8 @@
 //! Settings that name classes.
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, sasl, ssl};
-use crate::diagnostic::Code;
-use knowledge::kafka::catalog::Scope;
+use crate::rules::prelude::*;
 use knowledge::kafka::class::{self, Found};
-use reading::text::Slice;
 
 const HELP: &str = "Write the full name of a class that this release of Kafka has, and that is made for this. A class of your own must be \
                     on the class path of the client.";

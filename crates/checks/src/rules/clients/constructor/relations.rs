@@ -1,8 +1,7 @@
 //! Settings that a constructor compares.
 
 use super::{Answer, At, Check, Fault, Known, Unknown, fault_if};
-use crate::diagnostic::Code;
-use knowledge::kafka::catalog::Scope;
+use crate::rules::prelude::*;
 use knowledge::kafka::version::Parts;
 
 const PRODUCER: &[Scope] = &[Scope::Producer];

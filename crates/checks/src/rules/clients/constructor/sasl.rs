@@ -1,10 +1,9 @@
 //! `security.protocol`, the SASL mechanism and `sasl.jaas.config`: a constructor logs in before it connects.
 
 use super::{ALL, Answer, At, Check, Fault, Known, Unknown, fault_if, unsecured};
-use crate::diagnostic::{Code, Severity};
+use crate::rules::prelude::*;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas::{self, Entry};
-use reading::text::Slice;
 
 pub(super) const CHECKS: &[Check] = &[
     Check {

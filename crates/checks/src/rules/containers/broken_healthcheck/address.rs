@@ -1,25 +1,19 @@
 //! Health checks that connect to their own container, at a port or address where nothing listens.
 
 use super::tool;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::Context;
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
-use knowledge::kafka::listener::Listener;
-use knowledge::kafka::version::VersionSet;
-use knowledge::kafka::{address, voter};
+use knowledge::kafka::voter;
 use knowledge::script::Command;
-use model::{Node, Process, Resolved, Stack};
 use reading::container::Port;
-use reading::source::path;
-use reading::text::{Slice, Text};
 
 const ZOOKEEPER: u16 = 2181;
 
 /// An address that the check connects to.
-pub(in crate::rules) struct Asked<'c> {
-    pub(in crate::rules) place: Slice<'c>,
-    pub(in crate::rules) host: &'c str,
-    pub(in crate::rules) port: u16,
+pub(crate) struct Asked<'c> {
+    pub(crate) place: Slice<'c>,
+    pub(crate) host: &'c str,
+    pub(crate) port: u16,
 }
 
 pub(super) fn wrong(
@@ -112,7 +106,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command, asked: &Asked<
 
 /// What the node advertises to a tool in its container, if no broker can be reached there at that address. A listener for the host often
 /// advertises a port that only the host has.
-pub(in crate::rules) fn only_on_host<'n>(
+pub(crate) fn only_on_host<'n>(
     cx: &Context<'_>,
     node: &'n Node,
     command: &Command,
@@ -251,7 +245,7 @@ fn other_address(node: &Node, asked: &Asked<'_>, listener: &Listener<'_>) -> Dia
 }
 
 /// The addresses after `--bootstrap-server`, or those that `nc`, `/dev/tcp` and `cub kafka-ready` get.
-pub(in crate::rules) fn asked(command: &Command) -> Option<Vec<Asked<'_>>> {
+pub(crate) fn asked(command: &Command) -> Option<Vec<Asked<'_>>> {
     let words: Vec<&Text> = command.words.iter().map(|w| &w.text).collect();
     if path::file_name(words.first()?.as_str()) == "nc" {
         let [.., host, port] = words.as_slice() else { return None };

@@ -2,11 +2,9 @@
 //!
 //! Source: moby `daemon/health.go`. `CMD` runs the words without a shell; `CMD-SHELL` gives only the first one to `/bin/sh -c`.
 
-use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::prelude::*;
 use knowledge::image::contents::Contents;
-use model::Node;
 use reading::container::Words;
-use reading::text::Text;
 
 /// `name` is that of the container.
 pub(in crate::rules::containers) fn fault(name: &str, test: &Words) -> Option<Diagnostic> {

@@ -3,13 +3,10 @@
 //! Sources: apache/kafka `bin/kafka-run-class.sh`; moby `daemon/health.go`, which gives a check the environment of the container.
 
 use super::tool;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::Context;
 use crate::rules::containers::memory;
+use crate::rules::prelude::*;
 use knowledge::script::Command;
-use model::Node;
 use reading::container::Words;
-use reading::text::Text;
 
 /// A port that Kafka has opened because of a variable, and that each tool with the same variable tries to open again.
 pub(in crate::rules::containers) struct Taken {
@@ -53,17 +50,6 @@ pub(in crate::rules::containers) fn taken(node: &Node, keeps: impl Fn(&str) -> b
     })
 }
 
-/// How to write a check that gives `line` to a shell, in the file of this node.
-fn for_shell(cx: &Context<'_>, node: &Node, line: &str) -> String {
-    match node.process.and_then(|at| cx.model.deployments.get(at.deployment)) {
-        Some(deployment) if deployment.is_kubernetes() => format!("[\"sh\", \"-c\", \"{line}\"]"),
-        Some(deployment) if deployment.is_docker_run() || deployment.is_workflow() => {
-            format!("--health-cmd \"{line}\"")
-        }
-        _ => format!("[\"CMD-SHELL\", \"{line}\"]"),
-    }
-}
-
 pub(super) fn port(cx: &Context<'_>, node: &Node, test: &Words, command: &Command) -> Option<Diagnostic> {
     tool(command)?;
     let Taken { name, value, what, stops } =
@@ -76,7 +62,7 @@ pub(super) fn port(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
             .related_text(&value, "used by Kafka and by each tool")
             .help(format!(
                 "The tool stops with {stops}, so the container never becomes healthy. Clear the variable in the check: {}.",
-                for_shell(cx, node, &format!("{}= {} …", name.as_str(), word.as_str()))
+                (cx.wording(node.process).shell_check)(&format!("{}= {} …", name.as_str(), word.as_str()))
             )),
     )
 }
@@ -118,7 +104,7 @@ pub(super) fn heap(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
             .keys(["healthcheck", "KAFKA_HEAP_OPTS"])
             .help(format!(
                 "Linux may kill Kafka or the check when both use their memory. Give the check a small heap: {}.",
-                for_shell(cx, node, &format!("KAFKA_HEAP_OPTS=-Xmx128m {} …", word.as_str()))
+                (cx.wording(node.process).shell_check)(&format!("KAFKA_HEAP_OPTS=-Xmx128m {} …", word.as_str()))
             )),
     )
 }

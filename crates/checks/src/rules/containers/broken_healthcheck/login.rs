@@ -1,9 +1,8 @@
 //! Health checks that ask a listener with login or encryption, but bring neither.
 
 use super::{address, tool};
-use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::prelude::*;
 use knowledge::script::Command;
-use model::Node;
 
 pub(super) fn missing(node: &Node, command: &Command) -> Option<Diagnostic> {
     let tool = tool(command)?;

@@ -1,29 +1,27 @@
 //! KL609: a health check that cannot succeed, because of the way it is written, the image, or what Kafka itself uses.
 
-pub(in crate::rules) mod address;
+pub(crate) mod address;
+pub(crate) mod connect;
 pub(super) mod form;
 pub(super) mod inherited;
 mod login;
 mod probe;
+pub(crate) mod program;
 mod timing;
 
 use super::health_command::{TOOLS, is_one_command, without_exit};
 use super::mounted_scripts::mounted_script;
 use super::tool_not_in_image::misnamed;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Context, OneNode, Sink};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 use knowledge::image::contents::{self, Contents};
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
-use knowledge::kafka::version::VersionSet;
 use knowledge::script::{Command, Script};
-use model::{Entry, Node, Process, ProcessRef};
-use reading::container::{Variable, Words};
-use reading::source::path;
-use reading::text::{HOLE, Text};
+use model::Entry;
+use reading::container::Words;
+use reading::text::HOLE;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     out.extend(probe::check(cx, node));
     let Some((at, process)) = node.process.and_then(|at| Some((at, cx.model.process(at)?))) else { return };
@@ -118,7 +116,7 @@ fn in_script(cx: &Context<'_>, node: &Node, process: &Process, test: &Words) -> 
 }
 
 /// The command without whose success the check fails.
-pub(in crate::rules) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {
+pub(crate) fn deciding<'s>(test: &Words, script: &'s Script) -> Option<&'s Command> {
     if is_one_command(test) {
         return only(script);
     }
@@ -222,8 +220,7 @@ fn not_on_loopback(node: &Node, test: &Words) -> Option<Diagnostic> {
 
 /// The services that start only when `at` is healthy.
 pub(super) fn waiting<'m>(cx: &Context<'m>, at: ProcessRef) -> Vec<(&'m str, &'m Text)> {
-    let (Some(deployment), Some(process)) = (cx.model.deployments.get(at.deployment), cx.model.process(at))
-    else {
+    let (Some(deployment), Some(process)) = (cx.model.deployment_of(at), cx.model.process(at)) else {
         return Vec::new();
     };
     let waits = |s: &'m Process| {
@@ -244,7 +241,7 @@ fn contents(process: &Process, node: &Node) -> Option<&'static Contents> {
 }
 
 /// The name of a Kafka tool, without `.sh`.
-pub(in crate::rules) fn tool(command: &Command) -> Option<&str> {
+pub(crate) fn tool(command: &Command) -> Option<&str> {
     let name = path::file_name(command.words.first()?.text.as_str());
     let name = name.strip_suffix(".sh").unwrap_or(name);
     TOOLS.contains(&name).then_some(name)

@@ -3,16 +3,14 @@
 //! Source: https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/
 
 use super::{address, contents, deciding, form, inherited, login, missing_program, only, tool};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::Context;
 use crate::rules::containers::health_command::is_one_command;
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::address::is_loopback;
 use knowledge::script::Script;
-use model::{Action, Aspect, Node, Pod, Probe, Process};
+use model::{Action, Pod, Probe};
 use reading::container::Words;
-use reading::text::Text;
 
 pub(super) fn check(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let pod = cx.model.pod(node)?;

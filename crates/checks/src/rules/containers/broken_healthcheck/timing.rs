@@ -1,11 +1,8 @@
 //! Health checks that get too little time.
 
 use super::{health_check, tool};
-use crate::diagnostic::{Code, Diagnostic};
-use knowledge::image::Family;
+use crate::rules::prelude::*;
 use knowledge::script::Command;
-use model::{Node, Process};
-use reading::text::Text;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
 pub(super) fn too_short(node: &Node, process: &Process, command: &Command) -> Option<Diagnostic> {

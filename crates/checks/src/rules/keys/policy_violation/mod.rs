@@ -2,18 +2,14 @@
 
 mod value;
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::policy::{Comparison, Demand, Policy};
-use crate::rules::{Context, OneCluster, OneNode, Sink};
-use knowledge::kafka::catalog::{self, Scope};
+use crate::rules::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
 use knowledge::kafka::role::Roles;
 use knowledge::kubernetes::is_dropped;
-use model::{ClientKind, Lookup, Node};
-use reading::source::Span;
 use value::Value;
 
-pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for policy in policies(cx) {
         let Some(key) = key_of_nodes(&policy.key) else { continue };
@@ -38,7 +34,7 @@ pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 /// Keys that no server has are for clients, such as `acks`, or for topics, such as `retention.ms`.
-pub(in crate::rules) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
     for policy in policies(cx).filter(|policy| !has(Scope::Server, &policy.key)) {
         let key = policy.key.as_str();
         for client in cx.cluster.clients.iter().filter_map(|at| cx.model.clients.get(*at)) {

@@ -1,9 +1,9 @@
 //! The value that a policy judges: what Kafka works with, even if another key sets it.
 
+use crate::rules::prelude::*;
 use knowledge::kafka::listener::upper;
 use knowledge::kafka::synonyms;
-use model::{InterBroker, Lookup, Node};
-use reading::text::Slice;
+use model::InterBroker;
 
 /// A known value.
 pub(super) struct Value<'m> {

@@ -1,10 +1,9 @@
 //! A program that listens where its published port, its health check or other containers do not get.
 
 use super::{Web, old_port, port_setting, urls};
-use crate::diagnostic::{Code, Diagnostic};
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
-use model::{Action, Model, Neighbour};
+use model::Action;
 use reading::container::Port;
 
 /// Its published port leads to another one than that on which it listens.

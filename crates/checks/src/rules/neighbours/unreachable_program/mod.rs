@@ -1,25 +1,20 @@
 //! KL820: programs beside the brokers that ask each other over HTTP at an address that does not lead there.
 
+pub(crate) mod connect_not_shown;
 mod listening;
 mod request;
 mod services;
 
-use crate::diagnostic::Diagnostic;
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::certificate;
-use knowledge::image::Family;
 use knowledge::image::reference::Reference;
-use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::connect::CONNECT;
 use knowledge::neighbour::login::is_on;
 use knowledge::script::Call;
 use knowledge::spelling::is_near;
 use listening::{deaf, never_healthy, never_ready, not_on_loopback, published_elsewhere};
-use model::{Connector, Neighbour, Node, Process, ProcessRef, ScriptFile};
+use model::ScriptFile;
 use reading::comments;
-use reading::container::Variable;
-use reading::hash::{HashMap, HashSet};
-use reading::text::{Slice, Text};
 use request::{astray, other_scheme, without_port};
 
 /// How the names of images begin that call none of these programs.
@@ -123,7 +118,7 @@ fn has_no_settings(target: &str) -> bool {
         || !target.contains('.') && target.split('/').any(|part| PARTS.contains(&part))
 }
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all: Vec<Web<'_>> = cx.model.neighbours.iter().filter_map(|n| web(cx, n)).collect();
     out.extend(all.iter().filter_map(|web| deaf(web).or_else(|| published_elsewhere(web))));
     out.extend(all.iter().filter_map(|web| {
@@ -159,7 +154,9 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             for (name, (scheme, url)) in asked(cx, at, s).into_iter().chain(sent).filter(is_new) {
                 out.extend(astray(cx, &here, at, name, url).or_else(|| {
                     other_scheme(&here, s, scheme, url)
-                        .or_else(|| without_port(&here, s, scheme, url).filter(|_| !p.is_kubernetes()))
+                        .or_else(|| {
+                            without_port(&here, s, scheme, url).filter(|_| !p.platform.has_flat_network())
+                        })
                         .map(|found| found.key(name))
                 }));
             }
@@ -297,11 +294,8 @@ fn asked<'m>(cx: &WholeRun<'m>, at: ProcessRef, process: &'m Process) -> Vec<(&'
         let overrides = |s: &Process| {
             s.environment.iter().any(|own| !own.from_file && own.name.as_str() == v.name.as_str())
         };
-        let deployment = cx
-            .model
-            .deployments
-            .get(at.deployment)
-            .filter(|_| v.from_file && cx.model.neighbour_of(at).is_none());
+        let deployment =
+            cx.model.deployment_of(at).filter(|_| v.from_file && cx.model.neighbour_of(at).is_none());
         deployment.is_some_and(|p| p.processes.iter().any(overrides) && p.shares(v))
     };
     let has_url = |v: &&Variable| {

@@ -1,14 +1,10 @@
 //! One request of a container, and why it does not arrive: the host, the port or the scheme is wrong.
 
 use super::{JOLOKIA, REGISTRY_URL, Web, services};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::WholeRun;
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
 use knowledge::spelling::is_slip;
-use model::{Neighbour, Process, ProcessRef, Resolved};
-use reading::text::Slice;
 
 /// A request, with the programs that it may be for.
 struct Request<'r> {
@@ -93,7 +89,7 @@ impl Request<'_> {
             return None;
         }
         // On the host, the port may be that of another service, which is then meant, unless the name says otherwise.
-        let processes = &self.cx.model.deployments.get(at.deployment)?.processes;
+        let processes = &self.cx.model.deployment_of(at)?.processes;
         let is_free = !processes.iter().any(|s| s.instance.ports.iter().any(|p| p.publishes(port)));
         let is_named = |web: &Web<'_>| web.is_like(&self.name.to_ascii_lowercase());
         let fits = |web: &Web<'_>| {

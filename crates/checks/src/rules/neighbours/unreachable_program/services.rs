@@ -1,11 +1,9 @@
 //! The same in Kubernetes, where pods reach a program through a Service, with its name and its ports.
 
 use super::Web;
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::Context;
 use crate::rules::platform::kubernetes::service_names::may_exist;
+use crate::rules::prelude::*;
 use model::Service;
-use reading::text::Slice;
 
 /// Those that lead to the program, as far as they are certain.
 fn services<'m>(cx: &Context<'m>, web: &Web<'_>) -> impl Iterator<Item = &'m Service> + Clone + use<'m> {

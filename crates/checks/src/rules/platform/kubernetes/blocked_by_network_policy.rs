@@ -1,11 +1,8 @@
 //! KL251: a NetworkPolicy that lets no connection through which a node needs.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneCluster, Sink};
-use knowledge::kafka::listener::Listener;
+use crate::rules::prelude::*;
 use model::connections::Place;
-use model::{Labels, NetworkPolicy, Node, Stack};
-use reading::source::Span;
+use model::{Labels, NetworkPolicy};
 
 /// Further nodes are not looked at as callers.
 const MAX_CALLERS: usize = 16;
@@ -21,7 +18,7 @@ struct Caller<'m> {
     listener: Listener<'m>,
 }
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.nodes(cx.cluster).filter(|node| node.stack == Stack::Container) {
         let Some(labels) = labels(cx, node) else { continue };
         let namespace = node.process.and_then(|at| cx.model.namespace(at));

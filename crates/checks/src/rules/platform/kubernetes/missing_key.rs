@@ -2,11 +2,10 @@
 //!
 //! Source: the kubelet's `makeEnvironmentVariables`.
 
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
-use crate::rules::{OneDeployment, Sink};
+use crate::rules::prelude::*;
 use knowledge::spelling;
 
-pub(in crate::rules) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, container) in cx.processes().filter(|_| cx.deployment.is_kubernetes()) {
         let is_ours = cx.model.node_of(at).is_some()
             || cx.model.neighbour_of(at).is_some_and(|n| n.is_started_by_image);

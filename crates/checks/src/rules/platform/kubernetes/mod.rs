@@ -1,26 +1,30 @@
 //! Pods, and the Services, ConfigMaps and policies around them.
 
 mod blocked_by_network_policy;
-pub(in crate::rules) mod disks;
+pub(crate) mod disks;
 mod missing_key;
 mod never_ready;
 mod pod_name_as_id;
 mod pod_names;
+mod same_address;
 mod service_link;
-pub(in crate::rules) mod service_names;
+pub(crate) mod service_names;
 mod service_port;
 mod service_without_pods;
 mod shell_variable;
-pub(in crate::rules) mod strimzi;
+pub(crate) mod strimzi;
+mod volumes;
 mod voters;
 
 use crate::rules::check::*;
 
-pub(in crate::rules) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     deployment(missing_key::check, &[KL009]),
     run(shell_variable::check, &[KL019]),
     node(pod_name_as_id::check, &[KL505]),
     cluster(voters::check, &[KL114, KL115, KL119]),
+    cluster(same_address::check, &[KL225]),
+    node(volumes::check, &[KL303, KL629]),
     run(service_port::check, &[KL226]),
     node(service_port::of_node, &[KL226, KL227, KL240, KL246]),
     run(service_without_pods::check, &[KL250]),

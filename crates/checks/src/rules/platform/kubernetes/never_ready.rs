@@ -1,16 +1,14 @@
 //! KL616 in Kubernetes: a pod that needs a Service or other pods to become ready, which wait for it.
 
-use crate::diagnostic::{Code, Diagnostic};
 use crate::rules::containers::broken_healthcheck::{address, deciding, tool};
 use crate::rules::containers::name_hidden_by_healthcheck::finding;
-use crate::rules::{OneNode, Sink};
+use crate::rules::prelude::*;
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
-use knowledge::kafka::version::VersionSet;
 use knowledge::script::Script;
 use model::{Action, Pod, Service};
 use reading::container::Words;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };
     out.extend(
         behind_headless(cx, pod).or_else(|| through_service(cx, pod)).or_else(|| asks_own_service(cx, pod)),

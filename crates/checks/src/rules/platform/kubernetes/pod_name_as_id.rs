@@ -1,10 +1,8 @@
 //! KL505: a node id that is the whole name of a pod.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{OneNode, Sink};
-use reading::source::Span;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some((pod, process)) = cx.model.pod(cx.node).zip(cx.process_of(cx.node)) else { return };
     let is_id = |name: &str| matches!(name, "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID");
     let is_name = |written: &str| {

@@ -3,15 +3,12 @@
 //! Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
 
 use super::service_names::may_exist;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Context, OneCluster, Sink};
-use knowledge::kafka::address;
+use crate::rules::prelude::*;
 use model::connections::{Connection, Place, Route};
-use model::{AdvertisedListener, Aspect, Networking, Node, Pod};
-use reading::hash::HashSet;
-use reading::text::{Holes as _, Slice};
+use model::{AdvertisedListener, Networking, Pod};
+use reading::text::Holes as _;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let pods = || cx.nodes(cx.cluster).filter_map(|node| Some((node, cx.model.pod(node)?)));
     for (node, pod) in pods() {
         let found = voters(cx, node)
@@ -27,8 +24,7 @@ pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // Pods that name no broker correctly may belong to no cluster.
     let broker = |connection: &Connection<'_>| {
         let Place::Container(at) = connection.place else { return None };
-        let deployment =
-            cx.model.deployments.get(at.deployment).filter(|deployment| deployment.is_kubernetes())?;
+        let deployment = cx.model.deployment_of(at).filter(|deployment| deployment.is_kubernetes())?;
         let found =
             if cx.cluster.nodes.is_empty() { cx.model.broker_pod_near(&deployment.folder) } else { own };
         found.filter(|broker| broker.is_complete() && broker.process != Some(at))

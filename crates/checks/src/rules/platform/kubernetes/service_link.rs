@@ -1,10 +1,9 @@
 //! KL612 in Kubernetes: a Service whose name becomes a variable that an image refuses.
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::image::reference::Reference;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for link in cx.model.kubernetes().flat_map(|resources| &resources.pods).flat_map(|pod| &pod.service_links)
     {
         let (variable, service) = (&link.variable, link.service.as_str());

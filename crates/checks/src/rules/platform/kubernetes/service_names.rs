@@ -1,10 +1,10 @@
 //! The names that Services in Kubernetes may have.
 
-use crate::rules::Context;
-use model::{Aspect, Deployed, ProcessRef};
+use crate::rules::prelude::*;
+use model::Deployed;
 
 /// May a pod find something under this name?
-pub(in crate::rules) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {
+pub(crate) fn may_exist(cx: &Context<'_>, from: ProcessRef, name: &str) -> bool {
     let mut aliases = cx.model.process(from).into_iter().flat_map(|process| &process.instance.extra_hosts);
     aliases.any(|(alias, _)| alias.as_str() == name)
         || ["-kafka-bootstrap", "-connect-api"].iter().any(|of_strimzi| name.ends_with(of_strimzi))

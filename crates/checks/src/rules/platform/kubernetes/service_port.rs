@@ -2,11 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::address::unbindable_listener;
-use crate::rules::{OneNode, Sink, WholeRun};
-use knowledge::kafka::address;
-use model::{AdvertisedListener, Node, Service, ServicePort};
+use crate::rules::prelude::*;
+use model::{AdvertisedListener, Service, ServicePort};
 
 /// Those that Kubernetes allows by default.
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
@@ -14,7 +12,7 @@ const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
 /// A port that leads to the pod of a node, and its Service.
 type Way<'m> = (&'m Service, &'m ServicePort);
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let ways = cx.model.pods().flat_map(|(node, pod)| pod.service_ports().map(move |way| (node, way)));
     for (node, (service, way)) in ways {
         let Some((_, listeners)) = node.listeners() else { continue };
@@ -67,7 +65,7 @@ fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> O
 }
 
 /// A pod that uses the name of its Service for itself.
-pub(in crate::rules) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
+pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // With a host name or aliases, the pod may find itself under the name of its Service.
     let has_aliases = cx.process_of(node).is_some_and(|process| !process.instance.extra_hosts.is_empty());
@@ -135,8 +133,7 @@ fn not_in_service(
     let (service, _) = ways.first().filter(|_| ways.iter().all(|(_, way)| way.port != port))?;
     let name = &service.name;
     // `kafka.local` is a name outside of Kubernetes.
-    let namespace =
-        cx.model.deployments.get(node.process?.deployment)?.namespace.as_deref().unwrap_or("default");
+    let namespace = cx.model.deployment_of(node.process)?.namespace.as_deref().unwrap_or("default");
     let is_inner =
         advertised.listener.host.as_str().split('.').nth(1).is_none_or(|second| second == namespace);
     // A patch, a template or another variant of the Service may have the port.

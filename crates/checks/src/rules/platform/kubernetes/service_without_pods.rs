@@ -2,11 +2,9 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service
 
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
-use reading::hash::HashSet;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
     for (node, pod) in cx.model.pods() {
         let has_port =

@@ -2,11 +2,9 @@
 //!
 //! https://kubernetes.io/docs/tasks/inject-data-application/define-interdependent-environment-variables/
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use crate::rules::{Sink, WholeRun};
-use reading::source::Span;
+use crate::rules::prelude::*;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for (node, pod) in cx.model.pods() {
         let Some((span, written)) = pod.shell_variables.first() else { continue };
         if pod.may_change(node) {

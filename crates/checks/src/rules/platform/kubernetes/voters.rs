@@ -2,17 +2,15 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity
 
-use crate::diagnostic::{Code, Diagnostic};
+use crate::rules::prelude::*;
 use crate::rules::voter_lists::Listed;
-use crate::rules::{OneCluster, Sink};
 use knowledge::script::Shell;
 use model::{Pod, StatefulSet};
-use reading::text::Text;
 
 /// Further pods are not looked at.
 const MAX_PODS: u32 = 1000;
 
-pub(in crate::rules) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
         let Some(pod) = cx.model.pod(list.node) else { continue };
         let Some(set) = &pod.set else { continue };

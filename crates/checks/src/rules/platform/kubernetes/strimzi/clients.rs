@@ -3,13 +3,10 @@
 //! Source: `KafkaCluster.getServicePorts` and `ListenersUtils.internalListeners` of strimzi-kafka-operator.
 
 use super::resources::clusters;
-use crate::diagnostic::{Code, Diagnostic, Severity};
 use crate::rules::platform::kubernetes::service_names::is_defined;
-use crate::rules::{OneCluster, Sink, WholeRun};
+use crate::rules::prelude::*;
 use model::connections::Place;
 use model::{Resource, StrimziClient, StrimziCluster, StrimziListener};
-use reading::hash::HashMap;
-use reading::text::Text;
 
 /// The port over which the brokers talk to each other.
 const REPLICATION: u16 = 9091;
@@ -17,7 +14,7 @@ const REPLICATION: u16 = 9091;
 /// The port at which Prometheus gets their metrics.
 const METRICS: u16 = 9404;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     // Several environments and overlays often use the same name. A program only has to fit one of them.
     let mut named: HashMap<&str, Vec<&StrimziCluster>> = HashMap::default();
     clusters(cx).for_each(|cluster| named.entry(cluster.name.as_str()).or_default().push(cluster));
@@ -35,7 +32,7 @@ pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 /// A program in a pod of its own, whose protocol is known.
-pub(in crate::rules) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn of_pods(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
         let Some((name, rest)) = connection.asked.as_str().split_once("-kafka-bootstrap") else { continue };
         let own = connection.credentials(cx.model, cx.cluster);

@@ -3,14 +3,10 @@
 //! Source: strimzi-kafka-operator `KafkaClusterSpec.java` and its documentation about node pools.
 
 use super::resources::{all, clusters};
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun, count, join_names};
-use knowledge::kafka::version::VersionSet;
+use crate::rules::count;
+use crate::rules::prelude::*;
 use knowledge::kubernetes::is_dropped;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
-use reading::hash::HashMap;
-use reading::source::path;
-use reading::text::Text;
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
 struct ByCluster<'m, T>(HashMap<(&'m str, Option<&'m str>), Vec<&'m T>>);
@@ -36,7 +32,7 @@ impl<'m, T> ByCluster<'m, T> {
     }
 }
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let named = ByCluster::new(clusters(cx), |one| (&one.name, &one.folder));
     let all_pools = ByCluster::new(all(cx, |strimzi| &strimzi.pools), |one| (&one.cluster, &one.folder));
     let topics_and_users = all(cx, |strimzi| &strimzi.topics_and_users);

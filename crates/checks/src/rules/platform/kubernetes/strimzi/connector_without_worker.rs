@@ -3,14 +3,12 @@
 //! Source: strimzi-kafka-operator `AbstractConnectOperator`.
 
 use super::resources::{all, clusters};
-use crate::diagnostic::{Code, Diagnostic};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use model::StrimziWorker;
-use reading::hash::{HashMap, HashSet};
 
 const ANNOTATION: &str = "strimzi.io/use-connector-resources";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let all_workers: Vec<&StrimziWorker> = all(cx, |strimzi| &strimzi.workers).collect();
     let mut workers: HashMap<&str, Vec<&StrimziWorker>> = HashMap::default();
     all_workers.iter().for_each(|worker| workers.entry(worker.name.as_str()).or_default().push(worker));

@@ -3,11 +3,9 @@
 //! Source: strimzi-kafka-operator `ListenersValidator.java`.
 
 use super::resources::clusters;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun, join_names};
+use crate::rules::prelude::*;
 use knowledge::neighbour::variables::bare;
 use model::StrimziListener;
-use reading::text::Text;
 
 const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
 
@@ -25,7 +23,7 @@ const OPTIONS: [(&str, &[&str]); 7] = [
 /// What is wrong with a listener: the place, the end of a sentence about it, and what to do.
 type Fault<'m> = (&'m Text, String, String);
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
         let listeners = cluster.listeners.as_deref().unwrap_or_default();
         for (i, listener) in listeners.iter().enumerate() {

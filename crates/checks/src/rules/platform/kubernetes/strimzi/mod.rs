@@ -11,7 +11,7 @@ mod users;
 
 use crate::rules::check::*;
 
-pub(in crate::rules) const CHECKS: &[Check] = &[
+pub(crate) const CHECKS: &[Check] = &[
     run(users::check, &[KL705, KL719]),
     run(connector_without_worker::check, &[KL633]),
     run(clusters::check, &[KL303, KL310, KL311, KL631, KL632, KL721, KL812]),

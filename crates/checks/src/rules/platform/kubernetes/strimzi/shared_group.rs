@@ -5,18 +5,14 @@
 use std::cmp::Reverse;
 
 use super::resources::all;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use knowledge::kafka::placeholder;
 use model::StrimziWorker;
-use reading::hash::HashMap;
-use reading::source::path;
-use reading::text::Text;
 
 /// The group of a resource that names none.
 const DEFAULT: &str = "connect-cluster";
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut first: HashMap<_, &StrimziWorker> = HashMap::default();
     let mut workers: Vec<_> = all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final).collect();
     // The order of the manifests does not decide which one is reported.

@@ -1,11 +1,10 @@
 //! KL874: a `KafkaMirrorMaker2` that uses the alias of a cluster which is not in its list.
 
 use super::resources::all;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun, join_names};
+use crate::rules::prelude::*;
 use model::StrimziMirror;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(all(cx, |strimzi| &strimzi.mirrors).filter(|mirror| mirror.is_final).filter_map(finding));
 }
 

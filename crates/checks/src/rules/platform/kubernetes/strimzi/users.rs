@@ -3,12 +3,10 @@
 //! Source: Strimzi's documentation, "Authorization": it applies to all listeners.
 
 use super::resources::{all, clusters};
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use crate::rules::{Sink, WholeRun};
+use crate::rules::prelude::*;
 use model::{StrimziCluster, StrimziListener};
-use reading::text::Text;
 
-pub(in crate::rules) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in clusters(cx) {
         let kind = cluster.authorization.as_ref().filter(|kind| kind.as_str() == "simple");
         let (Some(kind), Some(listeners)) = (kind, cluster.listeners.as_deref()) else { continue };

@@ -1,0 +1,167 @@
+//! KL236: a listener for clients that one broker sets up differently from all others.
+//!
+//! A client uses the same protocol and login for every broker, and has to reach each of them.
+
+use crate::rules::address::peers::runs;
+use crate::rules::prelude::*;
+use knowledge::kafka::jaas;
+use model::AdvertisedListener;
+
+/// How many listeners of a cluster are compared.
+const FEW: usize = 8;
+
+/// A listener of one broker.
+type Offer<'m> = (&'m Node, AdvertisedListener<'m>);
+
+/// What a broker offers in one respect, and where that is written.
+struct Aspect<'m> {
+    values: Vec<String>,
+    place: Slice<'m>,
+}
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let brokers = || cx.nodes(cx.cluster).filter(|node| node.is_broker() && runs(cx, node));
+    // With one listener each, all of them are for the brokers themselves.
+    let Some(first) = brokers().find(|node| node.broker_listeners().is_some_and(|all| all.len() > 1)) else {
+        return;
+    };
+    let between: Vec<_> = brokers().filter_map(Node::inter_broker).collect();
+    let mut ids = HashSet::default();
+    let together = brokers().filter(|node| {
+        node.id().is_none_or(|id| ids.insert(id)) && (*node == first || cx.model.together(first, node))
+    });
+    let offers: Vec<Offer<'_>> = together
+        .flat_map(|node| node.advertised_listeners().into_iter().map(move |own| (node, own)))
+        .collect();
+    let names = first.advertised_listeners().into_iter().map(|own| own.listener.name);
+    for name in names.filter(|name| between.iter().all(|listener| listener.name() != *name)).take(FEW) {
+        let same: Vec<&Offer<'_>> = offers.iter().filter(|(_, own)| own.listener.name == name).collect();
+        out.extend(judge(cx, name, &same).map(|finding| finding.key(name.to_owned())));
+    }
+}
+
+fn judge(cx: &Context<'_>, name: &str, offers: &[&Offer<'_>]) -> Option<Diagnostic> {
+    const SAME: &str = "A client connects to every broker in the same way, so it cannot use the partitions that this one leads.";
+    if let Some(odd) = odd(offers, protocol) {
+        let message = format!(
+            "{name} of {} speaks {}, but on the other brokers it speaks {}",
+            odd.node.name,
+            odd.own.values.join(""),
+            odd.lacking
+        );
+        return Some(odd.finding(message).help(format!("{SAME} Use the same protocol on all brokers.")));
+    }
+    if let Some(odd) = odd(offers, mechanisms) {
+        let message = format!(
+            "{name} of {} does not accept {}, although the other brokers do",
+            odd.node.name, odd.lacking
+        );
+        return Some(odd.finding(message).help(format!("{SAME} Enable the same mechanisms on all brokers.")));
+    }
+    if let Some(odd) = odd(offers, users) {
+        let user = odd.lacking.split('\n').next()?;
+        let message = format!(
+            "{name} of {} refuses the login of {user}, which the other brokers accept",
+            odd.node.name
+        );
+        return Some(
+            odd.finding(message).help(format!("{SAME} Give all brokers the same users and passwords.")),
+        );
+    }
+    // An address of the machine works wherever one of the others does.
+    let odd = odd(offers, |offer| audience(cx, offer)).filter(|odd| odd.own.values != [MACHINES])?;
+    let message = format!(
+        "{name} of {} is advertised for {}, but the other brokers advertise it for {}",
+        odd.node.name,
+        odd.own.values.join(""),
+        odd.lacking
+    );
+    Some(odd.finding(message).help("Clients that reach the other brokers cannot reach this one, nor the partitions that it leads. Advertise the same kind of address on all brokers."))
+}
+
+/// The only broker that lacks something, while at least two others agree.
+struct Odd<'m> {
+    node: &'m Node,
+    own: Aspect<'m>,
+    other: (&'m Node, Slice<'m>),
+    lacking: String,
+}
+
+fn odd<'m>(offers: &[&Offer<'m>], aspect: impl Fn(&Offer<'m>) -> Option<Aspect<'m>>) -> Option<Odd<'m>> {
+    let mut all: Vec<(&Node, Aspect<'_>)> =
+        offers.iter().map(|offer| Some((offer.0, aspect(offer)?))).collect::<Option<_>>()?;
+    let [a, b, c, ..] = all.as_slice() else { return None };
+    let (other, usual) = if a.1.values == b.1.values { a } else { c };
+    let mut differing = all.iter().enumerate().filter(|(_, (_, own))| own.values != usual.values);
+    let ((at, (_, own)), None) = (differing.next()?, differing.next()) else { return None };
+    let lacking = usual.values.iter().find(|value| !own.values.contains(value))?.clone();
+    let other = (*other, usual.place);
+    let (node, own) = all.swap_remove(at);
+    Some(Odd { node, own, other, lacking })
+}
+
+impl Odd<'_> {
+    fn finding(&self, message: String) -> Diagnostic {
+        let (other, place) = self.other;
+        Diagnostic::at(Code::KL236, self.own.place, message)
+            .label("differs from the other brokers")
+            .related_value(place, format!("on {}", other.name))
+            .node(&self.node.name)
+    }
+}
+
+fn protocol<'m>((node, own): &Offer<'m>) -> Option<Aspect<'m>> {
+    let place =
+        node.settings.get("listener.security.protocol.map").map_or(own.opened.entry, |map| map.place());
+    Some(Aspect { values: vec![node.protocol_of(own.opened.name)?.to_owned()], place })
+}
+
+fn has_login((node, own): &Offer<'_>) -> bool {
+    node.incomplete.is_none()
+        && node.protocol_of(own.opened.name).is_some_and(|protocol| protocol.starts_with("SASL"))
+}
+
+fn mechanisms<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
+    let (node, own) = Some(offer).filter(|offer| has_login(offer))?;
+    let setting = node.enabled_mechanisms(own.opened.name)?;
+    setting.value.known().filter(|value| !jaas::is_open(value))?;
+    let mut values: Vec<String> =
+        list::filled(setting.value.slice()).map(|name| name.as_str().to_owned()).collect();
+    values.sort();
+    Some(Aspect { values, place: setting.place() })
+}
+
+/// Each user of PLAIN, with the password in a second line.
+fn users<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
+    let (node, own) = Some(offer).filter(|offer| has_login(offer))?;
+    let module = node.module(own.opened.name, "PLAIN")?;
+    let mut values = Vec::new();
+    for (key, _) in &module.entry.options {
+        let key = key.as_deref().filter(|key| !jaas::is_open(key))?;
+        let Some(user) = key.strip_prefix("user_") else { continue };
+        values.push(format!(
+            "{user}\n{}",
+            module.entry.option(key).filter(|password| !jaas::is_open(password))?
+        ));
+    }
+    values.sort();
+    Some(Aspect { values, place: module.place })
+}
+
+const MACHINES: &str = "other machines";
+
+/// Who can use the advertised address.
+fn audience<'m>(cx: &Context<'_>, (node, own): &Offer<'m>) -> Option<Aspect<'m>> {
+    let host = own.listener.host()?;
+    let process = node.process.filter(|_| node.stack == Stack::Container).and_then(|at| cx.model.process(at));
+    let who = match process {
+        _ if address::stays_on_machine(host) => "the local machine",
+        Some(process) if host.is_empty() && process.instance.hostname().is_none() => "containers",
+        Some(process) => {
+            let host = if host.is_empty() { process.instance.hostname()?.known()? } else { host };
+            if !host.contains('.') && process.is_called(host) { "containers" } else { MACHINES }
+        }
+        None => MACHINES,
+    };
+    Some(Aspect { values: vec![who.to_owned()], place: own.listener.entry })
+}

@@ -1,0 +1,294 @@
+//! KL801, KL802: bootstrap servers that lead to no broker, or to a controller.
+
+pub(crate) mod port_not_published;
+pub(crate) mod waits_for_nobody;
+
+use crate::rules::prelude::*;
+use knowledge::neighbour::variables::names_servers;
+use model::Networking;
+use model::connections::{Answer, Connection, Onward, Place, Route};
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    for connection in cx.connections() {
+        if let Route::Controller(answer) = connection.route {
+            out.push(to_controller(connection, answer));
+        }
+    }
+    // One good server in a list is enough, and so is one good attempt of a tool.
+    let mut lists: Vec<Vec<&Connection<'_>>> = Vec::new();
+    let mut known: HashMap<(Option<*const Client>, &str, &str), usize> = HashMap::default();
+    for connection in cx.connections() {
+        let task = connection
+            .call()
+            .filter(|_| connection.client.is_none())
+            .map_or(connection.key, |call| &call.task);
+        let at = *known
+            .entry((connection.client.map(std::ptr::from_ref), connection.caller, task))
+            .or_insert(lists.len());
+        match lists.get_mut(at) {
+            Some(list) => list.push(connection),
+            None => lists.push(vec![connection]),
+        }
+    }
+    // A script often has the same address in each command.
+    let mut told: HashMap<String, usize> = HashMap::default();
+    for list in lists {
+        let Some(finding) = to_nobody(cx, &list) else { continue };
+        let is_tool = list.iter().all(|connection| connection.client.is_none());
+        match is_tool
+            .then(|| *told.entry(finding.message.to_string()).or_insert(out.len()))
+            .and_then(|i| out.get_mut(i))
+        {
+            Some(first) if first.labels().count() < 8 => {
+                *first = first.clone().related(finding.primary.span, "and here")
+            }
+            Some(_) => {}
+            None => out.push(finding),
+        }
+    }
+}
+
+/// The same for known programs in containers that belong to no cluster here, because Kafka runs outside of containers or elsewhere.
+pub(crate) fn alone(cx: &OneCluster<'_>, out: &mut Sink) {
+    if !cx.cluster.nodes.is_empty() {
+        return;
+    }
+    let started = cx.model.neighbours.iter().filter(|n| n.is_started_by_image);
+    let known: HashSet<ProcessRef> = started.filter_map(|n| n.process).collect();
+    let is_known = |at: ProcessRef| {
+        // `docker run` has all options of its container. The variables of a Dockerfile are only defaults.
+        let is_run = cx.model.process(at).is_some_and(|process| process.build.is_none());
+        let is_whole = cx
+            .model
+            .deployment_of(at)
+            .is_some_and(|p| !p.fragment || p.platform.starts_one_by_one() && is_run);
+        is_whole && known.contains(&at)
+    };
+    let connections = cx.connections().iter();
+    let asked = connections.filter(|c| matches!(c.place, Place::Container(at) if is_known(at)));
+    out.extend(asked.filter_map(|c| itself(cx, c)));
+}
+
+fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Diagnostic {
+    let node = answer.node;
+    let mut finding = Diagnostic::at(
+        Code::KL802,
+        connection.asked,
+        format!("{} connects to the controller listener of {}", connection.caller, node.title()),
+    )
+    .label("serves the quorum, not clients")
+    .help(
+        "Producers and consumers fail there at once (UnsupportedVersionException), and older admin clients time out. Use the \
+         address of a broker's listener instead.",
+    )
+    .key(connection.key)
+    .node(&node.name);
+    for listener in node.controller_listeners().unwrap_or_default() {
+        finding = finding.related_value(listener.entry, "the controller listener");
+    }
+    for listener in node.broker_listeners().unwrap_or_default().iter().take(1) {
+        finding = finding.related_value(listener.entry, "the listener for clients");
+    }
+    finding
+}
+
+/// `list`: the servers in one setting.
+fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic> {
+    let is_wrong =
+        |c: &&Connection<'_>| matches!(c.route, Route::NoListener(_) | Route::OutOfReach(_) | Route::Nobody);
+    let first = list.first().filter(|_| list.iter().all(is_wrong))?;
+    let (name, asked) = (first.caller, first.asked.as_str());
+    if let Some(finding) = itself(cx, first) {
+        return Some(finding);
+    }
+    if let Route::OutOfReach(node) = first.route {
+        return Some(name_of_other_project(cx, first, node).unwrap_or_else(|| out_of_reach(cx, first, node)));
+    }
+    // A Service in another folder may lead anywhere.
+    let host = address::host_of(asked);
+    let is_in_pod = |at| cx.model.deployments.get(at).is_some_and(|deployment| deployment.is_kubernetes());
+    // `kubectl apply -n` gives a namespace to manifests that name none.
+    let may_be_there = |node: &Node| {
+        let deployment = cx.model.deployment_of(node.process);
+        deployment.is_some_and(|deployment| deployment.is_kubernetes() && deployment.namespace.is_none())
+            && host.split_once('.').is_some_and(|(name, rest)| {
+                cx.model.has_service(name)
+                    && !matches!(rest.split('.').next(), Some("default" | "svc" | "cluster"))
+            })
+    };
+    let may_exist = |at| {
+        cx.model.services_named(host).iter().any(|service| service.is_external)
+            || cx.model.is_in_doubt(at, Aspect::Names, host)
+            || cx.nodes(cx.cluster).any(may_be_there)
+    };
+    if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && may_exist(at))
+    {
+        return None;
+    }
+    let message = match first.route {
+        Route::NoListener(node) => {
+            let port = asked.rsplit_once(':').map_or("", |(_, port)| port);
+            format!("{name} connects to port {port} of {}, where no listener answers", node.title())
+        }
+
+        _ => format!("{name} connects to `{asked}`, which is not a listener of the brokers here"),
+    };
+    let finding = Diagnostic::at(Code::KL801, first.asked, message).key(first.key);
+
+    let mut finding = finding.label("no broker here answers").help(
+        "The client keeps trying to connect. Use the address of a listener that a broker advertises. If the client is meant for \
+         another cluster, ignore this finding.",
+    );
+    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()).take(4) {
+        let setting = node.settings.get("advertised.listeners").or_else(|| node.settings.get("listeners"));
+        if let Some(s) = setting {
+            finding =
+                finding.related_value(s.value.slice().trim(), format!("the listeners of {}", node.title()));
+        }
+    }
+    Some(finding)
+}
+
+/// The name of a broker in another Compose project, although the program's own project has one. It was copied from there.
+fn name_of_other_project(
+    cx: &OneCluster<'_>,
+    connection: &Connection<'_>,
+    other: &Node,
+) -> Option<Diagnostic> {
+    let Place::Container(at) = connection.place else { return None };
+    other.process.filter(|own| {
+        own.deployment != at.deployment && !cx.model.platform(other.process).has_flat_network()
+    })?;
+    let host = address::host_of(connection.asked.as_str());
+    // A program for several clusters, or a project with a shared network, may well mean the other broker.
+    let is_closed = cx.model.deployment_of(at)?.networks.iter().all(|network| network.fixed_name.is_none());
+    let has_one = connection.client.is_none_or(|client| client.bootstrap.len() == 1);
+    (is_closed && has_one && cx.model.process_at(at.deployment, host).is_none()).then_some(())?;
+    let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.deployment))?;
+    let message =
+        format!("{} asks for {host}, but no service of its project has this name", connection.caller);
+    let finding = Diagnostic::at(Code::KL801, connection.asked, message)
+        .key(connection.key)
+        .label("only a name in another project")
+        .related_value(entry, "the listener in this project");
+    Some(finding.help(format!(
+        "The client cannot resolve the name. To use the broker of this project, write {address}."
+    )))
+}
+
+/// A name of the node that the program does not know where it runs.
+fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -> Diagnostic {
+    const APART: &str = "the two share no network";
+    const IN_PROJECT: &str = "Containers can resolve each other's names only on a network that both are on. Add such a network to both \
+        services under `networks`.";
+    const OTHER_PROJECT: &str = "Each Compose project has a network of its own, so its containers do not know the names of other projects. \
+        Add the broker's network to this project with `external: true`, and to the service under `networks`.";
+    const BY_DOCKER: &str = "`docker run` puts a container on Docker's default network, which knows no names. Add `--network` with the \
+        broker's network; that of a Compose project is called PROJECT_default.";
+    const OWN_MODE: &str = "Service names only resolve on the networks of Compose, and `network_mode` takes the broker off them. Remove \
+        `network_mode` from the broker.";
+    const ON_HOST: &str = "The names of services only count on the networks of Compose. Remove `network_mode: host`, or ask a listener that \
+        is published and advertises localhost.";
+    const IN_SCRIPT: &str = "The names of services only count inside of containers. Run the tool with `docker compose exec`, or ask a \
+        listener that is published and advertises localhost.";
+    // `bridge` or `none`: it has a container of its own.
+    let own = node.process.filter(|_| node.stack == Stack::Container && connection.place != Place::Host);
+    let mode = own.and_then(|at| match cx.model.process(at)?.networking() {
+        Networking::Bridge(mode) | Networking::Isolated(mode) => Some(mode),
+        _ => None,
+    });
+    let (why, help) = match connection.place {
+        Place::Container(_) if mode.is_some() => (APART, OWN_MODE.to_owned()),
+        Place::Container(at) => match cx.model.missing_namespace(at, node, "") {
+            Some(space) => (
+                "the two are in different namespaces",
+                format!(
+                    "A short name only counts in its own namespace. Add .{space} to the name of the host."
+                ),
+            ),
+            None if node.process.is_some_and(|own| own.deployment == at.deployment) => {
+                (APART, IN_PROJECT.to_owned())
+            }
+            None if cx.model.platform(at).starts_one_by_one() => (APART, BY_DOCKER.to_owned()),
+            None => (APART, OTHER_PROJECT.to_owned()),
+        },
+        _ if connection.tool.is_some_and(|tool| tool.process().is_none()) => {
+            ("it runs on the host", IN_SCRIPT.to_owned())
+        }
+        _ => ("it is on the network of the host", ON_HOST.to_owned()),
+    };
+    let message = format!(
+        "{} connects to {}, but {why}, so it cannot resolve the name",
+        connection.caller,
+        node.title()
+    );
+    let finding = Diagnostic::at(Code::KL801, connection.asked, message)
+        .key(connection.key)
+        .label("unknown on the client's networks")
+        .help(help);
+    match mode {
+        Some(mode) => finding.related_text(mode, "takes the node off the project's network"),
+        None => finding.related(node.anchor, "the node"),
+    }
+}
+
+/// A program that looks for a broker on `localhost`, which is its own container.
+fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
+    let Place::Container(at) = connection.place else { return None };
+    let asked = connection.asked.as_str();
+    if !matches!(connection.route, Route::Nobody) || !address::is_loopback(address::host_of(asked)) {
+        return None;
+    }
+    let message = format!("{} looks for Kafka at `{asked}`, which is its own container", connection.caller);
+    let (label, verb) = match connection.client.is_some_and(|client| client.asks_default) {
+        true => (
+            "Spring gets no address of a broker, so it uses its default",
+            format!("Set {} to", connection.key),
+        ),
+        false => ("in a container, this is the container itself", "Use".to_owned()),
+    };
+    let mut finding = Diagnostic::at(Code::KL801, connection.asked, message).key(connection.key).label(label);
+    let variables = cx.model.process(at).into_iter().flat_map(|process| &process.environment);
+    let mut unread = variables
+        .filter(|v| connection.client.is_some_and(|c| c.asks_default) && names_servers(v.name.as_str()));
+    if let Some(variable) = unread.next() {
+        finding = finding.related_text(&variable.name, "Spring only reads SPRING_KAFKA_BOOTSTRAP_SERVERS");
+    }
+    // A listener that this container can use, and the address of its broker: first of the one that has this port on the host.
+    let port = asked.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
+    let is_meant = |node: &&Node| port.is_some_and(|port| cx.model.is_machine_port(node, port));
+    let meant = cx.model.nodes_of(at.deployment).chain(cx.nodes(cx.cluster)).filter(is_meant);
+    let advice = match for_container(cx, connection, at, meant.chain(cx.nodes(cx.cluster))) {
+        Some((entry, address)) => {
+            finding = finding.related_value(entry, "the listener for other containers");
+            format!("{verb} the address of the broker's container: {address}.")
+        }
+        None if cx.cluster.nodes.is_empty() => {
+            "If Kafka runs there, set `network_mode: host` for this service. Otherwise, use an address that the broker advertises."
+                .to_owned()
+        }
+        None => "Give the broker a listener that advertises the name of its service, and use that address."
+            .to_owned(),
+    };
+    Some(finding.help(format!(
+        "The program keeps trying to connect. `localhost` is right only for programs on the host, outside of containers. {advice}"
+    )))
+}
+
+/// The first listener of these brokers that the container `at` can use, and its address.
+fn for_container<'m>(
+    cx: &OneCluster<'m>,
+    connection: &Connection<'_>,
+    at: ProcessRef,
+    nodes: impl Iterator<Item = &'m Node>,
+) -> Option<(Slice<'m>, String)> {
+    nodes.filter(|node| node.serves_clients()).find_map(|node| {
+        node.advertised_listeners().into_iter().find_map(|advertised| {
+            let listener = advertised.listener;
+            let (host, port) = (listener.host()?, listener.port()?);
+            let is_there = connection.onward(cx.model, node, &listener) == Onward::There;
+            let is_reached = cx.model.resolve_from(Some(at), host) == Resolved::Node(node);
+            (is_there && is_reached).then(|| (listener.entry, format!("{host}:{port}")))
+        })
+    })
+}

@@ -1,0 +1,69 @@
+//! KL801: a program on the host that asks `localhost` for a port that a broker only has inside its container.
+
+use crate::rules::prelude::*;
+use model::connections::{Connection, Route};
+use model::{AdvertisedListener, Through};
+
+/// How many connections of a cluster are looked at.
+const FEW: usize = 32;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let connections = cx.connections().iter().take(FEW);
+    let mut open = connections
+        .filter(|c| matches!(c.route, Route::Unknown) && (is_script(cx, c) || !cx.has_application()));
+    out.extend(open.find_map(|connection| judge(cx, connection)));
+}
+
+/// A script is only a client if it certainly runs on the host.
+fn is_script(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
+    cx.model.scripts.get(connection.asked.span().file).is_some()
+}
+
+fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
+    // A file for Kafka's own tools may be used in the broker's container.
+    let client =
+        connection.client.filter(|client| client.process.is_none() && client.kind.scope().is_none())?;
+    let asked = address::host_port(connection.asked)?;
+    let port = asked.port().filter(|_| address::is_loopback(asked.host.as_str()))?;
+    let is_closed = |node: &Node| {
+        node.stack == Stack::Container
+            && matches!(cx.model.through(node, port), Through::No)
+            && node.process.is_some_and(|at| !cx.model.may_publish(at.deployment, port))
+    };
+    if cx.model.is_built(&client.folder) || !cx.nodes(cx.cluster).all(is_closed) {
+        return None;
+    }
+    let (node, inner) = cx.nodes(cx.cluster).filter(|node| node.is_broker()).find_map(|node| {
+        Some((node, node.advertised_listeners().into_iter().find(|a| a.opened.port() == Some(port))?))
+    })?;
+    // KL226 reports an address on `localhost` that is advertised, but not published.
+    let is_advertised =
+        inner.listener.host().is_some_and(address::is_loopback) && inner.listener.port() == Some(port);
+    if is_advertised || cx.model.is_in_doubt(client, Aspect::Ports, &*port.to_string()) {
+        return None;
+    }
+    let message = format!(
+        "{} asks {}, but {} only has this port inside its container",
+        connection.caller,
+        connection.asked.as_str(),
+        node.title()
+    );
+    let advice = match node.advertised_listeners().iter().find(|other| is_for_host(cx, node, other)) {
+        Some(other) => format!("Ask localhost:{} instead.", other.listener.port_text.as_str()),
+        None => "Add a listener that advertises localhost, publish its port under the same number, and ask that one.".to_owned(),
+    };
+    let finding = Diagnostic::at(Code::KL801, connection.asked, message)
+        .label("not published on the host")
+        .related_value(inner.opened.entry, "the listener")
+        .help(format!("On the host, the program gets no connection. {advice}"))
+        .node(&node.name)
+        .key(connection.key);
+    // An application may be meant for a Kafka that is installed on the host.
+    Some(if is_script(cx, connection) { finding } else { finding.severity(Severity::Info) })
+}
+
+fn is_for_host(cx: &OneCluster<'_>, node: &Node, advertised: &AdvertisedListener<'_>) -> bool {
+    let leads_there = |port| matches!(cx.model.through(node, port), Through::To(_, target) if Some(target) == advertised.opened.port());
+    advertised.listener.host().is_some_and(address::is_loopback)
+        && advertised.listener.port().is_some_and(leads_there)
+}

@@ -1,0 +1,62 @@
+//! KL801: a container that waits until a port of a node is open, which that node does not have.
+
+use crate::rules::containers::broken_healthcheck::address::asked;
+use crate::rules::containers::jvm;
+use crate::rules::prelude::*;
+use knowledge::script::{Command, Script};
+
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    let waits = |word: &Text| {
+        let text = word.as_str();
+        text.contains("nc ")
+            && ["until ", "while !"].iter().any(|head| text.contains(head))
+            && !text.contains("|| nc ")
+    };
+    for (at, process) in cx.processes() {
+        let pod = cx.model.pod_of(at);
+        let of_pod = pod.iter().flat_map(|pod| &pod.commands).map(|command| &command.script);
+        let own = (pod.is_none() && process.words().any(waits)).then(|| process.script());
+        let has_loop =
+            |script: &&Script| script.commands.iter().flat_map(|c| &c.words).any(|word| waits(&word.text));
+        for script in of_pod.filter(has_loop).chain(own) {
+            out.extend(script.commands.iter().find_map(|command| judge(cx, at, command)));
+        }
+    }
+}
+
+/// `nc -z kafka 9092`
+fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Diagnostic> {
+    let asked = asked(command)
+        .filter(|_| command.words.first().is_some_and(|word| word.text.as_str() == "nc"))?
+        .pop()?;
+    let Resolved::Node(node) = cx.model.resolve_from(Some(at), asked.host) else { return None };
+    let (setting, listeners) =
+        node.listeners().filter(|_| node.is_complete() && cx.model.alone_in_stack(node))?;
+    let port = asked.port;
+    if listeners.iter().any(|l| l.port().is_none_or(|own| own == port))
+        || jvm::ports(node).iter().any(|(_, own, ..)| *own == port)
+        || jvm::variables(node).any(|(_, options)| options.as_str().contains(&port.to_string()))
+    {
+        return None;
+    }
+    // Confluent's servers have web interfaces, too.
+    (!(8000..9000).contains(&port)).then_some(())?;
+    let message = format!(
+        "{} waits for port {port} of {}, where nothing listens",
+        cx.model.process(at)?.name.as_str(),
+        node.title()
+    );
+    let help = match cx.model.platform(node.process).has_flat_network() {
+        true => "It waits for ever. Use the port of one of the listeners.",
+        false => {
+            "It waits for ever. Between containers, published ports do not count: use the port of one of the listeners."
+        }
+    };
+    let mut finding = Diagnostic::new(Code::KL801, command.span, message)
+        .label("never succeeds")
+        .related_value(setting.place(), "its listeners")
+        .help(help)
+        .key("command");
+    cx.about(node, &mut finding);
+    Some(finding)
+}

@@ -1,0 +1,71 @@
+//! KL804 in programs beside the brokers: a bootstrap server without a port, or a list where only one address is allowed.
+
+use crate::rules::prelude::*;
+use knowledge::kafka::placeholder;
+use knowledge::neighbour::library::Library;
+use knowledge::neighbour::{Scheme, variables};
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let refuses = |n: &&Neighbour| n.program.scheme == Scheme::Invalid && !n.program.adds_port;
+    for neighbour in cx.model.neighbours.iter().filter(refuses) {
+        for link in
+            neighbour.links().filter(|link| matches!(link.servers.origin, Origin::File | Origin::Override))
+        {
+            out.extend(several(neighbour, link.servers));
+            out.extend(bare(
+                &neighbour.name,
+                neighbour.program.name,
+                &link.servers.name,
+                &link.servers.value,
+            ));
+        }
+    }
+    for client in &cx.model.clients {
+        let Some(at) = client.process else { continue };
+        let neighbour = cx.model.neighbour_of(at);
+        let refuses =
+            |l: &Library| l.scheme == Scheme::Invalid || matches!(l.name, "kafka-clients" | "Spring Boot");
+        let program = match neighbour {
+            Some(neighbour) if neighbour.program.scheme == Scheme::Skipped => neighbour.program.name,
+            Some(_) => continue,
+            None => {
+                let Some(found) = client.application.libraries.iter().find(|l| refuses(l.facts)) else {
+                    continue;
+                };
+                found.facts.name
+            }
+        };
+        for (key, value) in client.bootstrap.iter().filter(|(key, _)| !variables::adds_port(key.as_str())) {
+            out.extend(bare(&client.name, program, key, value));
+        }
+    }
+}
+
+fn several(neighbour: &Neighbour, servers: &Setting) -> Option<Diagnostic> {
+    let option = servers.name.as_str();
+    (neighbour.program.takes_one_address && servers.value.as_str().contains(',')).then(|| {
+        Diagnostic::at(
+            Code::KL804,
+            servers.place(),
+            format!("{} takes only one address in {option}", neighbour.title()),
+        )
+        .label("several addresses")
+        .help(format!("It stops with `too many colons in address`. Write {option} once for each broker."))
+        .key(option)
+    })
+}
+
+/// The first address in a list that has no port.
+fn bare(name: &str, program: &str, key: &Text, value: &Text) -> Option<Diagnostic> {
+    let is_host = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
+    let mut entries = list::filled(value.slice());
+    let entry = entries
+        .find(|entry| entry.known().is_some_and(|e| e.chars().all(is_host) && !placeholder::is_in(e)))?;
+    let host = entry.as_str();
+    Some(
+        Diagnostic::at(Code::KL804, entry, format!("{name} has a bootstrap server without a port: {host}"))
+            .label("no port")
+            .help(format!("{program} refuses such an address. Write host and port, such as `{host}:9092`."))
+            .key(key.as_str()),
+    )
+}

@@ -1,0 +1,45 @@
+//! KL809: containers that open the same key or trust store with different passwords. The store itself is not read.
+
+use crate::rules::prelude::*;
+use knowledge::kafka::setting::KafkaSettings;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let nodes = cx.nodes(cx.cluster).map(|node| (&node.name, node.process, &node.settings));
+    let neighbours = cx
+        .cluster
+        .neighbours
+        .iter()
+        .filter_map(|i| cx.model.neighbours.get(*i))
+        .map(|n| (&n.name, n.process, &n.settings));
+    let mut known = HashMap::default();
+    for (name, at, settings) in nodes.chain(neighbours) {
+        let Some((at, process)) = at.and_then(|at| Some((at, cx.model.process(at)?))) else { continue };
+        out.extend(stores(process, settings).find_map(|(file, password)| {
+            let (other, first) = *known.entry((at.deployment, file.clone())).or_insert((name, password));
+            let message = format!("{name} opens {} with another password than {other}", path::file_name(&file));
+            let finding = Diagnostic::at(Code::KL809, password.name.slice(), message).label("one password").related_text(&first.name, "another one for the same file");
+            let help = "A store has only one, so one of them fails with \"Password verification failed\". Use the same in both places.";
+            (first.value.as_str().trim() != password.value.as_str().trim()).then(|| finding.severity(Severity::Warning).help(help).key(password.name.as_str()))
+        }));
+    }
+}
+
+/// The stores on the host, each with a password that is written out.
+fn stores<'m>(
+    process: &'m Process,
+    settings: &'m KafkaSettings,
+) -> impl Iterator<Item = (String, &'m Setting)> {
+    settings.iter().filter_map(|location| {
+        let password =
+            settings.get(&format!("{}store.password", location.key().strip_suffix("store.location")?))?;
+        password.value.known().filter(|text| {
+            !text.is_empty() && !text.contains(['$', '<', '{', '"']) && password.origin != Origin::Image
+        })?;
+        let inside = location.value.known()?.trim();
+        let over = process.mounts.iter().map(|mount| (mount, mount.target.as_str().trim_end_matches('/')));
+        let (mount, target) = over
+            .filter(|(_, target)| path::is_below(inside, target))
+            .max_by_key(|(_, target)| target.len())?;
+        Some((path::join(mount.beside()?, inside.strip_prefix(target)?.trim_start_matches('/')), password))
+    })
+}

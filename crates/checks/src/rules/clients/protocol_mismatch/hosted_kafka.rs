@@ -1,0 +1,108 @@
+//! KL803: a client of a hosted Kafka that has no TLS, or another login than the service has at this port.
+//!
+//! Sources: see the rule's page.
+
+use crate::rules::prelude::*;
+use knowledge::kafka::hosted::{self, Service};
+use knowledge::neighbour::login::{Credentials, Used};
+use model::connections::Connection;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    // A list of servers leads to the same service several times.
+    let mut seen = HashSet::default();
+    for connection in cx.connections().iter().filter(|c| c.answer().is_none()) {
+        out.extend(finding(cx, connection).filter(|_| seen.insert((connection.caller, connection.key))));
+    }
+}
+
+fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
+    let service = hosted::service(connection.asked.as_str())?;
+    let own = connection.credentials(cx.model, cx.cluster);
+    let finding = match own.protocol.known()?.to_uppercase().as_str() {
+        speaks @ ("PLAINTEXT" | "SASL_PLAINTEXT") => without_tls(connection, service, &own, speaks),
+        "SSL" => without_login(connection, service, &own),
+        "SASL_SSL" => other_mechanism(connection, service, &own),
+        _ => None,
+    };
+    Some(finding?.key(connection.key).severity(Severity::Warning))
+}
+
+/// Can a default be trusted? Outside of containers, a secret with the login often comes from elsewhere.
+fn trusts_defaults(connection: &Connection<'_>, own: &Credentials<'_>) -> bool {
+    !own.is_guessed && connection.client.is_some_and(|client| client.process.is_some())
+}
+
+fn without_tls(
+    connection: &Connection<'_>,
+    service: &Service,
+    own: &Credentials<'_>,
+    speaks: &str,
+) -> Option<Diagnostic> {
+    let name = connection.caller;
+    let message = format!("{name} speaks {speaks} to {}, which only accepts TLS at this port", service.name);
+    let finding = match &own.protocol {
+        Used::Set(by) => Diagnostic::at(Code::KL803, by.setting.place(), message)
+            .label("decides the client's protocol")
+            .related_value(connection.asked, "needs TLS"),
+        _ if !trusts_defaults(connection, own) => return None,
+        _ => Diagnostic::at(Code::KL803, connection.asked, message).label("no setting turns TLS on"),
+    };
+    Some(finding.help(format!(
+        "The service closes every connection. Turn on TLS for {name}; with a login, its protocol is then SASL_SSL."
+    )))
+}
+
+fn without_login(
+    connection: &Connection<'_>,
+    service: &Service,
+    own: &Credentials<'_>,
+) -> Option<Diagnostic> {
+    let Used::Set(by) = &own.protocol else { return None };
+    let usual = service
+        .mechanisms
+        .first()
+        .filter(|_| !service.takes_certificates && trusts_defaults(connection, own))?;
+    let name = connection.caller;
+    let message = format!("{name} does not log in to {}, which demands SASL at this port", service.name);
+    let finding = Diagnostic::at(Code::KL803, by.setting.place(), message)
+        .label("TLS without SASL")
+        .related_value(connection.asked, "needs a login");
+    let or_else = service
+        .sibling(|other| other.takes_certificates)
+        .map_or_else(String::new, |ports| format!(" For a login with a certificate, use {ports}."));
+    Some(finding.help(format!(
+        "The service closes every connection. Set the protocol of {name} to SASL_SSL, and its mechanism to {usual}.{or_else}"
+    )))
+}
+
+fn other_mechanism(
+    connection: &Connection<'_>,
+    service: &Service,
+    own: &Credentials<'_>,
+) -> Option<Diagnostic> {
+    // Programs have names of their own for the others.
+    const COMMON: [&str; 3] = ["PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"];
+    let uses = own.mechanism.known()?.to_uppercase();
+    if !COMMON.contains(&uses.as_str()) || service.mechanisms.contains(&uses.as_str()) {
+        return None;
+    }
+    let has = match service.mechanisms {
+        [] => "has no SASL".to_owned(),
+        all => format!("only accepts {}", join_names(all)),
+    };
+    let advice = match service.sibling(|other| other.mechanisms.contains(&"SCRAM-SHA-512")) {
+        Some(ports) => format!("For a user and a password, use SCRAM-SHA-512 and {ports}."),
+        None => format!("Set the mechanism to {}.", service.mechanisms.join(" or ")),
+    };
+    let message =
+        format!("{} logs in to {} with {uses}, but this port {has}", connection.caller, service.name);
+    let finding = match &own.mechanism {
+        Used::Set(by) => Diagnostic::at(Code::KL803, by.setting.place(), message)
+            .label("decides the client's mechanism")
+            .related_value(connection.asked, "its address"),
+        _ if !trusts_defaults(connection, own) => return None,
+        _ => Diagnostic::at(Code::KL803, connection.asked, message)
+            .label(format!("no mechanism is set: the default is {uses}")),
+    };
+    Some(finding.help(format!("The service refuses every login. {advice}")))
+}

@@ -1,0 +1,212 @@
+//! KL803, KL807: a client that speaks another protocol than the listener it connects to, or whose login is not accepted there.
+
+pub(crate) mod hosted_kafka;
+pub(crate) mod scram_login;
+
+use crate::rules::prelude::*;
+use knowledge::neighbour::login::{self, By, Credentials, Used};
+use model::connections::{Connection, Place};
+use model::{Answer, Login, Misfit, Refusal};
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut seen = HashSet::default();
+    let mut places = HashSet::default();
+    for connection in cx.connections() {
+        let Some(answer) = connection.answer() else { continue };
+        let (node, listener) = (answer.node, answer.listener.name);
+        let own = connection.credentials(cx.model, cx.cluster);
+        let found = protocol(cx, connection, &own, node, listener)
+            .or_else(|| login(connection, &own, node, listener));
+        // The producers and consumers of a Connect worker have logins of their own.
+        let found = found.or_else(|| {
+            let mut inner = connection.links(cx.model).filter(|(n, link)| {
+                link.connection.who.is_some()
+                    && !n.settings.iter().any(|s| s.key().ends_with("er.bootstrap.servers"))
+            });
+            inner
+                .find_map(|(n, link)| {
+                    login(
+                        connection,
+                        &Some(n.credentials_of(&link)).filter(|own| own.user.known().is_some())?,
+                        node,
+                        listener,
+                    )
+                })
+                .map(|f| f.severity(Severity::Warning))
+        });
+        // Several tools may have one file.
+        let found = found.filter(|f| {
+            places.insert(f.primary.span) || connection.tool.is_none_or(|tool| tool.settings.is_none())
+        });
+        // A list of servers leads to the same listener several times.
+        if let Some(finding) = found.filter(|_| seen.insert((connection.caller, connection.key)))
+            // An application is a client both as its file and as its container.
+            && (connection.client.is_some_and(|client| client.process.is_some()) || !is_in_container(cx, connection))
+        {
+            let finding = finding.related_value(answer.listener.entry, "the listener that answers");
+            out.push(if own.is_guessed { finding.severity(Severity::Warning) } else { finding });
+        }
+    }
+}
+
+/// Does a container ask the same address, from the same place?
+fn is_in_container(cx: &OneCluster<'_>, own: &Connection<'_>) -> bool {
+    let is_same = |other: &&Connection<'_>| {
+        other.asked.span() == own.asked.span() && other.client.is_some_and(|c| c.process.is_some())
+    };
+    let speaks =
+        |other: &Connection<'_>| other.credentials(cx.model, cx.cluster).protocol.known().map(str::to_owned);
+    own.client.is_some() && cx.connections().iter().filter(is_same).any(|other| speaks(other) == speaks(own))
+}
+
+fn protocol(
+    cx: &OneCluster<'_>,
+    connection: &Connection<'_>,
+    own: &Credentials<'_>,
+    node: &Node,
+    listener: &str,
+) -> Option<Diagnostic> {
+    let (speaks, wanted) = (own.protocol.known()?.to_uppercase(), node.protocol_of(listener)?);
+    if speaks == wanted {
+        return None;
+    }
+    let name = connection.caller;
+    let message = format!(
+        "{name} speaks {speaks} to {}, but the listener {listener} of {} speaks {wanted}",
+        connection.asked.as_str(),
+        node.title(),
+    );
+    let label = match own.protocol.setting() {
+        Some(setting) if setting.key().ends_with(".insecure") => {
+            "turns TLS off; `insecure_skip_verify` only skips the check of certificates".to_owned()
+        }
+        Some(_) => "decides the client's protocol".to_owned(),
+        None => format!("without a setting for it, {name} speaks {speaks}"),
+    };
+    let finding = at(Code::KL803, connection, &own.protocol, message).label(label).related_if(
+        node.protocols().and_then(|(_, map)| map.get(listener)).map(|mapping| mapping.entry),
+        "the listener's protocol",
+    );
+    let how = connection.call().map_or(String::new(), |call| match &call.file {
+        Some(file) => format!(" with security.protocol in {}", file.as_str()),
+        None if !call.properties.is_empty() && !call.is_plain => " with security.protocol".to_owned(),
+        None => format!(" with a file in {}", call.file_option),
+    });
+    let is_in_file =
+        own.protocol.setting().is_some_and(|s| s.place().span().file != connection.asked.span().file);
+    let switches = switches(cx, connection, is_in_file, &speaks, wanted).unwrap_or_default();
+    Some(finding.help(format!(
+        "The broker cannot read the client's requests and closes each connection. Let {name} speak {wanted}{how}, or give it the address \
+         of a listener that speaks {speaks}.{switches}"
+    )))
+}
+
+/// The settings with which a known program chooses its protocol, as a sentence.
+fn switches(
+    cx: &OneCluster<'_>,
+    connection: &Connection<'_>,
+    is_in_file: bool,
+    speaks: &str,
+    wanted: &str,
+) -> Option<String> {
+    let client = connection.client?;
+    if speaks == "PLAINTEXT" && client.login.iter().any(|s| s.name.as_str().ends_with("Net.SASL.User")) {
+        return Some(" sarama only logs in if Net.SASL.Enable is true.".to_owned());
+    }
+    let program = cx.model.neighbour_of(client.process?)?;
+    let link = program.links().find(|link| link.servers.value.span().contains(connection.asked.span()))?;
+    let differs = |part: &str| speaks.contains(part) != wanted.contains(part);
+    let keys = match &link.connection.login {
+        login::Login::Kafka(prefixes) => {
+            // The finding points to the line of the file, and no variable has to change.
+            let prefix = prefixes.iter().find(|prefix| **prefix != login::TOP).filter(|_| !is_in_file)?;
+            vec![format!("{prefix}security.protocol")]
+        }
+        login::Login::Own(own) => {
+            let needed =
+                [(own.switch, "SASL"), (own.tls_switch, "SSL")].into_iter().filter(|(_, part)| differs(part));
+            needed.map(|(key, _)| (!key.is_empty()).then(|| key.to_owned())).collect::<Option<_>>()?
+        }
+        login::Login::Elsewhere(_) => return None,
+    };
+    let names: Vec<String> =
+        keys.iter().map(|key| program.written_like(link.servers, &format!("{}{key}", link.base))).collect();
+    Some(format!(" Its protocol depends on {}.", join_names(&names)))
+}
+
+fn login(
+    connection: &Connection<'_>,
+    own: &Credentials<'_>,
+    node: &Node,
+    listener: &str,
+) -> Option<Diagnostic> {
+    let is_sasl = node.protocol_of(listener)?.starts_with("SASL");
+    let mechanism = own.mechanism.known().filter(|_| is_sasl)?;
+    let user = own.user.known();
+    let login = Login { mechanism, user: user.unwrap_or_default(), password: own.password.known() };
+    let Answer::Refused(Refusal { why, place, .. }) = node.answer(listener, &login) else { return None };
+    let (name, broker) = (connection.caller, node.title());
+    Some(match why {
+        Misfit::Mechanism(enabled) => {
+            let all = join_names(&enabled);
+            let message = format!(
+                "{name} logs in with {mechanism}, but the listener {listener} of {broker} only accepts {all}"
+            );
+            let label = match own.mechanism.setting() {
+                Some(_) => "not enabled on the broker".to_owned(),
+                None => format!("without a setting for it, {name} uses {mechanism}"),
+            };
+            at(Code::KL803, connection, &own.mechanism, message)
+                .label(label)
+                .related_value(place, "the enabled mechanisms")
+                .help(format!(
+                    "The broker rejects the login (UnsupportedSaslMechanismException). Let {name} use {all}, or add {mechanism} to \
+                     sasl.enabled.mechanisms."
+                ))
+        }
+        Misfit::User | Misfit::Password => {
+            let user = user?;
+            let is_unknown = matches!(why, Misfit::User);
+            let message = match is_unknown {
+                true => format!("{name} logs in to {broker} as {user}, a user that does not exist there"),
+                false => format!(
+                    "{name} logs in to {broker} as {user}, but with another password than that user has there"
+                ),
+            };
+            let is_brokers = || node.own_login(listener, mechanism).is_some_and(|own| own.user == user);
+            let advice = match (is_unknown, node.has_bitnami_users(listener)) {
+                (true, true) => {
+                    format!(
+                        "Add {user} to KAFKA_CLIENT_USERS, and the client's password to KAFKA_CLIENT_PASSWORDS."
+                    )
+                }
+                (true, false) => format!(
+                    "Add user_{user}=\"…\" with the client's password to the login module of the listener."
+                ),
+                (false, true) => format!(
+                    "The client's password must be the one in {}.",
+                    if is_brokers() { "KAFKA_INTER_BROKER_PASSWORD" } else { "KAFKA_CLIENT_PASSWORDS" }
+                ),
+                (false, false) => format!(
+                    "The client's password must be the same as in user_{user} of the listener's login module."
+                ),
+            };
+            at(Code::KL807, connection, &own.user, message)
+                .label("the client's user")
+                .related_value(place, "the users of the listener")
+                .help(format!("The broker rejects the login (SaslAuthenticationException). {advice}"))
+        }
+    })
+}
+
+/// At the client's own setting, or else at the address that it asks.
+fn at(code: Code, connection: &Connection<'_>, own: &Used<By<'_>>, message: String) -> Diagnostic {
+    // A login that lacks a part is where that part belongs.
+    let setting = own.setting().or_else(|| connection.client?.login.iter().next());
+    let finding = Diagnostic::at(code, setting.map_or(connection.asked, |s| s.place()), message);
+    let finding = finding.key(setting.map_or(connection.key, |s| s.key()));
+    // A file may be used in another place than its address suggests.
+    let is_certain = matches!(connection.place, Place::Container(_))
+        || !address::is_loopback(address::host_of(connection.asked.as_str()));
+    finding.severity(if is_certain { Severity::Error } else { Severity::Warning })
+}

@@ -1,0 +1,36 @@
+//! KL807: a client whose user for SCRAM is created with another password, or for the other mechanism.
+
+use crate::rules::prelude::*;
+use crate::rules::security::scram_users::{self, Difference};
+use model::connections::Connection;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    if cx.cluster.scram_users.is_empty() {
+        return;
+    }
+    let mut seen = HashSet::default();
+    out.extend(
+        cx.connections().iter().filter_map(|c| refused(cx, c).filter(|_| seen.insert((c.caller, c.key)))),
+    );
+}
+
+fn refused(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic> {
+    // Bitnami's image creates users itself.
+    connection.answer().map(|answer| answer.node).filter(|node| node.image.family != Family::Bitnami)?;
+    let own = connection.credentials(cx.model, cx.cluster);
+    let mechanism = own.mechanism.known().filter(|mechanism| mechanism.starts_with("SCRAM-SHA-"))?;
+    let user = own.user.known()?;
+    let (command, difference) = scram_users::difference(cx, user, mechanism, own.password.known())?;
+    let (fault, advice) = difference.words(mechanism);
+    let used = match difference {
+        Difference::Password => &own.user,
+        Difference::Mechanism => &own.mechanism,
+    };
+    let message = format!("{} logs in as {user}, who is created {fault}", connection.caller);
+    let place = used.setting().map_or(connection.asked, |setting| setting.name.slice());
+    let finding = Diagnostic::at(Code::KL807, place, message)
+        .label("the login of the client")
+        .related(command, "creates the user");
+    let help = format!("The broker refuses the login, unless somebody has changed the user since. {advice}");
+    Some(finding.severity(Severity::Warning).help(help).key(connection.key))
+}

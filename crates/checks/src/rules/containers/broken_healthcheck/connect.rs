@@ -1,0 +1,89 @@
+//! KL609 for Kafka Connect: the health check in Confluent's images asks the advertised host name and port. The name may be that of
+//! another container, and the port may be missing
+//! (confluentinc/kafka-images `kafka-connect-base/include/etc/confluent/docker/healthcheck.sh`).
+
+use super::waiting;
+use crate::rules::prelude::*;
+use knowledge::image::reference::Reference;
+
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for (at, process) in cx.processes().filter(|_| !cx.deployment.fragment) {
+        let Some(host) = rest_host(process).filter(|_| process.has_own_addresses()) else { continue };
+        out.extend(without_port(cx, at, process, host).or_else(|| with_tls(cx, at, process)));
+        let known = host.known().filter(|h| process.instance.hostname().is_none_or(|own| own.as_str() != *h));
+        let other =
+            known.and_then(|host| cx.model.process_at(cx.at, host)).and_then(|at| cx.model.process(at));
+        let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };
+        let name = process.name.as_str();
+        let message = format!(
+            "the health check of {name} asks {} for the REST API of Connect, but that is another container",
+            host.as_str()
+        );
+        let finding = Diagnostic::at(Code::KL609, host.slice(), message)
+                .label("not this container")
+                .related_text(&other.name, "this one")
+                .help(format!(
+                    "The image's own health check connects to this name, so {name} never becomes healthy. Other workers use it too. Set it \
+                     to {name}."
+                ));
+        out.push(finding.key("healthcheck"));
+    }
+}
+
+/// The start script gives the port a default, but a health check only has the variables of the container.
+fn without_port(
+    cx: &OneDeployment<'_>,
+    at: ProcessRef,
+    process: &Process,
+    host: &Text,
+) -> Option<Diagnostic> {
+    const PORT: &str = "CONNECT_REST_PORT";
+    if process.environment_incomplete.is_some() || process.environment.iter().any(|v| v.name.as_str() == PORT)
+    {
+        return None;
+    }
+    let name = process.name.as_str();
+    let (_, condition) = waiting(cx, at).into_iter().next()?;
+    let message = format!("the health check of {name} asks port 80, because {PORT} is not set");
+    Some(
+        Diagnostic::at(Code::KL609, host.slice(), message)
+            .label("asked without a port")
+            .related_text(condition, "never met")
+            .help(format!("The image's own health check never succeeds, although the worker runs. Set {PORT} to the port of the worker, usually 8083."))
+            .key(PORT),
+    )
+}
+
+/// The check takes a variable for Kafka's client as the scheme of its URL.
+fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option<Diagnostic> {
+    const NAME: &str = "CONNECT_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
+    let get = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
+    let value =
+        get(NAME).filter(|value| value.known().is_some_and(|value| value.eq_ignore_ascii_case("https")))?;
+    if process.environment_incomplete.is_some()
+        || get("CONNECT_LISTENERS").is_some_and(|all| all.known().is_none_or(|all| all.contains("https")))
+    {
+        return None;
+    }
+    let message =
+        format!("the health check of {} uses https, but its REST API has no TLS", process.name.as_str());
+    let finding = Diagnostic::at(Code::KL609, value.slice(), message)
+        .label("the image's own check takes this as the scheme")
+        .help(format!("The container never becomes healthy, although the worker runs. Remove {NAME}: https is Kafka's default."))
+        .key(NAME);
+    Some(match waiting(cx, at).into_iter().next() {
+        Some((_, condition)) => finding.related_text(condition, "never met"),
+        None => finding.severity(Severity::Info),
+    })
+}
+
+/// The host name that the health check of Confluent's Connect images asks, if the container runs this check.
+pub(crate) fn rest_host(process: &Process) -> Option<&Text> {
+    let mut variables = process.environment.iter();
+    let host = variables.find(|v| v.name.as_str() == "CONNECT_REST_ADVERTISED_HOST_NAME")?.value.as_ref()?;
+    let image = Reference::parse(process.image.as_ref()?.as_str());
+    let is_connect = image.space == "confluentinc" && image.name.starts_with("cp-kafka-connect");
+    let has_own =
+        is_connect && process.build.is_none() && !process.health_is_off && process.health_test.is_none();
+    has_own.then_some(host)
+}

@@ -1,0 +1,82 @@
+//! KL609 for programs beside Kafka: a health check that Docker does not run as it is meant, or whose program the image lacks. And for
+//! ogunalp/kafka-native, which has no tools.
+
+use super::{deciding, form, tool};
+use crate::rules::prelude::*;
+use knowledge::image;
+use knowledge::image::contents::{self, Probe};
+use knowledge::image::reference::Reference;
+use reading::container::Words;
+
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)
+    {
+        let (Some(test), Some(image)) = (&process.health_test, &process.image) else { continue };
+        let is_tool = || image::recognise(image, &cx.settings.images).family == Family::Tool;
+        let is_program = cx.model.neighbour_of(at).is_some() || cx.model.node_of(at).is_none() && is_tool();
+        let found = match is_program {
+            true => form::fault(process.name.as_str(), test)
+                .or_else(|| missing(cx.model.neighbour_of(at)?, process, test)),
+            false => without_tools(process, image),
+        };
+        out.extend(found.map(|finding| finding.key("healthcheck")));
+    }
+}
+
+/// The image only has the server (ozangunalp/kafka-native `Dockerfile.native-micro`).
+fn without_tools(process: &Process, image: &Text) -> Option<Diagnostic> {
+    let reference = Reference::parse(image.as_str());
+    if (reference.space, reference.name) != ("ogunalp", "kafka-native") {
+        return None;
+    }
+    let script = process.health_script()?;
+    let command = script.commands.first()?;
+    let name = tool(command)?;
+    let message =
+        format!("the health check of {} runs {name}, which is not found in its image", process.name.as_str());
+    Some(
+        Diagnostic::at(Code::KL609, command.words.first()?.text.slice(), message)
+            .label("this image only has the server")
+            .help("The container never becomes healthy. Remove the check, and let clients try again until Kafka answers."),
+    )
+}
+
+fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Diagnostic> {
+    // A command, a Dockerfile or a mount may add it.
+    let adds = process.mounts.iter().any(|mount| mount.target.as_str().contains("/bin"));
+    let image = process
+        .image
+        .as_ref()
+        .filter(|_| neighbour.is_started_by_image && process.build.is_none() && !adds)?;
+    let script = process.health_script()?;
+    let command = deciding(test, script)?;
+    let word = &command.words.first()?.text;
+    let probe = contents::instead_of(word.as_str(), &Reference::parse(image.as_str()))?;
+    let words = || command.words.iter().map(|word| word.text.as_str());
+    // The advice asks the program itself, so the port of another host is of no use.
+    let in_address = |word: &str| {
+        let (url, rest) = word.rsplit_once(':')?;
+        let host = url.rsplit('/').next()?;
+        (address::is_loopback(host) || address::is_wildcard(host) || process.is_called(host)).then_some(())?;
+        rest.split('/').next()?.parse().ok()
+    };
+    // `nc -z localhost 8081`
+    let alone = || words().next_back().filter(|_| word.as_str() == "nc")?.parse().ok();
+    let port: u16 = words().find_map(in_address).or_else(alone).or(neighbour.program.web_port)?;
+    let page = words().find_map(|word| word.split_once(&format!(":{port}/"))).map_or("", |(_, page)| page);
+    let check = match probe {
+        Probe::Wget => format!("wget -q -O /dev/null http://127.0.0.1:{port}/{page}"),
+        Probe::Bash => format!("bash -c '</dev/tcp/localhost/{port}'"),
+    };
+    let message = format!(
+        "the health check of {} runs {}, which is not found in its image",
+        neighbour.title(),
+        word.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL609, word.slice(), message)
+            .label("not in this image")
+            .related_text(image, "the image")
+            .help(format!("The container never becomes healthy. Use a tool that the image has: {check}")),
+    )
+}

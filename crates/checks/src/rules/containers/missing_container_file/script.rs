@@ -1,0 +1,56 @@
+//! KL617: a container that runs a script which its mounted folder only has under a similar name.
+
+use std::cell::LazyCell;
+
+use crate::rules::containers::mounted_scripts::on_host;
+use crate::rules::prelude::*;
+use knowledge::spelling::is_near;
+
+/// How many scripts of a folder are compared.
+const MOST: usize = 64;
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let by_folder = LazyCell::new(|| {
+        let mut all: HashMap<&str, Vec<&str>> = HashMap::default();
+        for name in cx.model.scripts.files().map(|file| cx.sources.name(file)) {
+            all.entry(path::parent(name)).or_default().push(path::file_name(name));
+        }
+        all
+    });
+    let of_nodes = cx.model.nodes.iter().filter_map(|node| cx.process_of(node));
+    let processes = of_nodes.chain(cx.model.programs().map(|(_, process)| process));
+    for process in
+        processes.filter(|s| !s.mounts.is_empty() && s.words().any(|word| word.as_str().contains(".sh")))
+    {
+        out.extend(judge(cx, process, &by_folder));
+    }
+}
+
+fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&str>>) -> Option<Diagnostic> {
+    let script = process.script();
+    let mut words = script
+        .commands
+        .iter()
+        .filter(|c| !c.is_conditional)
+        .flat_map(|c| c.words.iter().take(2))
+        .map(|word| &word.text);
+    words.find_map(|word| {
+        // KL009 reports a single file that is mounted, but missing.
+        let is_mounted = process.mounts.iter().any(|mount| mount.target.as_str() == word.as_str());
+        let file = on_host(process, word)
+            .filter(|file| file.ends_with(".sh") && !is_mounted && cx.sources.find(file).is_none())?;
+        // Another command may create it.
+        process.words().flat_map(|all| all.as_str().matches(word.as_str())).nth(1).is_none().then_some(())?;
+        let (folder, name) = (path::parent(&file), path::file_name(&file));
+        let similar = by_folder.get(folder)?.iter().take(MOST).find(|other| is_near(name, other))?;
+        let message = format!(
+            "{} runs {}, but the mounted folder has no such script",
+            process.name.as_str(),
+            word.as_str()
+        );
+        let finding = Diagnostic::at(Code::KL617, word.slice(), message).label("no such file").help(format!(
+            "The command fails: `No such file or directory`. The folder has {similar}; write that name."
+        ));
+        Some(finding.key("command"))
+    })
+}

@@ -1,0 +1,82 @@
+//! KL620: a mounted configuration file that the image's entrypoint does not read.
+//!
+//! Sources: apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`, confluentinc/kafka-images `configure`: both write the file that
+//! Kafka reads at each start. So does `kafka_initialize` in bitnami/containers, `bitnami/kafka`, unless there is a file in
+//! `/bitnami/kafka/config`.
+
+pub(crate) mod program;
+
+use crate::rules::prelude::*;
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(if cx.node.image.family == Family::Bitnami { overwritten(cx) } else { unread(cx) });
+}
+
+fn unread(cx: &OneNode<'_>) -> Option<Diagnostic> {
+    let (node, mount) = (cx.node, cx.model.unread_file(cx.node)?);
+    let how = if node.built.iter().flat_map(|built| &built.files).any(|copy| std::ptr::eq(copy, mount)) {
+        "copied to"
+    } else {
+        "mounted at"
+    };
+    let is_written = node.image.family == Family::Apache && mount.target.as_str() == APACHES_OWN;
+    let finding = if is_written && mount.read_only && how == "mounted at" {
+        read_only(node, mount)
+    } else {
+        without_effect(node, mount, how)
+    };
+    Some(finding.help(match node.image.family {
+        Family::Apache | Family::ApacheNative => {
+            "The image writes its own file at each start, from its KAFKA_ variables. Mount yours at /mnt/shared/config/server.properties, \
+             where the image looks for one."
+        }
+        _ => {
+            "The image writes the file that Kafka reads, from its KAFKA_ variables, at each start. Set these settings as variables: \
+             log.retention.hours is KAFKA_LOG_RETENTION_HOURS."
+        }
+    }))
+}
+
+fn overwritten(cx: &OneNode<'_>) -> Option<Diagnostic> {
+    const HELP: &str = "The image writes its own file there at each start, from its KAFKA_CFG_ variables; if it cannot, it ends with `Read-only \
+                        file system`. Mount yours at /bitnami/kafka/config/server.properties, where the image looks for one.";
+    let node = cx.node;
+    let process = cx.process_of(node).filter(|s| s.build.is_none())?;
+    let entry = node.entry.as_ref().filter(|e| e.pristine)?;
+    let mount = process.mounts.iter().find(|m| m.target.as_str() == BITNAMIS_OWN)?;
+    // If the image reads another mounted file, this one may have another purpose.
+    if entry.file.is_some_and(|file| file != mount.target.span()) {
+        return None;
+    }
+    if !mount.read_only {
+        return node
+            .versions
+            .within(VersionSet::since((3, 6, 0)))
+            .then(|| without_effect(node, mount, "mounted at").help(HELP));
+    }
+    Some(read_only(node, mount).help(HELP))
+}
+
+fn read_only(node: &Node, mount: &Mount) -> Diagnostic {
+    let message =
+        format!("{} does not start, because {} is mounted read-only", node.name, mount.target.as_str());
+    Diagnostic::at(Code::KL620, mount.target.slice(), message)
+        .label("the image writes this file")
+        .severity(Severity::Error)
+        .effect(Effect::RefusesStart, Some(RefusedBy::Image))
+        .key("server.properties")
+}
+
+fn without_effect(node: &Node, mount: &Mount, how: &str) -> Diagnostic {
+    let message =
+        format!("{} does not read the configuration file that is {how} {}", node.name, mount.target.as_str());
+    Diagnostic::at(Code::KL620, mount.target.slice(), message)
+        .label("its settings have no effect")
+        .key("server.properties")
+}
+
+/// The file that `KafkaDockerWrapper` writes.
+const APACHES_OWN: &str = "/opt/kafka/config/server.properties";
+
+/// The file that Bitnami's scripts write.
+pub(crate) const BITNAMIS_OWN: &str = "/opt/bitnami/kafka/config/server.properties";

@@ -1,0 +1,152 @@
+//! KL620 for the programs beside the brokers: a configuration file at a path where the image does not look for one.
+
+use crate::rules::prelude::*;
+use knowledge::image::reference::Reference;
+use knowledge::neighbour::AKHQ;
+
+/// Their images start with a file in another format, with none, or with any file in a folder.
+const OTHERS: [&str; 3] = ["Fluent Bit", "kafka-ui", "Logstash"];
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let with_kafka = cx.model.deployments.entries().filter(|(at, _)| cx.model.nodes_of(*at).next().is_some());
+    out.extend(with_kafka.flat_map(|(_, deployment)| &deployment.processes).filter_map(old_folder));
+    // A command may name the file, so only containers without one count.
+    for neighbour in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
+        let process = neighbour.process.and_then(|at| cx.model.process(at));
+        let process = process.filter(|s| s.build.is_none());
+        out.extend(process.and_then(|process| {
+            let found = hidden(neighbour, process).or_else(|| finding(neighbour, process));
+            found.or_else(|| unnamed(neighbour, process))
+        }));
+    }
+}
+
+/// Debezium Server has moved its folder with release 3.0 (debezium/debezium-server#120, debezium/container-images#392).
+fn old_folder(process: &Process) -> Option<Diagnostic> {
+    let is_old = |m: &&Mount| {
+        matches!(
+            m.target.as_str(),
+            "/debezium/conf" | "/debezium/conf/" | "/debezium/conf/application.properties"
+        )
+    };
+    let mount = process.mounts.iter().find(is_old)?;
+    let has_settings = |v: &Variable| {
+        v.name.as_str().starts_with("DEBEZIUM_SINK") || v.name.as_str().ends_with("CONFIG_LOCATIONS")
+    };
+    let image = Reference::parse(process.image.as_ref()?.known()?);
+    let major = image.tag.and_then(|tag| tag.split('.').next()?.parse::<u32>().ok());
+    let is_told = process.has_command()
+        || process.build.is_some()
+        || process.environment.iter().any(has_settings)
+        || process.mounts.iter().any(|m| path::is_below(m.target.as_str(), "/debezium/config"));
+    if (image.space, image.name) != ("debezium", "server") || major.is_none_or(|major| major < 3) || is_told {
+        return None;
+    }
+    let target = mount.target.as_str();
+    Some(
+        Diagnostic::at(
+            Code::KL620,
+            mount.target.slice(),
+            format!("{} does not read its settings from {target}", process.name.as_str()),
+        )
+        .label("only releases before 3.0 look here")
+        .help(format!(
+            "Debezium Server stops, because it has no sink. Write {}.",
+            target.replacen("/conf", "/config", 1)
+        ))
+        .key(target),
+    )
+}
+
+/// A host folder over `/app`, where the images of AKHQ, Redpanda Console and kminion have the program itself.
+fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
+    let program = neighbour.program;
+    let is_there =
+        program.name == AKHQ || program.demands.iter().any(|demand| demand.or_file == "config.filepath");
+    let is_over = |m: &&Mount| {
+        m.target.as_str().trim_end_matches('/') == "/app" && matches!(m.source, MountSource::Bind(..))
+    };
+    let mount = process.mounts.iter().find(is_over).filter(|_| is_there)?;
+    let message = format!("a host folder hides the program of {} at /app", neighbour.title());
+    Some(
+        Diagnostic::at(Code::KL307, mount.target.slice(), message)
+            .severity(Severity::Warning)
+            .label("the image has its program here")
+            .help("The container does not start, because the program is not there. Mount only the configuration file.")
+            .key("volumes"),
+    )
+}
+
+/// Redpanda Console and kminion read a file only if a variable or an option names it.
+fn unnamed(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
+    const KEY: &str = "config.filepath";
+    let program = neighbour.program;
+    let may_name = program.demands.iter().any(|demand| demand.or_file == KEY);
+    // Its own image has no such file.
+    let is_mounted = |file: &str| {
+        !file.starts_with('/')
+            || process.mounts.iter().any(|m| path::is_below(file, m.target.as_str().trim_end_matches('/')))
+    };
+    let named = neighbour.get(KEY);
+    if !may_name || named.is_some_and(|s| s.value.known().is_none_or(is_mounted)) || process.has_command() {
+        return None;
+    }
+    let is_only_there = neighbour.links().next().is_some_and(|link| link.servers.origin == Origin::File);
+    let is_its = |m: &&Mount| program.formats.iter().any(|format| m.target.as_str().ends_with(format));
+    let mut mounts = process.mounts.iter().filter(is_its);
+    let (mount, None) = (mounts.next().filter(|_| is_only_there)?, mounts.next()) else { return None };
+    let (target, name) = (mount.target.as_str(), program.variable(KEY));
+    let message = format!("{} does not read {target}, because {name} does not name it", neighbour.title());
+    let finding = Diagnostic::at(Code::KL620, mount.target.slice(), message)
+        .label("its settings have no effect")
+        .key(target);
+    Some(match named {
+        Some(named) => finding
+            .related_value(named.place(), "nothing is mounted here")
+            .help(format!("The program stops, because it does not find this file. Set {name}: {target}.")),
+        None => finding.help(format!("The program looks for no file by itself. Set {name}: {target}.")),
+    })
+}
+
+fn finding(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
+    let program = neighbour.program;
+    let first = program.files.first().filter(|_| !OTHERS.contains(&program.name))?;
+    let is_read = |m: &Mount| {
+        program.files.iter().any(|file| path::is_below(file, m.target.as_str().trim_end_matches('/')))
+    };
+    if process.mounts.iter().any(is_read) {
+        return None;
+    }
+    // It has the address of a broker, so it is meant for this program.
+    neighbour.links().find(|link| link.servers.origin == Origin::File)?;
+    let is_named = |m: &Mount| {
+        let mut values = process.environment.iter().filter_map(|v| v.value.as_ref());
+        values.any(|value| value.as_str().contains(m.target.as_str()))
+    };
+    let counts = |m: &&Mount| {
+        let target = m.target.as_str();
+        // Folders such as `telegraf.d` are read as a whole, and Spring finds its file in several places.
+        let is_elsewhere = path::parent(target).ends_with(".d")
+            || path::file_name(target).starts_with("application") && program.name != AKHQ;
+        program.formats.iter().any(|format| target.ends_with(format))
+            && matches!(m.source, MountSource::Bind(..) | MountSource::Content(_))
+            && !is_elsewhere
+            && !is_named(m)
+    };
+    let mut mounts = process.mounts.iter().filter(counts);
+    let (mount, None) = (mounts.next()?, mounts.next()) else { return None };
+    let target = mount.target.as_str();
+    Some(
+        Diagnostic::at(
+            Code::KL620,
+            mount.target.slice(),
+            format!("{} does not read the configuration file that is mounted at {target}", neighbour.title()),
+        )
+        .label("its settings have no effect")
+        .help(format!(
+            "Without a command, the image reads {}. Mount the file at {first}, or name it in the command.",
+            join_names(program.files)
+        ))
+        .key(target),
+    )
+}

@@ -1,0 +1,77 @@
+//! KL017: a container that runs a mounted or copied script which nobody may execute.
+//!
+//! Source: execve(2), `EACCES`. A mounted or copied file keeps the mode that it has on the host.
+
+use crate::rules::containers::copied_scripts;
+use crate::rules::containers::mounted_scripts::mounted_script;
+use crate::rules::prelude::*;
+use knowledge::image;
+use knowledge::image::dockerfile::Built;
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    if cx.model.scripts.iter().all(|script| script.is_executable) {
+        return;
+    }
+    for (deployment, p) in cx.model.deployments.entries() {
+        for (process, s) in
+            p.processes.iter().enumerate().filter(|(_, s)| !s.workload().is_template && s.build.is_none())
+        {
+            let at = ProcessRef { deployment, process };
+            let is_kafka = |image| image::recognise(image, &cx.settings.images).family.is_kafka();
+            if s.image.as_ref().is_some_and(is_kafka) || cx.model.neighbour_of(at).is_some() {
+                out.extend(judge(cx, at, s));
+            }
+        }
+    }
+    out.extend(cx.model.nodes.iter().filter_map(|node| {
+        Some(copied(cx, &node.name, node.process?, node.built.as_deref()?)?.node(&node.name))
+    }));
+    out.extend(
+        cx.model
+            .processes()
+            .filter_map(|(at, process)| copied(cx, process.name.as_str(), at, process.built.as_deref()?)),
+    );
+}
+
+/// The name of the script that a process runs as `word`, if it is not executable and no command changes that.
+fn without_mode<'m>(cx: &WholeRun<'m>, at: ProcessRef, file: FileId, word: &Text) -> Option<&'m str> {
+    let name = cx.sources.name(file);
+    let is_changed = |path: &str| cx.model.is_path_in_doubt(at, Aspect::Modes, path);
+    (!cx.model.scripts.get(file)?.is_executable && !is_changed(name) && !is_changed(word.as_str()))
+        .then_some(name)
+}
+
+fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Diagnostic> {
+    let scripts = [Some(process.script()), process.health_script()];
+    scripts.iter().flatten().flat_map(|script| &script.commands).find_map(|command| {
+        let word = &command.words.first()?.text;
+        let name = without_mode(cx, at, mounted_script(cx, process, word)?.file, word)?;
+        let message = format!(
+            "{} cannot run {}, because {name} is not executable",
+            process.name.as_str(),
+            word.as_str()
+        );
+        let help = format!("A mounted file keeps its mode. Run `chmod +x {name}` and commit the change.");
+        Some(Diagnostic::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
+    })
+}
+
+fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &Built) -> Option<Diagnostic> {
+    let scripts = copied_scripts::in_build(cx, built).into_iter().chain(copied_scripts::at_start(
+        cx,
+        cx.model.process(at)?,
+        built,
+    ));
+    let (name, script) = scripts
+        .filter(|script| {
+            !built.with_mode.iter().any(|copy| path::is_below(script.word.as_str(), copy.as_str()))
+        })
+        .find_map(|script| Some((without_mode(cx, at, script.file, &script.word)?, script)))?;
+    let message = format!("{who} cannot run {}, because {name} is not executable", script.word.as_str());
+    let finding = Diagnostic::at(Code::KL017, script.word.slice(), message)
+        .label("permission denied")
+        .help(format!("A copied file keeps its mode, unless the image is built on Windows. Run `chmod +x {name}` and commit the change."));
+    // If no script is executable, the files may come from Windows or from an archive.
+    let has_modes = cx.model.scripts.iter().any(|script| script.is_executable);
+    Some(finding.severity(if has_modes { Severity::Warning } else { Severity::Info }))
+}

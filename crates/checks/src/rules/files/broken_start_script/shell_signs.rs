@@ -1,0 +1,67 @@
+//! KL017: signs of the shell that do not do what they seem to: `>` into the file that is being read, and any sign in a systemd unit.
+//!
+//! Source: the Bash manual, "Redirections"; systemd.service(5), "Command lines".
+
+use crate::rules::prelude::*;
+use knowledge::script::{Command, Edit};
+
+pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+    for script in cx.model.scripts.for_kafka() {
+        let starts = !script.server_starts().is_empty();
+        let is_kafkas = |edit: &&Edit| {
+            starts || ["kafka", "server.properties"].iter().any(|word| edit.file.as_str().contains(word))
+        };
+        let edits = script.edits();
+        for mut finding in edits
+            .iter()
+            .filter(is_kafkas)
+            .filter_map(emptied)
+            .chain(script.commands.iter().filter_map(in_unit))
+        {
+            cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
+            out.push(finding);
+        }
+    }
+}
+
+pub(crate) fn in_container(cx: &OneNode<'_>, out: &mut Sink) {
+    let may_write = |text: &Text| text.as_str().contains(".properties") && text.as_str().contains('>');
+    let runs = cx.node.built.iter().flat_map(|built| &built.runs).filter(|run| may_write(&run.text));
+    // The commands of a script are in that script.
+    let process = cx
+        .process_of(cx.node)
+        .filter(|process| process.words().any(may_write) && cx.model.scripts.get(process.file).is_none());
+    let command = process.map(|process| process.script());
+    let edits = runs.map(|run| run.script()).chain(command).flat_map(|script| script.edits());
+    out.extend(edits.filter_map(|edit| emptied(&edit)));
+}
+
+fn emptied(edit: &Edit) -> Option<Diagnostic> {
+    edit.empties_its_source.then_some(())?;
+    let message =
+        format!("this command empties {}, because it writes to the file that it reads", edit.file.as_str());
+    let finding = Diagnostic::new(Code::KL017, edit.file.place(), message).label("emptied before it is read");
+    Some(finding.help("All settings in the file are lost. Write to another file, and then move that one over it with mv.").effect(Effect::RefusesStart, None))
+}
+
+fn in_unit(command: &Command) -> Option<Diagnostic> {
+    let sign = command.shell_sign.as_ref()?;
+    command.words.iter().find(|word| word.text.as_str().contains("kafka"))?;
+    let (what, advice) = match sign.as_str() {
+        "$(" | "`" => (
+            "run the command inside this one",
+            "Write its result here, or set it in an EnvironmentFile= and use ${NAME}.",
+        ),
+        "&" => ("understand &", "Remove it, and use Type=simple."),
+        "&&" | "||" | "|" | "<" => {
+            ("understand this sign", "Let a shell run the whole line: /bin/sh -c '…'.")
+        }
+        _ => (
+            "redirect this output",
+            "Remove the redirection. For a log file, set StandardOutput=append:/path/to/file.",
+        ),
+    };
+    let message = format!("systemd does not {what}, because no shell reads the commands of a unit");
+    let finding = Diagnostic::at(Code::KL017, sign.slice(), message).label("only a shell understands this");
+    Some(finding.help(format!("The program gets wrong arguments. {advice}")))
+}

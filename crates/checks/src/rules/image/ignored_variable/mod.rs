@@ -1,0 +1,241 @@
+//! KL602: variables that this image never reads.
+
+pub(crate) mod overwritten;
+pub(crate) mod without_variables;
+
+use super::node_settings::is_blank;
+use crate::rules::prelude::*;
+use knowledge::image::variable;
+use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
+use knowledge::script::Command;
+use model::Entry;
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    out.extend(beside_start(cx, node));
+    let Some(entry) = node.entry.as_deref() else { return };
+    out.extend(trust_store(node));
+    out.extend(node.settings.iter().filter_map(cut_twice));
+    let found = match node.image.family {
+        Family::Bitnami => beside_file(node, entry),
+        Family::FileOnly => beside_file(node, entry),
+        Family::Apache | Family::ConfluentLocal => wrong_id(cx, entry),
+        Family::ApacheNative => wrong_id(cx, entry).or_else(|| heap_of_native(node)),
+        _ => None,
+    };
+    out.extend(found);
+}
+
+/// Old releases of Apache's image remove each `KAFKA_` from a name, not only the first (KAFKA-17911).
+fn cut_twice(setting: &Setting) -> Option<Diagnostic> {
+    let name = Some(setting.name.as_str()).filter(|name| name.starts_with("KAFKA_KAFKA_"))?;
+    let meant = format!("kafka.{}", setting.key());
+    (!catalog::defs(Scope::Server, &meant).is_empty()).then(|| {
+        Diagnostic::at(Code::KL602, setting.name.slice(), format!("{name} has no effect: this release of the image turns it into {}", setting.key()))
+            .label("loses both prefixes")
+            .help(format!("Set {meant} in a file that you mount at /mnt/shared/config/server.properties, or use a newer image."))
+            .key(meant)
+    })
+}
+
+/// The scripts only set the trust store if clients show certificates. A broker also needs it to trust the other brokers, and itself.
+fn trust_store(node: &Node) -> Option<Diagnostic> {
+    node.settings.get("ssl.keystore.location").filter(|setting| setting.origin == Origin::Image)?;
+    let (name, file) = node.variable("KAFKA_SSL_TRUSTSTORE_FILENAME")?;
+    let has_own =
+        node.settings.iter().any(|s| {
+            s.key().ends_with("ssl.truststore.location") || s.key().ends_with("ssl.truststore.certificates")
+        }) || node.variable("KAFKA_OPTS").is_some_and(|(_, options)| options.as_str().contains("trustStore"));
+    let is_known = node.is_complete() && node.lookup("ssl.client.auth").known().is_some();
+    let is_needed = node.protocol_of(node.inter_broker()?.name())?.ends_with("SSL");
+    (is_known && is_needed && !has_own).then(|| {
+        let message = format!("{} has no trust store, because its image only reads {} if clients show certificates", node.name, name.as_str());
+        let help = format!(
+            "Unless a public authority signed their certificates, the brokers do not trust each other. Set KAFKA_SSL_TRUSTSTORE_LOCATION to \
+             /etc/kafka/secrets/{}, and set KAFKA_SSL_TRUSTSTORE_PASSWORD.",
+            file.as_str()
+        );
+        Diagnostic::at(Code::KL602, name.slice(), message).label("ignored").help(help).key(name.as_str())
+    })
+}
+
+/// Variables for the image's entrypoint, where the command starts Kafka itself. That reads only its file.
+fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
+    let process = cx.process_of(node).filter(|s| s.build.is_none() && node.entry.is_none())?;
+    let words: Vec<&Text> = process.words().collect();
+    let start = words.iter().find(|w| w.as_str().contains("kafka-server-start"))?;
+    // A script may write the variables to the file.
+    let is_plain = |w: &&&Text| {
+        w.known().is_some_and(|w| !w.contains("KAFKA_") && !w.contains("env") && !w.contains("eval"))
+    };
+    let first = words.first()?.as_str();
+    let is_direct = first.contains("kafka-server-start") || first.ends_with("sh") && !first.ends_with(".sh");
+    let family = if node.image.family == Family::FileOnly { Family::Apache } else { node.image.family };
+    let is_server = |v: &&Variable| {
+        variable::names_server(v.name.as_str())
+            && variable::property(family, v.name.as_str(), node.versions).is_some()
+    };
+    let lost: Vec<&Variable> = process.environment.iter().filter(is_server).collect();
+    let (first, more) = lost.split_first()?;
+    let name = first.name.as_str();
+    if !is_direct || !words.iter().all(|w| is_plain(&w)) || more.is_empty() && !name.ends_with("_LISTENERS") {
+        return None;
+    }
+    // Another script may write the variables to the file.
+    let calls_script = |c: &Command| {
+        let program = c.words.first().map_or("", |w| w.text.as_str());
+        matches!(program, "sh" | "bash" | "." | "source")
+            || program.contains('/') && !path::file_name(program).starts_with("kafka-")
+    };
+    if process.script().commands.iter().filter(|c| !c.delegates).any(calls_script) {
+        return None;
+    }
+    let what = match more.len() {
+        0 => format!("{name} has no effect"),
+        n => format!("{name} and {n} more have no effect"),
+    };
+    let message = format!("{what}: the command of {} starts Kafka itself", node.name);
+    let call = start.slice().split(b'\n').find(|line| line.as_str().contains("kafka-server-start"))?;
+    let all = process
+        .environment
+        .iter()
+        .filter_map(|v| Some((v, variable::property(family, v.name.as_str(), node.versions)?)));
+    Some(
+        Diagnostic::at(Code::KL602, first.name.slice(), message)
+            .severity(severity(node, &all.collect::<Vec<_>>()))
+            .label("ignored")
+            .related_value(call.trim(), "reads only its file")
+            .help(if node.image.family == Family::FileOnly {
+                "This image does not turn variables into settings. Pass each setting to kafka-server-start with --override, and remove its variable."
+            } else {
+                "The image's own start script turns variables into settings and formats the storage. Remove the command, so that this script \
+                 runs."
+            })
+            .key(name),
+    )
+}
+
+/// The native image starts a program that is not run by Java (`docker/native/launch` in Kafka).
+fn heap_of_native(node: &Node) -> Option<Diagnostic> {
+    let (name, value) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, value)| !is_blank(value))?;
+    let message = format!("{} has no effect: apache/kafka-native runs without Java", name.as_str());
+    Some(
+        Diagnostic::at(Code::KL602, name.slice(), message)
+            .label("ignored")
+            .related_text(value, "an option for Java")
+            .severity(Severity::Info)
+            .help("The program takes its memory as it needs it. Limit the memory of the container instead, with mem_limit.")
+            .key(name.as_str()),
+    )
+}
+
+/// Variables next to a mounted file, where the node reads only the file.
+fn beside_file(node: &Node, entry: &Entry) -> Option<Diagnostic> {
+    let bitnami = node.image.family == Family::Bitnami;
+    let file = entry.file?;
+    let families: &[Family] = if bitnami { &[Family::Bitnami] } else { &[Family::Bitnami, Family::Apache] };
+    let key = |v: &Variable| {
+        let keys = families.iter().filter_map(|d| variable::property(*d, v.name.as_str(), node.versions));
+        keys.into_iter().find(|k| !catalog::defs(Scope::Server, k).is_empty())
+    };
+    // A variable that agrees with the file does no harm.
+    let differs = |key: &str, v: &Variable| {
+        let value = v.value.as_ref();
+        value.is_some_and(|v| {
+            !v.slice().is_all_hole()
+                && node.settings.get(key).is_none_or(|s| !means_same(key, s.value.as_str(), v.as_str()))
+        })
+    };
+    let lost: Vec<(&Variable, String)> =
+        entry.rest.iter().filter_map(|v| key(v).map(|k| (v, k))).filter(|(v, k)| differs(k, v)).collect();
+    let ((first, key), more) = lost.split_first()?;
+    let name = first.name.as_str();
+    let what = match more.len() {
+        0 => format!("{name} has no effect"),
+        n => format!("{name} and {n} more have no effect"),
+    };
+    let message = if bitnami {
+        format!("{what}: the Bitnami image ignores variables when a server.properties is mounted")
+    } else {
+        format!("{what}: this image does not turn variables into settings")
+    };
+    let help = if bitnami {
+        "A setting in two places misleads whoever changes it. Move the settings into the file, or stop mounting the file and set \
+         everything with variables."
+    } else {
+        "A setting in two places misleads whoever changes it. Move the settings into the file and remove the variables."
+    };
+    let mut finding = Diagnostic::at(Code::KL602, first.name.slice(), message)
+        .label("ignored")
+        .severity(severity(node, &lost))
+        .related(file, "the node reads only this file")
+        .help(help)
+        .key(key.as_str());
+    for (variable, _) in more.iter().take(4) {
+        finding = finding.related(variable.name.span(), "ignored too");
+    }
+    for (variable, key) in std::iter::once((first, key)).chain(more.iter().map(|(v, k)| (v, k))).take(5) {
+        if let Some(set) = node.settings.get(key).filter(|_| variable.value.is_some()) {
+            finding = finding.related_text(&set.value, "the value that the node uses");
+        }
+    }
+    Some(finding)
+}
+
+/// A hint if the node has the values of all these variables anyway.
+fn severity(node: &Node, ignored: &[(&Variable, String)]) -> Severity {
+    let is_lost = |(variable, key): &(&Variable, String)| {
+        let is_used =
+            |value: &Text| node.lookup(key).known().is_some_and(|used| means_same(key, used, value.as_str()));
+        !catalog::defs(Scope::Server, key).is_empty() && !variable.value.as_ref().is_some_and(is_used)
+    };
+    if ignored.iter().any(is_lost) { Severity::Warning } else { Severity::Info }
+}
+
+/// Do the file and a variable mean the same for `key`? The order of a list does not matter, nor do further entries of a map.
+fn means_same(key: &str, file: &str, variable: &str) -> bool {
+    let entries = |text: &str| {
+        let mut entries: Vec<String> = text.split(',').map(|e| e.trim().to_owned()).collect();
+        entries.sort();
+        entries
+    };
+    let (all, said) = (entries(file), entries(variable));
+    all == said || key.ends_with(".map") && said.iter().all(|entry| all.contains(entry))
+}
+
+/// The cluster id in another image's variable, so that this image uses its built-in id.
+fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Diagnostic> {
+    let node = cx.node;
+    let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
+    if !default || !entry.complete {
+        return None;
+    }
+    let (name, value) = cluster_id::OTHER_VARIABLES.iter().find_map(|n| node.variable(n))?;
+    if is_blank(value) {
+        return None;
+    }
+    let image = node.image.family.title();
+    let is_same =
+        |id: &ClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
+    // Any id will do as long as all nodes have the same one, and KL130 compares those that are here.
+    let is_here = |host: &str| matches!(cx.model.resolve(node, host), Resolved::Own | Resolved::Node(_));
+    let is_whole = node.voters().is_some_and(|(_, all)| {
+        all.iter().all(|voter| voter.id == node.id() || voter.host().is_some_and(is_here))
+    });
+    let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings.production;
+    let severity = if is_harmless { Severity::Info } else { Severity::Warning };
+    Some(
+        Diagnostic::at(
+            Code::KL602,
+            name.slice(),
+            format!("{} has no effect: {image} reads the cluster id from CLUSTER_ID", name.as_str()),
+        )
+        .severity(severity)
+        .label("not read as the cluster id")
+        .help(format!(
+            "Without CLUSTER_ID, {image} uses a built-in id that other clusters share. Rename the variable to CLUSTER_ID. If the \
+             storage is already formatted, use the cluster.id from its meta.properties: with a different id the node may not start."
+        ))
+        .key("cluster.id"),
+    )
+}

@@ -1,0 +1,37 @@
+//! KL602: variables that Debezium's image overwrites with values of its own.
+
+use crate::rules::prelude::*;
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if node.image.family != Family::Debezium
+        || !node.entry.as_ref().is_some_and(|entry| entry.complete && entry.pristine)
+    {
+        return;
+    }
+    let (Some(at), Some(process), Some(id)) = (node.process, cx.process_of(node), node.id()) else { return };
+    // The id only matters if something else has to agree with it.
+    let matters = node.voters().is_some() || cx.model.nodes_of(at.deployment).nth(1).is_some();
+    for variable in
+        process.environment.iter().filter(|v| matches!(v.name.as_str(), "KAFKA_NODE_ID" | "KAFKA_BROKER_ID"))
+    {
+        let wanted = variable.value.as_ref().and_then(|value| value.known()?.trim().parse::<i32>().ok());
+        let Some(wanted) = wanted.filter(|wanted| *wanted != id) else { continue };
+        let name = variable.name.as_str();
+        let own = if node.is_kraft() { "NODE_ID" } else { "BROKER_ID" };
+        let message = format!(
+            "{name} has no effect: debezium/kafka takes the id from {own}, so {} has id {id}, not {wanted}",
+            node.name
+        );
+        out.push(
+            Diagnostic::at(Code::KL602, variable.name.slice(), message)
+                .label("overwritten by the image")
+                .severity(if matters { Severity::Warning } else { Severity::Info })
+                .help(format!(
+                    "Set {own} to {wanted} instead. The image keeps the data of each id in its own folder, so the node then starts \
+                     empty: if it has data, first move its partitions to other brokers."
+                ))
+                .key(name),
+        );
+    }
+}

@@ -1,0 +1,52 @@
+//! KL602 for images that read no settings from variables, and so start no Kafka node that other rules could check.
+//!
+//! Sources: canonical/kafka-rock `rockcraft.yaml` (3.9); strimzi/strimzi-kafka-operator `docker-images/kafka-based/kafka/Dockerfile`.
+
+use crate::rules::prelude::*;
+use knowledge::image::reference::Reference;
+use knowledge::image::variable;
+
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    let plain = |s: &&Process| {
+        !cx.deployment.fragment && !s.workload().is_template && s.build.is_none() && !s.has_command()
+    };
+    out.extend(cx.deployment.processes.iter().filter(plain).filter_map(judge));
+}
+
+fn judge(process: &Process) -> Option<Diagnostic> {
+    let image = process.image.as_ref()?;
+    let reference = Reference::parse(image.as_str());
+    if !matches!(reference.space, "strimzi" | "ubuntu") {
+        return None;
+    }
+    let (first, more) = {
+        let mut lost = process.environment.iter().filter(|v| variable::names_server(v.name.as_str()));
+        (lost.next()?, lost.count())
+    };
+    let name = process.name.as_str();
+    if (reference.space, reference.name) == ("strimzi", "kafka") {
+        let message =
+            format!("the container of {name} ends at once, because strimzi/kafka has no command of its own");
+        return Some(
+            Diagnostic::at(Code::KL602, image.slice(), message)
+                .label("starts nothing")
+                .related_text(&first.name, "not read")
+                .help(
+                    "Strimzi's operator gives this image its command and files. Without the operator, use apache/kafka, which reads the same \
+                     variables.",
+                )
+                .key(first.name.as_str()),
+        );
+    }
+    let is_old =
+        reference.numbers().first() == Some(&3) && (reference.space, reference.name) == ("ubuntu", "kafka");
+    let has_file = process.mounts.iter().any(|m| m.target.as_str().contains("kafka"));
+    (is_old && !has_file).then(|| {
+        let message = format!("{} and {more} more have no effect: ubuntu/kafka does not read variables", first.name.as_str());
+        Diagnostic::at(Code::KL602, first.name.slice(), message)
+            .label("ignored")
+            .related_text(image, "up to 3.9, it also needs ZooKeeper")
+            .help("Mount a server.properties at /etc/kafka/server.properties, or use apache/kafka, which reads these variables.")
+            .key(first.name.as_str())
+    })
+}

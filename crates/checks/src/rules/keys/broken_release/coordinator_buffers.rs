@@ -1,0 +1,45 @@
+//! KL613: Kafka 4.0.0 keeps a buffer of the largest message size for each partition of `__consumer_offsets` that it leads (KAFKA-19427).
+//!
+//! Source: `CoordinatorRuntime`, which starts with 512 KiB from 4.0.1 on.
+
+use crate::rules::containers::memory::{MEBIBYTE, heap_of, shown};
+use crate::rules::prelude::*;
+use crate::rules::sizes::limits::brokers;
+
+const KEY: &str = "message.max.bytes";
+
+/// What `kafka-server-start.sh` sets.
+const DEFAULT_HEAP: u64 = 1024 * MEBIBYTE;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let all = brokers(cx, cx.cluster);
+    out.extend(all.iter().find_map(|node| judge(node, all.len() as u64, cx.cluster.complete)));
+}
+
+fn judge(node: &Node, brokers: u64, are_all: bool) -> Option<Diagnostic> {
+    let setting = node.settings.get(KEY)?;
+    let affected = VersionSet::parse("4.0.0");
+    if !node.versions.meets(affected) || !node.versions.within(VersionSet::minor(4, 0)) {
+        return None;
+    }
+    let number = |key: &str| node.lookup(key).known()?.parse::<u64>().ok();
+    let (size, partitions) = (number(KEY)?, number("offsets.topic.num.partitions")?.div_ceil(brokers));
+    let known = heap_of(node).map(|(heap, _)| heap);
+    let heap = known.unwrap_or(DEFAULT_HEAP);
+    if size.saturating_mul(partitions) < heap {
+        return None;
+    }
+    let message = format!(
+        "in Kafka 4.0.0, the group coordinator of {} keeps up to {partitions} buffers of {}, which do not fit into {} heap of {}",
+        node.name,
+        shown(size),
+        if known.is_some() { "its" } else { "the default" },
+        shown(heap)
+    );
+    let is_sure = known.is_some() && are_all && node.versions.within(affected);
+    let finding = Diagnostic::at(Code::KL613, setting.place(), message).label("KAFKA-19427").help(
+        "With many consumer groups, the broker stops with OutOfMemoryError. Upgrade to 4.0.1 or later, or set max.message.bytes on the \
+         topics with large messages instead.",
+    );
+    Some(finding.severity(if is_sure { Severity::Warning } else { Severity::Info }).node(&node.name).key(KEY))
+}

@@ -1,0 +1,56 @@
+//! KL613: settings that do not work because of a bug in this release.
+
+pub(crate) mod coordinator_buffers;
+
+use crate::rules::prelude::*;
+
+const KEY: &str = "offsets.topic.compression.codec";
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(compressed_offsets(cx.node));
+    out.extend(native_login(cx.node));
+}
+
+/// KAFKA-19760. `CoordinatorRuntime` is correct in 4.0.2, 4.1.1 and all later releases.
+fn compressed_offsets(node: &Node) -> Option<Diagnostic> {
+    let setting = node.settings.get(KEY).filter(|_| node.is_broker())?;
+    let codec: u8 = setting.value.known()?.trim().parse().ok().filter(|codec| *codec > 0)?;
+    let affected =
+        ["4.0.0", "4.0.1", "4.1.0"].map(VersionSet::parse).into_iter().fold(VersionSet::NONE, VersionSet::or);
+    let hit = node.versions.and(affected);
+    let is_likely = !hit.is_empty() && node.is_release_told();
+    is_likely.then(|| {
+        let message = format!("{} compresses offsets ({KEY}={codec}), which fails in Kafka {}", node.name, hit.describe());
+        Diagnostic::at(Code::KL613, setting.place(), message)
+            .label("KAFKA-19760")
+            .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
+            .help(
+                "The broker overfills compressed batches, and consumers cannot commit their offsets (RecordTooLargeException). Remove the setting, or \
+                 upgrade to 4.0.2, 4.1.1 or later.",
+            )
+            .key(KEY)
+    })
+}
+
+/// KAFKA-19584, which was still open when 4.2.0 was the newest release (apache/kafka#22023).
+fn native_login(node: &Node) -> Option<Diagnostic> {
+    if node.image.family != Family::ApacheNative
+        || !node.versions.within(VersionSet::between((4, 0, 0), (4, 2, 1)))
+    {
+        return None;
+    }
+    let (setting, listeners) = node.listeners()?;
+    let listener = listeners
+        .iter()
+        .find(|l| node.protocol_of(l.name).is_some_and(|protocol| protocol.starts_with("SASL")))?;
+    let message = format!(
+        "the listener {} of {} uses SASL, which does not work in apache/kafka-native",
+        listener.name, node.name
+    );
+    let finding = Diagnostic::at(Code::KL613, listener.entry, message).label("KAFKA-19584");
+    Some(
+        finding
+            .help("Logins fail in this image. Use apache/kafka with the same settings.")
+            .key(setting.key()),
+    )
+}

@@ -1,0 +1,47 @@
+//! KL509: a connector that refers to a configuration provider which its worker does not have.
+//!
+//! Source: `Worker.initConfigTransformer`, and `ConfigTransformer`, which leaves such a reference as it is.
+
+use crate::rules::prelude::*;
+use knowledge::kafka::provider;
+
+const PROVIDERS: &str = "config.providers";
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.connectors.iter().filter_map(|connector| judge(cx, connector)));
+}
+
+fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
+    let worker =
+        cx.model.neighbour_of(connector.worker?).filter(|w| w.is_complete && w.is_started_by_image)?;
+    let listed = worker.get(PROVIDERS);
+    if listed.is_some_and(|list| list.value.known().is_none())
+        || cx.may_get(worker, PROVIDERS)
+        || worker.build_steps.iter().any(|step| step.as_str().contains(PROVIDERS))
+    {
+        return None;
+    }
+    // Unlike Kafka's own settings, a worker allows blanks in the list.
+    let resolves = |name: &str| {
+        listed.is_some_and(|list| list::filled(list.value.slice()).any(|own| own.as_str() == name))
+            && worker.get(&format!("{PROVIDERS}.{name}.class")).is_some()
+    };
+    let (key, name) =
+        connector.providers.iter().find(|(_, name)| provider::is_usual(name) && !resolves(name))?;
+
+    // The name of a variable becomes a key in lower case.
+    let lower = name.to_lowercase();
+    let rename = if lower == *name { String::new() } else { format!(" Write {lower} here, too.") };
+    let message = format!("{} does not resolve ${{{name}:…}} in {}", worker.title(), key.as_str());
+    let variable = |key: &str| worker.program.variable(key);
+    let finding = Diagnostic::at(Code::KL509, key.slice(), message)
+        .label("its value is taken literally")
+        .related(listed.map_or(worker.anchor, |list| list.value.span()), format!("has no provider named `{name}`"))
+        .help(format!(
+            "The connector gets the text itself as the value. Add `{lower}` to the worker's {}, and set {} to {}.{rename}",
+            variable(PROVIDERS),
+            variable(&format!("{PROVIDERS}.{lower}.class")),
+            provider::usual_class(name)
+        ));
+    Some(finding.key(key.as_str()))
+}

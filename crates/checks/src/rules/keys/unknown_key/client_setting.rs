@@ -1,0 +1,162 @@
+//! KL501 in programs beside the brokers: a setting that is passed on to a Kafka client, which does not know it.
+
+use crate::rules::prelude::*;
+use knowledge::neighbour::variables::bare;
+use knowledge::neighbour::{Parser, SPRING, base};
+use knowledge::spelling;
+
+/// Names of librdkafka, and what Kafka's own clients have instead.
+pub(crate) const OF_LIBRDKAFKA: [(&str, &str); 9] = [
+    ("sasl.mechanisms", "sasl.mechanism"),
+    ("sasl.username", "sasl.jaas.config"),
+    ("sasl.password", "sasl.jaas.config"),
+    ("metadata.broker.list", "bootstrap.servers"),
+    ("ssl.ca.location", "ssl.truststore.location"),
+    ("ssl.certificate.location", "ssl.keystore.location"),
+    ("ssl.key.location", "ssl.keystore.location"),
+    ("ssl.key.password", ""),
+    ("enable.ssl.certificate.verification", "ssl.endpoint.identification.algorithm"),
+];
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        // The keys of other property files are checked with those of Kafka's own clients.
+        if neighbour.process.is_some() || neighbour.program.parser == Parser::Framework {
+            let judge = |setting| {
+                unread(neighbour, setting)
+                    .or_else(|| misspelt(cx, neighbour, setting))
+                    .or_else(|| judge(neighbour, setting))
+            };
+            out.extend(neighbour.settings.iter().filter_map(judge));
+        }
+    }
+}
+
+/// The program itself has another name for it.
+fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
+    let (right, why) = neighbour.program.unread.iter().find_map(|(wrong, right, why)| {
+        let right = match wrong.contains('*') {
+            true => format!("{}{right}", base(wrong, setting.key())?),
+            false => format!("{right}{}", setting.key().strip_prefix(wrong)?),
+        };
+        Some((right, why))
+    })?;
+    if neighbour.get(&right).is_some() {
+        return None;
+    }
+    let right = neighbour.written_like(setting, &right);
+    let name = setting.name.as_str();
+    Some(
+        Diagnostic::at(
+            Code::KL501,
+            setting.name.slice(),
+            format!("{} does not read {name}", neighbour.title()),
+        )
+        .label(format!("must be {right}"))
+        .help(format!("{why} Write {right}."))
+        .key(name),
+    )
+}
+
+/// One or two letters away from a key of the program. Spring ignores case, dashes and underscores,
+/// and a variable has underscores only.
+fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
+    let keys = neighbour.program.main_keys;
+    let wanted = bare(setting.key());
+    // `spring.kafka.bootstrap`, unless the program's own code takes it.
+    let is_cut_off = |key: &str| {
+        key.strip_suffix("-servers") == Some(setting.key())
+            && !cx.model.is_in_doubt(neighbour, Aspect::Settings, setting.key())
+    };
+    let is_near = |key: &&&str| spelling::is_near(&bare(key), &wanted) || is_cut_off(key);
+    let right = keys.iter().find(is_near).filter(|right| neighbour.get(right).is_none())?;
+    if keys.iter().any(|key| bare(key) == wanted) {
+        return None;
+    }
+    let name = setting.name.as_str();
+    let advice = match right.ends_with("deserializer") && setting.value.as_str().ends_with("Serializer") {
+        true => "Remove it, or correct the name and use a Deserializer as its value.",
+        false => "Correct the name.",
+    };
+    let severity = severity(is_springs_default(neighbour, right, setting.value.as_str().trim()));
+    let right = neighbour.written_like(setting, right);
+    Some(
+        Diagnostic::at(
+            Code::KL501,
+            setting.name.slice(),
+            format!("{} does not know {name}", neighbour.title()),
+        )
+        .label(format!("must be {right}"))
+        .severity(severity)
+        .help(format!("The program ignores it without a message, and uses its default. {advice}"))
+        .key(name),
+    )
+}
+
+/// Nothing is lost if the value applies anyway.
+fn severity(is_default: bool) -> Severity {
+    if is_default { Severity::Info } else { Severity::Warning }
+}
+
+/// A variable is there to override a file, so only a file's value can be the one that applies anyway.
+fn is_springs_default(neighbour: &Neighbour, key: &str, value: &str) -> bool {
+    let is_for_strings = matches!(
+        value.strip_prefix("org.apache.kafka.common.serialization."),
+        Some("StringSerializer" | "StringDeserializer")
+    );
+    neighbour.program.name == SPRING
+        && neighbour.process.is_none()
+        && (key.ends_with("serializer") && is_for_strings
+            || key.ends_with("-servers")
+                && value
+                    == neighbour.links().next().map_or("localhost:9092", |link| link.servers.value.as_str()))
+}
+
+fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
+    let passed_on = neighbour.program.clients.iter().filter(|clients| !clients.is_renamed());
+    let found =
+        passed_on.filter_map(|clients| Some((clients.key(setting.key(), "")?, clients.kinds))).next_back();
+    let (key, kinds) = found?;
+    if Scope::ALL.iter().any(|scope| !catalog::defs(*scope, key).is_empty()) {
+        return None;
+    }
+    let (right, why) = match OF_LIBRDKAFKA.iter().find(|(name, right)| *name == key && !right.is_empty()) {
+        Some((_, right)) => (*right, "a name of librdkafka"),
+        None => (catalog::nearest(kinds, key, catalog::all_releases())?.key, "unknown key"),
+    };
+    let start = setting.key().strip_suffix(key)?;
+    // Kafka Streams has keys of its own beside those of its clients, and some differ by a word only: `commit.interval.ms`.
+    if start.contains("streams.")
+        && !key.starts_with("sasl.")
+        && !key.starts_with("ssl.")
+        && !spelling::is_near(key, right)
+    {
+        return None;
+    }
+    let mut defaults =
+        kinds.iter().flat_map(|kind| catalog::defs(*kind, right)).map(|def| def.default.value()).peekable();
+    let is_default =
+        defaults.peek().is_some() && defaults.all(|default| default == Some(setting.value.as_str().trim()));
+    // Spring turns it off unless it is set.
+    let is_default = match right == "enable.auto.commit" && neighbour.program.name == SPRING {
+        true => setting.value.as_str().trim() == "false",
+        false => is_default,
+    };
+    let right = format!("{start}{right}");
+    if neighbour.get(&right).is_some() {
+        return None;
+    }
+    let right = neighbour.written_like(setting, &right);
+    let message = format!(
+        "{} passes {} on to Kafka's client, which does not know it; did you mean {right}?",
+        neighbour.title(),
+        setting.name.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL501, setting.name.slice(), message)
+            .severity(severity(is_default))
+            .label(why)
+            .help("The client ignores unknown settings, so its default applies. Correct the name.")
+            .key(setting.name.as_str()),
+    )
+}

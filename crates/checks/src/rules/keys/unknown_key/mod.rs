@@ -1,0 +1,177 @@
+//! KL501: a key that no release knows, but that is close to a real one or starts like Kafka's own.
+
+pub(crate) mod client_setting;
+pub(crate) mod topic_setting;
+
+use std::sync::OnceLock;
+
+use super::finding::{at, rename, shown};
+use super::loss;
+use super::owner::Owner;
+use crate::rules::prelude::*;
+use knowledge::kafka::accepted_values;
+use knowledge::kafka::catalog::Nearest;
+
+pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> {
+    let key = setting.key();
+    // Bitnami's chart writes it, for the folder of the log files. Renaming it would move the data.
+    if key == "logs.dir" && setting.value.as_str().trim() == "/opt/bitnami/kafka/logs" {
+        return None;
+    }
+    // Kafka Streams has it, and so do applications that create topics.
+    if key == "replication.factor" && owner.node.is_none() && !owner.scopes.contains(&Scope::Topic) {
+        return None;
+    }
+    // A key without value and separator is a stray line, which KL012 reports.
+    if setting.value.as_str().is_empty() && !key.contains('.') {
+        return None;
+    }
+    let near = of_topic_name(owner, key)
+        .or_else(|| catalog::nearest(owner.scopes, key, owner.versions.bits()))
+        .or_else(|| catalog::nearest(&Scope::ALL, key, owner.versions.bits()));
+    let finding = describe(owner, setting, near.as_ref())?;
+    Some(if loss::by_unknown(owner, setting, near.as_ref()) {
+        finding
+    } else {
+        finding.severity(Severity::Info)
+    })
+}
+
+fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Option<Diagnostic> {
+    let key = setting.key();
+    let help =
+        "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.";
+    // A switch in the scripts of Bitnami's image, which other images turn into a property.
+    if let Some(node) = owner.node.filter(|n| n.image.family != Family::Bitnami)
+        && (key == "allow.plaintext.listener" || key == "enable.kraft" && node.is_kraft() && node.image_known)
+        && setting.mapped.is_some()
+    {
+        let message =
+            format!("{} is a variable of Bitnami's image and has no effect on {}", shown(setting), node.name);
+        let help = "Other images do not need it, so nothing is lost. Remove it.";
+        let finding = at(Code::KL501, setting, message).label("only for Bitnami's image").help(help);
+        return Some(finding.severity(Severity::Info));
+    }
+    if let Some(node) = owner.node.filter(|n| n.image_known && n.image.family != Family::Wurstmeister)
+        && key == "create.topics"
+        && setting.mapped.is_some()
+    {
+        let message = format!(
+            "{} is a variable of wurstmeister's image and has no effect on {}",
+            setting.name.as_str(),
+            node.name
+        );
+        let help = "This image does not create the topics. Create them once the broker is up, for example from a service of their own, and remove the variable.";
+        return Some(at(Code::KL501, setting, message).label("only for wurstmeister/kafka").help(help));
+    }
+    // Old guides to large messages name it for consumers and brokers alike. `fetch.max.bytes` is something else on a broker.
+    if key == "fetch.message.max.bytes" && owner.node.is_some() {
+        let message = format!("Kafka has no setting {}; only consumers before 2.0 had it", shown(setting));
+        let help = "It has no effect. For large messages, brokers only need message.max.bytes, and producers max.request.size. Remove it.";
+        return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
+    }
+    let Some(near) = near else {
+        // Confluent Server has its own keys, and the entrypoint of an unknown image may read any variable.
+        let others = owner.node.is_some_and(|n| {
+            let unknown_image = n.image.family == Family::Unknown && n.process.is_some();
+            unknown_image || matches!(n.image.family, Family::ConfluentServer | Family::ConfluentLocal)
+        });
+        // An env file often has the variables of applications, too.
+        let is_shared = setting.origin == Origin::EnvFile
+            && ["producer.", "consumer.", "group."].iter().any(|start| key.starts_with(start));
+        if others || is_shared || !is_own_space(key) || owner.node.is_none() {
+            return None;
+        }
+        let help = match catalog::units::convertible(key, owner.versions.bits()) {
+            Some((real, unit)) => format!(
+                "Kafka silently ignores unknown keys. Convert the value to {unit}, and set {real} instead."
+            ),
+            None => help.to_owned(),
+        };
+        let message = format!("Kafka 3.0 and later have no {} setting {}", owner.what, shown(setting));
+        return Some(at(Code::KL501, setting, message).label("unknown key").help(help));
+    };
+    let here = owner.scopes.contains(&near.scope);
+    let right = owner.settings.get(near.key).filter(|s| s.origin != Origin::Image);
+    let message = if near.only_case {
+        format!("{} differs from {} in letter case, so Kafka does not know it", shown(setting), near.key)
+    } else {
+        format!("Kafka has no setting {}; did you mean {}?", shown(setting), near.key)
+    };
+    let label = if here {
+        "unknown key".to_owned()
+    } else {
+        format!("unknown key; {} is not a {} setting either", near.key, owner.what)
+    };
+    let mut finding = at(Code::KL501, setting, message).label(label).help(help);
+    if let Some(right) =
+        right.filter(|r| r.value.known().is_some() && r.value.known() == setting.value.known())
+    {
+        return Some(
+            finding
+                .related_value(right.name.slice(), "the right name has the same value")
+                .help(
+                    "The right name is already set to the same value, so nothing is lost. Remove this line.",
+                )
+                .severity(Severity::Info),
+        );
+    }
+    if let Some(right) = right {
+        let help = format!(
+            "{} is set, too, and only its value counts. Correct that value if it is wrong, and remove this line.",
+            right.name.as_str()
+        );
+        return Some(finding.help(help));
+    }
+    let has_zookeeper =
+        owner.node.is_some_and(|n| !n.is_kraft() && n.settings.get("zookeeper.connect").is_some());
+    let migrates = owner.settings.get("zookeeper.metadata.migration.enable").is_some();
+    if has_zookeeper && !migrates && near.key == "controller.listener.names" {
+        return Some(finding.help(
+            "This broker uses ZooKeeper, and controller.listener.names is for KRaft mode. Remove the line.",
+        ));
+    }
+    let used = owner.node.filter(|_| here).and_then(|node| node.lookup(near.key).known());
+    if !near.only_case && used.is_some() && used == setting.value.known().map(str::trim) {
+        let help = format!(
+            "Nothing is lost yet, because {} has this value by default. Correct the name, or remove it.",
+            near.key
+        );
+        finding = finding.severity(Severity::Info).help(help);
+    }
+    if here
+        && takes(near.scope, near.key, setting)
+        && let Some(edit) = rename(owner, setting, near.key)
+    {
+        let safety = if near.only_case { Safety::Safe } else { Safety::Unsafe };
+        finding =
+            finding.fix(Fix { safety, message: format!("rename it to {}", near.key), edits: vec![edit] });
+    }
+    Some(finding)
+}
+
+/// Most settings of topics are called `log.…` on a broker, but `segment.ms` is `log.roll.ms` there.
+fn of_topic_name(owner: &Owner<'_>, key: &str) -> Option<Nearest> {
+    let key = catalog::broker_default(key.strip_prefix("log.").filter(|_| owner.node.is_some())?)?;
+    let is_known = catalog::known_in(Scope::Server, key) & owner.versions.bits() != 0;
+    is_known.then_some(Nearest { key, scope: Scope::Server, only_case: false })
+}
+
+/// Would Kafka accept the value under the right name? If not, renaming alone only makes things worse.
+fn takes(scope: Scope, key: &str, setting: &Setting) -> bool {
+    let judge = |value| accepted_values::judge(scope, key, value, VersionSet::all());
+    !setting.value.known().is_some_and(|value| judge(value).is_malformed())
+}
+
+/// Does the key start like several of Kafka's own server keys?
+fn is_own_space(key: &str) -> bool {
+    static HEADS: OnceLock<HashSet<&'static str>> = OnceLock::new();
+    let heads = HEADS.get_or_init(|| {
+        // Leaves out words that others use too, because a reporter or plugin may read such a key.
+        const SHARED: [&str; 9] =
+            ["kafka", "metric", "metrics", "security", "ssl", "sasl", "client", "principal", "authorizer"];
+        let keys = catalog::keys(Scope::Server).chain(catalog::keys(Scope::Consumer));
+        keys.filter_map(|k| k.split_once('.').map(|(head, _)| head)).filter(|h| !SHARED.contains(h)).collect()
+    });
+    key.split_once('.').is_some_and(|(head, _)| heads.contains(head))
+}

@@ -1,0 +1,96 @@
+//! KL816: a program that speaks a protocol which Kafka 4 no longer answers.
+
+pub(crate) mod scram;
+
+use super::beside::beside;
+use crate::rules::prelude::*;
+use knowledge::neighbour::release::{is_since, numbers};
+use knowledge::neighbour::{self, Protocol};
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let kafka_4 = VersionSet::since((4, 0, 0));
+    let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
+    if brokers.peek().is_none() || !brokers.all(|node| node.versions.within(kafka_4)) {
+        return;
+    }
+    for neighbour in beside(cx) {
+        if let Some(finding) = old_release(cx, neighbour) {
+            out.push(finding);
+        } else if let Some(version) = &neighbour.program.protocol {
+            out.append(&mut protocol(neighbour, version));
+        }
+    }
+}
+
+const EFFECT: &str = "From 4.0 on, brokers close the connection when they get requests that old.";
+
+fn protocol(neighbour: &Neighbour, protocol: &Protocol) -> Vec<Diagnostic> {
+    let mut found = Vec::new();
+    let links: Vec<_> = neighbour.links().collect();
+    for link in &links {
+        let set: Vec<&Setting> = protocol
+            .keys
+            .iter()
+            .flat_map(|key| match key.contains('*') {
+                true => neighbour.all(key).collect::<Vec<_>>(),
+                false => neighbour.get(&format!("{}{key}", link.base)).into_iter().collect(),
+            })
+            .collect();
+        // With keys for one connection, the first one wins; a pattern has one key for each profile.
+        let is_pattern = protocol.keys.iter().any(|key| key.contains('*'));
+        for setting in set.iter().take(if is_pattern { set.len() } else { 1 }) {
+            let Some(version) = setting.value.known().map(str::trim) else { continue };
+            if is_since(&numbers(version), protocol.lowest) == Some(false) {
+                found.push(
+                    finding(neighbour, protocol, version, setting)
+                        .label("Kafka 4 does not answer this version"),
+                );
+            }
+        }
+        if let ([], Some((default, releases))) = (set.as_slice(), protocol.default)
+            && releases.has(&neighbour.release) == Some(true)
+            && !neighbour.has_other_files
+        {
+            found.push(
+                finding(neighbour, protocol, default, link.servers)
+                    .label("without a version for these brokers"),
+            );
+        }
+    }
+    found
+}
+
+fn finding(neighbour: &Neighbour, protocol: &Protocol, version: &str, at: &Setting) -> Diagnostic {
+    let message = format!(
+        "{} speaks the protocol version of Kafka {version}, which brokers from 4.0 on no longer answer",
+        neighbour.title()
+    );
+    Diagnostic::at(Code::KL816, at.place(), message)
+        .severity(Severity::Error)
+        .help(format!("{EFFECT} Set a newer version: `{}`.", protocol.example))
+        .key(at.name.as_str())
+}
+
+/// Its image has a client library that is too old.
+fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+    let lowest = neighbour.program.for_kafka_4;
+    if lowest.is_empty() || is_since(&neighbour.release, lowest) != Some(false) {
+        return None;
+    }
+    let first = neighbour.program.connections.first()?;
+    neighbour.links().find(|link| std::ptr::eq(link.connection, first))?;
+    let image = cx.model.process(neighbour.process?)?.image.as_ref()?;
+    neighbour::of_image(image.as_str())?;
+    let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
+    Some(
+        Diagnostic::at(
+            Code::KL816,
+            image.slice(),
+            format!("{} is too old for these brokers, which run Kafka 4", neighbour.title()),
+        )
+        .label("its Kafka client is too old")
+        .severity(Severity::Warning)
+        .help(format!("{EFFECT} Use release {} or later.", numbers.join(".")))
+        .key("image"),
+    )
+}

@@ -1,0 +1,137 @@
+//! KL812: a program that creates topics with more replicas than there are brokers.
+
+pub(crate) mod connectors;
+pub(crate) mod spring;
+
+use std::cmp::Reverse;
+
+use super::beside::{beside, leads_to};
+use crate::rules::prelude::*;
+use crate::rules::replication::brokers::{Brokers, Certainty};
+use crate::rules::{count, join_all};
+use knowledge::neighbour::{Created, Topic, mirror_maker};
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    // Other machines may have more brokers if only the voters are known to be here.
+    let known = Brokers::of(cx).filter(|brokers| brokers.certainty > Certainty::Voters);
+    let Some(brokers) = known.map(|brokers| brokers.count) else { return };
+    // MirrorMaker belongs to several clusters.
+    let is_mirror = |n: &&Neighbour| n.program.name == mirror_maker::PROGRAM.name;
+    for neighbour in beside(cx).filter(|n| !is_mirror(n)).chain(cx.mirrors()) {
+        let topics = neighbour.program.topics.iter().filter(|topic| topic.created != Created::Capped);
+        let mut too_high: Vec<(&Topic, u32, Option<&Setting>)> = topics
+            .filter_map(|topic| {
+                let (factor, setting) = factor(cx, neighbour, topic)?;
+                (factor > brokers).then_some((topic, factor, setting))
+            })
+            .collect();
+        // A value that is written is the better place for the finding.
+        too_high.sort_by_key(|(_, factor, setting)| (setting.is_none(), Reverse(*factor)));
+        // Clusters that mirror each other lack the same topics, so without their names they share one finding.
+        let is_named = is_mirror(&neighbour) && !(is_source(cx, neighbour) && is_target(cx, neighbour));
+        out.extend(finding(neighbour, (brokers, is_named.then_some(&cx.cluster.name)), &too_high));
+    }
+}
+
+/// `cluster` is named if the program uses several.
+fn finding(
+    neighbour: &Neighbour,
+    (brokers, cluster): (u32, Option<&String>),
+    too_high: &[(&Topic, u32, Option<&Setting>)],
+) -> Option<Diagnostic> {
+    let (first, factor, setting) = too_high.first()?;
+    let names: Vec<String> =
+        too_high.iter().map(|(topic, _, setting)| name_of(neighbour, topic, *setting)).collect();
+    let only = count(usize::try_from(brokers).unwrap_or(usize::MAX), "broker");
+    let message = format!(
+        "{} creates topics with {factor} replicas, but there {} only {only}{}",
+        neighbour.title(),
+        if brokers == 1 { "is" } else { "are" },
+        cluster.map_or_else(String::new, |name| format!(" in the cluster {name}"))
+    );
+    let finding = match setting {
+        Some(setting) => {
+            Diagnostic::at(Code::KL812, setting.place(), message).label(format!("too high for {only}"))
+        }
+        None => Diagnostic::new(Code::KL812, neighbour.anchor, message).label(format!(
+            "{} not set: the default is {factor}",
+            if names.len() == 1 { "its replication factor is" } else { "its replication factors are" }
+        )),
+    };
+    let finding =
+        too_high.iter().skip(1).filter_map(|(_, _, s)| *s).fold(finding, |finding, setting| {
+            finding.related_value(setting.place(), "this is too high as well")
+        });
+    Some(
+        finding
+            .help(format!(
+                "Kafka does not create them, and the program stops. Set {} to {brokers}, or start more brokers.",
+                join_all(&names)
+            ))
+            .key(names.first().map_or(first.key, String::as_str)),
+    )
+}
+
+/// The setting for the replication factor of a topic, as the user has to write it.
+pub(super) fn name_of(neighbour: &Neighbour, topic: &Topic, setting: Option<&Setting>) -> String {
+    match setting {
+        Some(setting) => setting.name.as_str().to_owned(),
+        None if neighbour.process.is_some() => neighbour.program.variable(topic.key),
+        None => topic.key.to_owned(),
+    }
+}
+
+/// The replication factor that the program asks for; `None` if it is unknown or does not matter here.
+pub(crate) fn factor<'n>(
+    cx: &OneCluster<'_>,
+    neighbour: &'n Neighbour,
+    topic: &Topic,
+) -> Option<(u32, Option<&'n Setting>)> {
+    let is_created = match topic.created {
+        Created::Always | Created::Capped => true,
+        Created::With(key) => {
+            neighbour.get(key).is_some_and(|s| !s.value.as_str().trim().eq_ignore_ascii_case("false"))
+        }
+        Created::AtSource => is_source(cx, neighbour),
+        Created::AtTarget => is_target(cx, neighbour),
+    };
+    // A single cluster or flow may have a value of its own. `heartbeats.topic.replication.factor` is another topic's.
+    let is_other = |key: &str| {
+        neighbour
+            .program
+            .topics
+            .iter()
+            .any(|other| other.key.len() > topic.key.len() && key.ends_with(other.key))
+    };
+    let is_own = |s: &Setting| {
+        s.key().strip_suffix(topic.key).is_some_and(|rest| rest.ends_with('.')) && !is_other(s.key())
+    };
+    if !is_created || neighbour.settings.iter().any(is_own) {
+        return None;
+    }
+    match neighbour.get(topic.key) {
+        Some(setting) => Some((setting.value.known()?.trim().parse().ok()?, Some(setting))),
+        None => Some((
+            topic.default.filter(|_| neighbour.is_complete && !cx.may_get(neighbour, topic.key))?,
+            None,
+        )),
+    }
+}
+
+fn is_source(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
+    mirrors(cx, neighbour, |flow, alias| flow.starts_with(&format!("{alias}->")))
+}
+
+fn is_target(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
+    mirrors(cx, neighbour, |flow, alias| flow.ends_with(&format!("->{alias}")))
+}
+
+/// Is this cluster, under its alias, part of a flow `a->b` that is enabled?
+fn mirrors(cx: &OneCluster<'_>, neighbour: &Neighbour, is_part: impl Fn(&str, &str) -> bool) -> bool {
+    let flows = neighbour.settings.iter().filter(|s| s.value.known().map(str::trim) == Some("true"));
+    let flows: Vec<&str> = flows.filter_map(|s| s.key().strip_suffix(".enabled")).collect();
+    neighbour.links().filter(|link| leads_to(cx, neighbour, link)).any(|link| {
+        let alias = link.base.trim_end_matches('.');
+        flows.iter().any(|flow| is_part(flow, alias))
+    })
+}

@@ -1,0 +1,56 @@
+//! KL812 in the code of a Spring application.
+//!
+//! Source: `KafkaAdmin.initialize` of Spring for Apache Kafka, which logs the failure and goes on.
+
+use crate::rules::count;
+use crate::rules::neighbours::beside::beside;
+use crate::rules::prelude::*;
+use crate::rules::replication::brokers::{Brokers, Certainty};
+use knowledge::neighbour::variables::bare;
+use model::Link;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut told = HashSet::default();
+    for application in beside(cx) {
+        let Some(replicas) = &application.code.replicas else { continue };
+        let Some(brokers) = Brokers::of(cx).filter(|brokers| brokers.certainty > Certainty::Voters) else {
+            return;
+        };
+        let mut too_high =
+            replicas.iter().filter(|n| n.as_str().parse().is_ok_and(|n: u32| n > brokers.count));
+        // Another profile may be for a larger cluster.
+        let mut profiles =
+            cx.model.neighbours.iter().filter(|n| n.process.is_none() && n.folder == application.folder);
+        let is_answered = |link: Link<'_>| {
+            cx.connections()
+                .iter()
+                .any(|c| link.servers.value.span().contains(c.asked.span()) && c.answer().is_some())
+        };
+        let stays = |n: &Neighbour| {
+            n.links().all(is_answered)
+                && !n.settings.iter().any(|s| bare(s.key()).ends_with("adminautocreate"))
+        };
+        let Some(first) =
+            too_high.next().filter(|_| application.links().next().is_some() && profiles.all(stays))
+        else {
+            continue;
+        };
+        let only = count(usize::try_from(brokers.count).unwrap_or(usize::MAX), "broker");
+        let message = format!(
+            "this Spring application creates a topic with {} replicas, but its cluster has only {only}",
+            first.as_str()
+        );
+        let finding = Diagnostic::at(Code::KL812, first.slice(), message)
+            .label(format!("too high for {only}"))
+            .related(application.anchor, "the settings of the application")
+            .help(format!(
+                "Spring logs \"Could not configure topics\" and starts without the topic. Write {}, or take the number from a setting.",
+                brokers.count
+            ))
+            .key("replication.factor");
+        let finding = too_high
+            .take(4)
+            .fold(finding, |finding, other| finding.related_text(other, "this is too high as well"));
+        out.extend(told.insert(first.span()).then_some(finding));
+    }
+}

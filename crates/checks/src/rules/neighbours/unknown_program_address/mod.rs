@@ -1,0 +1,129 @@
+//! KL814: a program that gives the other members of its group a host name that does not lead to it.
+
+pub(crate) mod mirrors;
+
+use super::groups::{pairs, value};
+use crate::rules::prelude::*;
+use knowledge::kafka::address::{host_of, is_loopback};
+use knowledge::neighbour::{Group, connect};
+
+pub(crate) fn of_replicas(cx: &WholeRun<'_>, out: &mut Sink) {
+    out.extend(cx.model.neighbours.iter().filter_map(|neighbour| replicated(cx, neighbour)));
+}
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut copies: Vec<&str> = Vec::new();
+    for [(a, group), (b, other)] in pairs(cx) {
+        let (x, y) = (value(a, group.id), value(b, other.id));
+        if x.is_none() || x != y {
+            continue;
+        }
+        for (from, to, group) in [(a, b, group), (b, a, other)] {
+            out.extend(unreachable(cx, from, to, group));
+        }
+        if !copies.contains(&b.name.as_str())
+            && let Some(finding) = same_address(a, b, group)
+        {
+            copies.push(&b.name);
+            out.push(finding);
+        }
+    }
+}
+
+/// All containers of a service have the same variables.
+fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+    let group = neighbour.program.group.as_ref()?;
+    let process = cx.model.process(neighbour.process?).filter(|process| !process.has_command())?;
+    // Swarm may give each its own group: `{{.Task.Slot}}`.
+    let replicas = process.workload().count.as_ref().filter(|_| {
+        neighbour.get(group.id.0).is_none_or(|id| id.value.known().is_some_and(|id| !id.contains("{{")))
+    })?;
+    let count = replicas.known()?.trim().parse::<u32>().ok().filter(|count| *count > 1)?;
+    let setting = neighbour.get(group.host)?;
+    let host = setting.value.known().filter(|host| !host.contains(['{', '$']))?;
+    let name = setting.name.as_str();
+    let all = if count == 2 { "both".to_owned() } else { format!("all {count}") };
+    let message = format!("{all} replicas of {} tell the others to reach them at {host}", neighbour.title());
+    let help = format!(
+        "{} Give each its own address in {name}: with a service for each in Compose, or from status.podIP in Kubernetes.",
+        group.unreachable
+    );
+    let finding = Diagnostic::at(Code::KL814, setting.place(), message).label("the same for all of them");
+    Some(finding.related_text(replicas, "several containers").help(help).key(name))
+}
+
+/// Both say that they are reached at one address, so the others never reach one of them.
+fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Diagnostic> {
+    let host = |n: &'_ Neighbour| Some(n.get(group.host)?.value.known()?.trim().to_lowercase());
+    let shared =
+        host(a).filter(|shared| !is_loopback(host_in(shared)) && host(b).as_ref() == Some(shared))?;
+    // Projects with a service of the same name are usually alternatives.
+    let deployment = |n: &Neighbour| n.process.map(|at| at.deployment);
+    if !shared.contains('.') && deployment(a) != deployment(b) {
+        return None;
+    }
+    // Several can run on one machine, with different ports.
+    let ports = |n: &Neighbour| -> Vec<String> {
+        let is_port = |s: &&Setting| s.key().ends_with("port") || s.key().ends_with("listeners");
+        n.settings.iter().filter(is_port).map(|s| s.value.as_str().to_owned()).collect()
+    };
+    if ports(a) != ports(b) {
+        return None;
+    }
+    let (first, second) = (a.get(group.host)?, b.get(group.host)?);
+    let message =
+        format!("{} and {} both tell the others in their group to reach them at {shared}", a.name, b.name);
+    let finding = Diagnostic::at(Code::KL814, second.place(), message)
+        .label("also the address of another member")
+        .related_value(first.place(), format!("the address of {}", a.name))
+        .help(format!("{} Give each its own address in {}.", group.unreachable, second.name.as_str()));
+    Some(finding.key(second.name.as_str()))
+}
+
+/// ksqlDB gives the others a whole URL.
+fn host_in(address: &str) -> &str {
+    address.split_once("://").map_or(address, |(_, rest)| host_of(rest.trim_end_matches('/')))
+}
+
+/// `to` cannot resolve the name that `from` gives it.
+fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group) -> Option<Diagnostic> {
+    let setting: &Setting = from.get(group.host).filter(|_| !group.host.is_empty())?;
+    let whole = setting.value.known()?.trim().to_lowercase();
+    let host = host_in(&whole);
+    let (own, other) = (from.process?, to.process?);
+    let label = match cx.model.resolve_from(Some(other), host) {
+        // Seen with `RestServer.advertisedUrl` of 4.3.1.
+        _ if host.contains('_') && group.what == connect::CLUSTER => {
+            "Java finds no host in a URL with an underscore"
+        }
+        Resolved::Own if is_loopback(host) => "this is each container itself",
+        Resolved::Outside(name)
+            if !name.contains(['.', ':'])
+                && cx.model.is_nobodys(own.deployment, &name)
+                && cx.model.is_nobodys(other.deployment, &name) =>
+        {
+            "no container has this name"
+        }
+        _ => return None,
+    };
+    let process = match cx.model.process(own)?.name.as_str() {
+        name if host != whole => whole.replacen(&format!("//{host}"), &format!("//{name}"), 1),
+        name if name.contains('_') => {
+            format!("{}, and give the service this `hostname`", name.replace('_', "-"))
+        }
+        name => format!("{name}, the name of the service"),
+    };
+    Some(
+        Diagnostic::at(
+            Code::KL814,
+            setting.place(),
+            format!(
+                "{} tells the others in its group to reach it at {host}, which they cannot",
+                from.title()
+            ),
+        )
+        .label(label)
+        .help(format!("{} Set {} to {process}.", group.unreachable, setting.name.as_str()))
+        .key(setting.name.as_str()),
+    )
+}

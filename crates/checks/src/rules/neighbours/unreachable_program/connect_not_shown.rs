@@ -1,0 +1,86 @@
+//! KL820: a program that is to show or manage the connectors of a worker, but does not find them.
+//!
+//! Sources: confluentinc/cp-all-in-one#94, #123; tchiotludo/akhq#170, #208.
+
+use crate::rules::prelude::*;
+use knowledge::image::reference::Reference;
+use knowledge::neighbour::release::Releases;
+use knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let all = &cx.model.neighbours;
+    for center in all.iter().filter(|n| n.program.name == control_center::PROGRAM.name) {
+        out.extend(all.iter().find_map(|worker| without_page(cx, center, worker)));
+    }
+    out.extend(all.iter().filter(|n| n.program.name == AKHQ).filter_map(without_list));
+    out.extend(all.iter().filter(|n| n.program.name == KSQLDB).filter_map(|server| without_url(cx, server)));
+}
+
+/// ksqlDB manages connectors at `ksql.connect.url`, which is `http://localhost:8083` by default.
+fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Diagnostic> {
+    let at = server.process.filter(|at| server.is_complete && cx.model.has_own_container(*at))?;
+    if !server.code.manages_connectors || server.settings.iter().any(|s| s.key().contains("connect.")) {
+        return None;
+    }
+    let mut beside = (0..cx.model.deployment_of(at)?.processes.len())
+        .filter_map(|process| cx.model.neighbour_of(ProcessRef { process, ..at }));
+    let worker = beside.find(|n| connect::is_worker(n.program))?;
+
+    let name = cx.model.process(worker.process?)?.name.as_str();
+    let variable = server.program.variable("ksql.connect.url");
+    Some(
+        Diagnostic::new(
+            Code::KL820,
+            server.anchor,
+            format!("{} looks for Connect at localhost:8083, which is its own container", server.title()),
+        )
+        .label(format!("{variable} is not set"))
+        .related(worker.anchor, "the worker")
+        .help(format!("CREATE CONNECTOR and SHOW CONNECTORS fail. Set {variable} to http://{name}:8083."))
+        .key(variable),
+    )
+}
+
+/// AKHQ knows several Connect clusters from release 0.12 on.
+fn without_list(akhq: &Neighbour) -> Option<Diagnostic> {
+    let is_new = Releases::since(&[0, 12]).has(&akhq.release) == Some(true);
+    let url = akhq.all("akhq.connections.*.connect.url").next().filter(|_| is_new)?;
+    Some(
+        Diagnostic::at(Code::KL820, url.name.slice(), format!("{} needs a list under connect", akhq.title()))
+            .label("not in a list")
+            .help("It does not show this Connect cluster. Write `- name: connect` above this line, and line up `url` with `name`.")
+            .key(url.name.as_str()),
+    )
+}
+
+/// Control Center asks for a page that only Confluent's own edition of Connect has.
+fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Option<Diagnostic> {
+    const ENDPOINT: &str = "CONTROL_CENTER_CONNECT_HEALTHCHECK_ENDPOINT";
+    let (at, process) = (worker.process?, cx.model.process(worker.process?)?);
+    let image = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
+    // Confluent builds kafka-connect-datagen on cp-kafka-connect.
+    let is_plain = image == "kafka-connect-datagen"
+        || connect::is_worker(worker.program)
+            && worker.is_started_by_image
+            && !worker.program.has_image("cp-server-connect");
+    let is_old = Releases::since(&[7, 1]).has(&center.release) != Some(true);
+    let has_endpoint = center.settings.iter().any(|s| s.name.as_str() == ENDPOINT);
+    if !is_plain || is_old || has_endpoint {
+        return None;
+    }
+    let is_cluster = |name: &str| name.starts_with("CONTROL_CENTER_CONNECT_") && name.ends_with("CLUSTER");
+    let asks = center.settings.iter().filter(|_| center.is_complete).find(|s| {
+        let address = s.value.as_str().rsplit('/').next().unwrap_or_default();
+        let host = address.split(':').next().unwrap_or_default();
+        let called = center.process.and_then(|from| cx.model.process_at(from.deployment, host));
+        is_cluster(s.name.as_str()) && called == Some(at)
+    })?;
+    let message = format!("{} does not show {}", center.title(), worker.title());
+    Some(
+        Diagnostic::at(Code::KL820, asks.place(), message)
+            .label("it looks for /v1/metadata/id there")
+            .related(worker.anchor, "only the image cp-server-connect has this page")
+            .help(format!("Connect answers `404 Not Found`, and Control Center finds no Connect cluster. Set {ENDPOINT}: /connectors."))
+            .key(asks.name.as_str()),
+    )
+}

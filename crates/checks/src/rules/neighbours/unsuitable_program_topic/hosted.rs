@@ -1,0 +1,43 @@
+//! KL822: a program that creates topics with a replication factor that a hosted Kafka does not allow.
+
+use crate::rules::neighbours::beside::{of_absent_brokers, servers};
+use crate::rules::neighbours::program_topics_exceed_brokers::{factor, name_of};
+use crate::rules::prelude::*;
+use crate::rules::{count, join_all};
+use knowledge::kafka::hosted;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    out.extend(of_absent_brokers(cx).filter_map(|neighbour| judge(cx, neighbour)));
+}
+
+fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
+    let service = hosted::service(servers(neighbour)?.split(',').next()?)?;
+    let allowed = service.replicas?;
+    let topics = neighbour.program.topics.iter();
+    let mut refused: Vec<_> = topics
+        .filter_map(|topic| Some((topic, factor(cx, neighbour, topic).filter(|(own, _)| *own != allowed)?)))
+        .collect();
+    // A value that is written is the better place for the finding.
+    refused.sort_by_key(|(_, (_, setting))| setting.is_none());
+    let names: Vec<String> =
+        refused.iter().map(|(topic, (_, setting))| name_of(neighbour, topic, *setting)).collect();
+    let (_, (own, setting)) = refused.first()?;
+    let message = format!(
+        "{} creates topics with {}, but {} only allows {allowed}",
+        neighbour.title(),
+        count(usize::try_from(*own).ok()?, "replica"),
+        service.name
+    );
+    let finding = match setting {
+        Some(setting) => {
+            Diagnostic::at(Code::KL822, setting.place(), message).label(format!("must be {allowed}"))
+        }
+        None => Diagnostic::new(Code::KL822, neighbour.anchor, message)
+            .label(format!("no replication factor is set: the default is {own}")),
+    };
+    let help = format!(
+        "Unless the topics exist, the program stops: `Topic replication factor must be {allowed}`. Set {} to {allowed}.",
+        join_all(&names)
+    );
+    Some(finding.help(help).severity(Severity::Warning).key(names.first()?))
+}

@@ -1,0 +1,114 @@
+//! KL822: a topic that a command creates for Connect or Schema Registry, but not in the shape that the program demands.
+
+pub(crate) mod hosted;
+
+use super::beside::beside;
+use crate::rules::prelude::*;
+use knowledge::kafka::placeholder;
+use knowledge::neighbour::APICURIO;
+use knowledge::neighbour::release::Releases;
+use model::Topic;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let topics = || cx.cluster.topics.iter().filter_map(|i| cx.model.topics.get(*i));
+    // `kafka-configs --alter` may set it later.
+    let with_policy: HashSet<&str> =
+        topics().filter(|topic| policy(topic).is_some()).map(|topic| topic.name.as_str()).collect();
+    for topic in topics() {
+        let has_policy = with_policy.contains(topic.name.as_str());
+        out.extend(beside(cx).find_map(|n| judge(n, topic, has_policy).or_else(|| journal(n, topic))));
+    }
+}
+
+/// A worker that keeps two kinds of records in one topic.
+pub(crate) fn used_twice(cx: &WholeRun<'_>, out: &mut Sink) {
+    for neighbour in &cx.model.neighbours {
+        let keys = neighbour.program.group.iter().flat_map(|group| group.topics);
+        let set: Vec<_> = keys
+            .filter_map(|(key, _)| neighbour.get(key))
+            .filter(|s| s.value.known().is_some_and(|name| !placeholder::is_in(name)))
+            .collect();
+        let mut pairs = set.iter().enumerate().flat_map(|(i, a)| set.iter().skip(i + 1).map(move |b| (a, b)));
+        let Some((first, second)) = pairs.find(|(a, b)| a.value.as_str() == b.value.as_str()) else {
+            continue;
+        };
+        let message =
+            format!("{} has the same topic as {} and as {}", neighbour.title(), first.key(), second.key());
+        let help = "The worker needs different numbers of partitions in them, and cannot read the records of one as those of the other. \
+            Give each topic its own name.";
+        let finding = Diagnostic::at(Code::KL822, second.place(), message)
+            .label("the same topic again")
+            .severity(Severity::Warning);
+        out.push(finding.related_value(first.place(), "its first use").help(help).key(second.name.as_str()));
+    }
+}
+
+/// Apicurio keeps every change in its journal, and from 3.1.3 on checks that Kafka does as well (`KafkaSqlRegistryStorage`).
+fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Diagnostic> {
+    const TOPIC: &str = "apicurio.kafkasql.topic";
+    let name = neighbour.get(TOPIC).map_or("kafkasql-journal", |s| s.value.as_str());
+    let is_new = Releases::since(&[3, 1, 3]).has(&neighbour.release) == Some(true);
+    if neighbour.program.name != APICURIO || !is_new || topic.name.known() != Some(name) {
+        return None;
+    }
+    let is_wrong = |(key, value): &&(Text, Text)| match key.as_str() {
+        "cleanup.policy" => value.known().is_some_and(|v| v.contains("compact")),
+        "retention.ms" | "retention.bytes" => value.known().is_some_and(|v| v.trim() != "-1"),
+        _ => false,
+    };
+    let (key, value) = topic.configs.iter().find(is_wrong)?;
+    let message = format!(
+        "{} does not start with {}={} of its topic {name}",
+        neighbour.title(),
+        key.as_str(),
+        value.as_str()
+    );
+    Some(
+        Diagnostic::at(Code::KL822, value.slice(), message)
+            .severity(Severity::Error)
+            .label("loses parts of the journal")
+            .related(neighbour.anchor, "the program")
+            .help("The journal must keep all messages. Create it with --config cleanup.policy=delete --config retention.ms=-1, or let the program create it."),
+    )
+}
+
+/// `KafkaConfigBackingStore`, `TopicAdmin.verifyTopicCleanupPolicyOnlyCompact`, `KafkaStore.verifySchemaTopic`.
+fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Diagnostic> {
+    let name = topic.name.known()?;
+    let keys = neighbour.program.group.iter().flat_map(|group| group.topics);
+    let is_it = |(key, default): &&(&str, Option<&str>)| match neighbour.get(key) {
+        Some(setting) => setting.value.known().map(str::trim) == Some(name),
+        None => *default == Some(name) && neighbour.is_complete,
+    };
+    let (key, _) = { keys }.find(is_it)?;
+    let title = neighbour.title();
+    let finding = |place, message: String, label: &'static str, help: String| {
+        let finding =
+            Diagnostic::at(Code::KL822, place, message).severity(Severity::Error).label(label).help(help);
+        Some(match neighbour.get(key) {
+            Some(setting) => finding.related_value(setting.place(), "the program's topic"),
+            None => finding.related(neighbour.anchor, "the program"),
+        })
+    };
+    let has_one = matches!(*key, "config.storage.topic" | "kafkastore.topic" | "topic.name");
+    if let Some(partitions) =
+        topic.partitions.as_ref().filter(|p| has_one && p.known().is_some_and(|p| p.trim() != "1"))
+    {
+        let message = format!("{title} needs one partition in the topic {name}, not {}", partitions.as_str());
+        let help = "The program ends when it finds more, because their order matters. Create the topic with --partitions 1, or let the program create it.";
+        return finding(partitions.slice(), message, "must be 1", help.to_owned());
+    }
+    let policy = policy(topic);
+    if policy.map_or(has_policy, |value| value.known().is_none_or(|value| value.trim() == "compact")) {
+        return None;
+    }
+    let place = policy.map_or(topic.name.slice(), Text::slice);
+    let message = format!("{title} needs cleanup.policy=compact for the topic {name}");
+    let help = "Otherwise Kafka deletes what the program stored after some days, so the program ends when it sees that. Create the topic with \
+                --config cleanup.policy=compact, or let the program create it.";
+    finding(place, message, "without compaction", help.to_owned())
+}
+
+fn policy(topic: &Topic) -> Option<&Text> {
+    topic.configs.iter().find(|(key, _)| key.as_str() == "cleanup.policy").map(|(_, value)| value)
+}

@@ -1,0 +1,114 @@
+//! KL248: a container that uses host.docker.internal, which only Docker Desktop knows without further settings.
+
+use crate::rules::prelude::*;
+use model::connections::Place;
+use reading::container::Port;
+
+const HOST: &str = "host.docker.internal";
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let clients =
+        clients.flat_map(|c| c.bootstrap.iter().map(|(_, value)| (c.name.as_str(), c.process, value)));
+    let voters = cx.nodes(cx.cluster).filter_map(|node| {
+        let (setting, _) = node.voters()?;
+        Some((node.name.as_str(), node.process, &setting.value))
+    });
+    out.extend(cx.nodes(cx.cluster).find_map(|node| in_workflow(cx, node)));
+    out.extend(loopback_only(cx));
+    let sent = cx.connections().iter().filter_map(|connection| {
+        let (Place::Container(at), answer) = (connection.place, connection.answer()?) else { return None };
+        let (setting, advertised) = answer.node.advertised()?;
+        (advertised.named(answer.listener.name)?.host.as_str() == HOST).then_some((
+            connection.caller,
+            Some(at),
+            &setting.value,
+        ))
+    });
+    let mut seen: Vec<ProcessRef> = Vec::new();
+    for (name, at, value) in clients.chain(voters).chain(sent) {
+        let Some(at) = at.filter(|at| !seen.contains(at)) else { continue };
+        if let Some(finding) = judge(cx, name, at, value) {
+            seen.push(at);
+            out.push(finding);
+        }
+    }
+}
+
+/// Service containers of a workflow only run on Linux, where the steps of the job do not know the name.
+fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
+    let deployment = cx.model.deployment_of(node.process).filter(|p| p.is_workflow())?;
+    let (_, advertised) = node.advertised()?;
+    let listener = advertised.iter().find(|l| l.host.known() == Some(HOST))?;
+    let mut added = deployment.processes.iter().flat_map(|process| &process.instance.extra_hosts);
+    if added.any(|(name, _)| name.as_str() == HOST) || cx.model.is_in_doubt(node, Aspect::Names, HOST) {
+        return None;
+    }
+    let message =
+        format!("{} sends the steps of this job to {HOST}, a name that does not exist on Linux", node.name);
+    Some(
+        Diagnostic::at(Code::KL248, listener.host, message)
+            .label("only Docker Desktop knows it")
+            .help("The runner is a Linux machine, so clients connect once and then find no broker. Advertise localhost and the published port.")
+            .severity(Severity::Warning)
+            .key("advertised.listeners")
+            .node(&node.name),
+    )
+}
+
+/// `host-gateway` is the address of a bridge, where a port that is only published on 127.0.0.1 does not answer.
+fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
+    let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let asked = clients.filter(|c| c.process.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
+        let (_, port) = value
+            .known()
+            .filter(|servers| servers.contains(HOST))?
+            .split(',')
+            .find_map(|server| server.trim().split_once(HOST))?;
+        Some((value, port.strip_prefix(':')?.parse::<u16>().ok()?))
+    });
+    let (value, port) = asked?;
+    cx.nodes(cx.cluster).find_map(|node| {
+        let process = cx.model.process(node.process?)?;
+        let published = process.instance.ports.iter().filter(|p| p.publishes(port));
+        let all: Vec<&Port> = published.collect();
+        let [entry] = all.as_slice() else { return None };
+        entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
+        let message = format!("on Linux, containers do not reach port {port} of {} through {HOST}", node.name);
+        Some(
+            Diagnostic::at(Code::KL248, entry.text.slice(), message)
+                .label("only published on the loopback address")
+                .related_text(value, "a container asks for it here")
+                .help(format!(
+                    "There, the name leads to the address of a Docker network, not to 127.0.0.1. Publish the port without an address: \
+                     \"{port}:{}\".",
+                    entry.target.start
+                ))
+                .severity(Severity::Warning)
+                .key("ports")
+                .node(&node.name),
+        )
+    })
+}
+
+fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Option<Diagnostic> {
+    let start = value.as_str().find(HOST)?;
+    let process = cx.model.process(at)?;
+    if process.instance.extra_hosts.iter().any(|(host, _)| host.as_str() == HOST) {
+        return None;
+    }
+    let entry = match cx.model.deployment_of(at)?.platform.starts_one_by_one() {
+        true => format!("--add-host {HOST}:host-gateway"),
+        false => format!("extra_hosts: [\"{HOST}:host-gateway\"] to this service"),
+    };
+    let mut finding = Diagnostic::at(
+        Code::KL248,
+        value.slice().range(start..start + HOST.len()),
+        format!("{name} connects to {HOST}, a name that does not exist on Linux"),
+    )
+    .label("only Docker Desktop knows it")
+    .help(format!("If Kafka runs in the same project, use the name of its service. Otherwise add {entry}."))
+    .key("extra_hosts");
+    finding.add_node(name);
+    Some(finding)
+}

@@ -1,0 +1,16 @@
+//! Options, names and networks of Docker.
+
+mod desktop_only_host;
+mod name_on_default_network;
+mod option_behind_image;
+mod volume_for_a_file;
+
+use crate::rules::check::*;
+
+pub(crate) const CHECKS: &[Check] = &[
+    deployment(volume_for_a_file::check, &[KL617]),
+    run(option_behind_image::check, &[KL639]),
+    cluster_or_clients(desktop_only_host::check, &[KL248]),
+    node(name_on_default_network::check, &[KL249]),
+    cluster(name_on_default_network::of_clients, &[KL249]),
+];

@@ -1,0 +1,63 @@
+//! How each platform says things, for the advice of checks that do not know the platform.
+
+use crate::rules::join_names;
+use model::Platform;
+
+/// The words of one platform.
+pub(crate) struct Wording {
+    /// Where the variables of a container are set.
+    pub(crate) variables: &'static str,
+    /// The lines that choose its user, seen from the first of them.
+    pub(crate) user_lines: &'static str,
+    /// How a single file is mounted.
+    pub(crate) single_file: &'static str,
+    /// When data outside of volumes is lost.
+    pub(crate) data_loss: &'static str,
+    /// A health check that gives a line to a shell.
+    pub(crate) shell_check: fn(&str) -> String,
+    /// How folders of a read-only container become writable.
+    pub(crate) writable: fn(&[&str]) -> String,
+    /// How a program gets an option with a value.
+    pub(crate) with_option: fn([&str; 3]) -> String,
+}
+
+const COMPOSE: Wording = Wording {
+    variables: "under `environment`",
+    user_lines: "this line",
+    single_file: "at its own path",
+    data_loss: "`docker compose down` loses the data",
+    shell_check: |line| format!("[\"CMD-SHELL\", \"{line}\"]"),
+    writable: |folders| {
+        let entries = Vec::from_iter(folders.iter().map(|folder| format!("\"{folder}:uid=1000,gid=1000\"")));
+        format!("give Kafka's user the folders that it writes to: tmpfs: [{}]", entries.join(", "))
+    },
+    with_option: |words| format!("Give the service this command: {words:?}."),
+};
+
+const WORKFLOW: Wording = Wording { shell_check: |line| format!("--health-cmd \"{line}\""), ..COMPOSE };
+
+const DOCKER_RUN: Wording = Wording {
+    variables: "for the container",
+    data_loss: "A new container starts without the data of the old one",
+    ..WORKFLOW
+};
+
+const KUBERNETES: Wording = Wording {
+    user_lines: "runAsUser and runAsGroup",
+    single_file: "with subPath",
+    data_loss: "A new pod starts without the data of the old one",
+    shell_check: |line| format!("[\"sh\", \"-c\", \"{line}\"]"),
+    writable: |folders| format!("mount an emptyDir at {}", join_names(folders)),
+    with_option: |[_, arguments @ ..]| format!("Give the container these args: {arguments:?}."),
+    ..COMPOSE
+};
+
+/// The words of a platform.
+pub(crate) fn wording(platform: &Platform) -> &'static Wording {
+    match platform {
+        Platform::Compose | Platform::Host => &COMPOSE,
+        Platform::Workflow => &WORKFLOW,
+        Platform::DockerRun | Platform::Ansible | Platform::Dockerfile => &DOCKER_RUN,
+        Platform::Kubernetes(_) => &KUBERNETES,
+    }
+}

@@ -1,0 +1,195 @@
+//! KL119: a voter host that no network of the project can resolve, although the voter is a node of the project.
+
+pub(crate) mod misspelt;
+
+use std::collections::BTreeMap;
+use std::net::Ipv4Addr;
+
+use crate::rules::address::projects::in_one_project;
+use crate::rules::prelude::*;
+use crate::rules::voter_lists::{Listed, leads_to};
+use knowledge::kafka::voter::Voter;
+use model::{EndpointKind, Through};
+
+/// The entries with the same host, each with the list it is in.
+type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    if !in_one_project(cx, cluster) {
+        return;
+    }
+    let mut hits: Hits<'_, '_> = BTreeMap::new();
+    // Whether some list has no majority without these voters.
+    let mut stopped = false;
+    let owners = Owners::new(cx, cluster);
+    for list in cx.listed() {
+        let mut missing = 0;
+        for voter in list.voters.iter() {
+            let Some(host) = unresolvable(cx, list, &voter, &owners) else { continue };
+            missing += 1;
+            hits.entry(host).or_default().push((list, voter));
+        }
+        stopped |= missing * 2 >= list.voters.len() && missing > 0;
+    }
+    for (host, entries) in &hits {
+        out.extend(finding(cx, host, entries, stopped, &owners));
+    }
+    let by_luck = |list: &Listed<'_>| list.voters.iter().find_map(|voter| by_luck(cx, list, &voter, &owners));
+    out.extend(cx.listed().iter().find_map(by_luck));
+}
+
+/// An address that Docker gives to any container, in the order in which they start.
+fn by_luck(
+    cx: &Context<'_>,
+    list: &Listed<'_>,
+    voter: &Voter<'_>,
+    owners: &Owners<'_>,
+) -> Option<Diagnostic> {
+    let address: Ipv4Addr = voter.host()?.parse().ok()?;
+    let [first, second, ..] = address.octets();
+    let owner = owners.of(voter)?;
+    let (at, process) = (owner.process?, cx.model.process(owner.process?)?);
+    let deployment = cx.model.deployment_of(at)?;
+    // Docker's own range. A machine may have such an address, too, but then the port is published.
+    let is_dockers = first == 172 && (17..32).contains(&second);
+    let is_fixed = deployment.networks.iter().any(|n| !n.subnets.is_empty() || n.fixed_name.is_some())
+        || process.instance.is_on_flat_network()
+        || process.instance.names(EndpointKind::Address).next().is_some();
+    let is_published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
+    if !is_dockers
+        || is_fixed
+        || is_published
+        || owner.stack != Stack::Container
+        || !process.has_own_addresses()
+    {
+        return None;
+    }
+    let name = process.name.as_str();
+    Some(
+        Diagnostic::at(Code::KL119, voter.address.host, format!("{address} is only by chance the address of {}", owner.name))
+            .label("no network has fixed addresses")
+            .help(format!(
+                "Docker gives out addresses in the order in which containers start, so the voter is gone after a restart. Write {name} instead."
+            ))
+            .severity(Severity::Warning)
+            .key("controller.quorum.voters")
+            .node(&list.node.name),
+    )
+}
+
+/// The controllers of a cluster by id; `None` if several share the id.
+struct Owners<'m> {
+    by_id: BTreeMap<i32, Option<&'m Node>>,
+}
+
+impl<'m> Owners<'m> {
+    fn new(cx: &Context<'m>, cluster: &'m Cluster) -> Owners<'m> {
+        let mut by_id: BTreeMap<i32, Option<&'m Node>> = BTreeMap::new();
+        for node in cx.nodes(cluster).filter(|n| n.is_controller()) {
+            let Some(id) = node.id() else { continue };
+            by_id.entry(id).and_modify(|o| *o = None).or_insert(Some(node));
+        }
+        Owners { by_id }
+    }
+
+    fn of(&self, voter: &Voter<'_>) -> Option<&'m Node> {
+        *self.by_id.get(&voter.id?)?
+    }
+}
+
+/// The host, if nothing in the project has this name. A voter without a node in the project may be on another machine.
+fn unresolvable(
+    cx: &Context<'_>,
+    list: &Listed<'_>,
+    voter: &Voter<'_>,
+    owners: &Owners<'_>,
+) -> Option<String> {
+    let deployment = list.node.process?.deployment;
+    let owner = owners.of(voter)?;
+    let inside = owner.process.is_some_and(|at| at.deployment == deployment);
+    if !inside
+        || list.node.stack != Stack::Container
+        || owner.stack != Stack::Container
+        || cx.model.on_shared_network(list.node) && may_have_other_names(cx, owner)
+    {
+        return None;
+    }
+    let Resolved::Outside(host) = leads_to(cx.model, list.node, voter) else { return None };
+    // If the port is published, the name may be that of the machine.
+    let published = !matches!(cx.model.through(owner, voter.port()?), Through::No);
+    let plain = !host.contains('.') && !host.contains(':');
+    let unknown = plain && !published && cx.model.is_nobodys(deployment, &host);
+    (unknown || is_apart(cx, list, &host)).then(|| host.into_owned())
+}
+
+/// Can something outside the project give the node a name? Another project on its network cannot, but a file that includes this one can,
+/// and so can the DNS of Kubernetes or of the machine's own network.
+fn may_have_other_names(cx: &Context<'_>, node: &Node) -> bool {
+    let Some(at) = node.process else { return true };
+    cx.model.platform(at).has_flat_network()
+        || cx.model.maps_ports(at) == Some(false)
+        || cx.model.deployment_of(at).is_none_or(|deployment| deployment.fragment)
+}
+
+/// Whether the name exists, but only on networks that the node is not on.
+fn is_apart(cx: &Context<'_>, list: &Listed<'_>, host: &str) -> bool {
+    list.node.process.is_some_and(|at| cx.model.out_of_reach(at, host).is_some())
+}
+
+fn finding(
+    cx: &Context<'_>,
+    host: &str,
+    entries: &[(&Listed<'_>, Voter<'_>)],
+    stopped: bool,
+    owners: &Owners<'_>,
+) -> Option<Diagnostic> {
+    let (list, voter) = entries.first()?;
+    let owner = owners.of(voter)?;
+    let process = cx.model.process(owner.process?)?;
+    let names: Vec<&str> = entries.iter().map(|(l, _)| l.node.name.as_str()).collect();
+    let is_apart = is_apart(cx, list, host);
+    let message = format!(
+        "{} {} for voter {} at {host}, but {}: node {} is the service {}",
+        join_names(&names),
+        if names.len() == 1 { "looks" } else { "look" },
+        voter.id_text.as_str(),
+        if is_apart {
+            "that name is not on a network they share"
+        } else {
+            "nothing in this project has that name"
+        },
+        voter.id_text.as_str(),
+        process.name.as_str()
+    );
+    // On a shared network, a proxy of another project may have the name.
+    let is_certain = !cx.model.on_shared_network(list.node);
+    let advice = if is_apart {
+        "Put both services on a network where this name is defined.".to_owned()
+    } else {
+        format!("Use the service name {} in controller.quorum.voters on every node.", process.name.as_str())
+    };
+    let mut finding = Diagnostic::at(Code::KL119, voter.address.host, message)
+        .label("containers cannot resolve this host")
+        .related(process.name.span(), format!("node {} is here", voter.id_text.as_str()))
+        .severity(if stopped && is_certain { Severity::Error } else { Severity::Warning })
+        .help(format!(
+            "The name cannot be resolved (UnknownHostException), so {} {advice}",
+            if stopped {
+                "the quorum has no majority, or the brokers cannot reach their controller and shut down."
+            } else {
+                "this voter is never reached. The others still form a majority, but tolerate fewer failures."
+            }
+        ))
+        .key("controller.quorum.voters");
+    for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {
+        finding = finding.related_text(name, "another name of this service");
+    }
+    for (l, v) in entries {
+        finding = finding.node(&l.node.name);
+        if l.node != list.node {
+            finding = finding.related_value(v.address.host, format!("{} has it too", l.node.name));
+        }
+    }
+    Some(finding)
+}

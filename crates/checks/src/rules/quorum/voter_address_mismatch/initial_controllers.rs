@@ -1,0 +1,90 @@
+//! KL117: the entry of a controller in `--initial-controllers` has another id or another port than the controller.
+//!
+//! Source: booted clusters of 3.9.2 and 4.3.1.
+
+use crate::rules::prelude::*;
+use crate::rules::voter_lists::has_static_voters;
+use knowledge::kafka::storage_tool::{self, InitialController};
+
+const ONLY_AT_FIRST: &str = "The list only counts when an empty directory is formatted.";
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let found: Vec<_> =
+        cx.nodes(cx.cluster).filter(|n| n.is_controller()).filter_map(|node| finding(cx, node)).collect();
+    // Only several controllers whose entries are all wrong failed on each release.
+    let wrong = found.len();
+    for (finding, entries) in found {
+        let is_certain = entries > 1 && wrong >= entries;
+        out.push(finding.severity(if is_certain { Severity::Error } else { Severity::Warning }));
+    }
+}
+
+/// What is wrong with the entry for this node, and how many entries the list has.
+fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<(Diagnostic, usize)> {
+    // With several lists, the files do not say which one formats this node.
+    let mut lists = node.formats.iter().filter_map(|f| f.initial_controllers.as_ref());
+    let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
+    list.known().filter(|_| has_static_voters(node) == Some(false))?;
+    let entries = storage_tool::initial_controllers(list.slice()).ok()?;
+    let here: Vec<&InitialController<'_>> =
+        entries.iter().filter(|e| e.address.is_some_and(|(host, _)| is_own(cx, node, host))).collect();
+    let id = node.id()?;
+    let finding = match here.iter().find(|e| e.id == Some(id)) {
+        Some(own) if is_for_clients(node, own) => wrong_port(node, own),
+        _ => wrong_id(node, id, &here),
+    };
+    Some((finding?.node(&node.name).key("listeners"), entries.len()))
+}
+
+/// Does `host` lead to the node itself, with no published port on the way?
+fn is_own(cx: &OneCluster<'_>, node: &Node, host: &str) -> bool {
+    let is_on_host = !matches!(node.stack, Stack::Container | Stack::Unknown | Stack::Of(_));
+    match cx.model.resolve(node, host) {
+        Resolved::Own => is_on_host || !address::is_loopback(host),
+        Resolved::Outside(host) => is_on_host && cx.model.claims(node, &host),
+        Resolved::Node(_) | Resolved::OtherService | Resolved::Unknown => false,
+    }
+}
+
+fn port_of(entry: &InitialController<'_>) -> Option<u16> {
+    entry.address.map(|(_, port)| port)
+}
+
+fn is_for_clients(node: &Node, entry: &InitialController<'_>) -> bool {
+    node.broker_listeners().is_some_and(|all| all.iter().any(|l| l.port() == port_of(entry)))
+}
+
+fn wrong_port(node: &Node, own: &InitialController<'_>) -> Option<Diagnostic> {
+    let listener = *node.controller_listeners()?.first()?;
+    let (wrong, right) = (port_of(own)?, listener.port()?);
+    let message = format!(
+        "the initial controllers have {} on port {wrong}, but its controller listener is on {right}",
+        node.title()
+    );
+    (wrong != right).then(|| {
+        Diagnostic::at(Code::KL117, own.entry, message)
+            .label("where the other controllers look for it")
+            .related_value(listener.entry, "the controller listener")
+            .help(format!(
+                "The controllers cannot ask this one for its vote. Change the port to {right} in the list of every controller. {ONLY_AT_FIRST}"
+            ))
+    })
+}
+
+fn wrong_id(node: &Node, id: i32, here: &[&InitialController<'_>]) -> Option<Diagnostic> {
+    let port = node.controller_listeners()?.first()?.port()?;
+    let at_listener: Vec<_> = here.iter().filter(|e| port_of(e) == Some(port)).collect();
+    let [entry] = at_listener.as_slice() else { return None };
+    let (listed, (host, _)) = (entry.id.filter(|listed| *listed != id)?, entry.address?);
+    let message =
+        format!("the initial controllers have node {listed} at {host}:{port}, but that is {}", node.title());
+    Some(
+        Diagnostic::at(Code::KL117, entry.entry, message)
+            .label(format!("where the other controllers look for node {listed}"))
+            .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
+            .help(format!(
+                "With a wrong id, the quorum lacks this voter or may not work at all. Change the id to {id} in the list of every controller. {ONLY_AT_FIRST}"
+            ))
+            .key("node.id"),
+    )
+}

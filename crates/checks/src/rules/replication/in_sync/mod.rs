@@ -1,0 +1,283 @@
+//! KL311, KL312, KL316: how many replicas must be in sync, compared with how many there are.
+
+pub(crate) mod program_topics;
+
+use super::transactions;
+use crate::rules::key_spelling::spelled;
+use crate::rules::numbers::{Number, number};
+use crate::rules::prelude::*;
+use model::Topic;
+
+/// Up to 3.6, writes with acks=all fail if a topic has fewer replicas than must be in sync. Later, all of its replicas are enough
+/// (KAFKA-15583).
+fn strict() -> VersionSet {
+    VersionSet::before((3, 7, 0))
+}
+
+/// A factor, and the number of replicas of these topics that must be in sync.
+struct Pair {
+    factor: &'static str,
+    in_sync: &'static str,
+    /// What stops if the topics accept no writes.
+    stops: &'static str,
+}
+
+const PAIRS: [Pair; 3] = [
+    Pair {
+        factor: "offsets.topic.replication.factor",
+        in_sync: "min.insync.replicas",
+        stops: "consumer groups stop working, because the topic __consumer_offsets follows min.insync.replicas",
+    },
+    Pair {
+        factor: "transaction.state.log.replication.factor",
+        in_sync: "transaction.state.log.min.isr",
+        stops: "transactions time out",
+    },
+    Pair {
+        factor: "default.replication.factor",
+        in_sync: "min.insync.replicas",
+        stops: "topics with the default factor reject writes with acks=all",
+    },
+];
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
+    // Other machines may have more.
+    let all = if cx.cluster.complete { i64::try_from(brokers.len()).unwrap_or(i64::MAX) } else { i64::MAX };
+    for pair in &PAIRS {
+        let mut alike: Vec<(Relation, Vec<Broker<'_>>)> = Vec::new();
+        for node in &brokers {
+            let (Some(factor), Some(in_sync)) = (number(node, pair.factor), number(node, pair.in_sync))
+            else {
+                continue;
+            };
+            // Kafka's own defaults fit each other.
+            let Some(setting) = in_sync.setting.or(factor.setting) else { continue };
+            let Some(relation) = Relation::of(factor.value, in_sync.value, node.versions) else { continue };
+            let broker = Broker { node, factor, in_sync, setting };
+            match alike.iter_mut().find(|(r, _)| *r == relation) {
+                Some((_, all)) => all.push(broker),
+                None => alike.push((relation, vec![broker])),
+            }
+        }
+        for (relation, brokers) in &alike {
+            let Some(mut finding) = finding(pair, *relation, brokers, all) else { continue };
+            if pair.in_sync == "transaction.state.log.min.isr" && finding.code == Code::KL311 {
+                finding = match (relation, transactions::user(cx)) {
+                    (Relation::Fails, Some(user)) => finding.related(user, "needs transactions"),
+                    (Relation::MayFail, Some(user)) => {
+                        finding.severity(Severity::Warning).related(user, "needs transactions")
+                    }
+                    (Relation::Fails, None) => finding.severity(without_transactions(cx, brokers)),
+                    _ => finding,
+                };
+            }
+            out.push(finding);
+        }
+    }
+    let topics = cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
+    out.extend(topics.filter_map(|topic| of_topic(topic, &brokers)));
+}
+
+/// How bad it is that transactions fail, if no program in the files uses them.
+fn without_transactions(cx: &OneCluster<'_>, brokers: &[Broker<'_>]) -> Severity {
+    let is_written = brokers.iter().any(|broker| broker.in_sync.setting.is_some());
+    // The files of a server say nothing about its clients, and somebody has thought of transactions.
+    let is_server =
+        cx.cluster.clients.is_empty() && brokers.iter().all(|broker| broker.node.process.is_none());
+    match (cx.settings.production, is_written) {
+        (true, true) => Severity::Error,
+        (true, false) => Severity::Warning,
+        (false, true) if is_server => Severity::Warning,
+        (false, _) => Severity::Info,
+    }
+}
+
+struct Broker<'m> {
+    node: &'m Node,
+    factor: Number<'m>,
+    in_sync: Number<'m>,
+    /// The one of the two that is written.
+    setting: &'m Setting,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Relation {
+    /// No write with acks=all succeeds.
+    Fails,
+    /// The same, but only in some of the releases that the node may run.
+    MayFail,
+    /// There is a single replica, so the number has no effect.
+    Pointless,
+    /// Every replica must be in sync.
+    All,
+    /// One replica is enough, although there are several.
+    One,
+}
+
+impl Relation {
+    fn of(factor: i64, in_sync: i64, versions: VersionSet) -> Option<Relation> {
+        Some(match (factor, in_sync) {
+            _ if in_sync > factor && versions.within(strict()) => Relation::Fails,
+            _ if in_sync > factor && versions.meets(strict()) => Relation::MayFail,
+            (1, 2..) => Relation::Pointless,
+            (2.., _) if in_sync >= factor => Relation::All,
+            (3.., 1) => Relation::One,
+            _ => return None,
+        })
+    }
+}
+
+/// `all`: how many brokers the cluster has, which no factor can exceed.
+fn finding(pair: &Pair, relation: Relation, brokers: &[Broker<'_>], all: i64) -> Option<Diagnostic> {
+    let Broker { node, factor, in_sync, setting } = brokers.first()?;
+    let (wanted, has) = (in_sync.value, factor.value);
+    let is_default_factor = pair.factor == "default.replication.factor";
+    let by_default = |n: &Number<'_>| if n.setting.is_none() { " by default" } else { "" };
+    let sizes = format!(
+        "{} is {wanted}{}, but {} is {}{has}{}",
+        pair.in_sync,
+        by_default(in_sync),
+        pair.factor,
+        if has < wanted { "only " } else { "also " },
+        by_default(factor)
+    );
+    let (low, name) = (has.max(1), spelled(node, pair.in_sync));
+    let raise = |least: i64| match least <= all {
+        true => format!(", or {} to at least {least}", spelled(node, pair.factor)),
+        false => String::new(),
+    };
+    let lower = format!("Set {name} to {low}{}.", raise(wanted));
+    let (code, severity, message, help) = match relation {
+        // Topics may all be created with a factor of their own.
+        Relation::Fails => (
+            Code::KL311,
+            if is_default_factor { Severity::Warning } else { Severity::Error },
+            sizes,
+            format!(
+                "There are never enough replicas in sync (NotEnoughReplicasException), so {}. {lower}",
+                pair.stops
+            ),
+        ),
+        Relation::MayFail => (
+            Code::KL311,
+            Severity::Info,
+            sizes,
+            format!("Up to Kafka 3.6, there are never enough replicas in sync, so {}. {lower}", pair.stops),
+        ),
+        // The offsets topic only follows the number that is meant for other topics.
+        Relation::Pointless if pair.in_sync == "min.insync.replicas" && !is_default_factor => return None,
+        // Nobody asked for it.
+        Relation::Pointless if in_sync.setting.is_none() => return None,
+        // There are enough brokers for more copies, and somebody counts on them.
+        Relation::Pointless
+            if factor.setting.is_none() && i64::try_from(brokers.len()).is_ok_and(|all| all > wanted) =>
+        {
+            (
+                Code::KL311,
+                Severity::Warning,
+                sizes,
+                format!(
+                    "New topics get a single copy unless they name their own factor, so they lose messages with one broker. Set {} to {}.",
+                    spelled(node, pair.factor),
+                    brokers.len().min(3)
+                ),
+            )
+        }
+        Relation::Pointless => (
+            Code::KL311,
+            Severity::Info,
+            sizes,
+            format!(
+                "With a single replica, this has no effect: acknowledged messages are on one broker only. {lower}"
+            ),
+        ),
+        Relation::All => (
+            Code::KL312,
+            Severity::Warning,
+            format!("{} is {wanted}, so all {has} replicas must be in sync", pair.in_sync),
+            format!(
+                "When one broker is down, {}. Set {name} to {}{}.",
+                pair.stops,
+                has - 1,
+                raise(wanted.saturating_add(1))
+            ),
+        ),
+        Relation::One if is_default_factor => (
+            Code::KL316,
+            Severity::Info,
+            format!("min.insync.replicas is 1{}, although topics have {has} replicas", by_default(in_sync)),
+            format!(
+                "A message can be acknowledged with acks=all while only one broker has it. Set {name} to {}.",
+                has - 1
+            ),
+        ),
+        Relation::One => return None,
+    };
+    let label = match (relation, severity) {
+        (Relation::Pointless, Severity::Warning) => "more than a new topic has",
+        _ => label(relation),
+    };
+    let mut finding =
+        Diagnostic::at(code, setting.place(), message).label(label).severity(severity).help(help);
+    for broker in brokers {
+        finding = finding.node(&broker.node.name);
+        for other in [broker.in_sync.setting, broker.factor.setting].into_iter().flatten() {
+            finding =
+                finding.related_value(other.place(), format!("{} on {}", other.key(), broker.node.name));
+        }
+    }
+    Some(finding.key(pair.factor).key(pair.in_sync))
+}
+
+fn label(relation: Relation) -> &'static str {
+    match relation {
+        Relation::Fails | Relation::MayFail => "more than there are replicas",
+        Relation::Pointless => "has no effect",
+        Relation::All => "no replica may be missing",
+        Relation::One => "one replica is enough",
+    }
+}
+
+/// The same for a topic that a command creates. Without a number of its own, it has that of the brokers.
+fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Diagnostic> {
+    const KEY: &str = "min.insync.replicas";
+    let replicas = topic.replication.as_ref()?;
+    let factor: i64 = replicas.known()?.trim().parse().ok()?;
+    let own = topic.configs.iter().rev().find(|(key, _)| key.as_str() == KEY).map(|(_, value)| value);
+    let versions = brokers.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions));
+    let (in_sync, place): (i64, Slice<'_>) = match own {
+        Some(value) => (value.known()?.trim().parse().ok()?, value.slice().trim()),
+        None => {
+            let numbers: Option<Vec<i64>> = brokers.iter().map(|n| Some(number(n, KEY)?.value)).collect();
+            (numbers?.into_iter().min()?, replicas.slice().trim())
+        }
+    };
+    let relation = Relation::of(factor, in_sync, versions).filter(|_| !versions.is_empty())?;
+    let name = topic.name.as_str();
+    let (code, severity, message, help) = match relation {
+        Relation::Fails => (
+            Code::KL311,
+            Severity::Error,
+            format!("topic {name} has {factor} replicas, but {in_sync} must be in sync"),
+            "It rejects every write with acks=all (NotEnoughReplicasException). Give the topic more replicas, or lower its \
+             min.insync.replicas.",
+        ),
+        Relation::All => (
+            Code::KL312,
+            Severity::Warning,
+            format!("all {factor} replicas of topic {name} must be in sync"),
+            "When one broker is down, the topic rejects writes with acks=all. Give the topic more replicas, or lower its \
+             min.insync.replicas.",
+        ),
+        _ => return None,
+    };
+    let nodes = join_names(&brokers.iter().map(|n| n.name.as_str()).collect::<Vec<_>>());
+    let finding =
+        Diagnostic::at(code, place, message).label(label(relation)).severity(severity).help(help).key(KEY);
+    let set = brokers.iter().find_map(|n| n.settings.get(KEY)).filter(|_| own.is_none());
+    Some(match set {
+        Some(setting) => finding.related_value(setting.place(), format!("{KEY} of {nodes}")),
+        None => finding.related_value(replicas.slice().trim(), "the number of replicas"),
+    })
+}

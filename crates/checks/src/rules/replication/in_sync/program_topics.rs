@@ -1,0 +1,65 @@
+//! KL311 for the topics that a program beside Kafka creates: fewer replicas than must be in sync.
+
+use crate::rules::count;
+use crate::rules::neighbours::beside::beside;
+use crate::rules::neighbours::groups::value;
+use crate::rules::neighbours::program_topics_exceed_brokers::factor;
+use crate::rules::numbers::number;
+use crate::rules::prelude::*;
+
+const KEY: &str = "min.insync.replicas";
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let brokers: Vec<_> = cx.nodes(cx.cluster).filter(|node| node.is_broker()).collect();
+    // Later releases accept writes if all replicas are in sync (KAFKA-15583).
+    let strict = VersionSet::before((3, 7, 0));
+    let numbers: Option<Vec<_>> = brokers.iter().map(|node| number(node, KEY)).collect();
+    let Some(least) = numbers.and_then(|all| all.into_iter().min_by_key(|number| number.value)) else {
+        return;
+    };
+    if brokers.iter().any(|node| node.versions.and(strict).is_empty()) {
+        return;
+    }
+    let (severity, topics) = match brokers.iter().all(|node| node.versions.within(strict)) {
+        true => (Severity::Error, "The topics"),
+        false => (Severity::Info, "Up to Kafka 3.6, the topics"),
+    };
+    for neighbour in beside(cx).filter(|n| !has_own_minimum(n) && !has_topics_already(cx, n)) {
+        let found = neighbour.program.topics.iter().find_map(|topic| {
+            let (factor, setting) = factor(cx, neighbour, topic)?;
+            (i64::from(factor) < least.value).then_some((factor, setting?))
+        });
+        let Some((factor, setting)) = found else { continue };
+        let copies = count(usize::try_from(factor).unwrap_or(1), "replica");
+        let message = format!(
+            "{} creates topics with {copies}, but {} must be in sync",
+            neighbour.title(),
+            least.value
+        );
+        let finding = Diagnostic::at(Code::KL311, setting.place(), message)
+            .severity(severity)
+            .label("too few")
+            .help(format!(
+                "{topics} reject every write (NotEnoughReplicasException), and the program hangs at its start. Set all of its replication \
+                 factors to at least {}.",
+                least.value
+            ))
+            .key(setting.name.as_str());
+        out.push(finding.related_if(least.setting, format!("{KEY} of the brokers")));
+    }
+}
+
+/// `topic.creation.…` is for the topics of connectors.
+fn has_own_minimum(neighbour: &Neighbour) -> bool {
+    neighbour.settings.iter().any(|s| s.key().ends_with(KEY) && !s.key().starts_with("topic.creation."))
+}
+
+/// Does a command create all topics of its group?
+fn has_topics_already(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
+    let own = neighbour.program.group.as_ref().map_or(&[][..], |group| group.topics);
+    let created = || cx.cluster.topics.iter().filter_map(|topic| cx.model.topics.get(*topic)?.name.known());
+    !own.is_empty()
+        && own
+            .iter()
+            .all(|topic| value(neighbour, *topic).is_some_and(|name| created().any(|other| other == name)))
+}

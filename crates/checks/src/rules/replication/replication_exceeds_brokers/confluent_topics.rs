@@ -1,0 +1,88 @@
+//! KL310 for the topics that Confluent Server creates for itself.
+
+use crate::rules::key_spelling::spelled;
+use crate::rules::prelude::*;
+use crate::rules::replication::brokers::{Brokers, Certainty};
+
+/// Their factors. The default is 3 for all of them.
+const FACTORS: [(&str, &str); 4] = [
+    ("confluent.license.topic.replication.factor", "_confluent-command"),
+    ("confluent.balancer.topic.replication.factor", "_confluent_balancer_api_state"),
+    ("confluent.cluster.link.metadata.topic.replication.factor", "_confluent-link-metadata"),
+    (REPORTER, "_confluent-metrics"),
+];
+const LICENSE: &str = "confluent.license.topic.replication.factor";
+const REPORTER: &str = "confluent.metrics.reporter.topic.replicas";
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let Some(brokers) = Brokers::of(cx) else { return };
+    let start = out.len();
+    for node in &brokers.nodes {
+        // Confluent's name for all such keys, in every release.
+        let own = node.settings.iter().filter(|s| {
+            let key = s.key();
+            key.starts_with("confluent.")
+                && (key.ends_with(".topic.replication.factor") || key.ends_with(".topic.replicas"))
+        });
+        out.extend(own.filter_map(|setting| too_high(&brokers, node, setting)));
+        out.extend(not_set(&brokers, node));
+    }
+    for finding in out.iter_mut().skip(start) {
+        if brokers.certainty == Certainty::Voters {
+            finding.severity = Severity::Info;
+        }
+    }
+}
+
+fn too_high(brokers: &Brokers<'_>, node: &Node, setting: &Setting) -> Option<Diagnostic> {
+    let (key, value) = (setting.key(), setting.value.known()?.trim());
+    value.parse().ok().filter(|wanted: &u32| *wanted > brokers.count)?;
+    let message = format!("{key} is {value}, but the cluster has {}", brokers.describe());
+    let finding = Diagnostic::at(Code::KL310, setting.place(), message)
+        .label(format!("needs {value} brokers"))
+        .severity(Severity::Warning)
+        .help(format!(
+            "Confluent Server cannot create this topic, and logs INVALID_REPLICATION_FACTOR again and again. Set {} to {}.",
+            spelled(node, key),
+            brokers.count
+        ));
+    Some(finding.node(&node.name).key(key))
+}
+
+fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Diagnostic> {
+    if node.image.family != Family::ConfluentServer || !node.is_complete() || brokers.count >= 3 {
+        return None;
+    }
+    let is_reporting = node
+        .settings
+        .get("metric.reporters")
+        .is_some_and(|s| s.value.as_str().contains("ConfluentMetricsReporter"));
+    let is_missing = |key: &str| node.settings.get(key).is_none() && (key != REPORTER || is_reporting);
+    let missing: Vec<_> = FACTORS.iter().filter(|(key, _)| is_missing(key)).collect();
+    let keys: Vec<&str> = missing.iter().map(|(key, _)| *key).collect();
+    let names: Vec<String> = keys.iter().map(|key| spelled(node, key)).collect();
+    let topics: Vec<&str> = missing.iter().map(|(_, topic)| *topic).collect();
+    let (verb, defaults) = if keys.len() == 1 { ("is", "its default is") } else { ("are", "the default is") };
+    let message = format!(
+        "{} {verb} not set; {defaults} 3, but the cluster has {}",
+        join_names(&keys),
+        brokers.describe()
+    );
+    // Without its license topic, the broker stops after ten minutes (`confluent.license.topic.create.timeout.ms`).
+    let stops = keys.first()? == &LICENSE;
+    let effect = if stops { ", and stops if it cannot store its license" } else { "" };
+    let mut finding = Diagnostic::new(Code::KL310, node.anchor, message)
+        .label(format!("{} uses the default", node.name))
+        .severity(if stops { Severity::Warning } else { Severity::Info })
+        .help(format!(
+            "Confluent Server cannot create {}. It logs INVALID_REPLICATION_FACTOR again and again{effect}. Set {} to {}.",
+            join_names(&topics),
+            join_names(&names),
+            brokers.count
+        ))
+        .node(&node.name);
+    for key in keys {
+        finding = finding.key(key);
+    }
+    Some(finding)
+}

@@ -1,0 +1,247 @@
+//! KL310: replication factors that are higher than the number of brokers.
+
+pub(crate) mod confluent_topics;
+
+use std::cell::LazyCell;
+
+use super::brokers::{Brokers, Certainty};
+use super::transactions;
+use crate::rules::key_spelling::spelled;
+use crate::rules::numbers::{Number, number};
+use crate::rules::prelude::*;
+use knowledge::script::Call;
+use model::{Feature, Topic};
+
+const OFFSETS: &str = "offsets.topic.replication.factor";
+const TRANSACTIONS: &str = "transaction.state.log.replication.factor";
+const SHARE: &str = "share.coordinator.state.topic.replication.factor";
+const DEFAULT: &str = "default.replication.factor";
+const TIERED: &str = "rlmm.config.remote.log.metadata.topic.replication.factor";
+
+const ON_SOME: &str = "A broker with the default cannot create the topic, so clients hang until a request reaches another broker.";
+
+/// What fails if a factor is too high, and how sure it is that somebody needs it.
+const FACTORS: [(&str, Severity, &str); 5] = [
+    (
+        OFFSETS,
+        Severity::Error,
+        "Kafka cannot create the topic __consumer_offsets, so consumer groups wait forever without an error.",
+    ),
+    (DEFAULT, Severity::Error, "Kafka cannot create topics that do not name their own factor."),
+    (
+        TIERED,
+        Severity::Error,
+        "Kafka cannot create the topic __remote_log_metadata, so tiered storage never works.",
+    ),
+    (
+        TRANSACTIONS,
+        Severity::Warning,
+        "Kafka cannot create the topic __transaction_state, so transactions and exactly-once processing time out.",
+    ),
+    (
+        SHARE,
+        Severity::Info,
+        "Kafka cannot create the topic __share_group_state, so share groups do not work.",
+    ),
+];
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let Some(brokers) = Brokers::of(cx) else { return };
+    let start = out.len();
+    let has_share_groups = LazyCell::new(|| has_share_groups(cx));
+    let mut unset: Vec<(usize, Vec<&Node>)> = Vec::new();
+    for (i, (key, ..)) in FACTORS.iter().enumerate() {
+        let mut set: Vec<(&Node, &Setting, i64)> = Vec::new();
+        let mut by_default = Vec::new();
+        for node in &brokers.nodes {
+            match factor(node, key) {
+                Some(Number { value, .. }) if value <= i64::from(brokers.count) => {}
+                Some(Number { value, setting: Some(setting) }) => set.push((node, setting, value)),
+                Some(_) if *key == SHARE && !*has_share_groups => {}
+                Some(_) => by_default.push(*node),
+                None => {}
+            }
+        }
+        if *key == DEFAULT {
+            // Topics that clients create without a factor get that of the controllers.
+            let controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller() && !n.is_broker());
+            set.extend(controllers.filter_map(|node| {
+                let Number { value, setting } = number(node, key)?;
+                Some((node, setting?, value)).filter(|_| value > i64::from(brokers.count))
+            }));
+        }
+        out.extend(too_high(&brokers, i, &set));
+        if !by_default.is_empty() {
+            unset.push((i, by_default));
+        }
+    }
+    out.extend(not_set(&brokers, &unset, || transactions::user(cx)).map(|finding| {
+        let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
+        if is_needed { finding.severity(Severity::Warning) } else { finding }
+    }));
+    let topics = || cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
+    let factor = |topic: &Topic| topic.replication.as_ref()?.known()?.trim().parse::<u32>().ok();
+    // A script may choose between two commands for a topic, one of them for a larger cluster.
+    let fitting: HashSet<_> = topics()
+        .filter(|topic| factor(topic).is_some_and(|factor| factor <= brokers.count))
+        .filter_map(|topic| Some((topic.span.file, topic.name.known()?)))
+        .collect();
+    for topic in topics().filter(|topic| !fitting.contains(&(topic.span.file, topic.name.as_str()))) {
+        let Some(replicas) = &topic.replication else { continue };
+        if factor(topic).is_some_and(|factor| factor > brokers.count) {
+            let finding = of_topic(&brokers, &topic.name, replicas);
+            // A script may be for another cluster, but a container of the same project is not.
+            let deployment = topic.process.map(|at| at.deployment);
+            let is_ours = brokers
+                .nodes
+                .iter()
+                .any(|n| deployment.is_some() && n.process.map(|at| at.deployment) == deployment);
+            let is_sure = is_ours || cx.cluster.declared;
+            out.push(if is_sure { finding } else { finding.severity(Severity::Warning) });
+        }
+    }
+    for finding in out.iter_mut().skip(start) {
+        finding.severity = finding.severity.min(match brokers.certainty {
+            Certainty::Sure => Severity::Error,
+            Certainty::Likely => Severity::Warning,
+            Certainty::Voters => Severity::Info,
+        });
+    }
+}
+
+fn calls<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Call> {
+    cx.cluster.tools.iter().filter_map(|at| Some(&cx.model.tools.get(*at)?.call))
+}
+
+fn has_share_consumer(cx: &OneCluster<'_>) -> bool {
+    calls(cx).any(|call| call.tool.contains("share-consumer"))
+        || transactions::in_code(cx, Feature::ShareGroups).is_some()
+}
+
+/// Does anybody use, manage or set up share groups?
+fn has_share_groups(cx: &OneCluster<'_>) -> bool {
+    let sets_up = |node: &Node| {
+        let mut features = node.formats.iter().flat_map(|format| &format.features);
+        node.settings.iter().any(|setting| setting.key().starts_with("group.share."))
+            || features.any(|feature| feature.as_str().starts_with("share.version"))
+    };
+    has_share_consumer(cx)
+        || calls(cx).any(|call| call.tool.contains("share-groups") || call.task.contains("share.version"))
+        || cx.nodes(cx.cluster).any(sets_up)
+}
+
+/// The factor that a broker uses, unless the feature is off or unknown.
+fn factor<'m>(node: &'m Node, key: &str) -> Option<Number<'m>> {
+    if key == TIERED {
+        let is_on = node.lookup("remote.log.storage.system.enable").known() == Some("true");
+        let has_own = node.settings.get("remote.log.metadata.manager.class.name").is_some()
+            || node.settings.get("remote.log.metadata.manager.impl.prefix").is_some();
+        return match node.lookup(key) {
+            _ if !is_on || has_own => None,
+            Lookup::Set(_) => number(node, key),
+            // From `TopicBasedRemoteLogMetadataManagerConfig`, which is not in the catalog.
+            _ => node.is_complete().then_some(Number { value: 3, setting: None }),
+        };
+    }
+    // Share groups are a preview up to 4.1.
+    if key == SHARE && !node.versions.within(VersionSet::since((4, 2, 0))) {
+        return None;
+    }
+    // Debezium's scripts start from Kafka's sample file, which sets these factors to 1.
+    let found = number(node, key)?;
+    (found.setting.is_some() || node.image.family != Family::Debezium).then_some(found)
+}
+
+fn too_high(brokers: &Brokers<'_>, factor: usize, set: &[(&Node, &Setting, i64)]) -> Option<Diagnostic> {
+    let (key, severity, effect) = FACTORS.get(factor)?;
+    let (first, setting, value) = set.first()?;
+    let message = format!("{key} is {value}, but the cluster has {}", brokers.describe());
+    let mut finding = Diagnostic::at(Code::KL310, setting.place(), message)
+        .label(format!("needs {value} brokers"))
+        .severity(*severity)
+        .help(format!("{effect} {}", advice(brokers, first, &[*key])))
+        .key(*key);
+    for (node, setting, value) in set {
+        finding =
+            finding.node(&node.name).related_value(setting.place(), format!("{value} on {}", node.name));
+    }
+    Some(finding)
+}
+
+/// One finding for all factors that are missing. `transactions` looks for a program that needs them.
+fn not_set(
+    brokers: &Brokers<'_>,
+    unset: &[(usize, Vec<&Node>)],
+    transactions: impl FnOnce() -> Option<Span>,
+) -> Option<Diagnostic> {
+    let missing: Vec<_> = unset.iter().filter_map(|(i, nodes)| Some((FACTORS.get(*i)?, nodes))).collect();
+    let ((key, severity, effect), nodes) = missing.first()?;
+    // Most programs use no transactions, so whoever did not set this one probably does not need it.
+    let user = if *key == TRANSACTIONS { transactions() } else { None };
+    let severity = if *key == TRANSACTIONS && user.is_none() { &Severity::Info } else { severity };
+    let first = nodes.first()?;
+    // The broker that a client asks creates the topic with its own factor.
+    let fits_somewhere = |key: &str| {
+        let fits = |node: &&Node| factor(node, key).is_some_and(|own| own.value <= i64::from(brokers.count));
+        [OFFSETS, TRANSACTIONS].contains(&key) && brokers.nodes.iter().any(fits)
+    };
+    let (severity, effect) = match fits_somewhere(key) {
+        true => {
+            let nowhere = missing.iter().find(|((key, ..), _)| *key == TRANSACTIONS && !fits_somewhere(key));
+            let rest = nowhere.map_or_else(String::new, |((_, _, effect), _)| format!(" {effect}"));
+            (severity.min(&Severity::Warning), format!("{ON_SOME}{rest}"))
+        }
+        false => (severity, (*effect).to_owned()),
+    };
+    // Those who do not use share groups need not read about them.
+    let keys: Vec<&str> = missing
+        .iter()
+        .map(|((key, ..), _)| *key)
+        .filter(|k| *k != SHARE || *severity == Severity::Info)
+        .collect();
+    let (verb, defaults) = if keys.len() == 1 { ("is", "its default is") } else { ("are", "the default is") };
+    let message = format!(
+        "{} {verb} not set; {defaults} 3, but the cluster has {}",
+        join_names(&keys),
+        brokers.describe()
+    );
+    let mut finding = Diagnostic::new(Code::KL310, first.anchor, message)
+        .label(format!("{} uses the default", first.name))
+        .severity(*severity)
+        .help(format!("{effect} {}", advice(brokers, first, &keys)));
+    for key in keys {
+        finding = finding.key(key);
+    }
+    finding = finding.related_if(user, "needs transactions");
+    for node in *nodes {
+        finding =
+            finding.node(&node.name).related(node.anchor, format!("{} uses the default too", node.name));
+    }
+    Some(finding)
+}
+
+/// What to set, under the names that the user has to write.
+fn advice(brokers: &Brokers<'_>, node: &Node, keys: &[&str]) -> String {
+    let mut names: Vec<String> = keys.iter().map(|key| spelled(node, key)).collect();
+    // Up to 3.6, transactions need this many replicas in sync even if there are fewer (KAFKA-15583).
+    const IN_SYNC: &str = "transaction.state.log.min.isr";
+    let must_match = node.versions.meets(VersionSet::before((3, 7, 0)));
+    let is_high = number(node, IN_SYNC).is_some_and(|n| n.value > i64::from(brokers.count));
+    if keys.contains(&TRANSACTIONS) && must_match && is_high {
+        names.push(spelled(node, IN_SYNC));
+    }
+    let on = if brokers.nodes.len() > 1 { " on every broker" } else { "" };
+    format!("Set {} to {}{on}.", join_names(&names), brokers.count)
+}
+
+fn of_topic(brokers: &Brokers<'_>, name: &Text, replicas: &Text) -> Diagnostic {
+    let value = replicas.as_str().trim();
+    let message =
+        format!("topic {} needs {value} replicas, but the cluster has {}", name.as_str(), brokers.describe());
+    Diagnostic::at(Code::KL310, replicas.slice().trim(), message)
+        .label(format!("needs {value} brokers"))
+        .help(format!(
+            "Kafka does not create the topic (InvalidReplicationFactorException). Use --replication-factor {}.",
+            brokers.count
+        ))
+}

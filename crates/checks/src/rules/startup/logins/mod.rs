@@ -1,0 +1,262 @@
+//! KL702: missing or invalid JAAS logins of a listener with SASL.
+//!
+//! Source: `JaasContext.loadServerContext`, `JaasConfig`, `ChannelBuilders`, and real nodes of 3.0.2, 3.3.2, 3.6.2, 3.9.2, 4.0.0
+//! and 4.3.1. For each mechanism of a listener, Kafka looks for a login in the setting for that listener and mechanism, or else in a
+//! JAAS file of the JVM. Only for a container whose whole environment is known can we rule out such a file.
+
+pub(crate) mod unusable;
+
+use super::channels::{Channel, known};
+use crate::rules::containers::jvm;
+use crate::rules::prelude::*;
+use crate::rules::refusal;
+use knowledge::kafka::class::{self, Found};
+use knowledge::kafka::jaas;
+use knowledge::script::Command;
+
+const LOGIN: &str = "sasl.jaas.config";
+const ENABLED: &str = "sasl.enabled.mechanisms";
+const TO_CONTROLLERS: &str = "sasl.mechanism.controller.protocol";
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    if !(node.is_broker() || node.is_controller()) {
+        return;
+    }
+    let channels = Channel::written(node);
+    for channel in channels.iter().filter(|c| c.protocol.starts_with("SASL_")) {
+        if node.is_complete() {
+            out.extend(look(cx, channel));
+        } else {
+            out.extend(without_semicolon(channel));
+        }
+    }
+}
+
+/// A mechanism that needs a login, and the setting that asks for it.
+struct Wanted<'n> {
+    mechanism: &'n str,
+    by: Option<&'n Setting>,
+    key: &'static str,
+}
+
+fn wanted<'n>(channel: &Channel<'n>) -> Option<Vec<Wanted<'n>>> {
+    let mut out: Vec<Wanted<'n>> = Vec::new();
+    if channel.opened {
+        match channel.setting(ENABLED) {
+            Some(by) => {
+                known(channel.node, by)?;
+                let listed = list::filled(by.value.slice()).map(|m| m.as_str());
+                out.extend(listed.map(|mechanism| Wanted { mechanism, by: Some(by), key: ENABLED }));
+            }
+            None => out.push(Wanted { mechanism: "GSSAPI", by: None, key: ENABLED }),
+        }
+    }
+    if channel.to_controllers {
+        let by = channel.node.settings.get(TO_CONTROLLERS);
+        let mechanism = by.map_or(Some("GSSAPI"), |by| known(channel.node, by))?;
+        out.push(Wanted { mechanism, by, key: TO_CONTROLLERS });
+    }
+    let mut seen: Vec<&str> = Vec::new();
+    out.retain(|w| {
+        let new = !seen.contains(&w.mechanism);
+        seen.push(w.mechanism);
+        new
+    });
+    Some(out)
+}
+
+/// The one mistake that remains whatever a script or a template does to quotes and variables.
+fn without_semicolon(channel: &Channel<'_>) -> Option<Diagnostic> {
+    let keys = wanted(channel)?
+        .into_iter()
+        .map(|wanted| channel.own_key(&format!("{}.{LOGIN}", wanted.mechanism.to_lowercase())));
+    let is_cut = |setting: &&Setting| {
+        let text = setting.value.as_str();
+        !text.contains(';') && text.trim_end().ends_with('"')
+    };
+    // Conditions of a template may hold the rest.
+    let setting = keys
+        .filter_map(|key| channel.node.settings.get(&key))
+        .find(is_cut)
+        .filter(|s| !s.value.as_str().ends_with(' '))?;
+    let mut finding = malformed(channel, setting)?;
+    finding.refused_in = VersionSet::NONE;
+    Some(finding.severity(Severity::Warning))
+}
+
+fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Diagnostic> {
+    let mut missing: Vec<Wanted<'_>> = Vec::new();
+    let mut out: Vec<Diagnostic> = Vec::new();
+    for wanted in wanted(channel).unwrap_or_default() {
+        let key = channel.own_key(&format!("{}.{LOGIN}", wanted.mechanism.to_lowercase()));
+        match channel.node.settings.get(&key) {
+            Some(setting) => out.extend(malformed(channel, setting)),
+            None => missing.push(wanted),
+        }
+    }
+    if let Some(first) = missing.first() {
+        let given = given(channel.node);
+        let finding = absent(channel, &missing, first, given);
+        match given {
+            Given::No => out.extend(refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding)),
+            // A node with logins in its settings is unlikely to have a JAAS file too. A unit may have overrides that are not here.
+            Given::Perhaps if has_logins(channel.node) || starts_without_file(cx) => {
+                let found = refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding);
+                out.extend(found.map(|f| f.severity(Severity::Warning)));
+            }
+            Given::Perhaps | Given::Likely => {
+                out.extend(missing.iter().find_map(|wanted| kerberos_by_default(channel, wanted)))
+            }
+        }
+    }
+    out
+}
+
+/// Nobody chose a mechanism, and the JAAS file has nothing for the default one.
+fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Diagnostic> {
+    let node = channel.node;
+    let section = node.jaas.as_deref().filter(|_| wanted.by.is_none())?.section(channel.name)?;
+    let has_service =
+        |entry: &jaas::Entry| entry.options.iter().any(|(key, _)| key.as_deref() == Some("serviceName"));
+    if section.entries.iter().any(|entry| entry.module.contains("Krb5") || has_service(entry))
+        || node.settings.iter().any(|s| s.key().ends_with("kerberos.service.name"))
+    {
+        return None;
+    }
+    let key = wanted.key;
+    let message = format!(
+        "{} uses GSSAPI on the listener {}, but its JAAS file has no login for that",
+        node.name, channel.name
+    );
+    let help = format!(
+        "Kafka stops with \"No serviceName defined\". Set {key} to the mechanism of the login module, such as PLAIN."
+    );
+    let finding = Diagnostic::at(Code::KL702, channel.place, message)
+        .label(format!("{key} is not set and defaults to GSSAPI"));
+    refusal(node, VersionSet::all(), RefusedBy::Broker, finding.help(help).key(key))
+}
+
+/// Does a unit start the node, or a script that sets KAFKA_OPTS anew, and name no JAAS file?
+fn starts_without_file(cx: &OneNode<'_>) -> bool {
+    let in_script = || {
+        let [start] = cx.node.starts.as_slice() else { return None };
+        let script = cx.model.scripts.get(start.span.file)?;
+        let (_, options) = script.exports().filter(|(name, _)| name.as_str() == "KAFKA_OPTS").last()?;
+        let between = options.span().end..start.span.start;
+        let reads_more = |command: &Command| {
+            matches!(command.program(), "." | "source") && between.contains(&command.span.start)
+        };
+        let is_last_word = !between.is_empty()
+            && !script.commands.iter().any(reads_more)
+            && !cx.model.is_in_doubt(cx.node, Aspect::Settings, "java.security.auth.login.config");
+        is_last_word.then(|| vec![options.clone()])
+    };
+    jvm::all_options(cx).or_else(in_script).is_some_and(|options| !options.iter().any(may_name_file))
+}
+
+fn has_logins(node: &Node) -> bool {
+    node.settings.iter().any(|s| s.key().ends_with(LOGIN))
+}
+
+fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, given: Given) -> Diagnostic {
+    let mechanisms: Vec<&str> = missing.iter().map(|w| w.mechanism).collect();
+    let node = &channel.node.name;
+    let message =
+        format!("{node} has no {LOGIN} for {} on the listener {}", join_names(&mechanisms), channel.name);
+    let key = channel.own_key(&format!("{}.{LOGIN}", first.mechanism.to_lowercase()));
+    let unless = match given {
+        Given::No => "",
+        _ => " The login can also be in the file that -Djava.security.auth.login.config=FILE names.",
+    };
+    let mut finding = Diagnostic::at(Code::KL702, channel.place, message)
+        .label(format!("{} is not set", key))
+        .help(format!(
+            "Kafka stops if a mechanism of a listener has no login. Set {key}, or choose another mechanism in {}.{unless}",
+            first.by.map_or(first.key, |by| by.key())
+        ))
+        .key(key);
+    for wanted in missing {
+        finding = match wanted.by {
+            Some(by) => {
+                finding.related_value(by.place(), format!("asks for {}", wanted.mechanism)).key(by.key())
+            }
+            None => finding
+                .related(channel.node.anchor, format!("{} is not set and defaults to GSSAPI", wanted.key))
+                .key(wanted.key),
+        };
+    }
+    let bare = [LOGIN.to_owned(), format!("{}.{LOGIN}", first.mechanism.to_lowercase())];
+    for setting in bare.iter().filter_map(|key| channel.node.settings.get(key)) {
+        finding = finding
+            .related_value(setting.name.slice(), "ignored: the key must name a listener and a mechanism");
+    }
+    finding
+}
+
+/// A login that Kafka cannot read, or whose module does not exist.
+fn malformed(channel: &Channel<'_>, setting: &Setting) -> Option<Diagnostic> {
+    let node = channel.node;
+    let text = known(node, setting).or(Some(setting.value.as_str()).filter(|text| !jaas::is_open(text)))?;
+    let (refusing, fault) = match jaas::parse(text) {
+        Err(fault) => (VersionSet::all(), fault),
+        Ok(entry) => {
+            let no_module = |release| {
+                let found = class::find(&entry.module, "login-module", release);
+                !matches!(found, Found::Fits | Found::Unknown)
+            };
+            let refusing = node.versions.iter().filter(|r| no_module(*r)).collect::<VersionSet>();
+            (refusing, "names a login module that does not exist")
+        }
+    };
+    let finding = Diagnostic::at(Code::KL702, setting.place(), format!("{} {fault}", setting.key()))
+        .label("Kafka refuses this")
+        .related_value(channel.place, "the listener that needs it")
+        .help(
+            "Kafka stops when it opens the listener. Write one login module, the word required, the options with their values in double \
+             quotes, and a semicolon at the end. Sections with a name and braces belong in a JAAS file, not in a setting.",
+        )
+        .key(setting.key());
+    refusal(node, refusing, RefusedBy::Broker, finding)
+}
+
+/// Whether the node has a JAAS file.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Given {
+    /// Certainly not.
+    No,
+    /// Unknown: the files do not show how the JVM is started.
+    Perhaps,
+    /// Possible, because the container may write or name one.
+    Likely,
+}
+
+fn given(node: &Node) -> Given {
+    if node.jaas.is_some() {
+        return Given::Likely;
+    }
+    let Some(entry) = node.entry.as_deref() else {
+        return if node.process.is_none() { Given::Perhaps } else { Given::Likely };
+    };
+    // The scripts of these images do not write a JAAS file. Bitnami's do, in some releases.
+    let plain = matches!(
+        node.image.family,
+        Family::Apache | Family::ApacheNative | Family::Confluent | Family::ConfluentServer
+    );
+    let unmapped = entry.rest.iter().filter_map(|v| Some((v.name.as_str(), v.value.as_ref()?)));
+    let mapped = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| (s.name.as_str(), &s.value));
+    let by_option = unmapped.chain(mapped).any(|(name, value)| is_option(name) && may_name_file(value));
+    if plain && !by_option { Given::No } else { Given::Likely }
+}
+
+/// Whether the variable is passed to the JVM as options.
+fn is_option(name: &str) -> bool {
+    name.ends_with("_OPTS") || name.ends_with("_OPTIONS") || name.ends_with("_ARGS")
+}
+
+/// Whether the options may set a JAAS file. An option that begins with `@` is a file with further options.
+fn may_name_file(options: &Text) -> bool {
+    let text = options.as_str();
+    options.slice().has_hole()
+        || ["login.config", "java.security.properties", "@"].iter().any(|part| text.contains(part))
+}

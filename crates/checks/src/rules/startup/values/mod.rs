@@ -1,0 +1,462 @@
+//! KL202, KL505: values that `ConfigDef` refuses because of their type, their range or the allowed words.
+//!
+//! Sources: `ConfigDef.parseType` and the validators, which `rules/catalog` has for every release. Keys with their own rule are left
+//! to that rule.
+
+pub(crate) mod plugins;
+pub(crate) mod tls;
+
+use crate::rules::clients::constructor::has_providers;
+use crate::rules::prelude::*;
+use crate::rules::{refusal, refusal_of_client};
+use knowledge::kafka::accepted_values::{self, Judgement};
+use knowledge::kafka::address::is_host_char;
+use knowledge::kafka::catalog::Type;
+use knowledge::kafka::class;
+use knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
+use knowledge::kafka::setting::KafkaSettings;
+use knowledge::kafka::version::Parts;
+use reading::text::Holes as _;
+
+/// Keys whose values other rules judge.
+const JUDGED_ELSEWHERE: [&str; 5] = [
+    "broker.id",
+    "controller.quorum.bootstrap.servers",
+    "controller.quorum.voters",
+    "node.id",
+    "process.roles",
+];
+
+/// Lists that other rules judge if they are empty.
+const EMPTY_ELSEWHERE: [&str; 2] = ["controller.listener.names", "log.dirs"];
+
+/// Messages cut longer values.
+const LONGEST_SHOWN: usize = 60;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let cluster = cx.cluster;
+    for node in cx.nodes(cluster) {
+        let providers = node.settings.get("config.providers").is_some();
+        // Kafka 2.x had classes that 3.0 removed.
+        let judged = node.settings.iter().filter(|s| !node.is_early() || !names_a_class(s.key()));
+        for setting in judged {
+            let found = judge(Scope::Server, node.versions, setting, providers);
+            let judged = found.as_ref().map_or(VersionSet::NONE, |(refusing, _)| *refusing);
+            let (special, provider) = (special(setting), provider(node, setting));
+            if found.is_none() && special.is_empty() && provider.is_none() {
+                continue;
+            }
+            let special = special.into_iter().map(|s| {
+                let text = setting.value.as_str().trim();
+                let message = format!("the value `{text}` of {} {}", setting.key(), s.why);
+                let finding = Diagnostic::at(Code::KL505, setting.place(), message);
+                let finding = finding.label("invalid value").help(s.help).key(setting.key());
+                // The releases whose validator refuses the value are reported already.
+                (s.refusing.without(judged), finding)
+            });
+            for (refusing, finding) in found.into_iter().chain(special).chain(provider) {
+                out.extend(refusal(node, refusing, RefusedBy::Config, finding));
+            }
+        }
+    }
+    for i in &cluster.clients {
+        let Some(client) = cx.model.clients.get(*i) else { continue };
+        let parts = client.parts.iter().map(|(kind, settings)| (*kind, settings));
+        for (kind, settings) in parts.chain([(client.kind, &client.settings)]) {
+            if let Some(scope) = kind.scope() {
+                of_client(*i, client, scope, settings, out);
+            }
+        }
+    }
+}
+
+fn names_a_class(key: &str) -> bool {
+    Instances::of(key).is_some() || catalog::defs(Scope::Server, key).iter().any(|def| def.ty == Type::Class)
+}
+
+/// `settings` belong to the client itself, or to one that it contains.
+fn of_client(index: usize, client: &Client, scope: Scope, settings: &KafkaSettings, out: &mut Sink) {
+    let providers = has_providers(settings);
+    for setting in settings.iter() {
+        if let Some((refusing, mut finding)) = judge(scope, client.releases(), setting, providers) {
+            // Whoever names a class that only newer releases have runs one of them.
+            let has_it = client.releases().without(refusing);
+            finding.quiet |= setting.key().ends_with(".class") && has_it.meets(VersionSet::since((4, 0, 0)));
+            out.extend(refusal_of_client(index, client, refusing, finding));
+        }
+    }
+}
+
+/// The releases for which we cannot know whether `KafkaConfig` accepts the node's settings: a setting is unseen, a variable has no
+/// value, or a class belongs to a plugin.
+pub(crate) fn undecided(node: &Node) -> VersionSet {
+    // If a command starts Kafka with a file, the image does not matter.
+    let has_own_file = node.incomplete.is_none()
+        && node.entry.is_none()
+        && node.settings.iter().any(|s| s.origin == Origin::File);
+    if !node.is_complete() && !has_own_file {
+        return VersionSet::all();
+    }
+    let providers = node.settings.get("config.providers").is_some();
+    let mut open = VersionSet::NONE;
+    for setting in node.settings.iter() {
+        let (key, value) = (setting.key(), setting.value.as_str());
+        if key.has_hole() || providers && value.contains("${") {
+            return VersionSet::all();
+        }
+        if value.has_hole() {
+            let releases = VersionSet::from_bits(catalog::known_in(Scope::Server, key));
+            open = open.or(if key.starts_with("listener.name.") { VersionSet::all() } else { releases });
+        } else if !JUDGED_ELSEWHERE.contains(&key) {
+            open = open.or(accepted_values::judge(Scope::Server, key, value, node.versions).open);
+            if let Some(instances) = Instances::of(key) {
+                let unknown = |name: Slice<'_>| instances.judge(name.as_str()).1.and(instances.asked());
+                open = instances.names_in(setting.value.slice()).map(unknown).fold(open, VersionSet::or);
+            }
+        }
+    }
+    open
+}
+
+/// The releases that refuse a value, and why. Their reasons may differ; the finding has one.
+fn judge(
+    scope: Scope,
+    versions: VersionSet,
+    setting: &Setting,
+    providers: bool,
+) -> Option<(VersionSet, Diagnostic)> {
+    let (key, value) = (setting.key(), setting.value.as_str());
+    // A configuration provider may replace it with anything.
+    let is_open = value.has_hole() || providers && value.contains("${");
+    if is_open || JUDGED_ELSEWHERE.contains(&key) {
+        return None;
+    }
+    let Judgement { refusing, why, .. } = accepted_values::judge(scope, key, value, versions);
+    let (def, reason) = why?;
+    if value.trim().is_empty() && EMPTY_ELSEWHERE.contains(&key) {
+        return None;
+    }
+    let slice = setting.value.slice().trim();
+    let place = setting.place();
+    if def.ty == Type::List && list::elements(slice).any(|e| e.is_empty()) {
+        // Point at the comma next to the empty element.
+        let text = slice.as_str();
+        let comma =
+            if text.ends_with(',') { text.rfind(',') } else { text.find(",,").or_else(|| text.find(',')) };
+        let place = comma.map_or(place, |at| slice.range(at..at + 1));
+        let finding = Diagnostic::at(Code::KL202, place, format!("the list {key} has an empty element"))
+            .label("remove this comma")
+            .help(if refusing.within(VersionSet::since((4, 2, 0))) {
+                "Kafka 4.2 and later refuse to start if a list has an empty element; earlier releases ignore it. Remove the extra comma."
+            } else {
+                "Kafka refuses to start if this list has an empty element. Remove the extra comma."
+            })
+            .key(key);
+        return Some((refusing, finding));
+    }
+    let mut shown: String = value.trim().chars().take(LONGEST_SHOWN).collect();
+    if shown.len() < value.trim().len() {
+        shown.push('…');
+    }
+    let message = if shown.is_empty() {
+        format!("{key} {reason}")
+    } else {
+        format!("the value `{shown}` of {key} {reason}")
+    };
+    let default = def.default.value().filter(|d| !d.is_empty());
+    let default = default.map_or_else(String::new, |d| format!(" The default is {d}."));
+    let help = format!("{}{default}", form(def.ty, def.validator.get()));
+    let finding = Diagnostic::at(Code::KL505, place, message).label("invalid value").help(help).key(key);
+    Some((refusing, finding))
+}
+
+/// A provider of `config.providers` whose class this release does not have (`AbstractConfig.instantiateConfigProviders`).
+fn provider(node: &Node, setting: &Setting) -> Option<(VersionSet, Diagnostic)> {
+    let name = setting.key().strip_prefix("config.providers.")?.strip_suffix(".class")?;
+    let providers = node.settings.get("config.providers")?;
+    list::filled(providers.value.slice()).find(|p| p.as_str() == name)?;
+    let text = setting.value.known()?.trim();
+    let class = catalog::class(text)?;
+    let having =
+        if class.is("config-provider") { VersionSet::from_bits(class.releases) } else { VersionSet::NONE };
+    let message =
+        format!("the value `{text}` of {} is not a configuration provider of this release", setting.key());
+    let finding = Diagnostic::at(Code::KL505, setting.place(), message)
+        .label("no such provider")
+        .related_value(providers.place(), "enabled here")
+        .help(
+            "Kafka loads every provider in config.providers when it starts, and stops if one does not exist. Correct the class name, or \
+             remove the provider from the list. EnvVarConfigProvider needs Kafka 3.5 or later.",
+        )
+        .key(setting.key());
+    Some((VersionSet::all().without(having), finding))
+}
+
+/// A value that passes `ConfigDef`, but that Kafka's own classes then refuse.
+struct Special {
+    refusing: VersionSet,
+    /// The reason, as a phrase that follows "the value … of …".
+    why: String,
+    help: &'static str,
+}
+
+fn special(setting: &Setting) -> Vec<Special> {
+    let value = setting.value.slice();
+    let Some(text) = setting.value.known().map(str::trim) else { return Vec::new() };
+    let elements = || list::filled(value).map(|e| e.as_str().to_owned()).collect::<Vec<_>>();
+    let mut out = Vec::new();
+    let mut say = |refusing, why: String, help| out.push(Special { refusing, why, help });
+    match setting.key() {
+        // KafkaConfig.groupCoordinatorRebalanceProtocols.
+        "group.coordinator.rebalance.protocols" if !elements().iter().any(|e| e == "classic") => say(
+            VersionSet::since((3, 7, 0)),
+            "does not contain classic".to_owned(),
+            "The classic protocol cannot be turned off. Add classic to the list.",
+        ),
+        "group.share.assignors" => {
+            let all = elements();
+            let distinct =
+                all.iter().enumerate().filter(|(i, e)| !all.iter().take(*i).any(|other| other == *e)).count();
+            let first = VersionSet::between((4, 1, 0), (4, 2, 0));
+            // From 4.2 on, Kafka removes duplicates from lists.
+            let refusing = match (all.len(), distinct) {
+                (1, _) => VersionSet::NONE,
+                (_, 1) => first,
+                _ => VersionSet::since((4, 1, 0)),
+            };
+            say(
+                refusing,
+                format!("has {} assignors", all.len()),
+                "Kafka allows exactly one. Remove the others.",
+            );
+        }
+        // OffsetConfig: an id of CompressionType.
+        "offsets.topic.compression.codec" if text.parse::<i32>().is_ok_and(|n| !(0..=4).contains(&n)) => {
+            let why = "is not a compression type".to_owned();
+            say(VersionSet::all(), why, "Use 0 for none, 1 for gzip, 2 for snappy, 3 for lz4 or 4 for zstd.");
+        }
+        // ShareCoordinatorConfig.
+        "share.coordinator.state.topic.compression.codec"
+            if text.parse::<i32>().is_ok_and(|n| !(0..=4).contains(&n)) =>
+        {
+            let why = "is not a compression type".to_owned();
+            say(
+                VersionSet::since((4, 0, 0)),
+                why,
+                "Use 0 for none, 1 for gzip, 2 for snappy, 3 for lz4 or 4 for zstd.",
+            );
+        }
+        // BrokerCompressionType.isValid, a validator only from 3.3 on.
+        "compression.type" if !COMPRESSIONS.contains(&text.to_ascii_lowercase().as_str()) => say(
+            VersionSet::before((3, 3, 0)),
+            format!("must be one of {}", COMPRESSIONS.join(", ")),
+            "Use one of these. For no compression, a broker has `uncompressed`; only producers have `none`.",
+        ),
+        // SecurityProtocol.forName, a validator only from 3.3 on.
+        "security.inter.broker.protocol" if !PROTOCOLS.iter().any(|p| p.eq_ignore_ascii_case(text)) => say(
+            VersionSet::before((3, 3, 0)),
+            format!("must be one of {}", PROTOCOLS.join(", ")),
+            "Kafka refuses to start. Set the protocol that the brokers use between each other.",
+        ),
+        // ShareCoordinatorConfig; a validator from 4.3 on.
+        "share.coordinator.snapshot.update.records.per.snapshot"
+            if text.parse::<i32>().is_ok_and(|n| n > 500) =>
+        {
+            let refusing = VersionSet::between((4, 0, 0), (4, 3, 0));
+            say(refusing, "must not be more than 500".to_owned(), "Use a number from 0 to 500.");
+        }
+        "max.connections.per.ip.overrides" => {
+            if let Some(why) = connection_overrides(&setting.value) {
+                say(
+                    VersionSet::all(),
+                    why,
+                    "Write it as a list of host:number, as in 10.20.0.7:50,client.example.com:20.",
+                );
+            }
+        }
+        "group.streams.rack.aware.assignment.tags" => {
+            let tags = elements();
+            if let Some((_, tag)) =
+                tags.iter().enumerate().find(|(i, t)| tags.iter().take(*i).any(|u| u == *t))
+            {
+                let refusing = VersionSet::since((4, 4, 0));
+                say(refusing, format!("has `{tag}` twice"), "List each tag once.");
+            }
+        }
+        "principal.builder.class" => {
+            // A class of Java itself exists, but does not implement it.
+            let own = text.starts_with("java.");
+            let serde = !own && catalog::class(text).is_none_or(|class| class.is("principal-serde"));
+            if !serde {
+                let why = "is a class that does not implement KafkaPrincipalSerde".to_owned();
+                say(
+                    VersionSet::all(),
+                    why,
+                    "In KRaft mode, brokers send principals to the controllers, so the class must implement KafkaPrincipalSerde. Use one \
+                     that does, or remove the setting.",
+                );
+            }
+        }
+        _ => {}
+    }
+    if let Some(instances) = Instances::of(setting.key()) {
+        for name in instances.names_in(value).filter_map(Slice::known) {
+            let (taking, open) = instances.judge(name);
+            out.push(Special {
+                refusing: instances.asked().without(taking).without(open),
+                why: format!("has `{name}`, which this release does not know"),
+                help: "Use a name that this release of Kafka has, or the full name of a class on its class path.",
+            });
+        }
+    }
+    out
+}
+
+/// Why Kafka refuses a value of `max.connections.per.ip.overrides`: `CoreUtils.parseCsvMap`, `Integer.parseInt`,
+/// `Utils.validHostPattern`.
+fn connection_overrides(value: &Text) -> Option<String> {
+    let map = ReadProtocolMap::of(value);
+    let map = map.over(value);
+    if map.incomplete {
+        return None;
+    }
+    if let Some(fault) = map.faults.iter().next() {
+        return Some(format!("has an entry without a colon: `{}`", fault.as_str()));
+    }
+    let host_of = |entry: Slice<'_>| {
+        entry.rsplit_once(b':').map_or(String::new(), |(host, _)| host.trim().as_str().to_owned())
+    };
+    for (i, entry) in map.iter().enumerate() {
+        let (host, number) = entry.entry.rsplit_once(b':')?;
+        let (host, number) = (host.trim(), number.trim());
+        // If a host is repeated, the last entry counts.
+        if map.iter().skip(i + 1).any(|later| host_of(later.entry) == host.as_str()) {
+            continue;
+        }
+        if number.known().is_some_and(|n| n.parse::<i32>().is_err()) {
+            return Some(format!("has `{}` where a number is needed", number.as_str()));
+        }
+        if host.known().is_some_and(|h| !h.chars().all(is_host_char)) {
+            return Some(format!("has `{}` where a host is needed", host.as_str()));
+        }
+    }
+    None
+}
+
+/// A key whose classes `KafkaConfig` instantiates. The built-in ones depend on the release.
+struct Instances {
+    key: &'static str,
+    /// The built-in names, with the release that introduced each.
+    names: &'static [(&'static str, Parts)],
+    /// The kind of class, by its name in the catalog.
+    kind: &'static str,
+    /// The first release that instantiates them, and the first that no longer does.
+    between: [Parts; 2],
+}
+
+const END: Parts = (u32::MAX, 0, 0);
+
+/// `GroupCoordinatorConfig`, `AuthorizerUtils.createAuthorizer`.
+const INSTANCES: [Instances; 4] = [
+    Instances {
+        key: "authorizer.class.name",
+        names: &[],
+        kind: "authorizer",
+        between: [(3, 0, 0), (3, 3, 0)],
+    },
+    Instances {
+        key: "group.consumer.assignors",
+        names: &[("uniform", (4, 0, 0)), ("range", (4, 0, 0))],
+        kind: "group-assignor",
+        between: [(3, 6, 0), END],
+    },
+    Instances {
+        key: "group.share.assignors",
+        names: &[("simple", (4, 1, 0))],
+        kind: "share-group-assignor",
+        between: [(4, 1, 0), END],
+    },
+    Instances {
+        key: "group.streams.assignors",
+        names: &[("sticky", (4, 4, 0))],
+        kind: "task-assignor",
+        between: [(4, 4, 0), END],
+    },
+];
+
+impl Instances {
+    fn of(key: &str) -> Option<&'static Instances> {
+        INSTANCES.iter().find(|i| i.key == key)
+    }
+
+    /// The names in a value, including empty ones between commas.
+    fn names_in<'t>(&self, value: Slice<'t>) -> impl Iterator<Item = Slice<'t>> + use<'t> {
+        let is_list = self.key.ends_with('s');
+        let whole = Some(value.trim()).filter(|v| !is_list && !v.is_empty());
+        whole.into_iter().chain(list::elements(value).take(if is_list { usize::MAX } else { 0 }))
+    }
+
+    fn asked(&self) -> VersionSet {
+        let [since, before] = self.between;
+        VersionSet::between(since, before)
+    }
+
+    /// The releases that accept `name`, and those for which the answer is unknown.
+    fn judge(&self, name: &str) -> (VersionSet, VersionSet) {
+        if let Some((_, since)) = self.names.iter().find(|(n, _)| *n == name) {
+            return (VersionSet::since(*since), VersionSet::NONE);
+        }
+        match catalog::class(name) {
+            Some(class) if class.is(self.kind) => (VersionSet::from_bits(class.releases), VersionSet::NONE),
+            None if class::is_name(name) => (VersionSet::NONE, VersionSet::all()),
+            _ => (VersionSet::NONE, VersionSet::NONE),
+        }
+    }
+}
+
+const COMPRESSIONS: [&str; 6] = ["uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"];
+
+/// A sentence that says which values Kafka accepts.
+fn form(ty: Type, validator: &str) -> String {
+    let validator = validator.strip_prefix("(case insensitive) ").unwrap_or(validator);
+    if validator.starts_with("[0.8.0, ") {
+        return "Use the name of a release that this Kafka knows, such as 3.9.".to_owned();
+    }
+    let (range, also) = match validator.strip_prefix('[').and_then(|v| v.split_once(']')) {
+        Some((range, rest)) => (range, if rest.starts_with(" or ") { rest } else { "" }),
+        None => ("", ""),
+    };
+    let limits = match range.split_once("...") {
+        Some((least, most)) => match (least.trim_end_matches(','), most.trim_start_matches(',')) {
+            ("", most) => format!(" of at most {most}{also}"),
+            (least, "") => format!(" of at least {least}{also}"),
+            (least, most) => format!(" from {least} to {most}{also}"),
+        },
+        None => String::new(),
+    };
+    let wanted = match ty {
+        Type::Boolean => "true or false".to_owned(),
+        Type::Int | Type::Short | Type::Long => {
+            format!("a whole number{limits}, without a unit or separators")
+        }
+        Type::Double => format!("a number{limits}"),
+        Type::List if range.is_empty() => "a list, separated by commas".to_owned(),
+        Type::List => format!("a list of these words, separated by commas: {range}"),
+        Type::Class => "the full name of a class that this release has".to_owned(),
+        Type::String | Type::Password if range.is_empty() => "a value that is not empty".to_owned(),
+        Type::String | Type::Password => format!("one of these: {range}"),
+    };
+    format!("Kafka refuses this value. Use {wanted}.")
+}
+
+/// The releases whose `ConfigDef` refuses `value` for `key`, and why.
+pub(super) fn refusing(key: &str, value: &str, versions: VersionSet) -> Option<(VersionSet, String)> {
+    let judgement = accepted_values::judge(Scope::Server, key, value, versions);
+    judgement.why.map(|(_, why)| (judgement.refusing, why))
+}
+
+/// The releases whose `ConfigDef` refuses the value of `key`. They never get to compare it with other values.
+pub(super) fn unsound(node: &Node, key: &str) -> VersionSet {
+    let Some(setting) = node.settings.get(key) else { return VersionSet::NONE };
+    accepted_values::judge(Scope::Server, key, setting.value.as_str(), node.versions).refusing
+}

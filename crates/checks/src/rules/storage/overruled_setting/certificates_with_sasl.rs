@@ -1,0 +1,36 @@
+//! KL330: `ssl.client.auth` without effect. A listener with SASL_SSL only reads it under its own name.
+//!
+//! Source: `ChannelBuilders`.
+
+use crate::rules::prelude::*;
+
+const KEY: &str = "ssl.client.auth";
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    out.extend(unread(cx.node));
+}
+
+fn unread(node: &Node) -> Option<Diagnostic> {
+    let setting = node
+        .settings
+        .get(KEY)
+        .filter(|s| s.origin != Origin::Image && s.value.as_str().trim() == "required")?;
+    let (_, listeners) = node.listeners().filter(|_| node.is_complete())?;
+    let has_own = node.settings.iter().any(|s| s.key() != KEY && s.key().ends_with(KEY));
+    if has_own || listeners.names().any(|name| matches!(node.protocol_of(name), None | Some("SSL"))) {
+        return None;
+    }
+    let name = listeners.names().find(|name| node.protocol_of(name) == Some("SASL_SSL"))?;
+    let message =
+        format!("{KEY} has no effect, because the listener {name} of {} uses SASL_SSL", node.title());
+    let help = format!(
+        "Clients log in without a certificate. To require one, set listener.name.{}.{KEY} to required. Each client and node that uses this listener then needs a key store.",
+        name.to_lowercase()
+    );
+    Some(
+        Diagnostic::at(Code::KL330, setting.place(), message)
+            .label("only for listeners with SSL")
+            .help(help)
+            .key(KEY),
+    )
+}

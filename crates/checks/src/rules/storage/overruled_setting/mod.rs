@@ -1,0 +1,65 @@
+//! KL330: a setting that Kafka does not read, because another one for the same thing is set.
+
+pub(crate) mod certificates_with_sasl;
+
+use crate::rules::prelude::*;
+use knowledge::kafka::synonyms;
+
+pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
+    let node = cx.node;
+    for keys in synonyms::GROUPS {
+        let mut set = keys.iter().filter_map(|(key, unit)| Some((node.settings.get(key)?, *unit)));
+        // KL301 reports an empty log.dirs.
+        let Some((wins, unit)) = set.next().filter(|(s, _)| !s.value.as_str().trim().is_empty()) else {
+            continue;
+        };
+        for (loses, own_unit) in set {
+            let is_same = match (meaning(wins, unit), meaning(loses, own_unit)) {
+                (Some(a), Some(b)) => a == b,
+                _ => true,
+            };
+            // A shorter unit in the same file is the usual way to change Kafka's sample file.
+            let is_later = layer(loses.origin) > layer(wins.origin);
+            if !is_same && (is_later || unit == 0) {
+                out.push(finding(wins, loses));
+            }
+        }
+    }
+}
+
+/// The value, for comparison. All times below 0 mean "unlimited".
+fn meaning(setting: &Setting, unit: i64) -> Option<String> {
+    let value = setting.value.known()?.trim();
+    match unit {
+        0 => Some(value.to_owned()),
+        _ => Some(value.parse::<i64>().ok()?.saturating_mul(unit).max(-1).to_string()),
+    }
+}
+
+/// Later layers are meant to change earlier ones.
+fn layer(origin: Origin) -> u8 {
+    match origin {
+        Origin::Image => 0,
+        Origin::File => 1,
+        Origin::EnvFile | Origin::Environment => 2,
+        Origin::Override => 3,
+    }
+}
+
+fn finding(wins: &Setting, loses: &Setting) -> Diagnostic {
+    let (winner, loser) = (wins.key(), loses.key());
+    let message = format!("{loser} has no effect, because {winner} is set too");
+    let mut finding = Diagnostic::at(Code::KL330, loses.place(), message)
+        .label("not used")
+        .help(format!(
+            "Kafka reads {loser} only if {winner} is not set. Set {winner} to the value that you want, and remove {loser}."
+        ))
+        .key(loser)
+        .key(winner);
+    if wins.origin == Origin::Image {
+        finding = finding.related(wins.value.span(), format!("the image sets {winner}"));
+    } else {
+        finding = finding.related_value(wins.place(), "Kafka uses this");
+    }
+    finding
+}

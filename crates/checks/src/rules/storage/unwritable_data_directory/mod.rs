@@ -1,0 +1,287 @@
+//! KL306: a data directory that the user of the image cannot write to.
+
+pub(crate) mod mount;
+
+use super::dirs::{Dir, dirs, log_dirs_setting};
+use super::keeper::image_volume;
+use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
+use crate::rules::prelude::*;
+use knowledge::image::contents::{self, Contents};
+use reading::container::MountKind;
+
+pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let mut faults: Vec<Fault<'_>> = cx.nodes(cx.cluster).filter_map(|node| judge(cx, node)).collect();
+    // One finding for all nodes with the same mistake.
+    while let Some(first) = faults.first() {
+        let (kind, path) = (first.kind, first.dir.path);
+        // Each node has a host folder of its own.
+        let is_same = |f: &Fault<'_>| f.kind == kind && (kind == Kind::NewFolder || f.dir.path == path);
+        let (same, others): (Vec<_>, Vec<_>) = faults.into_iter().partition(is_same);
+        out.extend(finding(&same).map(|f| f.key("log.dirs")));
+        faults = others;
+    }
+}
+
+/// Where an image writes the log files of the program.
+fn program_logs(family: Family) -> Option<&'static str> {
+    match family {
+        Family::Apache => Some("/opt/kafka/logs"),
+        Family::Confluent | Family::ConfluentServer => Some("/var/log/kafka"),
+        _ => None,
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    /// A new volume at a path that the image does not have.
+    Volume,
+    /// A host folder that Docker has to create.
+    NewFolder,
+    /// A host folder whose owner is unknown.
+    Folder,
+    /// A folder in the container that Kafka may not create.
+    Container,
+    /// A folder in memory.
+    Tmpfs,
+}
+
+struct Fault<'m> {
+    kind: Kind,
+    node: &'m Node,
+    contents: &'static Contents,
+    dir: Dir<'m>,
+    mount: Option<&'m Mount>,
+}
+
+fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
+    // Early releases of the images run Kafka as root.
+    if node.image.early {
+        return None;
+    }
+    let process = cx.process_of(node).filter(|s| {
+        (s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings()))
+            && !s.is_prepared
+            && !has_unknown_mount(s)
+    })?;
+    let deployment = cx.model.deployment_of(node.process)?;
+    let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
+    let contents = contents::of(image.as_str(), node.image.family, node.versions)?;
+    if process.user.as_ref().is_some_and(|u| !is_other_user(u)) {
+        return None;
+    }
+    // Java does not start without the folder for its own log files (`bin/kafka-run-class.sh`).
+    let is_mounted =
+        |path: &&str| process.mounts.iter().any(|m| m.target.as_str().trim_end_matches('/') == *path);
+    let config =
+        contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
+    let config = config.map(|path| Dir { path, set: None, setting: None });
+    let own_logs = program_logs(node.image.family)
+        .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
+        .map(|path| Dir { path, set: None, setting: None });
+    dirs(node).unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
+        // The image's own volume has the right owner, and hides that part of a volume at a folder above.
+        let mount = mount(process, dir.path);
+        let own = image_volume(node).filter(|own| is_at_or_below(dir.path, own));
+        if own.is_some_and(|own| mount.is_none_or(|m| !is_at_or_below(m.target.as_str(), own))) {
+            return None;
+        }
+        let kind = match mount.filter(|m| m.kind == MountKind::Tmpfs) {
+            Some(mount) => tmpfs_of_root(process, node, contents, mount).then_some(Kind::Tmpfs)?,
+            None => kind(cx, (deployment, process), contents, &dir, mount)?,
+        };
+        (!mount.is_some_and(|mount| is_prepared(cx, mount))).then_some(Fault {
+            kind,
+            node,
+            contents,
+            dir,
+            mount,
+        })
+    })
+}
+
+/// May a command change the owner of a host folder? The script of one node may prepare the hosts of all.
+fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
+    let MountSource::Bind(written, source) = &mount.source else { return false };
+    let paths = [source.as_deref().unwrap_or(written.as_str()), mount.target.as_str()];
+    let is_changed =
+        |node: &Node| paths.iter().any(|path| cx.model.is_path_in_doubt(node, Aspect::Owners, path));
+    cx.nodes(cx.cluster).any(is_changed)
+}
+
+/// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
+fn tmpfs_of_root(process: &Process, node: &Node, contents: &Contents, mount: &Mount) -> bool {
+    let target = mount.target.as_str().trim_end_matches('/');
+    // Bitnami's user is in the group of root.
+    node.image.family != Family::Bitnami
+        && target != "/tmp"
+        && contents.gives_volume(target) == Some(true)
+        && !process.switches.gives_tmpfs
+}
+
+/// Does the script with this service have a `mkdir` for the folder, or for a variable?
+fn makes_folder(cx: &Context<'_>, process: &Process, folder: &str) -> bool {
+    let commands = cx.model.scripts.get(process.file).into_iter().flat_map(|script| &script.commands);
+    let mut words =
+        commands.filter(|command| command.program() == "mkdir").flat_map(|command| &command.words);
+    words.any(|word| word.text.known().is_none_or(|word| word.contains(path::file_name(folder))))
+}
+
+/// True for a known `user` other than root.
+fn is_other_user(user: &Text) -> bool {
+    let name = user.known().map(|u| u.trim().split(':').next().unwrap_or(""));
+    name.is_some_and(|name| !matches!(name, "" | "0" | "root"))
+}
+
+fn kind(
+    cx: &Context<'_>,
+    (deployment, process): (&Deployment, &Process),
+    contents: &Contents,
+    dir: &Dir,
+    mount: Option<&Mount>,
+) -> Option<Kind> {
+    let Some(mount) = mount else {
+        return contents.denies_folder(dir.path).then_some(Kind::Container);
+    };
+    if !matches!(mount.kind, MountKind::Volume(_)) || mount.read_only {
+        return None;
+    }
+    let is_shared = |same: &dyn Fn(&MountSource) -> bool| {
+        let others = deployment.processes.iter().filter(|s| s.name.span() != process.name.span());
+        let others = others.filter(|s| {
+            s.image.as_ref().map(Text::as_str) != process.image.as_ref().map(Text::as_str) || s.user.is_some()
+        });
+        others.flat_map(|s| &s.mounts).any(|m| same(&m.source))
+    };
+    let target = mount.target.as_str().trim_end_matches('/');
+    let is_root_owned = contents.gives_volume(target) == Some(false);
+    match &mount.source {
+        MountSource::Anonymous => is_root_owned.then_some(Kind::Volume),
+        MountSource::Volume(name) => {
+            let declared = deployment.volumes.iter().find(|v| v.name.as_str() == name.as_str())?;
+            // Another service may change the owner first.
+            let prepared = is_shared(&|s| matches!(s, MountSource::Volume(n) if n.as_str() == name.as_str()));
+            (declared.starts_empty && !prepared && is_root_owned).then_some(Kind::Volume)
+        }
+        MountSource::Bind(_, source) => {
+            let prepared = source.as_ref().is_some_and(|source| {
+                is_shared(&|s| matches!(s, MountSource::Bind(_, Some(p)) if path::is_below(source, p)))
+            });
+            if process.user.is_some() || prepared {
+                return None;
+            }
+            let is_new = source.as_ref().is_some_and(|s| cx.model.paths.new_folders.contains(s));
+            // The script that runs the container may make the folder first.
+            let is_new = is_new
+                && !(deployment.platform.starts_one_by_one()
+                    && makes_folder(cx, process, source.as_deref().unwrap_or_default()));
+            Some(if is_new { Kind::NewFolder } else { Kind::Folder })
+        }
+        _ => None,
+    }
+}
+
+fn finding(same: &[Fault<'_>]) -> Option<Diagnostic> {
+    let first = same.first()?;
+    let names: Vec<&str> = same.iter().map(|f| f.node.name.as_str()).collect();
+    let (names, many) = (join_names(&names), same.len() > 1);
+    let (user, dir) = (first.contents.user, first.dir.path);
+    let target = first.mount.map_or(dir, |m| m.target.as_str().trim_end_matches('/'));
+    let mut sources: Vec<&str> = same
+        .iter()
+        .filter_map(|fault| match &fault.mount?.source {
+            MountSource::Bind(written, _) => Some(written.as_str()),
+            _ => None,
+        })
+        .collect();
+    sources.dedup();
+    let source = sources.first().copied().unwrap_or("");
+    let folder =
+        if many { format!("a host folder such as {source}") } else { format!("the host folder {source}") };
+    let (message, label, why) = match first.kind {
+        Kind::Volume => (
+            match many {
+                true => {
+                    format!("{names} cannot write to their new volumes at {target}, which belong to root")
+                }
+                false => format!("{names} cannot write to the new volume at {target}, which belongs to root"),
+            },
+            "the image has no such folder",
+            format!(
+                "Docker gives a new volume to root if the image has no folder at its path, and this image runs Kafka as user {user}. It \
+                 stops with `AccessDeniedException`."
+            ),
+        ),
+        Kind::NewFolder => (
+            format!("on Linux, {names} cannot write to {folder}, because Docker creates it for root"),
+            "does not exist yet",
+            format!("This image runs Kafka as user {user}."),
+        ),
+        Kind::Folder => (
+            format!("{names} can only write to {folder} if it belongs to user {user}"),
+            "its owner is unknown",
+            "Docker does not change the owner of a host folder.".to_owned(),
+        ),
+        Kind::Tmpfs => (
+            format!("{names} cannot write to the tmpfs at {target}, which belongs to root"),
+            "the image's folder has another owner",
+            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+        ),
+        Kind::Container => (
+            format!("{names} cannot create the data directory {dir}, because only root may"),
+            "not writable in this image",
+            format!("This image runs Kafka as user {user}, so it stops with `AccessDeniedException`."),
+        ),
+    };
+    let span = first.mount.map(|m| m.target.span()).or(first.dir.set).unwrap_or(first.node.anchor);
+    let span = match first.mount.map(|m| &m.source) {
+        Some(MountSource::Bind(written, _)) => written.span(),
+        _ => span,
+    };
+    let mut finding = Diagnostic::new(Code::KL306, span, message)
+        .label(label)
+        .help(format!("{why} {}", advice(first, target, &sources.join(" "))));
+    if first.kind == Kind::Folder {
+        finding = finding.severity(Severity::Info);
+    }
+    if let Some(set) = first.dir.set.filter(|set| *set != span) {
+        finding = finding.related(set, "the data goes here");
+    }
+    for fault in same {
+        finding.add_node(&fault.node.name);
+    }
+    for fault in same.iter().skip(1) {
+        if let Some(mount) = fault.mount {
+            finding = finding.related(mount.target.span(), format!("the same for {}", fault.node.name));
+        }
+    }
+    Some(finding)
+}
+
+fn advice(fault: &Fault<'_>, target: &str, source: &str) -> String {
+    let user = fault.contents.user;
+    match (fault.kind, fault.contents.data) {
+        (Kind::Tmpfs, _) => format!("Write {target}:uid={user},gid={user}."),
+        (Kind::NewFolder | Kind::Folder, _) => {
+            let volume = if fault.contents.gives_volume(target) == Some(true) {
+                ", or use a named volume"
+            } else {
+                ""
+            };
+            format!("Before the first start, run `mkdir -p {source} && sudo chown {user} {source}`{volume}.")
+        }
+        (_, Some(data)) if fault.dir.setting.is_some() => {
+            let set = format!("set {} to {data}", log_dirs_setting(fault.node));
+            match fault.kind {
+                Kind::Volume => format!("Mount the volume at {data} instead, and {set}."),
+                _ => format!("Mount a volume at {data}, and {set}."),
+            }
+        }
+        (Kind::Volume, _) => format!(
+            "Change its owner first, for example with a service that has `user: root`, mounts the volume and runs `chown {user} {target}`."
+        ),
+        _ => {
+            "Use a directory that this user can write to; if the old one has data, change its owner instead."
+                .to_owned()
+        }
+    }
+}
