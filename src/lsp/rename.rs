@@ -135,7 +135,7 @@ fn listeners<'s>(cluster: &[&'s Node], old: &str, new: &str) -> Result<Vec<Slice
     let prefix = format!("listener.name.{}.", old.to_lowercase());
     for node in cluster {
         if let Some(own) = node.settings.iter().find(|setting| setting.key().starts_with(&prefix)) {
-            return Err(format!("{} is only for this listener; rename both by hand", own.name.as_str()));
+            return Err(format!("{} is only for this listener; rename both by hand", own.name));
         }
     }
     let all = cluster.iter().flat_map(|node| names(node));

@@ -195,8 +195,7 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
         add("depends_on", map.into(), origins);
     }
     if !s.extra_hosts.is_empty() {
-        let host =
-            |(name, address): &(Text, Text)| Value::from(format!("{}={}", name.as_str(), address.as_str()));
+        let host = |(name, address): &(Text, Text)| Value::from(format!("{name}={address}"));
         let values: Vec<Value> = s.extra_hosts.iter().map(host).collect();
         add("extra_hosts", values.into(), s.extra_hosts.iter().map(|h| Some(h.1.span())).collect());
     }

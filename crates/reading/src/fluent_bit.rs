@@ -34,7 +34,7 @@ pub fn settings(source: Slice<'_>) -> Vec<(Text, Text)> {
         let end = text.find([' ', '\t']).unwrap_or(text.len());
         let key = line.range(0..end);
         let value = line.range(end..text.len()).trim();
-        found.push((Text::decoded(format!("{path}.{}", key.as_str()), key.span()), value.to_text()));
+        found.push((Text::decoded(format!("{path}.{key}"), key.span()), value.to_text()));
     }
     found
 }
@@ -55,8 +55,7 @@ mod tests {
     fn has_the_keys_of_the_yaml_format() {
         let source = "[SERVICE]\n  flush 5\n[INPUT]\n  name tail\n# [OUTPUT]\n[OUTPUT]\n  Name   kafka\n\tbrokers  a:1, b:2\r\n[Output]\n  name stdout\n";
         let text = Text::literal(source, Span::new(FileId(0), 0..source.len()), Encoding::default());
-        let shown: Vec<String> =
-            settings(text.slice()).iter().map(|(k, v)| format!("{}={}", k.as_str(), v.as_str())).collect();
+        let shown: Vec<String> = settings(text.slice()).iter().map(|(k, v)| format!("{k}={v}")).collect();
         assert_eq!(
             shown,
             [

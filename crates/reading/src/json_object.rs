@@ -135,8 +135,7 @@ mod tests {
 
     fn read(text: &str) -> (String, bool) {
         let object = Object::around(FileId(0), text, text.find("class").unwrap()).unwrap();
-        let shown =
-            |(key, value): &(Text, Text)| format!("{}={}", key.as_str(), value.known().unwrap_or("?"));
+        let shown = |(key, value): &(Text, Text)| format!("{key}={}", value.known().unwrap_or("?"));
         (object.members.iter().map(shown).collect::<Vec<_>>().join(" "), object.is_complete)
     }
 

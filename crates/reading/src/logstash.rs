@@ -124,7 +124,7 @@ impl<'s> PipelineParser<'s> {
                 depth += 1;
             } else if self.skip_blanks() == Some('{') {
                 self.at += 1;
-                let kind = format!("{section}.{}", name.as_str());
+                let kind = format!("{section}.{name}");
                 let count = self.counts.entry(kind.clone()).or_default();
                 *count += 1;
                 let path = format!("{kind}.{}", *count - 1);
@@ -162,7 +162,7 @@ impl<'s> PipelineParser<'s> {
                 self.skip_nested();
             }
             let Some(value) = value else { continue };
-            self.found.push((Text::decoded(format!("{path}.{}", key.as_str()), key.span()), value));
+            self.found.push((Text::decoded(format!("{path}.{key}"), key.span()), value));
         }
     }
 
@@ -201,7 +201,7 @@ mod tests {
 
     fn read(source: &str) -> Vec<String> {
         let text = Text::literal(source, Span::new(FileId(0), 0..source.len()), Encoding::default());
-        settings(text.slice()).iter().map(|(k, v)| format!("{}={}", k.as_str(), v.as_str())).collect()
+        settings(text.slice()).iter().map(|(k, v)| format!("{k}={v}")).collect()
     }
 
     #[test]

@@ -84,8 +84,7 @@ mod tests {
         let source = "[agent]\ninterval = \"10s\"\n[[inputs.kafka]]\nbrokers = ['a:1', \"b:2\"]\n\
                       tls.on = true\n[[inputs.kafka]]\nname = \"a\\tb\"\n";
         let found = settings(text(source).slice());
-        let shown: Vec<String> =
-            found.iter().map(|(k, v)| format!("{}={}", k.as_str(), v.as_str())).collect();
+        let shown: Vec<String> = found.iter().map(|(k, v)| format!("{k}={v}")).collect();
         assert_eq!(
             shown,
             [

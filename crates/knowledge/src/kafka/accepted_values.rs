@@ -302,7 +302,7 @@ fn one_of(allowed: &str, value: &str, same: fn(&str, &str) -> bool) -> Verdict {
         }
         return Verdict::Unknown;
     }
-    Verdict::No(format!("must be one of {}", elements))
+    Verdict::No(format!("must be one of {elements}"))
 }
 
 fn accepts_version(def: &Def, value: &str) -> Verdict {

@@ -56,7 +56,7 @@ pub fn words(def: &Def) -> String {
         return if text.is_empty() { filled.to_owned() } else { text.to_owned() };
     };
     let range = match inside.split_once("...") {
-        None => format!("of {}{any_case}", inside),
+        None => format!("of {inside}{any_case}"),
         Some((least, most)) => {
             let (least, most) = (least.trim_end_matches(','), most.trim_start_matches(','));
             match (least, most) {

@@ -18,7 +18,7 @@ pub fn settings(packed: &Setting, is_base64: bool) -> Vec<Setting> {
     };
     let parsed = properties::parse_text(text.slice());
     let setting = |p: properties::Property| {
-        let name = Text::decoded(format!("{}.{}", packed.key(), p.key.as_str()), p.key.place());
+        let name = Text::decoded(format!("{}.{}", packed.key(), p.key), p.key.place());
         Setting::new(name, p.value, Origin::File)
     };
     parsed.properties.into_iter().map(setting).collect()

@@ -268,11 +268,6 @@ pub fn parse_source(sources: &Sources, file: FileId, drop_ins: &DropIns) -> Scri
     }
 }
 
-/// Does a unit or a drop-in file have one of these settings?
-pub fn unit_sets(file: FileId, bytes: &[u8], keys: &[&str]) -> bool {
-    unit_settings(file, bytes).iter().any(|(key, _)| keys.contains(&key.as_str()))
-}
-
 /// Each `key=value` of a unit or a drop-in file.
 pub fn unit_settings(file: FileId, bytes: &[u8]) -> Vec<(String, Text)> {
     unit::settings(text_of(file, bytes).slice())

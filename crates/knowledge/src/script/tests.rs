@@ -14,8 +14,8 @@ fn lines(s: &str) -> Vec<String> {
 
 fn told(script: &Script) -> Vec<String> {
     let show = |c: &Command| {
-        let hosts = c.hosts.iter().map(|h| format!("{}: ", h.as_str()));
-        let set = c.assignments.iter().map(|(k, v)| format!("{}={}", k.as_str(), v.as_str()));
+        let hosts = c.hosts.iter().map(|h| format!("{h}: "));
+        let set = c.assignments.iter().map(|(k, v)| format!("{k}={v}"));
         let words = c.words.iter().map(|w| w.text.as_str().to_owned());
         let words = if c.is_export { set.collect() } else { set.chain(words).collect::<Vec<_>>() };
         format!("{}{}", hosts.collect::<String>(), words.join("|")).replace(HOLE, "?")
@@ -215,10 +215,8 @@ fn finds_docker_run() {
 #[test]
 fn exports_before_a_run_script() {
     let s = "A=1\nexport KAFKA_NODE_ID=7 X=$Y A\nexec /etc/confluent/docker/run";
-    let all: Vec<_> = script(s)
-        .exports()
-        .map(|(k, v)| format!("{}={}", k.as_str(), v.as_str().replace(HOLE, "?")))
-        .collect();
+    let all: Vec<_> =
+        script(s).exports().map(|(k, v)| format!("{k}={}", v.as_str().replace(HOLE, "?"))).collect();
     assert_eq!(all, ["KAFKA_NODE_ID=7", "X=?", "A=1"]);
 }
 
@@ -309,7 +307,7 @@ fn a_shell_takes_its_script_behind_all_options() {
 #[test]
 fn knows_what_is_written_where() {
     let edits = |s: &str| -> Vec<String> {
-        let show = |e: Edit| format!("{}<{}", e.file.as_str(), e.source.as_ref().map_or("", |s| s.as_str()));
+        let show = |e: Edit| format!("{}<{}", e.file, e.source.as_ref().map_or("", |s| s.as_str()));
         script(s).edits().into_iter().map(show).collect()
     };
     assert_eq!(edits("f=b.properties\nsed 's/x/y/' a.properties > $f"), ["b.properties<a.properties"]);

@@ -26,10 +26,8 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
         let near = path::upwards(folder).take(2).find_map(|folder| containers.get(&(folder, name.as_str())));
         let process = (*near?)?;
         let is_in_node = model.node_of(process).is_some();
-        let (name, asks_own_node) = (
-            is_in_node.then(|| format!("a tool in {}", name.as_str())),
-            is_in_node && is_local(&call.servers),
-        );
+        let (name, asks_own_node) =
+            (is_in_node.then(|| format!("a tool in {name}")), is_in_node && is_local(&call.servers));
         call.goes_on &= !asks_own_node;
         Some(Tool { runner: Runner::Container(process), name, call, settings: None, asks_own_node })
     });

@@ -42,7 +42,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
             let count = taken.entry(plain.clone()).or_insert(0);
             *count += 1;
             // A second service with this name in the folder comes from another file, so the name must say which one.
-            let name = if *count == 1 { plain } else { format!("{place}:{}", process.name.as_str()) };
+            let name = if *count == 1 { plain } else { format!("{place}:{}", process.name) };
             stage.read(deployment, ProcessRef { deployment: at, process: index }, name, is_complete);
         }
         client::drop_guesses(&mut stage.clients, deployment, stage.model.nodes.since(first_own));

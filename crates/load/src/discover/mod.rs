@@ -70,8 +70,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
 fn json_manifests(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
     let (files, roots) =
         (reader.files, roots.iter().map(|root| path::normalise(root)).collect::<HashSet<_>>());
-    let is_manifest =
-        |content: Content| ["\"apiVersion\"", "\"kind\""].iter().all(|key| has_any(content.bytes(), &[key]));
+    let is_manifest = |content: Content| has_any(content.bytes(), &["\"apiVersion\""]);
     let mut names = files.listed(&|name| name.ends_with(".json"));
     names.retain(|name| {
         path::upwards(name).any(|folder| roots.contains(folder))

@@ -159,7 +159,7 @@ pub(crate) fn options(words: &[Text], settings: &mut KafkaSettings) {
                 None => (whole, Text::decoded("true", word.span())),
             },
         };
-        let name = Text::decoded(format!("--{}", key.as_str()), key.span());
+        let name = Text::decoded(format!("--{key}"), key.span());
         settings.set(Setting::new(name, value, Origin::Override).for_key(key.as_str().to_lowercase()));
     }
 }

@@ -85,7 +85,7 @@ pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> 
     }
     for topic in &model.topics {
         let entries = topic.configs.iter().map(|(key, value)| entry(key, value, None));
-        all.push(new(format!("topic {}", topic.name.as_str()).into(), topic.span.file, entries.collect()));
+        all.push(new(format!("topic {}", topic.name).into(), topic.span.file, entries.collect()));
     }
     let is_alone = |d: &&Document| d.kind == DocumentKind::Meta || d.node.is_none() && d.client.is_none();
     for document in model.documents.iter().filter(is_alone) {

@@ -183,8 +183,8 @@ pub(super) fn key(values: &Values, field: &str, item: NodeId) -> Option<String> 
         return Some(match field {
             "volumes" => mount_syntax::short_key(&text, &values.scope.folder)?,
             "devices" => text.as_str().split(':').nth(1).unwrap_or(text.as_str()).to_owned(),
-            "secrets" => format!("/run/secrets/{}", text.as_str()),
-            "configs" => format!("/{}", text.as_str()),
+            "secrets" => format!("/run/secrets/{text}"),
+            "configs" => format!("/{text}"),
             "env_file" => env_file_key(text.as_str(), &values.scope.folder),
             "ports" => text.as_str().to_owned(),
             _ => return None,

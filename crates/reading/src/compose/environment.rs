@@ -149,11 +149,7 @@ fn mapping(
             continue;
         }
         if tree.plain(entry.key) != Some(Plain::String) || name.as_str().is_empty() {
-            problems.refuse(
-                name.place(),
-                Some(service),
-                format!("the key `{}` is not a string", name.as_str()),
-            );
+            problems.refuse(name.place(), Some(service), format!("the key `{name}` is not a string"));
         }
         let value = match tree.plain(entry.value) {
             Some(Plain::Null) => filled(root, name.as_str(), name.span()),
@@ -161,15 +157,14 @@ fn mapping(
                 let unbounded =
                     plain == Plain::Float && tree.str(entry.value).is_some_and(scalar::is_unbounded);
                 if unbounded {
-                    let message = format!("Compose cannot convert the number in `{}`", name.as_str());
+                    let message = format!("Compose cannot convert the number in `{name}`");
                     problems.refuse(values.span(entry.value), Some(service), message);
                 }
                 values.text(entry.value)
             }
             None if values.is_template(entry.value) => Some(Text::hole(values.span(entry.value))),
             None => {
-                let message =
-                    format!("the value of `{}` must be a string, a number or a boolean", name.as_str());
+                let message = format!("the value of `{name}` must be a string, a number or a boolean");
                 problems.refuse(values.span(entry.value), Some(service), message);
                 Some(Text::hole(values.span(entry.value)))
             }
@@ -179,8 +174,7 @@ fn mapping(
     // compose-go treats extensions as variables (`loader/loader.go`, `processExtensions`).
     extensions.sort_by(|a, b| a.0.as_str().cmp(b.0.as_str()));
     if let Some((first, _)) = extensions.first() {
-        let pairs: Vec<String> =
-            extensions.iter().map(|(name, value)| format!("{}:{value}", name.as_str())).collect();
+        let pairs: Vec<String> = extensions.iter().map(|(name, value)| format!("{name}:{value}")).collect();
         let name = Text::decoded("#extensions", first.place());
         let value = Some(Text::decoded(format!("map[{}]", pairs.join(" ")), first.place()));
         table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
@@ -253,7 +247,7 @@ fn merged_mapping(
     // The strings are sorted, which decides which one wins if several have the same name.
     if !in_order {
         all.sort_by_cached_key(|(key, value)| match value {
-            Some(value) => format!("{}={}", key.as_str(), value.as_str()),
+            Some(value) => format!("{key}={value}"),
             None => key.as_str().to_owned(),
         });
     }
@@ -276,11 +270,7 @@ fn merged_mapping(
         if ends_blank(name.as_str())
             && let Some(problems) = problems.as_mut()
         {
-            problems.refuse(
-                name.span(),
-                Some(service),
-                format!("there is a space after the name `{}`", name.as_str()),
-            );
+            problems.refuse(name.span(), Some(service), format!("there is a space after the name `{name}`"));
         }
         table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
     }

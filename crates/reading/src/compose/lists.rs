@@ -46,7 +46,7 @@ pub(super) fn refuse_bad_names<'t>(
         return;
     }
     for text in items.filter(|text| text.known().is_some_and(|t| !schema::is_name(t))) {
-        let message = format!("`{}` is not allowed in `{}`", text.as_str(), layer.field.name());
+        let message = format!("`{text}` is not allowed in `{}`", layer.field.name());
         state.problems.refuse(text.span(), Some(name), message);
     }
 }
@@ -61,7 +61,7 @@ pub(super) fn refuse_repeated<'t>(
     let mut seen = HashSet::default();
     for text in items {
         if !seen.insert(text.as_str()) && text.known().is_some() {
-            let message = format!("`{}` is repeated in `{}`", text.as_str(), field.name());
+            let message = format!("`{text}` is repeated in `{}`", field.name());
             state.problems.refuse(text.span(), Some(name), message);
         }
     }

@@ -206,11 +206,11 @@ mod tests {
             Err(_) => "refused".to_owned(),
             Ok(Found { mount, .. }) => {
                 let source = match mount.source {
-                    MountSource::Bind(source, path) => format!("bind {} {path:?}", source.as_str()),
-                    MountSource::Volume(source) => format!("volume {}", source.as_str()),
+                    MountSource::Bind(source, path) => format!("bind {source} {path:?}"),
+                    MountSource::Volume(source) => format!("volume {source}"),
                     other => format!("{other:?}"),
                 };
-                format!("{source} at {}", mount.target.as_str())
+                format!("{source} at {}", mount.target)
             }
         }
     }

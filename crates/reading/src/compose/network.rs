@@ -130,14 +130,14 @@ pub(super) fn extra_hosts(state: &mut Loading<'_, '_>, name: &str, raw: &RawServ
             // After merging, all values are strings.
             let text = |a: &NodeId| if is_merged { values.text(*a) } else { values.string(*a) };
             if !schema::is_host_name(host.as_str()) && !is_merged && !state.is_draft() {
-                let message = format!("`{}` is not a valid host name", host.as_str());
+                let message = format!("`{host}` is not a valid host name");
                 state.problems.refuse(host.span(), Some(name), message);
             }
             if is_merged && values.is_null(entry.value) && !state.is_draft() {
                 state.problems.refuse(host.span(), Some(name), "a host in `extra_hosts` has no address");
             }
             for address in many.iter().filter_map(text) {
-                let is_new = seen.insert(format!("{}={}", host.as_str(), address.as_str()));
+                let is_new = seen.insert(format!("{host}={address}"));
                 if is_new || places == 1 {
                     add(host.slice(), address.slice());
                 }

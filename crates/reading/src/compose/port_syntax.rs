@@ -37,7 +37,7 @@ pub(super) fn entry(values: &Values, item: NodeId) -> Parsed {
     match values.plain(item) {
         Some(Plain::String | Plain::Integer) => short(&text),
         Some(Plain::Null) => Parsed::Refused("a port cannot be empty".to_owned()),
-        _ => Parsed::Refused(format!("`{}` is not a port", text.as_str())),
+        _ => Parsed::Refused(format!("`{text}` is not a port")),
     }
 }
 
@@ -103,8 +103,7 @@ fn short(text: &Text) -> Parsed {
     };
     let (targets, hosts) = (width(target_range), published_range.map(width));
     if targets > 0 && hosts.is_some_and(|h| h != targets) {
-        let message =
-            format!("the port ranges `{}` and `{}` differ in length", published.as_str(), target.as_str());
+        let message = format!("the port ranges `{published}` and `{target}` differ in length");
         return Parsed::Refused(message);
     }
     let port = Port {
@@ -182,7 +181,7 @@ fn long(values: &Values, item: NodeId) -> Parsed {
         return Parsed::Unknown;
     }
     let Some(target) = number(&target, plain) else {
-        return Parsed::Refused(format!("`{}` is not a valid container port", target.as_str()));
+        return Parsed::Refused(format!("`{target}` is not a valid container port"));
     };
     // A number outside the range of ports is accepted here, and fails later in the engine.
     let port = u16::try_from(target).unwrap_or(0);

@@ -46,7 +46,7 @@ fn service<'p>(project: &'p Project, name: &str) -> &'p Service {
 
 fn environment(service: &Service) -> String {
     let one = |v: &super::Variable| match &v.value {
-        Some(value) => format!("{}={}", v.name.as_str(), value.as_str().replace(HOLE, "?")),
+        Some(value) => format!("{}={}", v.name, value.as_str().replace(HOLE, "?")),
         None => v.name.as_str().to_owned(),
     };
     service.environment.iter().map(one).collect::<Vec<_>>().join(" ")

@@ -266,7 +266,7 @@ impl<'m> Look<'_, 'm> {
                 peer.title(),
                 node.title()
             ),
-            None => format!("{} advertises {}, but {what}", node.title(), advertised.listener.entry.as_str()),
+            None => format!("{} advertises {}, but {what}", node.title(), advertised.listener.entry),
         };
         let mut finding = match (peer, entry, process.instance.ports_key) {
             (Some(_), Some(p), _) => Diagnostic::at(code, p.text.slice(), message)
@@ -373,7 +373,7 @@ impl<'m> Look<'_, 'm> {
         let message = format!(
             "{} advertises {}, but only the port of {} is published",
             node.title(),
-            outer.listener.entry.as_str(),
+            outer.listener.entry,
             inner.name
         );
         let finding = Diagnostic::at(Code::KL226, outer.listener.entry, message)
@@ -467,7 +467,7 @@ impl<'m> Look<'_, 'm> {
         let message = format!(
             "{} advertises {}, but in its container the listener is at port {own}",
             node.title(),
-            advertised.listener.entry.as_str()
+            advertised.listener.entry
         );
         let finding = Diagnostic::at(Code::KL226, advertised.listener.entry, message)
             .related_value(advertised.opened.entry, "the listener")
@@ -561,7 +561,7 @@ fn unopened_port(
         return None;
     }
     let entry = advertised.listener.entry;
-    let message = format!("{} advertises {}, but listens on port {own}", node.title(), entry.as_str());
+    let message = format!("{} advertises {entry}, but listens on port {own}", node.title());
     let finding = Diagnostic::at(Code::KL226, entry, message)
         .label("clients and other brokers are sent here")
         .related_value(advertised.opened.entry, "the port that is open");

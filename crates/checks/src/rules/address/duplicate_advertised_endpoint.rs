@@ -92,11 +92,8 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Diagnost
     let wrong = rivals.iter().find(|a| a.node != right.node)?;
     let titles: Vec<String> = rivals.iter().map(|a| a.node.title()).collect();
     let entry = wrong.advertised.listener.entry;
-    let mut finding = Diagnostic::at(
-        Code::KL225,
-        entry,
-        format!("{} advertise the same address: {}", join_names(&titles), entry.as_str()),
-    )
+    let message = format!("{} advertise the same address: {entry}", join_names(&titles));
+    let mut finding = Diagnostic::at(Code::KL225, entry, message)
     .label(format!("also the address of {}", right.node.title()))
     .severity(if between.is_some() { Severity::Error } else { Severity::Warning })
     .help(format!(

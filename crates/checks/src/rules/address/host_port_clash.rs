@@ -267,11 +267,8 @@ fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Diagnostic> 
     let replicas = claim.who.process?.workload().count.as_ref()?;
     let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
     let node = claim.who.node?;
-    let mut finding = Diagnostic::at(
-        Code::KL242,
-        claim.value,
-        format!("all {count} containers of {} publish host port {port}", node.name),
-    )
+    let message = format!("all {count} containers of {} publish host port {port}", node.name);
+    let mut finding = Diagnostic::at(Code::KL242, claim.value, message)
     .label("the same host port for all of them")
     .related_value(replicas.slice().trim(), format!("{count} containers of one service"))
     .severity(Severity::Warning)

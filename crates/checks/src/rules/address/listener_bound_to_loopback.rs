@@ -54,13 +54,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     .related_text(&port.text, "leads to the container's address, not to its loopback")
                     .help(help)
             } else if let Some(advertised) = for_other_machines(cx, node, listener) {
-                finding(node, listener, format!("but advertises {}", advertised.host.as_str()))
+                finding(node, listener, format!("but advertises {}", advertised.host))
                     .related_value(advertised.entry, "clients are sent here")
-                    .help(format!(
-                        "Nothing answers at the advertised address. Leave out the host in `listeners`: {}://:{}.",
-                        listener.name,
-                        listener.port_text.as_str()
-                    ))
+                    .help(format!("Nothing answers at the advertised address. Leave out the host in `listeners`: {}://:{}.", listener.name, listener.port_text))
             } else {
                 continue;
             };
@@ -70,8 +66,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn finding(node: &Node, listener: &Listener<'_>, but: String) -> Diagnostic {
-    let message =
-        format!("{} opens {} on {} only, {but}", node.title(), listener.name, listener.host.as_str());
+    let message = format!("{} opens {} on {} only, {but}", node.title(), listener.name, listener.host);
     Diagnostic::at(Code::KL245, listener.entry, message)
         .label("bound to loopback")
         .node(&node.name)

@@ -36,8 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             format!("{} is not on the same host", peer.title())
         };
         let is_certain = is_dynamic && node.versions.within(sends);
-        let message =
-            format!("the controller {} advertises {}, but {other}", node.title(), wrong.host.as_str());
+        let message = format!("the controller {} advertises {}, but {other}", node.title(), wrong.host);
         found = Some(
             Diagnostic::at(Code::KL229, wrong.entry, message)
                 .label("each node reads this as itself")

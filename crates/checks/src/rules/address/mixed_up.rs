@@ -25,12 +25,8 @@ pub(super) fn other_listener(
             .then(|| format!("sends them on to {next}"))?
     };
     let entry = advertised.listener.entry;
-    let message = format!(
-        "{} advertises {}, but that is the port of the listener {}",
-        node.title(),
-        entry.as_str(),
-        other.name
-    );
+    let message =
+        format!("{} advertises {entry}, but that is the port of the listener {}", node.title(), other.name);
     let finding = Diagnostic::at(Code::KL226, entry, message)
         .label("clients are sent here")
         .related_value(other.entry, "the listener that answers");
@@ -63,11 +59,10 @@ pub(super) fn other_node(
         return None;
     }
     let entry = advertised.listener.entry;
-    let message =
-        format!("{} advertises {}, but that is the name of {}", node.title(), entry.as_str(), other.title());
+    let message = format!("{} advertises {entry}, but that is the name of {}", node.title(), other.title());
     let help = format!(
         "Clients and other brokers are sent to the wrong container. Advertise {}:{own}.",
-        process.name.as_str()
+        process.name
     );
     Some(
         Diagnostic::at(Code::KL226, entry, message)

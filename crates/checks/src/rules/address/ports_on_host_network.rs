@@ -17,13 +17,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         .iter()
         .find(|p| p.published.is_some_and(|r| r.start != p.target.start && is_other(r.start)));
     let Some(port) = moved.or_else(|| process.instance.ports.first()) else { return };
-    let finding = Diagnostic::at(
-        Code::KL260,
-        port.text.slice(),
-        format!("the published ports of {} have no effect on the network of the host", node.name),
-    )
-    .related_text(mode, "no port is mapped here")
-    .key("ports");
+    let message = format!("the published ports of {} have no effect on the network of the host", node.name);
+    let finding = Diagnostic::at(Code::KL260, port.text.slice(), message)
+        .related_text(mode, "no port is mapped here")
+        .key("ports");
     out.push(match moved.and_then(|p| p.published) {
         Some(published) => finding
             .label(format!("nothing listens at port {}", published.start))

@@ -100,12 +100,12 @@ fn overexposed(node: &Node, entry: &[Port]) -> Option<Diagnostic> {
     let quorum = node.controller_listeners()?;
     let listener = quorum.iter().find(|l| covers(entry, l))?;
     let number = listener.port_text.as_str();
+    let message = format!(
+        "{} publishes its controller port {number}, but all nodes of the cluster share a network",
+        node.title()
+    );
     Some(
-        Diagnostic::at(
-            Code::KL244,
-            port.text.slice(),
-            format!("{} publishes its controller port {number}, but all nodes of the cluster share a network", node.title()),
-        )
+        Diagnostic::at(Code::KL244, port.text.slice(), message)
         .label("open to other hosts")
         .related_value(listener.entry, "the controller listener")
         .help(

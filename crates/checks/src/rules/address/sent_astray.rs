@@ -119,7 +119,7 @@ impl<'c, 'm> Callers<'c, 'm> {
                 "the broker does not open this port there".to_owned(),
             ),
         };
-        let message = format!("{name} asks {}, is sent to {address}, {end}", caller.asked.as_str());
+        let message = format!("{name} asks {}, is sent to {address}, {end}", caller.asked);
         let mut finding = Diagnostic::at(code, advertised.listener.entry, message)
             .label(label)
             .related_value(caller.asked, format!("{name} asks here first"))

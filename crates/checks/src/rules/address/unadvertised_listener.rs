@@ -73,12 +73,10 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
         };
         let Some((port, outside)) = published.or_else(by_service) else { continue };
         let name = listener.name;
+        let message =
+            format!("{} publishes the port of {name}, but does not advertise this listener", node.title());
         out.push(
-            Diagnostic::at(
-                Code::KL247,
-                port.slice(),
-                format!("{} publishes the port of {name}, but does not advertise this listener", node.title()),
-            )
+            Diagnostic::at(Code::KL247, port.slice(), message)
             .label(format!("leads to {name}"))
             .related_value(listener.entry, "opened here")
             .related_value(setting.place(), format!("without {name}"))

@@ -97,7 +97,7 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
                 .related(other.anchor, "the node on that machine")
                 .help(format!(
                     "Kafka stops with `Cannot assign requested address`. Leave out the host: {name}://:{}.",
-                    listener.port_text.as_str()
+                    listener.port_text
                 ))
                 .node(&node.name)
                 .key("listeners"),

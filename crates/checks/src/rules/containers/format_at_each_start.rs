@@ -30,16 +30,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
              --ignore-formatted."
         }
     };
+    let message =
+        format!("{} formats its storage at each start, which fails from the second one on", node.title());
     out.push(
-        Diagnostic::new(
-            Code::KL624,
-            format.span,
-            format!("{} formats its storage at each start, which fails from the second one on", node.title()),
-        )
-        .label("without --ignore-formatted")
-        .help(help)
-        .key("cluster.id")
-        .severity(severity),
+        Diagnostic::new(Code::KL624, format.span, message)
+            .label("without --ignore-formatted")
+            .help(help)
+            .key("cluster.id")
+            .severity(severity),
     );
 }
 

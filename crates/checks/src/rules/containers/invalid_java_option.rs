@@ -136,7 +136,7 @@ fn jmx_port<'v>(variable: impl Fn(&str) -> Option<(&'v Text, &'v Text)>) -> Opti
         options.contains("management.config.file") || is_set("KAFKA_OPTS") || is_set("JAVA_TOOL_OPTIONS");
     (opens && !is_fine && !elsewhere).then(|| {
         let place = jvm::options(value).find(|o| o.as_str().starts_with(PREFIX)).unwrap_or(value.slice());
-        Diagnostic::at(Code::KL618, place, format!("Java does not start, because {} opens JMX without a password file", name.as_str()))
+        Diagnostic::at(Code::KL618, place, format!("Java does not start, because {name} opens JMX without a password file"))
             .label("asks for passwords by default")
             .help(format!(
                 "Java stops with \"Password file not found: …/jmxremote.password\". In a private network, add {PREFIX}authenticate=false and \
@@ -166,14 +166,11 @@ fn removed(value: &Text, java: u32) -> Option<Diagnostic> {
         } else {
             "Leave it out: Java has good defaults, and Kafka's own start script chooses the collector G1."
         };
+        let message = format!("Java does not start with the option {option}");
         Some(
-            Diagnostic::at(
-                Code::KL618,
-                option,
-                format!("Java does not start with the option {}", option.as_str()),
-            )
-            .label(format!("no longer exists in Java {since}"))
-            .help(format!("Java stops with \"Unrecognized VM option\", so Kafka never runs. {advice}")),
+            Diagnostic::at(Code::KL618, option, message)
+                .label(format!("no longer exists in Java {since}"))
+                .help(format!("Java stops with \"Unrecognized VM option\", so Kafka never runs. {advice}")),
         )
     })
 }
@@ -200,7 +197,7 @@ fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
             _ => (size, "the size of the heap is not valid"),
         };
         return Some(
-            Diagnostic::at(Code::KL618, place, format!("Java does not start with {} = {}: {what}", name.as_str(), value.as_str()))
+            Diagnostic::at(Code::KL618, place, format!("Java does not start with {name} = {value}: {what}"))
                 .label(what)
                 .help("Write the size directly after the option, with k, m or g and without a space: -Xms1g -Xmx1g."),
         );
@@ -209,9 +206,7 @@ fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
         let size = |s: Slice<'_>| Units::Docker.bytes(s.as_str());
         if size(least)? > size(most)? {
             let message = format!(
-                "Java does not start, because its heap begins with {} (-Xms) but may only have {} (-Xmx)",
-                least.as_str(),
-                most.as_str()
+                "Java does not start, because its heap begins with {least} (-Xms) but may only have {most} (-Xmx)"
             );
             return Some(
                 Diagnostic::at(Code::KL618, least, message)
@@ -224,13 +219,10 @@ fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
     let first = jvm::options(value).next()?;
     let is_option = first.as_str().starts_with(['-', '@']);
     (name.as_str() == "KAFKA_HEAP_OPTS" && !is_option).then(|| {
-        Diagnostic::at(
-            Code::KL618,
-            first,
-            format!("Java takes {} in KAFKA_HEAP_OPTS for the name of a class", first.as_str()),
-        )
-        .label("not an option")
-        .help("Java stops with \"Could not find or load main class\". Write options: -Xms1g -Xmx1g.")
+        let message = format!("Java takes {first} in KAFKA_HEAP_OPTS for the name of a class");
+        Diagnostic::at(Code::KL618, first, message)
+            .label("not an option")
+            .help("Java stops with \"Could not find or load main class\". Write options: -Xms1g -Xmx1g.")
     })
 }
 
@@ -244,7 +236,7 @@ fn half_heap(node: &Node) -> Option<Diagnostic> {
     let is_less = Units::Docker.bytes(most.as_str()).is_some_and(|bytes| bytes < 1 << 30);
     (is_known && is_less).then(|| {
         let message =
-            format!("Java does not start, because its heap begins with 1 GB but may only have {}", most.as_str());
+            format!("Java does not start, because its heap begins with 1 GB but may only have {most}");
         Diagnostic::at(Code::KL618, most, message)
             .label("less than the default of -Xms")
             .help(

@@ -84,7 +84,7 @@ fn share(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let number: f64 = percent.known()?.trim().parse().ok()?;
     let is_fixed = value.as_str().contains("-Xmx");
     (!is_fixed && number >= MOST_PERCENT).then(|| {
-        let message = format!("{} may use {}% of its memory limit for the Java heap alone", node.title(), percent.as_str());
+        let message = format!("{} may use {percent}% of its memory limit for the Java heap alone", node.title());
         Diagnostic::at(Code::KL615, percent, message)
             .label("leaves nothing for the rest of Java")
             .related_text(limit, "the limit for the whole container")

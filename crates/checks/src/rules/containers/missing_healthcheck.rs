@@ -25,11 +25,9 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 continue;
             }
             let name = on.name.as_str();
-            let mut finding = Diagnostic::at(
-                    Code::KL614,
-                    condition.slice(),
-                    format!("{} waits until {name} is healthy, but {name} has no health check", waiting.name.as_str()),
-                )
+            let message =
+                format!("{} waits until {name} is healthy, but {name} has no health check", waiting.name);
+            let mut finding = Diagnostic::at(Code::KL614, condition.slice(), message)
                 .label("this can never be true")
                 .related_text(&on.name, "has no healthcheck, nor does its image")
                 .help(format!(

@@ -47,7 +47,7 @@ fn finding(file: &Text) -> Diagnostic {
     } else {
         " That file has no voters, so also format with --standalone."
     };
-    Diagnostic::at(Code::KL621, file.slice(), format!("Kafka 4 has no file {}", file.as_str()))
+    Diagnostic::at(Code::KL621, file.slice(), format!("Kafka 4 has no file {file}"))
         .label("the folder config/kraft ended with Kafka 3.9")
         .help(format!(
             "The command stops, because it cannot read the file. Kafka 4 has it as config/{named}.{more}"

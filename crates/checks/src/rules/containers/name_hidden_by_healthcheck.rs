@@ -91,11 +91,8 @@ fn connect(service: &Process) -> Option<Diagnostic> {
         "the health check of {0} asks CONNECT_REST_ADVERTISED_HOST_NAME, but Swarm hides the name {0} until the service is healthy",
         service.name.as_str()
     );
-    Some(finding(host.slice(), message).help(format!(
-        "The image has this health check itself. It never succeeds, so Swarm stops the task and starts another one. Add hostname: {}, which \
-         the container always knows.",
-        host.as_str()
-    )))
+    Some(finding(host.slice(), message).help(format!("The image has this health check itself. It never succeeds, so Swarm stops the task and starts another one. Add hostname: {host}, which \
+         the container always knows.")))
 }
 
 pub(crate) fn finding(place: Slice<'_>, message: String) -> Diagnostic {

@@ -25,15 +25,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         process.mounts.iter().filter(|m| m.read_only).map(|m| &m.target).chain(of_pod.map(|v| &v.target));
     if let Some(target) = read_only.find(|target| is_there(target.as_str())) {
         let how = cx.wording(node.process).single_file;
+        let message = format!(
+            "{} cannot write its configuration to {folder}, because the mount there is read-only",
+            node.title()
+        );
         out.push(
-            Diagnostic::at(
-                Code::KL629,
-                target.slice(),
-                format!(
-                    "{} cannot write its configuration to {folder}, because the mount there is read-only",
-                    node.title()
-                ),
-            )
+            Diagnostic::at(Code::KL629, target.slice(), message)
             .label("the start script of the image writes here")
             .help(format!("The container stops before Kafka starts. Mount only the single files that you need, each {how}."))
             .key("server.properties"),
@@ -47,17 +44,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // An empty folder would hide the files from which Bitnami's scripts start.
     let advice =
         if node.image.family == Family::Bitnami { String::new() } else { format!(", or {writable}") };
+    let message = format!(
+        "{} cannot write its configuration to {folder}, because the whole container is read-only",
+        node.title()
+    );
     out.push(
-        Diagnostic::at(
-            Code::KL629,
-            value.slice(),
-            format!(
-                "{} cannot write its configuration to {folder}, because the whole container is read-only",
-                node.title()
-            ),
-        )
-        .label("only mounts are writable")
-        .help(format!("The container stops before Kafka starts. Remove this line{advice}."))
-        .key("read_only"),
+        Diagnostic::at(Code::KL629, value.slice(), message)
+            .label("only mounts are writable")
+            .help(format!("The container stops before Kafka starts. Remove this line{advice}."))
+            .key("read_only"),
     );
 }

@@ -144,11 +144,8 @@ fn misspelt(tool: &str, word: &Text) -> Option<Diagnostic> {
     let (right, name) = (meant(word.as_str())?, word.as_str().split('=').next()?);
     let right =
         if (tool, right) == ("kafka-console-consumer", "--partitions") { "--partition" } else { right };
-    let finding = Diagnostic::at(
-        Code::KL622,
-        word.slice().range(0..name.len()),
-        format!("{tool} has no option {name}"),
-    );
+    let message = format!("{tool} has no option {name}");
+    let finding = Diagnostic::at(Code::KL622, word.slice().range(0..name.len()), message);
     Some(
         finding
             .label("unknown option")

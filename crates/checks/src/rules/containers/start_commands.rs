@@ -73,20 +73,14 @@ impl<'m> Started<'m> {
                 })
             })?;
         let profile = other.workload().profiles.first()?;
-        let message = format!(
-            "{} depends on {}, which this command does not start",
-            process.name.as_str(),
-            other.name.as_str()
-        );
+        let message =
+            format!("{} depends on {}, which this command does not start", process.name, other.name);
         Some(
             Diagnostic::at(Code::KL637, on.service.slice(), message)
                 .label("switched off")
                 .related_text(profile, "only started with this profile")
                 .related_text(&self.start.verb, "started without a profile")
-                .help(format!(
-                    "Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {}.",
-                    profile.as_str()
-                ))
+                .help(format!("Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {profile}."))
                 .key("profiles"),
         )
     }
@@ -119,10 +113,7 @@ impl<'m> Started<'m> {
             Diagnostic::at(Code::KL637, profile.slice(), message)
                 .label("only started with this profile")
                 .related_text(&self.start.verb, "started without a profile")
-                .help(format!(
-                    "The others find no majority, so no leader is elected and no broker starts. Remove `profiles`, or start with --profile {}.",
-                    profile.as_str()
-                ))
+                .help(format!("The others find no majority, so no leader is elected and no broker starts. Remove `profiles`, or start with --profile {profile}."))
                 .key("profiles"),
         )
     }
@@ -175,7 +166,7 @@ impl<'m> Started<'m> {
                     .related_text(name, "ignored by docker stack deploy")
                     .help(format!(
                         "Swarm only knows services by their own names. Advertise {} instead.",
-                        process.name.as_str()
+                        process.name
                     ))
                     .key("container_name")
                     .node(&node.name),

@@ -175,10 +175,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diag
     let advertised = only_on_host(cx, node, command, &asked)?;
     let message = format!(
         "a tool in {} asks {}:{} and is sent to port {}, which only the host has",
-        node.name,
-        asked.host,
-        asked.port,
-        advertised.port_text.as_str()
+        node.name, asked.host, asked.port, advertised.port_text
     );
     let is_for_containers = |l: &Listener<'_>| {
         l.host()
@@ -186,7 +183,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diag
             && node.protocol_of(l.name) == node.protocol_of(advertised.name)
     };
     let advice = match node.advertised_listeners().into_iter().map(|a| a.listener).find(is_for_containers) {
-        Some(other) => format!("Ask {}:{} instead.", other.host.as_str(), other.port_text.as_str()),
+        Some(other) => format!("Ask {}:{} instead.", other.host, other.port_text),
         None => "Add a listener that advertises the name of the service, and ask that one.".to_owned(),
     };
     Some(
@@ -208,8 +205,8 @@ fn inherits(node: &Node, tool: Span, taken: &Taken, how: &str) -> Diagnostic {
     let Taken { name, value, what, stops } = taken;
     let message = format!("the tool tries to open {what} that {} already uses", node.name);
     Diagnostic::new(Code::KL628, tool, message)
-        .label(format!("inherits {}", name.as_str()))
+        .label(format!("inherits {name}"))
         .related_text(value, "used by Kafka and by each tool in its container")
-        .help(format!("The tool stops with {stops}. Clear the variable for it: {how} {}= …", name.as_str()))
+        .help(format!("The tool stops with {stops}. Clear the variable for it: {how} {name}= …"))
         .key(name.as_str())
 }

@@ -50,11 +50,7 @@ fn install(node: &Node) -> Option<Diagnostic> {
             return None;
         }
         if is_bare {
-            let message = format!(
-                "the image of {} cannot be built: {name} is not found in {}",
-                node.name,
-                built.base.as_str()
-            );
+            let message = format!("the image of {} cannot be built: {name} is not found in {}", node.name, built.base);
             return Some(
                 Diagnostic::new(Code::KL626, word.span, message)
                     .label("no package manager from 8.3 on")
@@ -63,11 +59,7 @@ fn install(node: &Node) -> Option<Diagnostic> {
             );
         }
         if !own.contains(&name) {
-            let message = format!(
-                "the image of {} cannot be built: {name} is not found in {}",
-                node.name,
-                built.base.as_str()
-            );
+            let message = format!("the image of {} cannot be built: {name} is not found in {}", node.name, built.base);
             return Some(
                 Diagnostic::new(Code::KL626, word.span, message)
                     .label("another distribution's")
@@ -102,7 +94,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .find_map(|script| wrong_call(process, script, family))?;
     let (what, help) = misnamed(family, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
-    let message = format!("{} runs {file}, which is not found in its image", process.name.as_str());
+    let message = format!("{} runs {file}, which is not found in its image", process.name);
     // A copy of the image may have more, and a branch may be there for another image.
     let is_certain = Reference::parse(image.as_str()).is_official() && !command.is_conditional;
     Some(
@@ -130,7 +122,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .any(|sign| word.as_str().contains(sign));
     contents::of(image.as_str(), known.family, known.versions)
         .filter(|has| has.lacks("nc", known.versions) && !installs)?;
-    let message = format!("{} waits with nc, which is not found in its image", process.name.as_str());
+    let message = format!("{} waits with nc, which is not found in its image", process.name);
     Some(
         Diagnostic::at(Code::KL626, word.slice().range(at..at + "nc".len()), message)
             .severity(Severity::Warning)

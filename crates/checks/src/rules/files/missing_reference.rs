@@ -197,15 +197,12 @@ fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Ve
             true if absent.repository => Severity::Error,
             _ => Severity::Warning,
         };
-        let finding = Diagnostic::at(
-            Code::KL009,
-            written.slice(),
-            format!("{source} does not exist, but is mounted as a file at {target}"),
-        )
-        .label("file not found")
-        .help(format!("{fails} {then}"))
-        .severity(severity)
-        .effect(effect.0, effect.1);
+        let message = format!("{source} does not exist, but is mounted as a file at {target}");
+        let finding = Diagnostic::at(Code::KL009, written.slice(), message)
+            .label("file not found")
+            .help(format!("{fails} {then}"))
+            .severity(severity)
+            .effect(effect.0, effect.1);
         found.push((source.as_str(), finding));
     }
     found

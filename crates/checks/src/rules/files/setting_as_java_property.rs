@@ -38,10 +38,7 @@ fn finding(name: &Text, value: &Text) -> Option<Diagnostic> {
     Some(
         Diagnostic::at(Code::KL020, option, message)
             .label("has no effect here")
-            .help(format!(
-                "{} is for Java itself. Write {key} into the configuration of Kafka. In a container, that is a variable of its own.",
-                name.as_str()
-            ))
+            .help(format!("{name} is for Java itself. Write {key} into the configuration of Kafka. In a container, that is a variable of its own."))
             .key(key),
     )
 }

@@ -34,7 +34,7 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
         .iter()
         .find(|v| !v.starts_empty && used.iter().any(|name| name == v.name.as_str()))?;
     let is_new = !node.versions.is_empty() && !node.versions.meets(cluster_id::checking_releases());
-    let message = format!("Kafka 3.6 and earlier store the cluster id `{}` as `{stored}`", id.as_str());
+    let message = format!("Kafka 3.6 and earlier store the cluster id `{id}` as `{stored}`");
     is_new.then(|| {
         Diagnostic::at(Code::KL132, id, message)
             .label("the last letter differs")

@@ -73,14 +73,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(first) = random.first().filter(|_| several && cluster.ids.is_empty()) else { return };
     let variable = variable(first);
     let names: Vec<&str> = random.iter().map(|n| n.name.as_str()).collect();
-    let mut finding = Diagnostic::new(
-        Code::KL131,
-        first.anchor,
-        format!(
-            "no cluster id is set for {}: the image generates a random one for each node, and the nodes reject each other",
-            join_names(&names)
-        ),
-    )
+    let message = format!(
+        "no cluster id is set for {}: the image generates a random one for each node, and the nodes reject each other",
+        join_names(&names)
+    );
+    let mut finding = Diagnostic::new(Code::KL131, first.anchor, message)
     .label(format!("{variable} is not set"))
     .help(format!(
         "Nodes with different ids never form a cluster (INCONSISTENT_CLUSTER_ID). Set {variable} to the same id on every node; \

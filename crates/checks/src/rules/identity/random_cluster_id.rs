@@ -30,11 +30,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut formats = cx.nodes(cluster).flat_map(|node| &node.formats).chain(&cluster.formats);
     let is_in_loop = formats.any(|format| format.draws_again) && !is_alone();
     if is_in_loop || places.len() > 1 && !(has_choice && is_alone()) || own_each > 1 || is_repeated {
-        let mut finding = Diagnostic::new(
-            Code::KL133,
-            span,
-            "several nodes are each formatted with their own random cluster id",
-        )
+        let message = "several nodes are each formatted with their own random cluster id";
+        let mut finding = Diagnostic::new(Code::KL133, span, message)
         .label("a new id each time")
         .help(
             "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage random-uuid once, and give \
@@ -53,11 +50,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A script that checks for meta.properties first formats only once.
     let formats_again = |n: &&Node| !n.formats.iter().any(|f| f.looks_for_meta) && keeps_data(cx, n);
     let Some(node) = node.filter(formats_again) else { return };
-    let finding = Diagnostic::new(
-        Code::KL133,
-        span,
-        format!("{} gets a new random cluster id at each start, but keeps its data directory", node.name),
-    )
+    let message =
+        format!("{} gets a new random cluster id at each start, but keeps its data directory", node.name);
+    let finding = Diagnostic::new(Code::KL133, span, message)
     .label("a new id at each start")
     .help(
         "At the second start the new id does not match the one in the directory, and kafka-storage format stops. Use a fixed id \

@@ -133,11 +133,9 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
         Some((s.key(), element))
     });
     let Some((key, element)) = found else { return };
-    let finding = Diagnostic::at(
-        Code::KL134,
-        element,
-        format!("the log directory {dir} of {} is not formatted, although another one is", node.name),
-    )
+    let message =
+        format!("the log directory {dir} of {} is not formatted, although another one is", node.name);
+    let finding = Diagnostic::at(Code::KL134, element, message)
     .label("has no meta.properties")
     .help(
         "Kafka refuses to start if one of its log directories has no meta.properties. Run the node's kafka-storage format command \

@@ -269,8 +269,7 @@ fn secret_file(node: &Node) -> Option<Diagnostic> {
         .filter(|s| s.mapped.is_some())
         .map(|s| &s.name)
         .find(|n| is_secret(n.as_str()))?;
-    let message =
-        format!("{} has no effect: the Bitnami image does not read this setting from a file", name.as_str());
+    let message = format!("{name} has no effect: the Bitnami image does not read this setting from a file");
     Some(
         Diagnostic::at(Code::KL602, name.slice(), message)
             .label("becomes an unknown setting")
@@ -287,7 +286,7 @@ fn underscore(node: &Node) -> Option<Diagnostic> {
     let is_lost = |name: &str| name.starts_with("KAFKA_CFG_LISTENER_NAME_") && name.contains("__");
     let name =
         node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| &s.name).find(|n| is_lost(n.as_str()))?;
-    let message = format!("{} has no effect: the Bitnami image cannot write an underscore", name.as_str());
+    let message = format!("{name} has no effect: the Bitnami image cannot write an underscore");
     Some(
         Diagnostic::at(Code::KL602, name.slice(), message)
             .label("`__` becomes `..`")

@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// The start script has no part for JMX.
 fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let (name, port) = node.variable("KAFKA_JMX_PORT").filter(|_| node.variable("JMX_PORT").is_none())?;
-    let message = format!("{} has no effect: confluent-local reads JMX_PORT", name.as_str());
+    let message = format!("{name} has no effect: confluent-local reads JMX_PORT");
     let port = port.as_str().trim();
     let is_used = cx.model.deployment_of(node.process)?.processes.iter().any(|process| {
         let others = process.environment.iter().filter(|v| !v.name.as_str().starts_with("KAFKA_JMX"));
@@ -39,8 +39,7 @@ fn two_options(node: &Node) -> Option<Diagnostic> {
     if !several || !node.versions.within(VersionSet::before((4, 1, 0))) {
         return None;
     }
-    let message =
-        format!("confluent-local takes the options in {} of {} for a single one", name.as_str(), node.name);
+    let message = format!("confluent-local takes the options in {name} of {} for a single one", node.name);
     Some(
         Diagnostic::at(Code::KL612, value.slice(), message)
             .label("several options")

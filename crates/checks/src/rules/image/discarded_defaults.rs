@@ -36,8 +36,8 @@ const NEEDED: [&str; 4] =
 fn finding(node: &Node, first: &Text, count: usize, lacking: &[&'static str]) -> Diagnostic {
     let image = node.image.family.title();
     let what = match count {
-        0 | 1 => format!("{} replaces", first.as_str()),
-        n => format!("{} and {} replace", first.as_str(), counted(n - 1, "more KAFKA_ variable")),
+        0 | 1 => format!("{first} replaces"),
+        n => format!("{first} and {} replace", counted(n - 1, "more KAFKA_ variable")),
     };
     let is = if lacking.len() == 1 { "is" } else { "are" };
     let listeners =
@@ -49,10 +49,7 @@ fn finding(node: &Node, first: &Text, count: usize, lacking: &[&'static str]) ->
         .map(|key| format!("KAFKA_{}", key.replace('.', "_").to_uppercase()))
         .collect();
     let help = if count == 0 {
-        format!(
-            "This is a bug of {image} 3.7.0, which takes {} for a setting. Use 3.7.1 or later.",
-            first.as_str()
-        )
+        format!("This is a bug of {image} 3.7.0, which takes {first} for a setting. Use 3.7.1 or later.")
     } else {
         format!(
             "{image} uses its own server.properties only if no variable becomes a setting. Set {} too, or mount a \
@@ -60,15 +57,13 @@ fn finding(node: &Node, first: &Text, count: usize, lacking: &[&'static str]) ->
             join_names(&needed)
         )
     };
-    let mut finding = Diagnostic::new(
-        Code::KL604,
-        first.span(),
-        format!("{what} the whole default configuration of {image}, so {} {is} missing", join_names(lacking)),
-    )
-    .label(if count > 1 { "the first of them" } else { "this switches off the default configuration" })
-    .related(node.anchor, format!("{} needs a complete configuration", node.name))
-    .help(help)
-    .effect(Effect::RefusesStart, Some(RefusedBy::Config));
+    let message =
+        format!("{what} the whole default configuration of {image}, so {} {is} missing", join_names(lacking));
+    let mut finding = Diagnostic::new(Code::KL604, first.span(), message)
+        .label(if count > 1 { "the first of them" } else { "this switches off the default configuration" })
+        .related(node.anchor, format!("{} needs a complete configuration", node.name))
+        .help(help)
+        .effect(Effect::RefusesStart, Some(RefusedBy::Config));
     for key in lacking {
         finding = finding.key(*key);
     }

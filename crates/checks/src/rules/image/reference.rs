@@ -61,8 +61,8 @@ fn unpinned(text: &Text, reference: &Reference<'_>) -> Option<Diagnostic> {
         return None;
     }
     let what = match reference.tag {
-        None => format!("{} has no version, so the newest one runs", text.as_str()),
-        Some("latest") => format!("{} can be a different version at every pull", text.as_str()),
+        None => format!("{text} has no version, so the newest one runs"),
+        Some("latest") => format!("{text} can be a different version at every pull"),
         _ => return None,
     };
     Some(
@@ -90,19 +90,19 @@ fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'
     let before = |first: [u32; 2]| numbers.len() >= 2 && numbers.get(..2).is_some_and(|n| n < &first[..]);
     let (message, help) = match (family, reference.space, reference.name) {
         (Family::Apache, "apache", "kafka") if before([3, 7]) => (
-            format!("{} does not exist: the first apache/kafka image is 3.7.0", text.as_str()),
+            format!("{text} does not exist: the first apache/kafka image is 3.7.0"),
             "Use 3.7.1 or later. For an older Kafka there are confluentinc/cp-kafka (7.6 has Kafka 3.6) and bitnamilegacy/kafka.".to_owned(),
         ),
         (Family::ApacheNative, "apache", "kafka-native") if before([3, 8]) => (
-            format!("{} does not exist: the first apache/kafka-native image is 3.8.0", text.as_str()),
+            format!("{text} does not exist: the first apache/kafka-native image is 3.8.0"),
             "Use 3.8.0 or later, or apache/kafka.".to_owned(),
         ),
         (_, "apache", "kafka" | "kafka-native") | (_, "confluentinc", "cp-kafka" | "cp-server")
             if numbers.len() == 2 && tag.is_some_and(|tag| tag.bytes().all(|b| b.is_ascii_digit() || b == b'.')) =>
         {
             (
-                format!("{} does not exist: the tags of this image have three numbers", text.as_str()),
-                format!("Docker says `manifest unknown`. Name a whole release, such as {}.0.", text.as_str()),
+                format!("{text} does not exist: the tags of this image have three numbers"),
+                format!("Docker says `manifest unknown`. Name a whole release, such as {text}.0."),
             )
         }
         (Family::Bitnami, "bitnami", "kafka") if !numbers.is_empty() || matches!(reference.tag, None | Some("latest")) => {
@@ -112,7 +112,7 @@ fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'
                 None => LAST_OF_BITNAMI,
             });
             (
-                format!("{} can no longer be pulled: Bitnami removed its free Kafka images in 2025", text.as_str()),
+                format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
                 format!(
                     "The old images are still available as bitnamilegacy/kafka:{last}, but get no more fixes. To get updates, move to \
                      apache/kafka or confluentinc/cp-kafka, where the prefix of the variables is KAFKA_, not KAFKA_CFG_. \
@@ -133,7 +133,7 @@ fn withdrawn(text: &Text) -> Option<Diagnostic> {
         "schema-registry" => "bitnamilegacy/schema-registry",
         _ => return None,
     };
-    let message = format!("{} can no longer be pulled: Bitnami removed it in 2025", text.as_str());
+    let message = format!("{text} can no longer be pulled: Bitnami removed it in 2025");
     let finding = Diagnostic::at(Code::KL606, text.slice(), message)
         .label("cannot be pulled")
         .help(format!("The old images are still available as {instead}, but get no more fixes."));
@@ -144,11 +144,8 @@ fn broken(text: &Text, reference: &Reference<'_>) -> Option<Diagnostic> {
     // 3.7.0 without and with a suffix; 3.7.1 has the fix.
     let hit = reference.space == "apache" && reference.name == "kafka" && reference.numbers() == [3, 7, 0];
     hit.then(|| {
-        Diagnostic::at(
-            Code::KL613,
-            text.slice(),
-            "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)",
-        )
+        let message = "apache/kafka:3.7.0 formats its storage with a wrong cluster id (KAFKA-16473)";
+        Diagnostic::at(Code::KL613, text.slice(), message)
         .label("use 3.7.1 or later")
         .help(
             "It stores Some(ID) instead of ID, so any other release stops with \"Invalid cluster.id\", also after an upgrade. Use \

@@ -12,11 +12,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     for (variable, called) in node.image.family.refused_variables() {
         let Some((name, value)) = node.variable(variable).filter(|(_, v)| !is_blank(v)) else { continue };
         let image = node.image.family.title();
-        let mut finding = Diagnostic::new(
-            Code::KL612,
-            name.span(),
-            format!("{image} does not start when {variable} is set"),
-        )
+        let message = format!("{image} does not start when {variable} is set");
+        let mut finding = Diagnostic::new(Code::KL612, name.span(), message)
         .label("refused by the image's script")
         .help(format!(
             "The script stops with \"{called} is deprecated. Please use KAFKA_ADVERTISED_LISTENERS instead.\" Remove \

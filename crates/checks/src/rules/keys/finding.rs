@@ -13,7 +13,7 @@ pub(super) fn at(code: crate::diagnostic::Code, setting: &Setting, message: Stri
 /// The key as the file has it. For a variable: its name, then the key.
 pub(super) fn shown(setting: &Setting) -> String {
     match &setting.mapped {
-        Some(key) => format!("{} ({key})", setting.name.as_str()),
+        Some(key) => format!("{} ({key})", setting.name),
         None => setting.key().to_owned(),
     }
 }

@@ -24,14 +24,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_spring(class: &Text) -> Diagnostic {
     const KEY: &str = "spring.kafka.properties.schema.registry.url";
-    Diagnostic::at(
-        Code::KL871,
-        class.slice(),
-        "this class needs schema.registry.url, which the application does not set",
-    )
-    .label("asks a registry for its schemas")
-    .help(format!("Spring cannot create the producer or consumer. Set {KEY} to the URL of the registry."))
-    .key(KEY)
+    let message = "this class needs schema.registry.url, which the application does not set";
+    Diagnostic::at(Code::KL871, class.slice(), message)
+        .label("asks a registry for its schemas")
+        .help(format!("Spring cannot create the producer or consumer. Set {KEY} to the URL of the registry."))
+        .key(KEY)
 }
 
 fn without_registry(connector: &Connector, key: &str) -> Option<Diagnostic> {

@@ -91,13 +91,13 @@ fn own_dead_letters(connector: &Connector) -> Option<Diagnostic> {
 
 /// One transformation or predicate from the list `kind`.
 fn step(connector: &Connector, kind: &str, name: Slice<'_>) -> Option<Diagnostic> {
-    let key = format!("{kind}.{}.type", name.as_str());
+    let key = format!("{kind}.{name}.type");
     let Some(class) = connector.settings.get(&key) else {
         // A script may fill in a part of a key.
         let mut keys = connector.settings.members.iter().map(|(key, _)| key.as_str());
         let is_missing = connector.settings.is_complete && !keys.any(|key| key.contains(['$', '{']));
         let advice = format!("Set {key} to its class, or remove the name from the list.");
-        let message = format!("{kind} names {}, but {key} is not set", name.as_str());
+        let message = format!("{kind} names {name}, but {key} is not set");
         return is_missing.then(|| refused(name, message, &advice).label("has no class").key(key));
     };
     let own = class.known()?.trim().strip_prefix("org.apache.kafka.connect.transforms.")?;

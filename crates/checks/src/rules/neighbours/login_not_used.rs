@@ -87,7 +87,7 @@ fn without(neighbour: &Neighbour, link: &Link<'_>, set: &Setting, switch: &str, 
     };
     Diagnostic::at(Code::KL815, set.name.slice(), message)
         .label("has no effect alone")
-        .help(format!("The program ignores {} without this switch. {advice}", set.name.as_str()))
+        .help(format!("The program ignores {} without this switch. {advice}", set.name))
         .key(set.name.as_str())
 }
 
@@ -106,12 +106,9 @@ fn without_protocol(neighbour: &Neighbour, link: &Link<'_>, prefixes: &[&str]) -
     }
     let key = format!("{}{prefix}security.protocol", link.base);
     let name = if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key };
+    let message = format!("{} does not log in, because {name} is not set", neighbour.title());
     Some(
-        Diagnostic::at(
-            Code::KL815,
-            set.name.slice(),
-            format!("{} does not log in, because {name} is not set", neighbour.title()),
-        )
+        Diagnostic::at(Code::KL815, set.name.slice(), message)
         .label("has no effect with PLAINTEXT")
         .help(format!("Without a protocol, Kafka's client connects with PLAINTEXT. Set {name} to SASL_PLAINTEXT or SASL_SSL."))
         .key(set.name.as_str()),
@@ -176,11 +173,8 @@ fn without_login(
     if let Some(variable) = with_file {
         let other = variable.name.as_str();
         return (other == "KAFKA_OPTS" && read != other && !read.is_empty()).then(|| {
-            Diagnostic::at(
-                Code::KL815,
-                variable.name.slice(),
-                format!("{} does not read {other}, so it has no login", neighbour.title()),
-            )
+            let message = format!("{} does not read {other}, so it has no login", neighbour.title());
+            Diagnostic::at(Code::KL815, variable.name.slice(), message)
             .label("has no effect on this program")
             .related_value(protocol.setting.place(), "needs a login")
             .help(format!("It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Use {read} instead."))
@@ -190,12 +184,9 @@ fn without_login(
     if options.clone().any(|v| v.value.as_ref().is_none_or(|value| value.known().is_none())) {
         return None;
     }
+    let message = format!("{} uses {}, but has no login", neighbour.title(), protocol.value);
     Some(
-        Diagnostic::at(
-            Code::KL815,
-            protocol.setting.place(),
-            format!("{} uses {}, but has no login", neighbour.title(), protocol.value),
-        )
+        Diagnostic::at(Code::KL815, protocol.setting.place(), message)
         .label("needs a login")
         .help(format!(
             "It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set {name}."
@@ -291,12 +282,10 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Opt
             Some(if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key })
         })
         .collect();
+    let message =
+        format!("{} uses {}, but PLAINTEXT for {}", neighbour.title(), protocol.value, join_names(&who));
     Some(
-        Diagnostic::at(
-            Code::KL815,
-            protocol.setting.place(),
-            format!("{} uses {}, but PLAINTEXT for {}", neighbour.title(), protocol.value, join_names(&who)),
-        )
+        Diagnostic::at(Code::KL815, protocol.setting.place(), message)
         .label("this is not for all of its clients")
         .help(format!(
             "Each client inside the program needs the protocol and the login under its own prefix. Set {}, and the SASL or SSL settings in the same way.",
@@ -317,7 +306,7 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
         };
         // The application's own file may take the variable: `${NAME:default}`.
         let built = neighbour.process.and_then(|at| cx.model.process(at)?.build.as_ref()?.folder.as_deref());
-        let reference = format!("${{{}", setting.name.as_str());
+        let reference = format!("${{{}", setting.name);
         let takes_it = |other: &Neighbour| {
             other.process.is_none()
                 && built.is_none_or(|folder| path::is_below(&other.folder, folder))
@@ -327,15 +316,12 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
             continue;
         }
         let name = neighbour.written_like(setting, &right);
+        let message = format!("{} does not read {}", neighbour.title(), setting.name);
         return Some(
-            Diagnostic::at(
-                Code::KL815,
-                setting.name.slice(),
-                format!("{} does not read {}", neighbour.title(), setting.name.as_str()),
-            )
-            .label("has no effect")
-            .help(format!("The program connects without this part of the login. Use {name} instead."))
-            .key(setting.name.as_str()),
+            Diagnostic::at(Code::KL815, setting.name.slice(), message)
+                .label("has no effect")
+                .help(format!("The program connects without this part of the login. Use {name} instead."))
+                .key(setting.name.as_str()),
         );
     }
     None

@@ -71,8 +71,7 @@ fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node
     };
     let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
     let broker = node.title();
-    let message =
-        format!("{name} asks {} for the metrics of {broker}, which is its own container", asked.as_str());
+    let message = format!("{name} asks {asked} for the metrics of {broker}, which is its own container");
     Some(
         Diagnostic::at(Code::KL825, asked, message)
             .label("not the broker")
@@ -94,9 +93,8 @@ fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Op
         .filter(|own| exporter.program.web_port == Some(port) && cx.model.has_own_container(*own))?;
     let (name, right) = (cx.model.process(at)?.name.as_str(), cx.model.process(own)?.name.as_str());
     let message = format!(
-        "{name} looks for the metrics of {} at {}, which is its own container",
-        exporter.title(),
-        asked.as_str()
+        "{name} looks for the metrics of {} at {asked}, which is its own container",
+        exporter.title()
     );
     Some(
         Diagnostic::at(Code::KL825, asked, message)

@@ -19,11 +19,8 @@ fn without_address(mirror: &Neighbour) -> Option<Diagnostic> {
         // Without any address, the file is only a part.
         mirror.links().next()?;
         let name = alias.as_str();
-        let mut finding = Diagnostic::at(
-            Code::KL874,
-            *alias,
-            format!("{} has no address for its cluster {name}", mirror.title()),
-        )
+        let message = format!("{} has no address for its cluster {name}", mirror.title());
+        let mut finding = Diagnostic::at(Code::KL874, *alias, message)
         .label(format!("{name}.bootstrap.servers is not set"))
         .key("clusters")
         .help(match others.as_slice() {

@@ -90,17 +90,14 @@ fn converters(connector: &Connector, worker: Option<&Neighbour>) -> Option<Diagn
         ["value.converter", "key.converter", "header.converter"].into_iter().filter(changes).collect();
     let first = wrong.first()?;
     let what = first.trim_end_matches(".converter");
-    let finding = Diagnostic::at(
-        Code::KL880,
-        connector.class.slice(),
-        format!("this mirror changes the {what}s of the records that it copies"),
-    )
-    .label(format!("its {first} does not keep bytes as they are"))
-    .help(format!(
-        "The {what}s of the copies differ from the originals. In this connector, set {} to {BYTES}.",
-        join_names(&wrong)
-    ))
-    .key(*first);
+    let message = format!("this mirror changes the {what}s of the records that it copies");
+    let finding = Diagnostic::at(Code::KL880, connector.class.slice(), message)
+        .label(format!("its {first} does not keep bytes as they are"))
+        .help(format!(
+            "The {what}s of the copies differ from the originals. In this connector, set {} to {BYTES}.",
+            join_names(&wrong)
+        ))
+        .key(*first);
     // Many records have no headers.
     Some(if what == "header" { finding.severity(Severity::Info) } else { finding })
 }
@@ -114,11 +111,8 @@ fn other_policy(source: &Connector, checkpoint: &Connector) -> Option<Diagnostic
     let place = |connector: &Connector| connector.settings.get(POLICY).unwrap_or(&connector.class).span();
     let wanted = class(source)?;
     (class(checkpoint)? != wanted).then(|| {
-        Diagnostic::new(
-            Code::KL880,
-            place(checkpoint),
-            "this connector translates offsets for topics that the mirror does not write",
-        )
+        let message = "this connector translates offsets for topics that the mirror does not write";
+        Diagnostic::new(Code::KL880, place(checkpoint), message)
         .label(format!("has a different {POLICY}"))
         .related(place(source), "names the copies")
         .help(format!(

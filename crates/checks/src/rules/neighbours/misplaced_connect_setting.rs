@@ -47,11 +47,10 @@ fn of_connector(connector: &Connector) -> Option<Diagnostic> {
         is_ignored.then_some((key, right))
     });
     let (key, right) = ignored.next()?;
-    let finding =
-        Diagnostic::at(Code::KL876, key.slice(), format!("{} has no effect in a connector", key.as_str()))
-            .label("only a worker reads this key")
-            .help(format!("The connector keeps the value of its worker. Write {right}."))
-            .key(key.as_str());
+    let finding = Diagnostic::at(Code::KL876, key.slice(), format!("{key} has no effect in a connector"))
+        .label("only a worker reads this key")
+        .help(format!("The connector keeps the value of its worker. Write {right}."))
+        .key(key.as_str());
     Some(ignored.fold(finding, |finding, (key, right)| finding.related_text(key, format!("must be {right}"))))
 }
 
@@ -70,10 +69,10 @@ fn forbidden(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
             matches!(kind, "producer" | "consumer" | "admin") && !allowed.contains(&rest)
         })
     })?;
-    let message = format!("{} does not allow {} in a connector", worker.title(), key.as_str());
+    let message = format!("{} does not allow {key} in a connector", worker.title());
     let finding = Diagnostic::at(Code::KL876, key.slice(), message)
         .label("refused by the worker")
         .related_value(policy.place(), "forbids it")
-        .help(format!("The worker refuses to create the connector. Set {} to All.", policy.name.as_str()));
+        .help(format!("The worker refuses to create the connector. Set {} to All.", policy.name));
     Some(finding.key(key.as_str()))
 }

@@ -145,8 +145,7 @@ fn not_read(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
     only.then(|| {
         let message = format!(
             "{} looks for Kafka at `localhost:9092`, because Spring Boot {} does not read {ignored}",
-            client.name,
-            used.text.as_str()
+            client.name, used.text
         );
         Diagnostic::at(Code::KL801, key.slice(), message)
             .label("has no effect from Spring Boot 3.1 on")

@@ -48,16 +48,13 @@ fn without_plugin(connector: &Connector, image: &Text) -> Option<Diagnostic> {
         }
         _ => return None,
     };
+    let message = "this connector needs the plugin decoderbufs, which its database does not have";
     Some(
-        Diagnostic::at(
-            Code::KL879,
-            place.slice(),
-            "this connector needs the plugin decoderbufs, which its database does not have",
-        )
-        .label(label)
-        .related_text(image, "only has pgoutput")
-        .help("Its task fails with `could not access file \"decoderbufs\"`. Set plugin.name to pgoutput.")
-        .key(PLUGIN),
+        Diagnostic::at(Code::KL879, place.slice(), message)
+            .label(label)
+            .related_text(image, "only has pgoutput")
+            .help("Its task fails with `could not access file \"decoderbufs\"`. Set plugin.name to pgoutput.")
+            .key(PLUGIN),
     )
 }
 
@@ -89,7 +86,7 @@ fn without_level(
     };
     let message = format!(
         "Debezium cannot read the changes of {}, because its wal_level is not logical",
-        database.name.as_str()
+        database.name
     );
     Some(
         Diagnostic::at(Code::KL879, image.slice(), message)

@@ -51,7 +51,7 @@ fn judge(cx: &Context<'_>, neighbour: &Neighbour, need: &ZooKeeper) -> Option<Di
             format!(
                 "{} looks for ZooKeeper because of {}, but this cluster runs without it",
                 neighbour.title(),
-                setting.name.as_str()
+                setting.name
             ),
         )
         .label("there is no ZooKeeper")

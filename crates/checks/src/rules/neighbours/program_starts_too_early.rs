@@ -48,7 +48,7 @@ fn finding(
             .help(format!(
                 "{what} gives up at once: `{says}`. {wait} with condition: service_healthy, or set \
                  restart: on-failure for {}.",
-                process.name.as_str()
+                process.name
             ))
             .key("depends_on"),
     )

@@ -24,11 +24,8 @@ fn of_connector(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> 
         cx.model.connectors.iter().filter(|c| is_new && c.worker.is_some() && c.worker == neighbour.process);
     let mut old = own.flat_map(Connector::old_settings);
     let (first, now) = old.next()?;
-    let mut finding = Diagnostic::at(
-        Code::KL823,
-        first.slice(),
-        format!("the connectors of {} do not read {}", neighbour.title(), first.as_str()),
-    )
+    let message = format!("the connectors of {} do not read {first}", neighbour.title());
+    let mut finding = Diagnostic::at(Code::KL823, first.slice(), message)
     .label(format!("now called {now}"))
     .help(
         "From release 2 on, Debezium ignores the old name. The connector then lacks the setting: `A value is required`. Write the new \
@@ -77,7 +74,7 @@ fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Optio
     let mut finding = Diagnostic::at(
         Code::KL823,
         first.slice(),
-        format!("{} does not read {}", neighbour.title(), first.as_str()),
+        format!("{} does not read {first}", neighbour.title()),
     )
     .label(format!("{} {right}", if is_new { "still called" } else { "now called" }))
     .help(if is_new {

@@ -14,11 +14,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 }
 
 fn without_group(application: &Neighbour, listener: &SpringListener) -> Diagnostic {
-    Diagnostic::at(
-        Code::KL832,
-        listener.annotation.slice(),
-        format!("a listener of {} has no consumer group", application.name),
-    )
+    let message = format!("a listener of {} has no consumer group", application.name);
+    Diagnostic::at(Code::KL832, listener.annotation.slice(), message)
     .label("no groupId")
     .related(application.anchor, "no group-id here either")
     .help(

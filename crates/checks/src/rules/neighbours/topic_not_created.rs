@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let message = format!("{} uses the topic {}, which nothing creates", client.name, topic.as_str());
+        let message = format!("{} uses the topic {topic}, which nothing creates", client.name);
         let finding = Diagnostic::at(Code::KL828, *topic, message)
             .label("no command creates it")
             .help(format!(
@@ -84,8 +84,7 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Diagnostic> {
     if clients.any(|client| client.process != Some(at)) {
         return None;
     }
-    let message =
-        format!("{} uses the topic {}, which nothing creates", cx.model.runner(tool), topic.as_str());
+    let message = format!("{} uses the topic {topic}, which nothing creates", cx.model.runner(tool));
     Some(
         Diagnostic::at(Code::KL828, topic.slice(), message)
             .label("no command creates it")

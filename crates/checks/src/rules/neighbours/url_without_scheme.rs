@@ -56,12 +56,9 @@ fn finding(who: &str, name: &Text, value: &Text) -> Option<Diagnostic> {
         port.is_some() && !entry.as_str().contains(['/', HOLE])
     })?;
     Some(
-        Diagnostic::at(Code::KL870, bare, format!("{who} needs a URL in {}, but http:// is missing", name.as_str()))
+        Diagnostic::at(Code::KL870, bare, format!("{who} needs a URL in {name}, but http:// is missing"))
             .label("no scheme")
-            .help(format!(
-                "It cannot read this address, and either stops or works without that program. Write http://{}, or https:// if it uses TLS.",
-                bare.as_str()
-            ))
+            .help(format!("It cannot read this address, and either stops or works without that program. Write http://{bare}, or https:// if it uses TLS."))
             .key(name.as_str()),
     )
 }

@@ -36,7 +36,7 @@ fn list(neighbour: &Neighbour) -> Vec<Diagnostic> {
             found.push(
                 finding(
                     setting,
-                    format!("{} does not start: there is a comma in {}", neighbour.title(), setting.name.as_str()),
+                    format!("{} does not start: there is a comma in {}", neighbour.title(), setting.name),
                     "contains a comma",
                     "It reads a variable with a comma as a list, and stops with `expected type 'string'`. Put the value into its \
                      configuration file, or choose one without a comma."
@@ -89,7 +89,7 @@ fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Diagnostic> {
                 if is_lost && process.is_none_or(|s| s.environment_incomplete.is_none()) {
                     found.push(finding(
                         setting,
-                        format!("{} replaces a part of {} with a variable that is not set", neighbour.title(), setting.name.as_str()),
+                        format!("{} replaces a part of {} with a variable that is not set", neighbour.title(), setting.name),
                         "contains a $",
                         "Vector reads `$name` as an environment variable before it parses the file. Write a dollar sign as `$$`.".to_owned(),
                     ));
@@ -104,7 +104,7 @@ fn dollars(cx: &Context<'_>, neighbour: &Neighbour) -> Vec<Diagnostic> {
                 };
                 found.push(finding(
                     setting,
-                    format!("{} {what} in {}", neighbour.title(), setting.name.as_str()),
+                    format!("{} {what} in {}", neighbour.title(), setting.name),
                     "is used as it is written",
                     format!("From 0.57 on, Vector no longer replaces variables in its file. {advice}"),
                 ));
@@ -143,11 +143,7 @@ fn plain(neighbour: &Neighbour, key: &str) -> Option<Diagnostic> {
     (!setting.value.as_str().chars().all(is_base64)).then(|| {
         finding(
             setting,
-            format!(
-                "{} decodes {} from base64, but it is plain text",
-                neighbour.title(),
-                setting.name.as_str()
-            ),
+            format!("{} decodes {} from base64, but it is plain text", neighbour.title(), setting.name),
             "is not base64",
             "So the program gets meaningless data. Encode the file: `base64 -w0 FILE`.".to_owned(),
         )

@@ -15,18 +15,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(found) = &client.application.misnamed else { continue };
         let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { continue };
         let (name, read, set) = (process.name.as_str(), found.read.as_str(), found.set.as_str());
+        let message = format!("the code of {name} reads {read}, not {set}");
         out.push(
-            Diagnostic::at(
-                Code::KL829,
-                found.set.slice(),
-                format!("the code of {name} reads {read}, not {set}"),
-            )
-            .label("nothing reads this variable")
-            .related_text(&found.read, "the code expects the brokers' address here")
-            .help(format!(
-                "The program finds no address, or uses its default. Rename the variable to {read}."
-            ))
-            .key(set),
+            Diagnostic::at(Code::KL829, found.set.slice(), message)
+                .label("nothing reads this variable")
+                .related_text(&found.read, "the code expects the brokers' address here")
+                .help(format!(
+                    "The program finds no address, or uses its default. Rename the variable to {read}."
+                ))
+                .key(set),
         );
     }
 }
@@ -59,7 +56,7 @@ fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagno
         is_lost.then_some((&variable.name, read))
     });
     let (set, read) = lost.next()?;
-    let message = format!("{} reads {read}, not {}", worker.title(), set.as_str());
+    let message = format!("{} reads {read}, not {set}", worker.title());
     let finding = Diagnostic::at(Code::KL829, set.slice(), message)
         .label("the start script overwrites this")
         .help(format!("The worker uses JsonConverter instead. Rename the variable to {read}."))
@@ -81,14 +78,13 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
     });
     let set = &lost.next()?.name;
     let name = set.as_str();
-    let finding = Diagnostic::at(
-        Code::KL829,
-        set.slice(),
-        format!("{} reads CONNECT_{name}, not {name}", worker.title()),
-    )
-    .label("nothing reads this variable")
-    .help(format!("The converter of the worker keeps its default. Rename the variable to CONNECT_{name}."))
-    .key(name);
+    let message = format!("{} reads CONNECT_{name}, not {name}", worker.title());
+    let finding = Diagnostic::at(Code::KL829, set.slice(), message)
+        .label("nothing reads this variable")
+        .help(format!(
+            "The converter of the worker keeps its default. Rename the variable to CONNECT_{name}."
+        ))
+        .key(name);
     // Connectors often have converters of their own.
     let has_own =
         cx.model.connectors.iter().any(|connector| connector.settings.get("value.converter").is_some());

@@ -36,7 +36,7 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
     }
     let mut voters = nodes().filter_map(Node::voters).flat_map(|(_, voters)| voters.iter());
     let voter = voters.find(|voter| voter.host() == Some(asked.host) && voter.port() == Some(asked.port))?;
-    let message = format!("--bootstrap-server needs a broker, but {} is a controller", asked.place.as_str());
+    let message = format!("--bootstrap-server needs a broker, but {} is a controller", asked.place);
     Some(
         Diagnostic::at(Code::KL802, asked.place, message)
             .label("answered by a controller")

@@ -7,11 +7,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
         let Some((first, second)) = twins(list.voters()) else { continue };
         let (host, port) = (second.address.host.as_str(), second.port().unwrap_or_default());
-        let message = format!(
-            "voters {} and {} have the same address {host}:{port}",
-            first.id_text.as_str(),
-            second.id_text.as_str()
-        );
+        let message =
+            format!("voters {} and {} have the same address {host}:{port}", first.id_text, second.id_text);
         let mut finding = Diagnostic::at(Code::KL136, second.address.host, message)
             .label("the same as before")
             .related_value(first.address.host, "also here")

@@ -32,20 +32,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(lost) = own.iter().find(|d| !others.contains(&d.path)).filter(|_| !others.is_empty()) else {
             continue;
         };
-        let mut finding = Diagnostic::at(
-            Code::KL129,
-            formatted.slice(),
-            format!(
-                "the storage of {} is not formatted, because the script formats it with another file",
-                node.title()
-            ),
-        )
+        let message = format!(
+            "the storage of {} is not formatted, because the script formats it with another file",
+            node.title()
+        );
+        let mut finding = Diagnostic::at(Code::KL129, formatted.slice(), message)
         .label(format!("does not have {} in log.dirs", lost.path))
         .related_text(started, "Kafka starts with this file")
-        .help(format!(
-            "Kafka stops with \"No readable meta.properties files found\". Use {} in both commands.",
-            started.as_str()
-        ))
+        .help(format!("Kafka stops with \"No readable meta.properties files found\". Use {started} in both commands."))
         .key("log.dirs");
         cx.about(node, &mut finding);
         out.push(finding);
@@ -66,10 +60,9 @@ pub(crate) fn too_early(cx: &OneNode<'_>, out: &mut Sink) {
     let mut dirs = list::filled(setting.value.slice()).filter(|_| !before.contains(['$', '{', '%', '@']));
     let Some(lost) = dirs.find(|dir| dir.known().is_some_and(|dir| !is_formatted(dir))) else { return };
     let message = format!(
-        "the storage of {} is not formatted: the script formats {}, not {}",
+        "the storage of {} is not formatted: the script formats {}, not {lost}",
         node.title(),
-        before.trim(),
-        lost.as_str()
+        before.trim()
     );
     let finding = Diagnostic::at(Code::KL129, lost, message)
         .label("the format command does not see this value")

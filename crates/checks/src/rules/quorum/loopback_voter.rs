@@ -23,15 +23,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let Some((list, voter)) = hits.first() else { return };
     let host = voter.address.host.as_str();
-    let mut finding = Diagnostic::at(
-        Code::KL120,
-        voter.entry,
-        format!(
-            "{} looks for voter {} at {host}, which is itself, but the nodes of this cluster do not share a network stack",
-            list.node.title(),
-            voter.id_text.as_str()
-        ),
-    )
+    let message = format!(
+        "{} looks for voter {} at {host}, which is itself, but the nodes of this cluster do not share a network stack",
+        list.node.title(),
+        voter.id_text
+    );
+    let mut finding = Diagnostic::at(Code::KL120, voter.entry, message)
     .label("to each node, this means itself")
     .help(
         "Each node talks only to itself, so they never elect a common leader, and all of them shut down. List the controllers by \

@@ -150,11 +150,9 @@ fn separate(nodes: &[&Node]) -> Option<Diagnostic> {
         .collect();
     if let [(_, span), _, ..] = alone.as_slice() {
         let names: Vec<&str> = alone.iter().map(|(n, _)| n.name.as_str()).collect();
-        let finding = Diagnostic::new(
-            Code::KL128,
-            *span,
-            format!("{} are each formatted as the only voter of their own quorum", join_names(&names)),
-        )
+        let message =
+            format!("{} are each formatted as the only voter of their own quorum", join_names(&names));
+        let finding = Diagnostic::new(Code::KL128, *span, message)
         .label("--standalone makes a one-node quorum")
         .help(
             "Each node leads its own quorum: all look healthy, but their topics and data diverge. Format only one controller with \
@@ -172,11 +170,9 @@ fn separate(nodes: &[&Node]) -> Option<Diagnostic> {
     let key = |text: &reading::text::Text| voters_of(text);
     let own = (key(own)?, *own);
     let other = lists.iter().find(|(_, l)| key(l).is_some_and(|k| k != own.0))?;
-    let finding = Diagnostic::at(
-        Code::KL128,
-        other.1.slice(),
-        format!("{} and {} are formatted with different initial controllers", first.name, other.0.name),
-    )
+    let message =
+        format!("{} and {} are formatted with different initial controllers", first.name, other.0.name);
+    let finding = Diagnostic::at(Code::KL128, other.1.slice(), message)
     .label("differs from the list of the other controllers")
     .help(
         "Nodes with different initial controllers form separate quorums: all look healthy, but their topics and data diverge. \
@@ -219,11 +215,8 @@ fn no_voter(cluster: &Cluster, nodes: &[&Node]) -> Option<Diagnostic> {
     }
     let span = first.formats.first()?.no_initial_controllers?;
     let names: Vec<&str> = nodes.iter().map(|n| n.name.as_str()).collect();
-    let finding = Diagnostic::new(
-        Code::KL126,
-        span,
-        format!("every controller of this quorum waits to be added to it: {}", join_names(&names)),
-    )
+    let message = format!("every controller of this quorum waits to be added to it: {}", join_names(&names));
+    let finding = Diagnostic::new(Code::KL126, span, message)
     .label("formatted without a voter")
     .help(
         "Without a voter no controller can become leader, and the brokers shut down. Format the first controller with --standalone, \

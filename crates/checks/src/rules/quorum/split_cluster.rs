@@ -180,7 +180,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
         setting.key(),
         client.name
     );
-    let list = format!("{} has one list for all of them", key.as_str());
+    let list = format!("{key} has one list for all of them");
     Some(each_alone(
         Diagnostic::at(Code::KL140, setting.place(), message).related_value(servers.slice().trim(), list),
         &nodes,
@@ -218,7 +218,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
             "{} look like copies for several hosts, but each forms its own cluster: node id {}, voters {}, {}",
             count(group.len(), "node"),
             same_or_all(&ids),
-            setting.value.as_str(),
+            setting.value,
             if cluster_ids.iter().all(|id| id == "none") {
                 "no cluster id found".to_owned()
             } else {

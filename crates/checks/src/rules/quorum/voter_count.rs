@@ -60,12 +60,9 @@ fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Diagnostic> {
         return None;
     }
     let production = cx.settings.production;
+    let message = format!("{brokers} brokers depend on a single controller");
     Some(
-        Diagnostic::at(
-            Code::KL141,
-            list.setting.place(),
-            format!("{brokers} brokers depend on a single controller"),
-        )
+        Diagnostic::at(Code::KL141, list.setting.place(), message)
         .label("the only voter")
         .severity(if production { Severity::Warning } else { Severity::Info })
         .help(

@@ -219,7 +219,7 @@ fn finding(
     );
     let mut finding = Diagnostic::at(Code::KL116, value, message)
         .label(match differences.first() {
-            Some(Difference::Missing(v)) if first.is_none() => format!("{} is missing", v.entry.as_str()),
+            Some(Difference::Missing(v)) if first.is_none() => format!("{} is missing", v.entry),
             Some(Difference::Extra(_)) => "no other node lists this voter".to_owned(),
             _ => "differs from the other lists".to_owned(),
         })
@@ -318,16 +318,11 @@ fn describe(difference: &Difference<'_>) -> Option<String> {
         Difference::Extra(_) | Difference::Missing(_) => None,
         Difference::Port(a, b) => Some(format!(
             "voter {} is on port {} here and on {} there",
-            a.id_text.as_str(),
-            a.address.port.as_str(),
-            b.address.port.as_str()
+            a.id_text, a.address.port, b.address.port
         )),
-        Difference::Host(a, b) => Some(format!(
-            "voter {} is {} here and {} there",
-            a.id_text.as_str(),
-            a.address.host.as_str(),
-            b.address.host.as_str()
-        )),
+        Difference::Host(a, b) => {
+            Some(format!("voter {} is {} here and {} there", a.id_text, a.address.host, b.address.host))
+        }
     }
 }
 

@@ -27,12 +27,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     } else {
         "The brokers check every request, but ACLs cannot be created: `No Authorizer is configured`."
     };
+    let message = format!("{} has an authorizer, but {} has none", with.title(), without.title());
     out.push(
-        Diagnostic::at(
-            Code::KL706,
-            setting.place(),
-            format!("{} has an authorizer, but {} has none", with.title(), without.title()),
-        )
+        Diagnostic::at(Code::KL706, setting.place(), message)
         .label("not on every node")
         .related(without.anchor, "authorizer.class.name is not set here")
         .help(format!(

@@ -45,16 +45,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             ),
             None => format!("Make a new one that has this name too: {option}={kind}:{host}"),
         };
-        let finding = Diagnostic::at(
-            Code::KL730,
-            advertised.listener.entry,
-            format!("{} advertises {host}, but its certificate is not valid for that name", node.title()),
-        )
-        .label("clients check this name")
-        .help(format!("Clients refuse the certificate: `{says}`. {advice}"))
-        .key(advertised.setting.key())
-        .node(&node.name)
-        .related_if(certificate.signed_at, "signs it without alternative names");
+        let message =
+            format!("{} advertises {host}, but its certificate is not valid for that name", node.title());
+        let finding = Diagnostic::at(Code::KL730, advertised.listener.entry, message)
+            .label("clients check this name")
+            .help(format!("Clients refuse the certificate: `{says}`. {advice}"))
+            .key(advertised.setting.key())
+            .node(&node.name)
+            .related_if(certificate.signed_at, "signs it without alternative names");
         out.push(certificate.names.counted().fold(finding, |f, name| match name.as_str() {
             own if own == host => {
                 f.related_text(name, "an address only counts as an alternative name of type IP")

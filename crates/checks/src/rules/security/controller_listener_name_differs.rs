@@ -29,18 +29,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     };
     let is_certain = [call, leader].iter().all(|c| c.node.versions.within(looks_up));
+    let message = format!(
+        "{} calls the controller listener {}, but {} calls it {}",
+        call.node.title(),
+        call.listener,
+        leader.node.title(),
+        leader.listener
+    );
     out.push(
-        Diagnostic::at(
-            Code::KL235,
-            setting.place(),
-            format!(
-                "{} calls the controller listener {}, but {} calls it {}",
-                call.node.title(),
-                call.listener,
-                leader.node.title(),
-                leader.listener
-            ),
-        )
+        Diagnostic::at(Code::KL235, setting.place(), message)
         .label("differs from the other nodes")
         .related_value(theirs.place(), format!("on {}", leader.node.title()))
         .severity(if is_certain { Severity::Error } else { Severity::Warning })

@@ -20,17 +20,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     };
     let theirs = join_names(&protocols);
+    let message = format!(
+        "{} connects to the controllers with {}, but {} expects {theirs}",
+        call.node.title(),
+        call.protocol,
+        controller.node.title()
+    );
     out.push(
-        Diagnostic::at(
-            Code::KL233,
-            call.place,
-            format!(
-                "{} connects to the controllers with {}, but {} expects {theirs}",
-                call.node.title(),
-                call.protocol,
-                controller.node.title()
-            ),
-        )
+        Diagnostic::at(Code::KL233, call.place, message)
         .label(format!("{} on this node", call.protocol))
         .related_value(controller.place, format!("{theirs} on {}", controller.node.title()))
         .help(
@@ -55,9 +52,9 @@ fn no_common_version(cx: &OneCluster<'_>, calls: &[Call<'_>]) -> Option<Diagnost
     let message = format!(
         "{} connects to the controllers with {}, but {} only accepts {}",
         call.node.title(),
-        own.value.as_str(),
+        own.value,
         controller.node.title(),
-        theirs.value.as_str()
+        theirs.value
     );
     let finding = Diagnostic::at(Code::KL233, own.place(), message)
         .label("the versions of TLS on this node")

@@ -28,12 +28,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 "The TLS handshake fails, so the brokers do not copy data from each other.",
             ),
         };
+        let message = format!(
+            "{} has no certificate to show, but {} requires one",
+            call.node.title(),
+            server.node.title()
+        );
         out.push(
-            Diagnostic::at(
-                Code::KL715,
-                call.place,
-                format!("{} has no certificate to show, but {} requires one", call.node.title(), server.node.title()),
-            )
+            Diagnostic::at(Code::KL715, call.place, message)
             .label("ssl.keystore.location is not set on this node")
             .related_value(required.place(), "requires a certificate")
             .help(format!("{result} Give the node a key store with a certificate that the others trust (ssl.keystore.location)."))

@@ -18,12 +18,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         needs_others.then_some((call, mechanism, by?))
     });
     let Some((call, mechanism, by)) = found else { return };
+    let message =
+        format!("the controllers log in to each other with {mechanism}, so they cannot elect a leader");
     out.push(
-        Diagnostic::at(
-            Code::KL716,
-            by.place(),
-            format!("the controllers log in to each other with {mechanism}, so they cannot elect a leader"),
-        )
+        Diagnostic::at(Code::KL716, by.place(), message)
         .label("the users are in the cluster's metadata")
         .help(
             "A controller only knows the users once there is a leader. A running cluster works, but it does not \

@@ -22,17 +22,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     }
     let Some(setting) = between.into_iter().find_map(uses) else { return out.extend(for_clients(node)) };
     let mechanism = setting.value.as_str().trim();
-    let finding = Diagnostic::at(
-        Code::KL731,
-        setting.place(),
-        format!(
-            "{} logs in with {mechanism}, which needs Kafka 3.5 or later without ZooKeeper",
-            node.title()
-        ),
-    )
-    .label("no users can be stored")
-    .help(HELP)
-    .key(setting.key());
+    let message = format!(
+        "{} logs in with {mechanism}, which needs Kafka 3.5 or later without ZooKeeper",
+        node.title()
+    );
+    let finding = Diagnostic::at(Code::KL731, setting.place(), message)
+        .label("no users can be stored")
+        .help(HELP)
+        .key(setting.key());
     out.extend(
         refusal(node, VersionSet::before((3, 5, 0)), RefusedBy::Broker, finding)
             .map(|f| f.effect(Effect::CannotJoin, None)),

@@ -46,7 +46,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         for (cap, what) in [(socket, SOCKET), (segment, SEGMENT)] {
             let Some((node, cap)) = cap.filter(|(_, cap)| bytes > cap.bytes) else { continue };
-            let name = format!("max.message.bytes of topic {}", topic.name.as_str());
+            let name = format!("max.message.bytes of topic {}", topic.name);
             let f = finding(node, value.slice(), "max.message.bytes", &name, bytes, cap, what);
             let is_own = what.key == SEGMENT.key && own.is_some();
             out.push(if is_own { f.severity(Severity::Error) } else { f });

@@ -28,11 +28,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
         _ => return,
     };
-    let finding = Diagnostic::at(
-        Code::KL704,
-        setting.place(),
-        format!("the authorizer of {} does not work in KRaft mode", node.name),
-    )
+    let message = format!("the authorizer of {} does not work in KRaft mode", node.name);
+    let finding = Diagnostic::at(Code::KL704, setting.place(), message)
     .label(label)
     .help(
         "Set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer (Kafka 3.2 and later) on all brokers \

@@ -61,7 +61,7 @@ fn roles(node: &Node) -> Option<Diagnostic> {
     }
     for (i, element) in elements.iter().enumerate() {
         if let Some(first) = elements.iter().take(i).find(|e| e.as_str() == element.as_str()) {
-            let twice = finding(*element, format!("process.roles lists {} twice", element.as_str()))
+            let twice = finding(*element, format!("process.roles lists {element} twice"))
                 .label("listed again")
                 .related_value(*first, "the first one");
             return refused(node, VersionSet::before((4, 2, 0)), twice);
@@ -97,7 +97,7 @@ fn missing_roles(node: &Node) -> Option<Diagnostic> {
         Some(setting) => format!(
             "Kafka 4.0 and later have no ZooKeeper mode. If this broker still belongs to a ZooKeeper cluster, migrate it with Kafka 3.9 first. \
              Otherwise replace {} with the settings of KRaft mode: {}.",
-            setting.name.as_str(),
+            setting.name,
             join_names(&FOR_KRAFT.map(|key| spelled(node, key)))
         ),
         None => format!(
@@ -173,11 +173,8 @@ fn two_ids(node: &Node) -> Option<Diagnostic> {
     if a == b {
         return None;
     }
-    let finding = Diagnostic::at(
-        Code::KL103,
-        broker_id.value.slice().trim(),
-        format!("{} has node.id {a} and broker.id {b}", node.name),
-    )
+    let message = format!("{} has node.id {a} and broker.id {b}", node.name);
+    let finding = Diagnostic::at(Code::KL103, broker_id.value.slice().trim(), message)
     .label("a different id")
     .related_value(node_id.value.slice().trim(), "node.id")
     .help(
@@ -276,11 +273,8 @@ fn auto_join(node: &Node) -> Option<Diagnostic> {
     if roles.is_none() || !setting.value.known()?.trim().eq_ignore_ascii_case("true") {
         return None;
     }
-    let finding = Diagnostic::at(
-        Code::KL125,
-        setting.value.slice().trim(),
-        format!("{} is only a broker, but is set to join the quorum automatically", node.name),
-    )
+    let message = format!("{} is only a broker, but is set to join the quorum automatically", node.name);
+    let finding = Diagnostic::at(Code::KL125, setting.value.slice().trim(), message)
     .label("only for controllers")
     .help("Kafka 4.2 and later refuse to start a broker with this setting. Remove it from nodes that are only brokers.")
     .keys(["controller.quorum.auto.join.enable", "process.roles"]);

@@ -113,8 +113,7 @@ pub(super) fn unmapped_controller(node: &Node, name: Slice<'_>) -> Diagnostic {
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
         return with_map(empty_name(Code::KL215, node, setting).keys([MAP, ROLES]), node);
     }
-    let message =
-        format!("the controller listener {} has no security protocol on {}", name.as_str(), node.name);
+    let message = format!("the controller listener {name} has no security protocol on {}", node.name);
     let finding = Diagnostic::at(Code::KL215, name, message)
         .label("not in listener.security.protocol.map")
         .help(
@@ -188,14 +187,11 @@ pub(super) fn not_opened(node: &Node, name: Slice<'_>) -> Diagnostic {
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
         return with_opened(empty_name(Code::KL211, node, setting).keys([LISTENERS, ROLES]), node);
     }
-    let message = format!("{} does not open the controller listener {}", node.name, name.as_str());
+    let message = format!("{} does not open the controller listener {name}", node.name);
     let finding = Diagnostic::at(Code::KL211, name, message)
         .label("not in listeners")
-        .help(format!(
-            "Kafka refuses to start a controller that does not open every listener in controller.listener.names. Add it to listeners, \
-             as in {}://:9093.",
-            name.as_str()
-        ))
+        .help(format!("Kafka refuses to start a controller that does not open every listener in controller.listener.names. Add it to listeners, \
+             as in {name}://:9093."))
         .keys([CONTROLLERS, LISTENERS, ROLES]);
     with_opened(finding, node)
 }
@@ -304,12 +300,8 @@ pub(super) fn inherits_wildcard(node: &Node, listener: &Listener<'_>) -> Diagnos
 /// KL220: 3.9.0 takes the address of a controller listener for an advertised one.
 pub(super) fn inherits_wildcard_of_controller(node: &Node, listener: &Listener<'_>) -> Diagnostic {
     let message = format!("{} advertises 0.0.0.0 for its controller listener {}", node.name, listener.name);
-    unroutable(listener, message, LISTENERS).key(ADVERTISED).help(format!(
-        "Kafka 3.9.0 takes this address for an advertised one, and refuses to start (KAFKA-18281). Leave the host empty, as in \
-         {}://:{}, or run 3.9.1 or later.",
-        listener.name,
-        listener.port_text.as_str()
-    ))
+    unroutable(listener, message, LISTENERS).key(ADVERTISED).help(format!("Kafka 3.9.0 takes this address for an advertised one, and refuses to start (KAFKA-18281). Leave the host empty, as in \
+         {}://:{}, or run 3.9.1 or later.", listener.name, listener.port_text))
 }
 
 fn unroutable(listener: &Listener<'_>, message: String, key: &str) -> Diagnostic {
@@ -447,11 +439,8 @@ pub(super) fn shared_listener(
 
 /// KL234.
 pub(super) fn early_start(node: &Node, name: Slice<'_>) -> Diagnostic {
-    let message = format!(
-        "early.start.listeners of {} has {}, but the node has no such listener",
-        node.name,
-        name.as_str()
-    );
+    let message =
+        format!("early.start.listeners of {} has {name}, but the node has no such listener", node.name);
     Diagnostic::at(Code::KL234, name, message)
         .label("not in listeners")
         .help("Kafka refuses to start. List only names from listeners, in upper case.")
@@ -503,7 +492,7 @@ pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut F
         let message = if fault.is_empty() {
             "the protocol map has an empty entry".to_owned()
         } else {
-            format!("`{}` is not a valid entry of the protocol map: it has no colon", fault.as_str())
+            format!("`{fault}` is not a valid entry of the protocol map: it has no colon")
         };
         let finding =
             Diagnostic::at(Code::KL206, value, message).label("not NAME:PROTOCOL").help(MAP_FORM).key(MAP);
@@ -539,15 +528,12 @@ pub(super) fn protocol_map(setting: &Setting, map: &ProtocolMap<'_>, out: &mut F
         // Names that differ only in letter case: 4.1 and later stop, earlier releases accept them.
         let twin = map.iter().take(i).find(|m| m.name == mapping.name && raw(m.entry) != raw(mapping.entry));
         if let Some(twin) = twin {
-            let finding = Diagnostic::at(
-                Code::KL206,
-                mapping.entry,
-                format!("listener {} is mapped twice, in different letter case", mapping.name),
-            )
-            .label("the same name")
-            .related_value(twin.entry, "the first entry")
-            .help("Kafka 4.1 and later refuse to start. Keep one entry for each listener.")
-            .key(MAP);
+            let message = format!("listener {} is mapped twice, in different letter case", mapping.name);
+            let finding = Diagnostic::at(Code::KL206, mapping.entry, message)
+                .label("the same name")
+                .related_value(twin.entry, "the first entry")
+                .help("Kafka 4.1 and later refuse to start. Keep one entry for each listener.")
+                .key(MAP);
             out.push((VersionSet::since((4, 1, 0)), finding));
         }
     }

@@ -35,9 +35,7 @@ pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {
         names.iter().map(|name| Some(format!("{name}:{}", evident(node, name)?))).collect::<Option<_>>()?;
     let entries = entries.join(",");
     let edit = match map.and_then(|map| map.iter().last()) {
-        Some(last) => {
-            last.entry.text().edit(last.entry.bounds(), &format!("{},{entries}", last.entry.as_str()))?
-        }
+        Some(last) => last.entry.text().edit(last.entry.bounds(), &format!("{},{entries}", last.entry))?,
         None if node.settings.get(key).is_some() => return None,
         None => new_lines::setting(cx, node, key, &entries)?,
     };

@@ -39,12 +39,7 @@ fn not_expanded(node: &Node) -> Option<Diagnostic> {
     let is_for_shell =
         |e: &Slice<'_>| ["~/", "$HOME", "${HOME}", "file:"].iter().any(|start| e.as_str().starts_with(start));
     let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
-    let message = format!(
-        "{} of {} is `{}`, which Kafka takes literally",
-        setting.key(),
-        node.name,
-        directory.as_str()
-    );
+    let message = format!("{} of {} is `{directory}`, which Kafka takes literally", setting.key(), node.name);
     Some(
         Diagnostic::at(Code::KL301, directory, message)
             .label("not replaced by a path")
@@ -121,7 +116,7 @@ fn cordoned(node: &Node) -> Option<Diagnostic> {
         Some(_) => return None,
         None => {
             let foreign = names.iter().find(|n| !n.has_hole() && !known.contains(&n.as_str()))?;
-            (*foreign, format!("`{}` is not a log directory of {}", foreign.as_str(), node.name))
+            (*foreign, format!("`{foreign}` is not a log directory of {}", node.name))
         }
     };
     let finding = Diagnostic::at(Code::KL301, place, message)

@@ -94,13 +94,13 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
         let all = all.rsplit_once(':').map_or(all, |(host, _)| host);
         let lax = address::lax_releases();
         if node.versions.within(lax) {
+            let message = format!(
+                "`{all}` is not a valid host name; Kafka {} silently uses `{taken}`",
+                node.versions.describe()
+            );
             out.push(
-                Diagnostic::at(
-                    Code::KL111,
-                    voter.entry,
-                    format!("`{all}` is not a valid host name; Kafka {} silently uses `{taken}`", node.versions.describe()),
-                )
-                .label(format!("Kafka ignores `{}`", skipped.as_str()))
+                Diagnostic::at(Code::KL111, voter.entry, message)
+                .label(format!("Kafka ignores `{skipped}`"))
                 .help(
                     "Kafka looks for this voter on the wrong host, and other releases refuse to start. Write a host name that has only \
                      letters, digits, `-`, `.` and `_`.",

@@ -141,11 +141,8 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
 /// KL852.
 fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
     if let Some(setting) = node.settings.get(PROTOCOL) {
-        let finding = Diagnostic::at(
-            Code::KL852,
-            setting.place(),
-            format!("{PROTOCOL} of {} is too old to migrate", node.name),
-        )
+        let message = format!("{PROTOCOL} of {} is too old to migrate", node.name);
+        let finding = Diagnostic::at(Code::KL852, setting.place(), message)
         .label("must be at least 3.4")
         .related_value(flag.place(), "turns on the migration")
         .help(

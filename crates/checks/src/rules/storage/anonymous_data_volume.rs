@@ -46,19 +46,16 @@ fn finding(lost: &[(&Node, Dir, &'static str)], kept: Option<&Node>, all: usize)
     let ((first, dir, place), more) = lost.split_first()?;
     let names: Vec<&str> = lost.iter().map(|(n, _, _)| n.name.as_str()).collect();
     let keep = if more.is_empty() { "keeps its" } else { "keep their" };
-    let mut finding = Diagnostic::new(
-        Code::KL611,
-        first.anchor,
-        format!("{} {keep} data {place}, so `docker compose down` loses it", join_names(&names)),
-    )
-    .label(format!("data in {}", dir.path))
-    .help(format!(
-        "After `docker compose down` and `up`, {} starts empty. {}",
-        if lost.len() == all { "the whole cluster" } else { "such a node" },
-        advice(first, dir, None)
-    ))
-    .key("log.dirs")
-    .related_if(dir.set, "the data goes here");
+    let message = format!("{} {keep} data {place}, so `docker compose down` loses it", join_names(&names));
+    let mut finding = Diagnostic::new(Code::KL611, first.anchor, message)
+        .label(format!("data in {}", dir.path))
+        .help(format!(
+            "After `docker compose down` and `up`, {} starts empty. {}",
+            if lost.len() == all { "the whole cluster" } else { "such a node" },
+            advice(first, dir, None)
+        ))
+        .key("log.dirs")
+        .related_if(dir.set, "the data goes here");
     for (node, _, _) in lost {
         finding = finding.node(&node.name);
         finding = finding.related(node.anchor, format!("data {place} too"));

@@ -118,7 +118,7 @@ fn mounted_inside(cx: &Context<'_>, node: &Node, dirs: &[Dir]) -> Option<Diagnos
     }
     let message = format!(
         "{} is mounted inside {}, where {} keeps its partitions",
-        mount.target.as_str(),
+        mount.target,
         dir.path,
         node.title()
     );

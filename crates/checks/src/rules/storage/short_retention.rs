@@ -24,7 +24,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         // Any other short time may be deliberate: it is the usual way to empty a topic.
         if let Some(days) = days_in_seconds(ms) {
-            let name = format!("retention.ms of topic {}", topic.name.as_str());
+            let name = format!("retention.ms of topic {}", topic.name);
             out.push(finding(&name, ms, Some(days), value.slice().trim()).key("retention.ms"));
         }
     }
@@ -43,16 +43,13 @@ fn between_checks(node: &Node, setting: &Setting) -> Option<Diagnostic> {
     let ms: i64 = setting.value.known()?.trim().parse().ok()?;
     let interval = number(node, INTERVAL)?.value;
     (ms > 0 && ms < interval).then(|| {
-        Diagnostic::at(
-            Code::KL320,
-            setting.place(),
-            format!("{KEY} is {ms}, but Kafka only looks for old messages every {interval} ms"),
-        )
-        .label("shorter than the time between two checks")
-        .help(format!("Messages stay longer than this says. Set {INTERVAL} to {ms} or less."))
-        .severity(Severity::Info)
-        .node(&node.name)
-        .key(KEY)
+        let message = format!("{KEY} is {ms}, but Kafka only looks for old messages every {interval} ms");
+        Diagnostic::at(Code::KL320, setting.place(), message)
+            .label("shorter than the time between two checks")
+            .help(format!("Messages stay longer than this says. Set {INTERVAL} to {ms} or less."))
+            .severity(Severity::Info)
+            .node(&node.name)
+            .key(KEY)
     })
 }
 

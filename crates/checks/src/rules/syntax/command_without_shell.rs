@@ -43,7 +43,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
                 std::iter::once(next).chain(rest).copied().collect::<Vec<_>>().as_slice(),
             );
         }
-        let message = format!("the shell of {name} only runs `{}`, without what follows", command.as_str());
+        let message = format!("the shell of {name} only runs `{command}`, without what follows");
         return Some(
             Diagnostic::at(Code::KL627, next.slice(), message)
                 .label("not part of the command")
@@ -73,10 +73,8 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         (None, Some(again)) => (again, "taken as an argument of the first command"),
         _ => return None,
     };
-    let message = format!(
-        "{name} passes {} to {first} as an argument, because no shell runs its command",
-        sign.as_str()
-    );
+    let message =
+        format!("{name} passes {sign} to {first} as an argument, because no shell runs its command");
     Some(Diagnostic::at(Code::KL627, sign.slice(), message).label(what).help(HELP))
 }
 

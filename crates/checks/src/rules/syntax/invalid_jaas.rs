@@ -79,15 +79,12 @@ fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     let is_it =
         setting.value.as_str().contains("LoginMod") && bare(setting.key()).ends_with("jaasloginmodule");
     let meant = class::meant(setting.value.known().filter(|_| is_it)?.trim())?;
+    let message = format!("{} names a login module that does not exist", neighbour.title());
     Some(
-        Diagnostic::at(
-            Code::KL860,
-            setting.place(),
-            format!("{} names a login module that does not exist", neighbour.title()),
-        )
-        .label("no such class")
-        .help(format!("The client stops with \"No LoginModule found\". Write {meant}."))
-        .key(setting.name.as_str()),
+        Diagnostic::at(Code::KL860, setting.place(), message)
+            .label("no such class")
+            .help(format!("The client stops with \"No LoginModule found\". Write {meant}."))
+            .key(setting.name.as_str()),
     )
 }
 
@@ -108,8 +105,7 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
     {
         return None;
     }
-    let message =
-        format!("{} uses {}, but has no login", process.name.as_str(), protocol.value.as_str().trim());
+    let message = format!("{} uses {}, but has no login", process.name, protocol.value.as_str().trim());
     let help = "The tool stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set sasl.jaas.config in this file.";
     Some(
         Diagnostic::at(Code::KL815, protocol.place(), message)
@@ -124,11 +120,8 @@ fn incomplete(who: &str, settings: &KafkaSettings, setting: &Setting) -> Option<
     let entry = jaas::parse(setting.value.as_str()).ok().filter(|entry| !entry.options.is_empty())?;
     let option =
         entry.lacks().filter(|_| !settings.iter().any(|s| s.key().ends_with("callback.handler.class")))?;
-    let finding = Diagnostic::at(
-        Code::KL815,
-        setting.name.slice(),
-        format!("the login of {who} has no option {option}"),
-    );
+    let message = format!("the login of {who} has no option {option}");
+    let finding = Diagnostic::at(Code::KL815, setting.name.slice(), message);
     Some(
         finding
             .label("incomplete")

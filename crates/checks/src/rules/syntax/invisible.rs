@@ -38,7 +38,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .map(|u| {
                 let setting = node.settings.iter().find(|s| s.name.as_str() == u.variable);
                 let is_refused = setting.is_some_and(|s| {
-                    let value = format!("{}{}", s.value.as_str(), u.character);
+                    let value = format!("{}{}", s.value, u.character);
                     let refused = || refuses(DocumentKind::Server, s.key(), &value, node.versions).is_some();
                     NEEDED.contains(&s.key()) || u.part == Part::Value && refused()
                 });

@@ -69,12 +69,9 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
     if !alone || is_known(document.kind, key) || key.is_empty() && property.line.is_empty() {
         return;
     }
+    let message = "this line is not a setting: it has no separator and is not a known key";
     out.push(
-        Diagnostic::new(
-            Code::KL012,
-            property.line,
-            "this line is not a setting: it has no separator and is not a known key",
-        )
+        Diagnostic::new(Code::KL012, property.line, message)
         .label("read as a key without a value")
         .help("Kafka ignores it. If it continues the line above, end that line with a backslash. Otherwise remove it, or put a # before it."),
     );
@@ -92,16 +89,13 @@ fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<D
     // The catalog does not have the keys of other programs.
     let is_key = is_known(document.kind, &whole) || key.contains('.');
     (is_key && is_name(&whole) && !is_known(document.kind, key)).then(|| {
-        Diagnostic::at(
-            Code::KL012,
-            property.key.slice(),
-            format!("a space ends the key {key}, so this line does not set {whole}"),
-        )
-        .label("read as the whole key")
-        .help(format!(
-            "The rest of the line becomes the value of an unknown key, which is ignored. Write {whole}."
-        ))
-        .key(key)
+        let message = format!("a space ends the key {key}, so this line does not set {whole}");
+        Diagnostic::at(Code::KL012, property.key.slice(), message)
+            .label("read as the whole key")
+            .help(format!(
+                "The rest of the line becomes the value of an unknown key, which is ignored. Write {whole}."
+            ))
+            .key(key)
     })
 }
 
@@ -121,15 +115,12 @@ fn joined(document: &Document, property: &Property) -> Option<Diagnostic> {
         let start = value.as_str().get(..end)?.rfind([',', ';', ' ', '\t'])? + 1;
         Some(value.range(start..end)).filter(|name| is_key(name.as_str()))
     })?;
+    let message = format!("{other} is not a setting here, but a part of the value of {key}");
     Some(
-        Diagnostic::at(
-            Code::KL012,
-            other,
-            format!("{} is not a setting here, but a part of the value of {key}", other.as_str()),
-        )
-        .label("on the line of another setting")
-        .help("Only the end of a line ends a value. Give each setting a line of its own.")
-        .key(key),
+        Diagnostic::at(Code::KL012, other, message)
+            .label("on the line of another setting")
+            .help("Only the end of a line ends a value. Give each setting a line of its own.")
+            .key(key),
     )
 }
 

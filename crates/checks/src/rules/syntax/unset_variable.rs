@@ -176,29 +176,23 @@ fn unset_variable(spans: &[Span], name: &str) -> Option<Diagnostic> {
             "Set {name} in .env, or write a default: ${{{name}:-value}}. Until then, checks that depend on it are skipped."
         ),
     };
-    let finding = Diagnostic::new(
-        Code::KL008,
-        *first,
-        format!("{name} has no value and no default, so it becomes empty"),
-    )
-    .label("empty, unless the shell that starts Compose sets it")
-    .help(help)
-    .severity(Severity::Info)
-    .key(name);
+    let message = format!("{name} has no value and no default, so it becomes empty");
+    let finding = Diagnostic::new(Code::KL008, *first, message)
+        .label("empty, unless the shell that starts Compose sets it")
+        .help(help)
+        .severity(Severity::Info)
+        .key(name);
     Some(with_places(finding, *first, rest))
 }
 
 /// A `$` that was probably meant literally. The message does not quote the text, which may be part of a password.
 fn dollar(spans: &[Span], name: &str) -> Option<Diagnostic> {
     let (first, rest) = spans.split_first()?;
-    let finding = Diagnostic::new(
-        Code::KL008,
-        *first,
-        "the `$` in this value starts a variable that has no value, so this part is lost",
-    )
-    .label("becomes empty")
-    .help("Write `$$` for a dollar sign that is part of the value.")
-    .key(name);
+    let message = "the `$` in this value starts a variable that has no value, so this part is lost";
+    let finding = Diagnostic::new(Code::KL008, *first, message)
+        .label("becomes empty")
+        .help("Write `$$` for a dollar sign that is part of the value.")
+        .key(name);
     Some(with_places(finding, *first, rest))
 }
 

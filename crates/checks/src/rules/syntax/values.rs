@@ -63,7 +63,7 @@ fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Diag
         return None;
     }
     let edit = Edit { span: text.span(), replacement: format!("\"{written}\"") };
-    let message = format!("{} becomes {value}, because {written} without quotes is a number", name.as_str());
+    let message = format!("{name} becomes {value}, because {written} without quotes is a number");
     Some(
         Diagnostic::at(Code::KL011, text.slice(), message)
             .label(format!("Kafka gets {value}"))
@@ -85,14 +85,11 @@ fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Diagnostic> {
         .known()?
         .get(1..)
         .filter(|rest| rest.ends_with(sign) && !deployment.files.contains(&setting.name.file()))?;
-    let finding = Diagnostic::at(
-        Code::KL014,
-        value,
-        format!("the quotes are part of the value of {}", setting.name.as_str()),
-    )
-    .label("the container gets the quotes too")
-    .help("Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes.")
-    .key(setting.key());
+    let message = format!("the quotes are part of the value of {}", setting.name);
+    let finding = Diagnostic::at(Code::KL014, value, message)
+        .label("the container gets the quotes too")
+        .help("Unlike Compose, `docker run --env-file` takes each line as it is. Remove the quotes.")
+        .key(setting.key());
     let finding = without_quotes(finding, value);
     Some(match FORMED.contains(&setting.key()) {
         true => finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Config)),
@@ -102,11 +99,9 @@ fn quoted(cx: &OneNode<'_>, setting: &Setting) -> Option<Diagnostic> {
 
 /// An extra line in a variable's value, which becomes a separate setting in the properties file that the image writes.
 fn split(of: &Setting, line: &Setting) -> Diagnostic {
-    Diagnostic::at(
-        Code::KL015,
-        line.name.slice(),
-        format!("the value of {} ends at the line break; the next line becomes a separate setting", of.name.as_str()),
-    )
+    let message =
+        format!("the value of {} ends at the line break; the next line becomes a separate setting", of.name);
+    Diagnostic::at(Code::KL015, line.name.slice(), message)
     .label("read as a key")
     .related_text(&of.name, "this variable gets only the first line")
     .help(
@@ -127,18 +122,17 @@ fn foreign(node: &Node, setting: &Setting) -> Option<Diagnostic> {
     let known = !catalog::defs(Scope::Server, setting.key()).is_empty();
     let end = value.char_indices().find(|(i, c)| *i > at && c.is_ascii()).map_or(value.len(), |(i, _)| i);
     known.then(|| {
-        Diagnostic::at(
-            Code::KL013,
-            setting.value.slice().range(at..end),
-            format!("Kafka reads different characters in the value of {}", setting.name.as_str()),
-        )
-        .label("not ASCII")
-        .help(match node.image.family {
-            // Its scripts pass the value through sed, which drops the backslash.
-            Family::Bitnami => format!("{WHY} Use ASCII."),
-            _ => format!("{WHY} Use ASCII, or write \\uXXXX (not in double quotes, where YAML decodes it)."),
-        })
-        .key(setting.key())
+        let message = format!("Kafka reads different characters in the value of {}", setting.name);
+        Diagnostic::at(Code::KL013, setting.value.slice().range(at..end), message)
+            .label("not ASCII")
+            .help(match node.image.family {
+                // Its scripts pass the value through sed, which drops the backslash.
+                Family::Bitnami => format!("{WHY} Use ASCII."),
+                _ => format!(
+                    "{WHY} Use ASCII, or write \\uXXXX (not in double quotes, where YAML decodes it)."
+                ),
+            })
+            .key(setting.key())
     })
 }
 
@@ -165,14 +159,11 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
         if !is_known(document.kind, key) && catalog::strip_listener_prefix(key).is_none() {
             continue;
         }
-        let finding = Diagnostic::at(
-            Code::KL013,
-            value,
-            format!("Kafka reads different characters in the value of {key}"),
-        )
-        .label("not ASCII")
-        .help(format!("{WHY} Use ASCII, or write \\uXXXX."))
-        .key(key);
+        let message = format!("Kafka reads different characters in the value of {key}");
+        let finding = Diagnostic::at(Code::KL013, value, message)
+            .label("not ASCII")
+            .help(format!("{WHY} Use ASCII, or write \\uXXXX."))
+            .key(key);
         out.push(finding);
     }
 }

@@ -396,8 +396,7 @@ mod tests {
                       FROM debian AS other\nRUN <<EOF\nFROM nowhere\nEOF\nFROM a\nENV D all of it\nENTRYPOINT exec /start.sh\n";
         let last = built(source, None).unwrap();
         assert_eq!(last.base.as_str(), "apache/kafka:4.1.0");
-        let variables: Vec<_> =
-            last.variables.iter().map(|(n, v)| format!("{}={}", n.as_str(), v.as_str())).collect();
+        let variables: Vec<_> = last.variables.iter().map(|(n, v)| format!("{n}={v}")).collect();
         assert_eq!(variables, ["A=1", "B=two words", "E=\u{fdd0}", "C=1-two words", "D=all of it"]);
         let words = |words: Option<&Words>| {
             words.map(|w| w.words.iter().map(|w| w.as_str().to_owned()).collect::<Vec<_>>())
@@ -431,7 +430,7 @@ mod tests {
             .iter()
             .rev()
             .map(|f| match &f.source {
-                MountSource::Bind(_, Some(source)) => format!("{} {source}", f.target.as_str()),
+                MountSource::Bind(_, Some(source)) => format!("{} {source}", f.target),
                 MountSource::Content(text) => format!("{} {:?}", f.target.as_str(), text.as_str()),
                 _ => f.target.as_str().to_owned(),
             })

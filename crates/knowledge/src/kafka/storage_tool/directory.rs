@@ -122,9 +122,8 @@ pub(super) fn faults(
             && stored.as_str() != wanted
         {
             let message = format!(
-                "the log directory {} belongs to cluster {}, but the command formats for {wanted}",
-                path(meta.at),
-                stored.as_str()
+                "the log directory {} belongs to cluster {stored}, but the command formats for {wanted}",
+                path(meta.at)
             );
             push(meta.at, Some(stored), message, OWN);
         }

@@ -197,8 +197,7 @@ fn dashed_id(words: &[Word], flag: &Text, misuse: Misuse) -> Option<Fault> {
     let id = &behind.next().filter(|_| misuse == Misuse::NoValue)?.text;
     let is_id = id.as_str().len() == 22
         && id.as_str().bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_'));
-    let message =
-        format!("the cluster id {} begins with a dash, so the tool takes it for another option", id.as_str());
+    let message = format!("the cluster id {id} begins with a dash, so the tool takes it for another option");
     const HELP: &str = "Write --cluster-id= directly before the id, with the equals sign, or make another id with kafka-storage random-uuid.";
     is_id.then(|| Fault::new(Kind::CommandLine, Some(id.slice()), message, HELP))
 }
@@ -423,7 +422,7 @@ impl<'a> Command<'a> {
         if let Some(list) = self.value(&INITIAL)
             && let Err((entry, why)) = initial_controllers(list)
         {
-            let message = format!("`{}` is not a valid initial controller: {why}", entry.as_str());
+            let message = format!("`{entry}` is not a valid initial controller: {why}");
             found.push(Fault::new(
                 Kind::Quorum,
                 Some(entry),
@@ -487,7 +486,7 @@ impl<'a> Command<'a> {
         let mut whole = true;
         for value in self.values(&FEATURE) {
             let fault = |why: &str| {
-                let message = format!("`{}` is not a valid feature: {why}", value.as_str());
+                let message = format!("`{value}` is not a valid feature: {why}");
                 Fault::new(Kind::Value, Some(value), message, HELP)
             };
             if value.has_hole() {

@@ -34,8 +34,8 @@ pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_sca
         && !group.has_patches();
     let tools = first.iter().filter(|_| may_ask).filter_map(|container| {
         // Many pods have one with the same name.
-        let name = own_name(container)
-            .map(|own| Text::decoded(format!("{}/{}", object.name(), own.as_str()), own.span()))?;
+        let name =
+            own_name(container).map(|own| Text::decoded(format!("{}/{own}", object.name()), own.span()))?;
         let tool = process(
             workload,
             container,
@@ -89,7 +89,7 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     let (mut environment, is_all) = variables::environment(workload.group, container, is_kafka);
     // The script may give each pod another value.
     for variable in &mut environment {
-        let set = format!("{}=", variable.name.as_str());
+        let set = format!("{}=", variable.name);
         if process.words().any(|word| word.as_str().contains(&set)) {
             variable.value = Some(Text::hole(variable.name.span()));
         }
@@ -117,7 +117,7 @@ fn user(pod: &Value, container: &Value) -> Option<Text> {
     let has_more =
         get("supplementalGroups").is_some() || get("fsGroup").is_some_and(|group| group.as_str() == "0");
     Some(match get("runAsGroup").and_then(Value::scalar).filter(|_| !has_more) {
-        Some(group) => Text::decoded(format!("{}:{}", user.as_str(), group.as_str()), user.span()),
+        Some(group) => Text::decoded(format!("{user}:{group}"), user.span()),
         None => user.clone(),
     })
 }

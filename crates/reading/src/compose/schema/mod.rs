@@ -490,7 +490,7 @@ impl Check<'_> {
                 let is_known = !is_string && number.is_some_and(|n| numbers.contains(&n));
                 if is_known || !is_new {
                     self.path.pop();
-                    return Err((*item, format!("`{}` is repeated in `{}`", text.as_str(), self.name())));
+                    return Err((*item, format!("`{text}` is repeated in `{}`", self.name())));
                 }
                 numbers.extend(number);
             }

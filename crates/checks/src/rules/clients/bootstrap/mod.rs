@@ -71,11 +71,8 @@ pub(crate) fn alone(cx: &OneCluster<'_>, out: &mut Sink) {
 
 fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Diagnostic {
     let node = answer.node;
-    let mut finding = Diagnostic::at(
-        Code::KL802,
-        connection.asked,
-        format!("{} connects to the controller listener of {}", connection.caller, node.title()),
-    )
+    let message = format!("{} connects to the controller listener of {}", connection.caller, node.title());
+    let mut finding = Diagnostic::at(Code::KL802, connection.asked, message)
     .label("serves the quorum, not clients")
     .help(
         "Producers and consumers fail there at once (UnsupportedVersionException), and older admin clients time out. Use the \

@@ -45,11 +45,11 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
     let message = format!(
         "{} asks {}, but {} only has this port inside its container",
         connection.caller,
-        connection.asked.as_str(),
+        connection.asked,
         node.title()
     );
     let advice = match node.advertised_listeners().iter().find(|other| is_for_host(cx, node, other)) {
-        Some(other) => format!("Ask localhost:{} instead.", other.listener.port_text.as_str()),
+        Some(other) => format!("Ask localhost:{} instead.", other.listener.port_text),
         None => "Add a listener that advertises localhost, publish its port under the same number, and ask that one.".to_owned(),
     };
     let finding = Diagnostic::at(Code::KL801, connection.asked, message)

@@ -44,14 +44,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 fn several(neighbour: &Neighbour, servers: &Setting) -> Option<Diagnostic> {
     let option = servers.name.as_str();
     (neighbour.program.takes_one_address && servers.value.as_str().contains(',')).then(|| {
-        Diagnostic::at(
-            Code::KL804,
-            servers.place(),
-            format!("{} takes only one address in {option}", neighbour.title()),
-        )
-        .label("several addresses")
-        .help(format!("It stops with `too many colons in address`. Write {option} once for each broker."))
-        .key(option)
+        let message = format!("{} takes only one address in {option}", neighbour.title());
+        Diagnostic::at(Code::KL804, servers.place(), message)
+            .label("several addresses")
+            .help(format!("It stops with `too many colons in address`. Write {option} once for each broker."))
+            .key(option)
     })
 }
 

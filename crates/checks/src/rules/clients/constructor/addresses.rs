@@ -66,10 +66,10 @@ fn entries<'c>(at: &At<'c>, key: &str) -> Answer<'c> {
         }
         let found = address::host_port(entry).filter(|a| lax || a.skipped.is_none());
         let Some(found) = found else {
-            return Ok(Some(Fault::at(entry, format!("`{}` is not host:port", entry.as_str()))));
+            return Ok(Some(Fault::at(entry, format!("`{entry}` is not host:port"))));
         };
         if found.port().is_none() {
-            return Ok(Some(Fault::at(found.port, format!("{} is not a valid port", found.port.as_str()))));
+            return Ok(Some(Fault::at(found.port, format!("{} is not a valid port", found.port))));
         }
         if resolves_never(found) {
             nowhere = Some(found.host);
@@ -90,7 +90,7 @@ fn entries<'c>(at: &At<'c>, key: &str) -> Answer<'c> {
 }
 
 fn nobody(host: Slice<'_>) -> Fault<'_> {
-    Fault::at(host, format!("no machine can be called `{}`", host.as_str()))
+    Fault::at(host, format!("no machine can be called `{host}`"))
 }
 
 /// Hosts that never resolve: names under `.invalid` (RFC 2606), and text that is neither a name nor an address. Other names may or may

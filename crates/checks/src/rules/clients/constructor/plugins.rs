@@ -56,11 +56,11 @@ fn judge<'c>(at: &At<'c>, key: &str, name: Slice<'c>, kind: &str, used: bool) ->
         (Found::Unknown, _) => return Err(Unknown),
         // The class may exist: only plugins are in the list.
         (Found::NoPlugin, false) if !class::is_misspelt(name.as_str()) => return Err(Unknown),
-        (Found::Other, true) => format!("{} of {key} is no {}", name.as_str(), kind.replace('-', " ")),
+        (Found::Other, true) => format!("{name} of {key} is no {}", kind.replace('-', " ")),
         (Found::Not | Found::NoPlugin, _) => {
-            format!("Kafka has no {} called {}", kind.replace('-', " "), name.as_str())
+            format!("Kafka has no {} called {name}", kind.replace('-', " "))
         }
-        (Found::NoName, _) => format!("`{}` of {key} is not the full name of a class", name.as_str()),
+        (Found::NoName, _) => format!("`{name}` of {key} is not the full name of a class"),
     };
     Ok(Some(Fault::at(name, what)))
 }
@@ -116,7 +116,7 @@ fn assignors<'c>(at: &At<'c>) -> Answer<'c> {
         .enumerate()
         .find(|(i, name)| names.iter().take(*i).any(|before| before.as_str() == name.as_str()));
     if let Some((_, name)) = twice.filter(|_| at.since((3, 1, 0)) && !at.since((4, 2, 0))) {
-        return Ok(Some(Fault::at(*name, format!("{} stands twice in {key}", name.as_str()))));
+        return Ok(Some(Fault::at(*name, format!("{name} stands twice in {key}"))));
     }
     classes(at, key, "assignor")
 }

@@ -106,11 +106,8 @@ fn half_a_store(client: &Java<'_>) -> Option<Diagnostic> {
             client.written(other),
         ))
     })?;
-    let finding = Diagnostic::at(
-        Code::KL809,
-        set.name.slice(),
-        format!("{} has {}, but not {lacking}", client.name, set.name.as_str()),
-    );
+    let message = format!("{} has {}, but not {lacking}", client.name, set.name);
+    let finding = Diagnostic::at(Code::KL809, set.name.slice(), message);
     Some(
         finding
             .label("not enough alone")

@@ -22,11 +22,8 @@ fn with_scheme(setting: &Setting) -> Option<Diagnostic> {
     // Under other names, the application's own code or Spring Cloud Stream may find the file.
     let is_passed_on = start.starts_with("spring.kafka.") && start.ends_with("properties.");
     (is_passed_on || start.is_empty() && scheme == "file:").then_some(())?;
-    let finding = Diagnostic::at(
-        Code::KL809,
-        value.range(0..scheme.len()),
-        format!("Kafka does not understand {scheme} in {}", setting.key()),
-    )
+    let message = format!("Kafka does not understand {scheme} in {}", setting.key());
+    let finding = Diagnostic::at(Code::KL809, value.range(0..scheme.len()), message)
     .label("taken as a part of the file's name")
     .help("The client stops with \"Failed to load SSL keystore\" once it uses TLS. Write the plain path of a file. Kafka cannot read a store inside a jar.");
     Some(finding.severity(Severity::Warning).key(setting.key()))

@@ -73,8 +73,8 @@ fn protocol(
     let name = connection.caller;
     let message = format!(
         "{name} speaks {speaks} to {}, but the listener {listener} of {} speaks {wanted}",
-        connection.asked.as_str(),
-        node.title(),
+        connection.asked,
+        node.title()
     );
     let label = match own.protocol.setting() {
         Some(setting) if setting.key().ends_with(".insecure") => {
@@ -88,7 +88,7 @@ fn protocol(
         "the listener's protocol",
     );
     let how = connection.call().map_or(String::new(), |call| match &call.file {
-        Some(file) => format!(" with security.protocol in {}", file.as_str()),
+        Some(file) => format!(" with security.protocol in {file}"),
         None if !call.properties.is_empty() && !call.is_plain => " with security.protocol".to_owned(),
         None => format!(" with a file in {}", call.file_option),
     });

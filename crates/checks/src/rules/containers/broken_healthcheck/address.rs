@@ -72,11 +72,11 @@ pub(super) fn wrong(
     if tool(command).is_none() && may_be_other && published.is_none_or(|p| p.target.covers(port)) {
         return None;
     }
-    let mut finding = Diagnostic::at(
-        Code::KL609,
-        first.place,
-        format!("the health check of {} uses port {port}, but no listener in its container has this port", node.name),
-    )
+    let message = format!(
+        "the health check of {} uses port {port}, but no listener in its container has this port",
+        node.name
+    );
+    let mut finding = Diagnostic::at(Code::KL609, first.place, message)
     .label("no listener has this port")
     .related_value(setting.place(), "its listeners")
     .help(match port {
@@ -93,8 +93,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command, asked: &Asked<
     let own = only_on_host(cx, node, command, asked)?;
     let message = format!(
         "the health check of {} is sent on to port {}, which only the host has",
-        node.name,
-        own.port_text.as_str()
+        node.name, own.port_text
     );
     Some(
         Diagnostic::at(Code::KL609, asked.place, message)

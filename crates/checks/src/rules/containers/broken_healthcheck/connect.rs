@@ -16,8 +16,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };
         let name = process.name.as_str();
         let message = format!(
-            "the health check of {name} asks {} for the REST API of Connect, but that is another container",
-            host.as_str()
+            "the health check of {name} asks {host} for the REST API of Connect, but that is another container"
         );
         let finding = Diagnostic::at(Code::KL609, host.slice(), message)
                 .label("not this container")
@@ -65,8 +64,7 @@ fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option
     {
         return None;
     }
-    let message =
-        format!("the health check of {} uses https, but its REST API has no TLS", process.name.as_str());
+    let message = format!("the health check of {} uses https, but its REST API has no TLS", process.name);
     let finding = Diagnostic::at(Code::KL609, value.slice(), message)
         .label("the image's own check takes this as the scheme")
         .help(format!("The container never becomes healthy, although the worker runs. Remove {NAME}: https is Kafka's default."))

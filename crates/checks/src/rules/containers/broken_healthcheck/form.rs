@@ -45,8 +45,7 @@ fn shell_words(owner: &str, program: &Text, more: &[Text]) -> Option<Diagnostic>
         return None;
     }
     let message = format!(
-        "the health check of {owner} passes {} to {name} as an argument, because CMD uses no shell",
-        sign.as_str()
+        "the health check of {owner} passes {sign} to {name} as an argument, because CMD uses no shell"
     );
     let or = if sign.as_str() == "||" { ", or leave out `|| exit 1`: the result is the same" } else { "" };
     let help = format!("Write the whole command as one string after CMD-SHELL{or}.");

@@ -58,11 +58,11 @@ pub(super) fn port(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
     let message = format!("the health check of {} tries to open {what} that Kafka already uses", node.name);
     Some(
         Diagnostic::at(Code::KL609, word.slice(), message)
-            .label(format!("inherits {}", name.as_str()))
+            .label(format!("inherits {name}"))
             .related_text(&value, "used by Kafka and by each tool")
             .help(format!(
                 "The tool stops with {stops}, so the container never becomes healthy. Clear the variable in the check: {}.",
-                (cx.wording(node.process).shell_check)(&format!("{}= {} …", name.as_str(), word.as_str()))
+                (cx.wording(node.process).shell_check)(&format!("{name}= {word} …"))
             )),
     )
 }
@@ -98,13 +98,13 @@ pub(super) fn heap(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
     );
     Some(
         Diagnostic::at(Code::KL609, word.slice(), message)
-            .label(format!("inherits {}", name.as_str()))
+            .label(format!("inherits {name}"))
             .related_text(value, "for Kafka and for each tool")
             .related_text(limit, "the limit for both together")
             .keys(["healthcheck", "KAFKA_HEAP_OPTS"])
             .help(format!(
                 "Linux may kill Kafka or the check when both use their memory. Give the check a small heap: {}.",
-                (cx.wording(node.process).shell_check)(&format!("KAFKA_HEAP_OPTS=-Xmx128m {} …", word.as_str()))
+                (cx.wording(node.process).shell_check)(&format!("KAFKA_HEAP_OPTS=-Xmx128m {word} …"))
             )),
     )
 }

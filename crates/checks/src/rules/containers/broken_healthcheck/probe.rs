@@ -38,9 +38,8 @@ fn http(node: &Node, port: &Text) -> Option<Diagnostic> {
     let (_, listeners) = node.listeners()?;
     let listener = listeners.iter().find(|listener| listener.port_text.known() == Some(port.as_str()))?;
     let message = format!(
-        "a probe of {} sends an HTTP request to port {}, but Kafka does not speak HTTP",
-        node.name,
-        port.as_str()
+        "a probe of {} sends an HTTP request to port {port}, but Kafka does not speak HTTP",
+        node.name
     );
     let finding = Diagnostic::at(Code::KL609, port.slice(), message)
         .label("the port of a Kafka listener")

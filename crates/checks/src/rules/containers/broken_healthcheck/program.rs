@@ -33,7 +33,7 @@ fn without_tools(process: &Process, image: &Text) -> Option<Diagnostic> {
     let command = script.commands.first()?;
     let name = tool(command)?;
     let message =
-        format!("the health check of {} runs {name}, which is not found in its image", process.name.as_str());
+        format!("the health check of {} runs {name}, which is not found in its image", process.name);
     Some(
         Diagnostic::at(Code::KL609, command.words.first()?.text.slice(), message)
             .label("this image only has the server")
@@ -68,11 +68,8 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Dia
         Probe::Wget => format!("wget -q -O /dev/null http://127.0.0.1:{port}/{page}"),
         Probe::Bash => format!("bash -c '</dev/tcp/localhost/{port}'"),
     };
-    let message = format!(
-        "the health check of {} runs {}, which is not found in its image",
-        neighbour.title(),
-        word.as_str()
-    );
+    let message =
+        format!("the health check of {} runs {word}, which is not found in its image", neighbour.title());
     Some(
         Diagnostic::at(Code::KL609, word.slice(), message)
             .label("not in this image")

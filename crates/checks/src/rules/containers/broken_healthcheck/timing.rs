@@ -9,7 +9,7 @@ pub(super) fn too_short(node: &Node, process: &Process, command: &Command) -> Op
     tool(command)?;
     let timeout = process.health_limits.as_ref()?.timeout.as_ref()?;
     (seconds(timeout.known()?)? <= 2.0).then(|| {
-        let message = format!("the health check of {} starts a JVM, for which {} are too short", node.name, timeout.as_str());
+        let message = format!("the health check of {} starts a JVM, for which {timeout} are too short", node.name);
         Diagnostic::at(Code::KL609, timeout.slice(), message)
             .label("the time for the whole check")
             .help("Kafka's tools take a few seconds, more while the broker itself starts. Docker then ends the check and counts it as failed. Write timeout: 10s.")

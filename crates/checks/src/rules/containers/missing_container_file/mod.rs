@@ -121,8 +121,7 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Opti
     let credentials =
         SECRETS.iter().filter(|name| name.ends_with("CREDENTIALS")).filter_map(|name| known(name));
     let (name, value, _) = credentials.into_iter().find(|(.., file)| !file.is_empty() && !is_there(file))?;
-    let message =
-        format!("{} of {} names a file that is not in the mounted folder", name.as_str(), node.name);
+    let message = format!("{name} of {} names a file that is not in the mounted folder", node.name);
     Some(
         Diagnostic::at(Code::KL617, value.slice(), message)
             .label("the name of a file with the password, not the password")
@@ -147,8 +146,7 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<D
         .filter_map(|name| node.variable(name))
         .find(|(_, value)| value.as_str().trim().starts_with('/') && !is_mounted(value.as_str().trim()))?;
     let file = value.known()?.trim();
-    let message =
-        format!("the image looks for /etc/kafka/secrets/{file}, because {} takes no path", name.as_str());
+    let message = format!("the image looks for /etc/kafka/secrets/{file}, because {name} takes no path");
     Some(
         Diagnostic::at(Code::KL617, value.slice(), message)
             .label("only the name of a file in /etc/kafka/secrets")
@@ -199,8 +197,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Diag
     let mount = process.mounts.iter().find(is_certificates)?;
     let message = format!(
         "{} does not find its key store, because its image does not look in {}",
-        node.name,
-        mount.target.as_str()
+        node.name, mount.target
     );
     Some(
         Diagnostic::at(Code::KL617, mount.target.slice(), message)

@@ -105,7 +105,7 @@ fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setti
         path::parent(file) == source && kinds.iter().any(|kind| file.ends_with(kind))
     };
     let inside = model.paths.below(source).find(is_store)?;
-    let message = format!("{} of {} names a folder, not a file", store.name.as_str(), neighbour.title());
+    let message = format!("{} of {} names a folder, not a file", store.name, neighbour.title());
     Some(
         Diagnostic::at(Code::KL617, store.place(), message)
             .label("a mounted folder")

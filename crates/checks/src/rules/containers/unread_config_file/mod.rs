@@ -58,8 +58,7 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Diagnostic> {
 }
 
 fn read_only(node: &Node, mount: &Mount) -> Diagnostic {
-    let message =
-        format!("{} does not start, because {} is mounted read-only", node.name, mount.target.as_str());
+    let message = format!("{} does not start, because {} is mounted read-only", node.name, mount.target);
     Diagnostic::at(Code::KL620, mount.target.slice(), message)
         .label("the image writes this file")
         .severity(Severity::Error)
@@ -69,7 +68,7 @@ fn read_only(node: &Node, mount: &Mount) -> Diagnostic {
 
 fn without_effect(node: &Node, mount: &Mount, how: &str) -> Diagnostic {
     let message =
-        format!("{} does not read the configuration file that is {how} {}", node.name, mount.target.as_str());
+        format!("{} does not read the configuration file that is {how} {}", node.name, mount.target);
     Diagnostic::at(Code::KL620, mount.target.slice(), message)
         .label("its settings have no effect")
         .key("server.properties")

@@ -43,18 +43,15 @@ fn old_folder(process: &Process) -> Option<Diagnostic> {
         return None;
     }
     let target = mount.target.as_str();
+    let message = format!("{} does not read its settings from {target}", process.name);
     Some(
-        Diagnostic::at(
-            Code::KL620,
-            mount.target.slice(),
-            format!("{} does not read its settings from {target}", process.name.as_str()),
-        )
-        .label("only releases before 3.0 look here")
-        .help(format!(
-            "Debezium Server stops, because it has no sink. Write {}.",
-            target.replacen("/conf", "/config", 1)
-        ))
-        .key(target),
+        Diagnostic::at(Code::KL620, mount.target.slice(), message)
+            .label("only releases before 3.0 look here")
+            .help(format!(
+                "Debezium Server stops, because it has no sink. Write {}.",
+                target.replacen("/conf", "/config", 1)
+            ))
+            .key(target),
     )
 }
 
@@ -136,12 +133,10 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
     let mut mounts = process.mounts.iter().filter(counts);
     let (mount, None) = (mounts.next()?, mounts.next()) else { return None };
     let target = mount.target.as_str();
+    let message =
+        format!("{} does not read the configuration file that is mounted at {target}", neighbour.title());
     Some(
-        Diagnostic::at(
-            Code::KL620,
-            mount.target.slice(),
-            format!("{} does not read the configuration file that is mounted at {target}", neighbour.title()),
-        )
+        Diagnostic::at(Code::KL620, mount.target.slice(), message)
         .label("its settings have no effect")
         .help(format!(
             "Without a command, the image reads {}. Mount the file at {first}, or name it in the command.",

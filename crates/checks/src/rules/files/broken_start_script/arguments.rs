@@ -40,7 +40,7 @@ fn before_file(words: &[Text]) -> Option<Diagnostic> {
         ("override", _) => (first.span(), "Put the file first, and each --override behind it."),
         _ => return None,
     };
-    let message = format!("Kafka takes `{}` as the name of its configuration file", first.as_str());
+    let message = format!("Kafka takes `{first}` as the name of its configuration file");
     let finding = Diagnostic::new(Code::KL017, span, message).label("not an option here");
     Some(finding.help(format!("Kafka stops with NoSuchFileException. {advice}")))
 }

@@ -18,11 +18,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     }
     for (node, pod) in cx.model.pods() {
         let Some(file) = &pod.plain_file else { continue };
-        let message = format!(
-            "{} cannot start {}, because files from a ConfigMap are not executable",
-            node.name,
-            file.as_str()
-        );
+        let message =
+            format!("{} cannot start {file}, because files from a ConfigMap are not executable", node.name);
         let mut finding = Diagnostic::at(Code::KL017, file.slice(), message)
             .label("permission denied")
             .help("Set defaultMode: 0755 for this volume. Or let a shell read the file: [\"sh\", \"…\"].");

@@ -46,11 +46,7 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Diagnos
     scripts.iter().flatten().flat_map(|script| &script.commands).find_map(|command| {
         let word = &command.words.first()?.text;
         let name = without_mode(cx, at, mounted_script(cx, process, word)?.file, word)?;
-        let message = format!(
-            "{} cannot run {}, because {name} is not executable",
-            process.name.as_str(),
-            word.as_str()
-        );
+        let message = format!("{} cannot run {word}, because {name} is not executable", process.name);
         let help = format!("A mounted file keeps its mode. Run `chmod +x {name}` and commit the change.");
         Some(Diagnostic::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
     })
@@ -67,7 +63,7 @@ fn copied(cx: &WholeRun<'_>, who: &str, at: ProcessRef, built: &Built) -> Option
             !built.with_mode.iter().any(|copy| path::is_below(script.word.as_str(), copy.as_str()))
         })
         .find_map(|script| Some((without_mode(cx, at, script.file, &script.word)?, script)))?;
-    let message = format!("{who} cannot run {}, because {name} is not executable", script.word.as_str());
+    let message = format!("{who} cannot run {}, because {name} is not executable", script.word);
     let finding = Diagnostic::at(Code::KL017, script.word.slice(), message)
         .label("permission denied")
         .help(format!("A copied file keeps its mode, unless the image is built on Windows. Run `chmod +x {name}` and commit the change."));

@@ -49,12 +49,9 @@ fn trust_store(node: &Node) -> Option<Diagnostic> {
     let is_known = node.is_complete() && node.lookup("ssl.client.auth").known().is_some();
     let is_needed = node.protocol_of(node.inter_broker()?.name())?.ends_with("SSL");
     (is_known && is_needed && !has_own).then(|| {
-        let message = format!("{} has no trust store, because its image only reads {} if clients show certificates", node.name, name.as_str());
-        let help = format!(
-            "Unless a public authority signed their certificates, the brokers do not trust each other. Set KAFKA_SSL_TRUSTSTORE_LOCATION to \
-             /etc/kafka/secrets/{}, and set KAFKA_SSL_TRUSTSTORE_PASSWORD.",
-            file.as_str()
-        );
+        let message = format!("{} has no trust store, because its image only reads {name} if clients show certificates", node.name);
+        let help = format!("Unless a public authority signed their certificates, the brokers do not trust each other. Set KAFKA_SSL_TRUSTSTORE_LOCATION to \
+             /etc/kafka/secrets/{file}, and set KAFKA_SSL_TRUSTSTORE_PASSWORD.");
         Diagnostic::at(Code::KL602, name.slice(), message).label("ignored").help(help).key(name.as_str())
     })
 }
@@ -118,7 +115,7 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
 /// The native image starts a program that is not run by Java (`docker/native/launch` in Kafka).
 fn heap_of_native(node: &Node) -> Option<Diagnostic> {
     let (name, value) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, value)| !is_blank(value))?;
-    let message = format!("{} has no effect: apache/kafka-native runs without Java", name.as_str());
+    let message = format!("{name} has no effect: apache/kafka-native runs without Java");
     Some(
         Diagnostic::at(Code::KL602, name.slice(), message)
             .label("ignored")
@@ -224,12 +221,9 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Diagnostic> {
     });
     let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings.production;
     let severity = if is_harmless { Severity::Info } else { Severity::Warning };
+    let message = format!("{name} has no effect: {image} reads the cluster id from CLUSTER_ID");
     Some(
-        Diagnostic::at(
-            Code::KL602,
-            name.slice(),
-            format!("{} has no effect: {image} reads the cluster id from CLUSTER_ID", name.as_str()),
-        )
+        Diagnostic::at(Code::KL602, name.slice(), message)
         .severity(severity)
         .label("not read as the cluster id")
         .help(format!(

@@ -42,7 +42,7 @@ fn judge(process: &Process) -> Option<Diagnostic> {
         reference.numbers().first() == Some(&3) && (reference.space, reference.name) == ("ubuntu", "kafka");
     let has_file = process.mounts.iter().any(|m| m.target.as_str().contains("kafka"));
     (is_old && !has_file).then(|| {
-        let message = format!("{} and {more} more have no effect: ubuntu/kafka does not read variables", first.name.as_str());
+        let message = format!("{} and {more} more have no effect: ubuntu/kafka does not read variables", first.name);
         Diagnostic::at(Code::KL602, first.name.slice(), message)
             .label("ignored")
             .related_text(image, "up to 3.9, it also needs ZooKeeper")

@@ -32,7 +32,7 @@ fn judge(cx: &WholeRun<'_>, connector: &Connector) -> Option<Diagnostic> {
     // The name of a variable becomes a key in lower case.
     let lower = name.to_lowercase();
     let rename = if lower == *name { String::new() } else { format!(" Write {lower} here, too.") };
-    let message = format!("{} does not resolve ${{{name}:…}} in {}", worker.title(), key.as_str());
+    let message = format!("{} does not resolve ${{{name}:…}} in {key}", worker.title());
     let variable = |key: &str| worker.program.variable(key);
     let finding = Diagnostic::at(Code::KL509, key.slice(), message)
         .label("its value is taken literally")

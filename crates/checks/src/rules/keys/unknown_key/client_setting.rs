@@ -46,15 +46,12 @@ fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     }
     let right = neighbour.written_like(setting, &right);
     let name = setting.name.as_str();
+    let message = format!("{} does not read {name}", neighbour.title());
     Some(
-        Diagnostic::at(
-            Code::KL501,
-            setting.name.slice(),
-            format!("{} does not read {name}", neighbour.title()),
-        )
-        .label(format!("must be {right}"))
-        .help(format!("{why} Write {right}."))
-        .key(name),
+        Diagnostic::at(Code::KL501, setting.name.slice(), message)
+            .label(format!("must be {right}"))
+            .help(format!("{why} Write {right}."))
+            .key(name),
     )
 }
 
@@ -150,7 +147,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     let message = format!(
         "{} passes {} on to Kafka's client, which does not know it; did you mean {right}?",
         neighbour.title(),
-        setting.name.as_str()
+        setting.name
     );
     Some(
         Diagnostic::at(Code::KL501, setting.name.slice(), message)

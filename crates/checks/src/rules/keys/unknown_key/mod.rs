@@ -58,8 +58,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     {
         let message = format!(
             "{} is a variable of wurstmeister's image and has no effect on {}",
-            setting.name.as_str(),
-            node.name
+            setting.name, node.name
         );
         let help = "This image does not create the topics. Create them once the broker is up, for example from a service of their own, and remove the variable.";
         return Some(at(Code::KL501, setting, message).label("only for wurstmeister/kafka").help(help));
@@ -119,7 +118,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     if let Some(right) = right {
         let help = format!(
             "{} is set, too, and only its value counts. Correct that value if it is wrong, and remove this line.",
-            right.name.as_str()
+            right.name
         );
         return Some(finding.help(help));
     }

@@ -82,15 +82,12 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     let image = cx.model.process(neighbour.process?)?.image.as_ref()?;
     neighbour::of_image(image.as_str())?;
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
+    let message = format!("{} is too old for these brokers, which run Kafka 4", neighbour.title());
     Some(
-        Diagnostic::at(
-            Code::KL816,
-            image.slice(),
-            format!("{} is too old for these brokers, which run Kafka 4", neighbour.title()),
-        )
-        .label("its Kafka client is too old")
-        .severity(Severity::Warning)
-        .help(format!("{EFFECT} Use release {} or later.", numbers.join(".")))
-        .key("image"),
+        Diagnostic::at(Code::KL816, image.slice(), message)
+            .label("its Kafka client is too old")
+            .severity(Severity::Warning)
+            .help(format!("{EFFECT} Use release {} or later.", numbers.join(".")))
+            .key("image"),
     )
 }

@@ -58,12 +58,9 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Diagnostic> {
     let needed = own.iter().chain(&["key.converter", "value.converter"]);
     let lacking: Vec<&str> = needed.filter(|key| !has(key)).copied().collect();
     let first = lacking.first()?;
+    let message = format!("{} does not start without {}", neighbour.title(), join_names(&lacking));
     Some(
-        Diagnostic::new(
-            Code::KL810,
-            neighbour.anchor,
-            format!("{} does not start without {}", neighbour.title(), join_names(&lacking)),
-        )
+        Diagnostic::new(Code::KL810, neighbour.anchor, message)
         .severity(Severity::Warning)
         .label("the settings of the worker")
         .help(format!("The worker ends: `Missing required configuration \"{first}\" which has no default value`. Add it."))
@@ -115,11 +112,8 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
             ("does not start", format!("{why}: `{first} is required`."))
         }
     };
-    let mut finding = Diagnostic::new(
-        Code::KL810,
-        neighbour.anchor,
-        format!("{} {fails} without {}", neighbour.title(), join_names(&lacking)),
-    );
+    let message = format!("{} {fails} without {}", neighbour.title(), join_names(&lacking));
+    let mut finding = Diagnostic::new(Code::KL810, neighbour.anchor, message);
     // Other images have the same variables with or without a prefix.
     for name in &lacking {
         let is_demanded =
@@ -231,7 +225,7 @@ fn refused(neighbour: &Neighbour) -> Vec<Diagnostic> {
                 });
             let what = match refusal.values.is_empty() {
                 true => setting.name.as_str().to_owned(),
-                false => format!("{} {value}", setting.name.as_str()),
+                false => format!("{} {value}", setting.name),
             };
             is_refused.then(|| {
                 Diagnostic::at(
@@ -316,7 +310,7 @@ fn without_number(neighbour: &Neighbour) -> Option<Diagnostic> {
             (format!("{} has a cluster without a number", neighbour.title()), "no number".to_owned())
         }
         None => (
-            format!("{} of {} has no cluster number", first.name.as_str(), neighbour.title()),
+            format!("{} of {} has no cluster number", first.name, neighbour.title()),
             "belongs to no cluster".to_owned(),
         ),
     };
@@ -360,7 +354,7 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnosti
     {
         return None;
     }
-    let message = format!("{} has no address for its cluster {}", neighbour.title(), name.value.as_str());
+    let message = format!("{} has no address for its cluster {}", neighbour.title(), name.value);
     let finding = Diagnostic::at(Code::KL810, name.name.slice(), message)
         .label(format!("{variable} is not set"))
         .severity(Severity::Warning);

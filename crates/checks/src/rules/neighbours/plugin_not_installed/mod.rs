@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         out.extend(own.iter().find(|class| lacks(neighbour, class)).map(|class| {
             finding(neighbour, class, "does not start")
                 .severity(Severity::Error)
-                .help(format!("The worker ends: `Class {} could not be found`. {INSTALL}", class.as_str()))
+                .help(format!("The worker ends: `Class {class} could not be found`. {INSTALL}"))
         }));
         let mut seen: Vec<&str> = own.iter().map(|class| class.as_str()).collect();
         let connectors = cx.model.connectors.iter().filter(|connector| connector.worker == Some(at));

@@ -68,7 +68,7 @@ fn in_container(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
         return None;
     }
     let advice = match worker.get("plugin.path") {
-        Some(setting) => format!("Add {FOLDER} to {}.", setting.name.as_str()),
+        Some(setting) => format!("Add {FOLDER} to {}.", setting.name),
         None => format!(
             "Set CONNECT_PLUGIN_PATH to /usr/share/java,/usr/share/confluent-hub-components,{FOLDER}."
         ),
@@ -112,15 +112,12 @@ fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
 }
 
 fn not_found(worker: &Neighbour, class: &Text, advice: &str) -> Diagnostic {
-    Diagnostic::at(
-        Code::KL826,
-        class.slice(),
-        format!("{} does not find the connectors for files", worker.title()),
-    )
-    .label("not on the class path since Kafka 3.2")
-    .related(worker.anchor, "the worker")
-    .help(format!(
-        "The worker refuses the connector: `Failed to find any class that implements Connector`. {advice}"
-    ))
-    .key("connector.class")
+    let message = format!("{} does not find the connectors for files", worker.title());
+    Diagnostic::at(Code::KL826, class.slice(), message)
+        .label("not on the class path since Kafka 3.2")
+        .related(worker.anchor, "the worker")
+        .help(format!(
+            "The worker refuses the connector: `Failed to find any class that implements Connector`. {advice}"
+        ))
+        .key("connector.class")
 }

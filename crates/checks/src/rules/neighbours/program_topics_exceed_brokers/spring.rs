@@ -37,8 +37,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         };
         let only = count(usize::try_from(brokers.count).unwrap_or(usize::MAX), "broker");
         let message = format!(
-            "this Spring application creates a topic with {} replicas, but its cluster has only {only}",
-            first.as_str()
+            "this Spring application creates a topic with {first} replicas, but its cluster has only {only}"
         );
         let finding = Diagnostic::at(Code::KL812, first.slice(), message)
             .label(format!("too high for {only}"))

@@ -76,7 +76,7 @@ fn same_address(a: &Neighbour, b: &Neighbour, group: &Group) -> Option<Diagnosti
     let finding = Diagnostic::at(Code::KL814, second.place(), message)
         .label("also the address of another member")
         .related_value(first.place(), format!("the address of {}", a.name))
-        .help(format!("{} Give each its own address in {}.", group.unreachable, second.name.as_str()));
+        .help(format!("{} Give each its own address in {}.", group.unreachable, second.name));
     Some(finding.key(second.name.as_str()))
 }
 
@@ -113,17 +113,12 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
         }
         name => format!("{name}, the name of the service"),
     };
+    let message =
+        format!("{} tells the others in its group to reach it at {host}, which they cannot", from.title());
     Some(
-        Diagnostic::at(
-            Code::KL814,
-            setting.place(),
-            format!(
-                "{} tells the others in its group to reach it at {host}, which they cannot",
-                from.title()
-            ),
-        )
-        .label(label)
-        .help(format!("{} Set {} to {process}.", group.unreachable, setting.name.as_str()))
-        .key(setting.name.as_str()),
+        Diagnostic::at(Code::KL814, setting.place(), message)
+            .label(label)
+            .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))
+            .key(setting.name.as_str()),
     )
 }

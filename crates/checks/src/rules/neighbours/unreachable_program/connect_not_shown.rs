@@ -28,16 +28,14 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Diagnostic> {
 
     let name = cx.model.process(worker.process?)?.name.as_str();
     let variable = server.program.variable("ksql.connect.url");
+    let message =
+        format!("{} looks for Connect at localhost:8083, which is its own container", server.title());
     Some(
-        Diagnostic::new(
-            Code::KL820,
-            server.anchor,
-            format!("{} looks for Connect at localhost:8083, which is its own container", server.title()),
-        )
-        .label(format!("{variable} is not set"))
-        .related(worker.anchor, "the worker")
-        .help(format!("CREATE CONNECTOR and SHOW CONNECTORS fail. Set {variable} to http://{name}:8083."))
-        .key(variable),
+        Diagnostic::new(Code::KL820, server.anchor, message)
+            .label(format!("{variable} is not set"))
+            .related(worker.anchor, "the worker")
+            .help(format!("CREATE CONNECTOR and SHOW CONNECTORS fail. Set {variable} to http://{name}:8083."))
+            .key(variable),
     )
 }
 

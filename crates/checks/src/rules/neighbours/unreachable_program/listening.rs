@@ -67,10 +67,7 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Diagnostic> {
     Some(
         Diagnostic::at(Code::KL820, setting.place(), message)
             .label("its own container only")
-            .help(format!(
-                "Other containers get `Connection refused`, and a published port leads nowhere. Set {} to {right}.",
-                setting.name.as_str()
-            ))
+            .help(format!("Other containers get `Connection refused`, and a published port leads nowhere. Set {} to {right}.", setting.name))
             .key(setting.name.as_str()),
     )
 }
@@ -143,8 +140,7 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Diagnostic> {
         Action::Run(_) => None,
     })?;
     let own = web.ports.first()?;
-    let message =
-        format!("a probe of {} asks port {}, but it listens at {own}", web.neighbour.title(), port.as_str());
+    let message = format!("a probe of {} asks port {port}, but it listens at {own}", web.neighbour.title());
     let help = format!("The pod never becomes ready, or is restarted again and again. Ask port {own}.");
     Some(
         Diagnostic::at(Code::KL609, port.slice(), message)

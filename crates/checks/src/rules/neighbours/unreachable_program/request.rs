@@ -71,9 +71,9 @@ impl Request<'_> {
             .or(web.ports.first().copied())?;
         let message = format!(
             "{} looks for {} at `{}`, which is its own container",
-            self.caller.name.as_str(),
+            self.caller.name,
             web.neighbour.title(),
-            self.url.as_str()
+            self.url
         );
         let help = "It gets `Connection refused`: `localhost` is right only for programs on the host, outside of containers.";
         Some(self.finding(web, message, help, right).label("in a container, this is the container itself"))
@@ -123,10 +123,7 @@ impl Request<'_> {
         let right = *web.ports.first().filter(|_| is_unknown)?;
         let message = format!(
             "{} asks `{}`, but {} is called {}",
-            self.caller.name.as_str(),
-            self.url.as_str(),
-            web.neighbour.program.name,
-            web.process.name.as_str()
+            self.caller.name, self.url, web.neighbour.program.name, web.process.name
         );
         Some(
             self.finding(web, message, "It cannot resolve the name.", right)
@@ -194,11 +191,8 @@ pub(super) fn other_scheme(
         None => (neighbour.is_started_by_image && neighbour.program.parser == Parser::Java)
             .then_some("http://")?,
     };
-    let message = format!(
-        "{} asks {} with {scheme}, but it listens with {right}",
-        caller.name.as_str(),
-        neighbour.title()
-    );
+    let message =
+        format!("{} asks {} with {scheme}, but it listens with {right}", caller.name, neighbour.title());
     let finding = Diagnostic::at(Code::KL820, url, message)
         .label("only one of the two uses TLS")
         .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "this program");
@@ -217,12 +211,9 @@ pub(super) fn without_port(
     let is_known =
         here.iter().any(|other| other.at != web.at && other.process.name.span() == caller.name.span());
     let right = web.ports.first().filter(|_| is_known)?;
-    let message = format!(
-        "{} asks {} at port {port}, but it listens at {right}",
-        caller.name.as_str(),
-        web.neighbour.title()
-    );
+    let message =
+        format!("{} asks {} at port {port}, but it listens at {right}", caller.name, web.neighbour.title());
     let finding =
         Diagnostic::at(Code::KL820, host, message).label(format!("without a port, this means {port}"));
-    Some(finding.help(format!("It gets `Connection refused`. Write {}:{right}.", host.as_str())))
+    Some(finding.help(format!("It gets `Connection refused`. Write {host}:{right}.")))
 }

@@ -76,7 +76,7 @@ pub(super) fn astray(
             "nothing answers there",
         ),
         None => (
-            format!("{caller} asks `{}`, but the Service of {title} is called {name}", url.as_str()),
+            format!("{caller} asks `{url}`, but the Service of {title} is called {name}"),
             "no Service has this name",
         ),
     };

@@ -57,12 +57,7 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Diagnostic> {
         _ => false,
     };
     let (key, value) = topic.configs.iter().find(is_wrong)?;
-    let message = format!(
-        "{} does not start with {}={} of its topic {name}",
-        neighbour.title(),
-        key.as_str(),
-        value.as_str()
-    );
+    let message = format!("{} does not start with {key}={value} of its topic {name}", neighbour.title());
     Some(
         Diagnostic::at(Code::KL822, value.slice(), message)
             .severity(Severity::Error)
@@ -94,7 +89,7 @@ fn judge(neighbour: &Neighbour, topic: &Topic, has_policy: bool) -> Option<Diagn
     if let Some(partitions) =
         topic.partitions.as_ref().filter(|p| has_one && p.known().is_some_and(|p| p.trim() != "1"))
     {
-        let message = format!("{title} needs one partition in the topic {name}, not {}", partitions.as_str());
+        let message = format!("{title} needs one partition in the topic {name}, not {partitions}");
         let help = "The program ends when it finds more, because their order matters. Create the topic with --partitions 1, or let the program create it.";
         return finding(partitions.slice(), message, "must be 1", help.to_owned());
     }

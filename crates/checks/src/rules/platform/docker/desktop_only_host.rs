@@ -101,14 +101,13 @@ fn judge(cx: &OneCluster<'_>, name: &str, at: ProcessRef, value: &Text) -> Optio
         true => format!("--add-host {HOST}:host-gateway"),
         false => format!("extra_hosts: [\"{HOST}:host-gateway\"] to this service"),
     };
-    let mut finding = Diagnostic::at(
-        Code::KL248,
-        value.slice().range(start..start + HOST.len()),
-        format!("{name} connects to {HOST}, a name that does not exist on Linux"),
-    )
-    .label("only Docker Desktop knows it")
-    .help(format!("If Kafka runs in the same project, use the name of its service. Otherwise add {entry}."))
-    .key("extra_hosts");
+    let message = format!("{name} connects to {HOST}, a name that does not exist on Linux");
+    let mut finding = Diagnostic::at(Code::KL248, value.slice().range(start..start + HOST.len()), message)
+        .label("only Docker Desktop knows it")
+        .help(format!(
+            "If Kafka runs in the same project, use the name of its service. Otherwise add {entry}."
+        ))
+        .key("extra_hosts");
     finding.add_node(name);
     Some(finding)
 }

@@ -39,20 +39,17 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             "Add --hostname {name}, or use a network of your own: docker network create kafka, then --network kafka."
         )
     };
+    let message = format!(
+        "{} looks for its controller at {name}, a name that Docker's default network does not know",
+        node.name
+    );
     out.push(
-        Diagnostic::at(
-            Code::KL249,
-            voter.address.host,
-            format!(
-                "{} looks for its controller at {name}, a name that Docker's default network does not know",
-                node.name
-            ),
-        )
-        .label("containers cannot resolve this host")
-        .help(format!(
-            "The broker never reaches the controller and stops (UnknownHostException: {name}). {advice}"
-        ))
-        .key(setting.key()),
+        Diagnostic::at(Code::KL249, voter.address.host, message)
+            .label("containers cannot resolve this host")
+            .help(format!(
+                "The broker never reaches the controller and stops (UnknownHostException: {name}). {advice}"
+            ))
+            .key(setting.key()),
     );
 }
 

@@ -18,10 +18,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
                 Some(other) => format!("Write {other} instead."),
                 None => format!("Add the key to the {kind}."),
             };
-            let message = format!(
-                "{} takes {key} from the {kind} {name}, which has no such key",
-                container.name.as_str()
-            );
+            let message =
+                format!("{} takes {key} from the {kind} {name}, which has no such key", container.name);
             let finding = Diagnostic::at(Code::KL009, missing.key.slice(), message)
                 .label("key not found")
                 .related_text(&missing.name, format!("the {kind}"))

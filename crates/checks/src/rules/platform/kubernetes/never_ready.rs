@@ -39,10 +39,8 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Diagnostic> {
     let (voter, service) = voters.iter().find_map(|v| Some((v, hidden(v.host()?)?)))?;
     let host = voter.host()?;
     // The hosts file of a pod has its own full name. And the controller's port is open before there is a leader.
-    let is_own = pod
-        .set
-        .as_ref()
-        .is_some_and(|set| host.starts_with(&format!("{}-0.{}.", set.name.as_str(), set.service.as_str())));
+    let is_own =
+        pod.set.as_ref().is_some_and(|set| host.starts_with(&format!("{}-0.{}.", set.name, set.service)));
     let is_alone = is_own && host.contains(".svc.") && voters.iter().count() == 1;
     let asks_controller = pod
         .tcp_probe_ports()
@@ -87,7 +85,7 @@ fn through_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Diagnostic> {
     let message = format!(
         "{} needs the Service {} to become ready, but that leads to no pod until then",
         node.title(),
-        service.name.as_str()
+        service.name
     );
     let finding = finding(voter.address.host, message)
         .label("refuses connections")
@@ -117,7 +115,7 @@ fn asks_own_service(cx: &OneNode<'_>, pod: &Pod) -> Option<Diagnostic> {
     let message = format!(
         "the readiness probe of {} needs the Service {}, but that leads to no pod until the probe succeeds",
         node.title(),
-        service.name.as_str()
+        service.name
     );
     let finding = finding(asked.place, message)
         .label(if sent.is_some() {

@@ -33,13 +33,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         None => "Write a number.",
     };
     out.extend(found.map(|place| {
-        Diagnostic::new(
-            Code::KL505,
-            place,
-            format!("the node id of {} is the name of its pod, not a number", cx.node.name),
-        )
-        .label("gets the whole name")
-        .help(format!("Kafka refuses to start: `Not a number of type INT`. {help}"))
-        .key("node.id")
+        let message = format!("the node id of {} is the name of its pod, not a number", cx.node.name);
+        Diagnostic::new(Code::KL505, place, message)
+            .label("gets the whole name")
+            .help(format!("Kafka refuses to start: `Not a number of type INT`. {help}"))
+            .key("node.id")
     }));
 }

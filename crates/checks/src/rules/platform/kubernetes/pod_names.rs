@@ -57,15 +57,9 @@ fn other_namespace<'m, 't>(cx: &Context<'m>, node: &Node, host: Slice<'t>) -> Op
 }
 
 fn wrong_namespace(code: Code, who: String, (written, own): (Slice<'_>, &str)) -> Diagnostic {
-    Diagnostic::at(
-        code,
-        written,
-        format!("{who} in the namespace {}, but the pods are in {own}", written.as_str()),
-    )
-    .label("another namespace")
-    .help(format!(
-        "Kubernetes does not know this name (UnknownHostException). Replace `{}.svc` with `{own}.svc`.",
-        written.as_str()
+    let message = format!("{who} in the namespace {written}, but the pods are in {own}");
+    Diagnostic::at(code, written, message).label("another namespace").help(format!(
+        "Kubernetes does not know this name (UnknownHostException). Replace `{written}.svc` with `{own}.svc`."
     ))
 }
 
@@ -102,7 +96,7 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagno
         .related_text(&set.service, "gives the pods their names")
         .help(format!(
             "Clients and the other brokers get an UnknownHostException. Write {name}.{}.",
-            set.service.as_str()
+            set.service
         ));
     (!pod.has_own_services()).then(|| finding.key(setting.key()))
 }
@@ -127,11 +121,9 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
             node.process.filter(|at| !cx.model.is_joined(*at))?;
             let (port, own) = (listener.port()?, opened.port()?);
             node.listeners()?.1.iter().all(|l| l.port().is_some_and(|opened| opened != port)).then_some(())?;
-            Diagnostic::at(
-                Code::KL226,
-                listener.port_text,
-                format!("{} advertises port {port} of each pod, but listens on port {own}", node.name),
-            )
+            let message =
+                format!("{} advertises port {port} of each pod, but listens on port {own}", node.name);
+            Diagnostic::at(Code::KL226, listener.port_text, message)
             .label("nothing listens there")
             .related_value(opened.entry, "the listener")
             .help(format!(
@@ -140,19 +132,16 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
         } else {
             let is_service = is_full || names(cx, node).any(|own| own == name);
             (is_service && !cx.model.is_in_doubt(node, Aspect::Names, name)).then_some(())?;
-            Diagnostic::at(
-                Code::KL227,
-                service,
-                format!(
-                    "{} advertises each pod under the Service {name}, but they only have names under {right}",
-                    node.name
-                ),
-            )
-            .label("gives no names to pods")
-            .related_text(&set.service, "gives the pods their names")
-            .help(format!(
-                "Clients and the other brokers get an UnknownHostException. Write {right} instead."
-            ))
+            let message = format!(
+                "{} advertises each pod under the Service {name}, but they only have names under {right}",
+                node.name
+            );
+            Diagnostic::at(Code::KL227, service, message)
+                .label("gives no names to pods")
+                .related_text(&set.service, "gives the pods their names")
+                .help(format!(
+                    "Clients and the other brokers get an UnknownHostException. Write {right} instead."
+                ))
         };
         Some(finding.key(setting.key()))
     })
@@ -221,8 +210,7 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
             (Code::KL227, host, setting.key(), "advertises")
         }
     };
-    let message =
-        format!("{} {what} {}, but no Service in the manifests has this name", node.name, host.as_str());
+    let message = format!("{} {what} {host}, but no Service in the manifests has this name", node.name);
     Some(
         Diagnostic::at(code, host, message)
             .label("unknown in Kubernetes")
@@ -267,15 +255,12 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
         _ => return None,
     };
     (!name.has_hole()).then(|| {
-        Diagnostic::at(
-            Code::KL801,
-            host,
-            format!("{caller} looks for Kafka at `{name}`, but no {what} has this name"),
-        )
-        .label("unknown in Kubernetes")
-        .related(broker.anchor, "the brokers")
-        .help(format!("Pods only find each other by the names of Services. Use {right}."))
-        .key(connection.key)
+        let message = format!("{caller} looks for Kafka at `{name}`, but no {what} has this name");
+        Diagnostic::at(Code::KL801, host, message)
+            .label("unknown in Kubernetes")
+            .related(broker.anchor, "the brokers")
+            .help(format!("Pods only find each other by the names of Services. Use {right}."))
+            .key(connection.key)
     })
 }
 

@@ -23,8 +23,8 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     })?;
     let entry = shared.listener.entry;
     let service = pod.set.as_ref().map_or("SERVICE", |set| set.service.as_str());
-    let own = format!("{}://$HOSTNAME.{service}:{}", shared.listener.name, shared.opened.port_text.as_str());
-    let message = format!("all {count} pods of {} advertise the same address: {}", node.name, entry.as_str());
+    let own = format!("{}://$HOSTNAME.{service}:{}", shared.listener.name, shared.opened.port_text);
+    let message = format!("all {count} pods of {} advertise the same address: {entry}", node.name);
     let is_between = node.inter_broker().is_none_or(|inter| inter.name() == shared.listener.name);
     if !is_between {
         let finding = Diagnostic::at(Code::KL225, entry, message)

@@ -32,7 +32,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let message = format!(
             "{} advertises {}, but the Service sends port {} to {target}, where nothing listens",
             node.title(),
-            advertised.listener.entry.as_str(),
+            advertised.listener.entry,
             way.port
         );
         let mut finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
@@ -52,7 +52,7 @@ fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> O
     let (name, port) = (service.name.as_str(), way.port);
     let message = format!(
         "the Service {name} sends port {port} to {}, where {} does not listen",
-        way.target.as_str(),
+        way.target,
         node.title()
     );
     let mut finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
@@ -147,10 +147,9 @@ fn not_in_service(
         return None;
     }
     let message = format!(
-        "{} advertises {}, but the Service {} has no port {port}",
+        "{} advertises {}, but the Service {name} has no port {port}",
         node.title(),
-        advertised.listener.entry.as_str(),
-        name.as_str()
+        advertised.listener.entry
     );
     let finding = Diagnostic::at(Code::KL226, advertised.listener.entry, message)
         .label("nothing answers here")
@@ -180,9 +179,7 @@ fn to_inner_listener(node: &Node, ways: &[Way<'_>], (service, way): Way<'_>) -> 
     }
     let message = format!(
         "the Service {} forwards port {} to targetPort {target}, but the listener {} is at {right}",
-        service.name.as_str(),
-        way.port,
-        meant.opened.name
+        service.name, way.port, meant.opened.name
     );
     let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
         .label(format!("the port of the listener {}", reached.opened.name))

@@ -46,11 +46,6 @@ fn finding(who: &str, span: Span, written: &str) -> Diagnostic {
                 "It only knows the variables further up in the list. Define {name} there, before the variable that uses it."
             ),
         };
-    Diagnostic::new(
-        Code::KL019,
-        span,
-        format!("Kubernetes does not replace {written}, so {who} gets it as it is written"),
-    )
-    .label("stays as it is")
-    .help(help)
+    let message = format!("Kubernetes does not replace {written}, so {who} gets it as it is written");
+    Diagnostic::new(Code::KL019, span, message).label("stays as it is").help(help)
 }

@@ -35,7 +35,7 @@ fn number(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) 
             Code::KL114,
             format!("is not among its voters {}", shown.join(", ")),
             format!("has no voter {id}"),
-            format!("Give the voters the ids of their pods: {first}@{name}-0.{}:…", set.service.as_str()),
+            format!("Give the voters the ids of their pods: {first}@{name}-0.{}:…", set.service),
         ),
         (true, false) => (
             Code::KL114,
@@ -50,15 +50,12 @@ fn number(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) 
             "Add a number to the ids of the brokers: $((${HOSTNAME##*-} + 100)). A node that has data must keep its id.".to_owned(),
         ),
     };
+    let message = format!("{name}-{number} gets the node id {id}, which {which}");
     Some(
-        Diagnostic::at(
-            code,
-            list.setting.place(),
-            format!("{name}-{number} gets the node id {id}, which {which}"),
-        )
-        .label(label)
-        .related_text(&set.name, "Kubernetes numbers its pods from 0 on")
-        .help(format!("Kafka refuses to start. {advice}")),
+        Diagnostic::at(code, list.setting.place(), message)
+            .label(label)
+            .related_text(&set.name, "Kubernetes numbers its pods from 0 on")
+            .help(format!("Kafka refuses to start. {advice}")),
     )
 }
 
@@ -67,7 +64,7 @@ fn first_id(pod: &Pod, set: &StatefulSet) -> Option<i32> {
     let words = &pod.commands.last().filter(|_| pod.script.is_some())?.words;
     let id = |number: u8| {
         let text = |text: &str| Text::decoded(text, set.name.span());
-        let name = text(&format!("{}-{number}", set.name.as_str()));
+        let name = text(&format!("{}-{number}", set.name));
         let variables: Vec<_> =
             pod.name_variables.iter().map(|variable| (text(variable), name.clone())).collect();
         Shell { variables: &variables, has_no_others: false, repeats: true }.argv(words).node_id()

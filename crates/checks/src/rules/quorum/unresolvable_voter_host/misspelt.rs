@@ -30,7 +30,7 @@ pub(crate) fn judge(
     is_together: bool,
 ) -> Option<Diagnostic> {
     let right = meant(cx, node, host, is_together)?;
-    let message = format!("{} calls itself {}; did you mean {right}?", node.title(), host.as_str());
+    let message = format!("{} calls itself {host}; did you mean {right}?", node.title());
     let help =
         format!("Unless a name server knows it, nobody can connect (UnknownHostException). Write {right}.");
     Some(

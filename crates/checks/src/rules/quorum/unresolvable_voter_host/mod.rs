@@ -153,25 +153,25 @@ fn finding(
         "{} {} for voter {} at {host}, but {}: node {} is the service {}",
         join_names(&names),
         if names.len() == 1 { "looks" } else { "look" },
-        voter.id_text.as_str(),
+        voter.id_text,
         if is_apart {
             "that name is not on a network they share"
         } else {
             "nothing in this project has that name"
         },
-        voter.id_text.as_str(),
-        process.name.as_str()
+        voter.id_text,
+        process.name
     );
     // On a shared network, a proxy of another project may have the name.
     let is_certain = !cx.model.on_shared_network(list.node);
     let advice = if is_apart {
         "Put both services on a network where this name is defined.".to_owned()
     } else {
-        format!("Use the service name {} in controller.quorum.voters on every node.", process.name.as_str())
+        format!("Use the service name {} in controller.quorum.voters on every node.", process.name)
     };
     let mut finding = Diagnostic::at(Code::KL119, voter.address.host, message)
         .label("containers cannot resolve this host")
-        .related(process.name.span(), format!("node {} is here", voter.id_text.as_str()))
+        .related(process.name.span(), format!("node {} is here", voter.id_text))
         .severity(if stopped && is_certain { Severity::Error } else { Severity::Warning })
         .help(format!(
             "The name cannot be resolved (UnknownHostException), so {} {advice}",

@@ -134,12 +134,13 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     if reached {
         return None;
     }
+    let message = format!(
+        "{} advertises its controller listener on port {port}, but listens on {}",
+        node.title(),
+        own.port_text
+    );
     Some(
-        Diagnostic::at(
-            Code::KL117,
-            entry.entry,
-            format!("{} advertises its controller listener on port {port}, but listens on {}", node.title(), own.port_text.as_str()),
-        )
+        Diagnostic::at(Code::KL117, entry.entry, message)
         .label("the brokers will use this address")
         .related_value(own.entry, "the controller listener")
         .help(
@@ -272,8 +273,7 @@ fn fault<'m>(
                 return Some(Fault {
                     message: format!(
                         "the voter list has node {id} at {host}, but {}, which has that id, is at {shown}, the address of voter {}",
-                        owner.node.name,
-                        theirs.id_text.as_str()
+                        owner.node.name, theirs.id_text
                     ),
                     evidence: vec![
                         (advertised, format!("node {id} is at {shown}")),
@@ -361,9 +361,7 @@ fn port<'m>(voter: &Voter<'m>, owner: &Owner<'m>, from_outside: bool) -> Option<
         Some(l) if from_outside && l.host().is_some_and(address::is_loopback) => Some(Fault {
             message: format!(
                 "the voter list has node {id} at {}:{wanted}, but {} listens only on {}, where no other node can reach it",
-                voter.address.host.as_str(),
-                owner.node.name,
-                l.host.as_str()
+                voter.address.host, owner.node.name, l.host
             ),
             evidence: vec![(l.entry, "bound to loopback".to_owned())],
             key: "listeners",

@@ -236,8 +236,7 @@ fn advice(brokers: &Brokers<'_>, node: &Node, keys: &[&str]) -> String {
 
 fn of_topic(brokers: &Brokers<'_>, name: &Text, replicas: &Text) -> Diagnostic {
     let value = replicas.as_str().trim();
-    let message =
-        format!("topic {} needs {value} replicas, but the cluster has {}", name.as_str(), brokers.describe());
+    let message = format!("topic {name} needs {value} replicas, but the cluster has {}", brokers.describe());
     Diagnostic::at(Code::KL310, replicas.slice().trim(), message)
         .label(format!("needs {value} brokers"))
         .help(format!(

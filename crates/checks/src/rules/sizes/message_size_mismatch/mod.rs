@@ -33,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 if wanted > *bytes && (all_own || broker.is_none_or(|(_, l)| wanted > l.bytes)) =>
             {
                 let mut f = finding(&producer, *bytes)
-                    .related_text(value, format!("topic {} accepts {bytes} bytes", topic.name.as_str()));
+                    .related_text(value, format!("topic {} accepts {bytes} bytes", topic.name));
                 if let Some((node, l)) = broker.filter(|_| !all_own) {
                     f = at_broker(f, node, l);
                 }

@@ -170,7 +170,7 @@ fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, giv
         _ => " The login can also be in the file that -Djava.security.auth.login.config=FILE names.",
     };
     let mut finding = Diagnostic::at(Code::KL702, channel.place, message)
-        .label(format!("{} is not set", key))
+        .label(format!("{key} is not set"))
         .help(format!(
             "Kafka stops if a mechanism of a listener has no login. Set {key}, or choose another mechanism in {}.{unless}",
             first.by.map_or(first.key, |by| by.key())

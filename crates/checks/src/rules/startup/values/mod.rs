@@ -321,7 +321,7 @@ fn connection_overrides(value: &Text) -> Option<String> {
         return None;
     }
     if let Some(fault) = map.faults.iter().next() {
-        return Some(format!("has an entry without a colon: `{}`", fault.as_str()));
+        return Some(format!("has an entry without a colon: `{fault}`"));
     }
     let host_of = |entry: Slice<'_>| {
         entry.rsplit_once(b':').map_or(String::new(), |(host, _)| host.trim().as_str().to_owned())
@@ -334,10 +334,10 @@ fn connection_overrides(value: &Text) -> Option<String> {
             continue;
         }
         if number.known().is_some_and(|n| n.parse::<i32>().is_err()) {
-            return Some(format!("has `{}` where a number is needed", number.as_str()));
+            return Some(format!("has `{number}` where a number is needed"));
         }
         if host.known().is_some_and(|h| !h.chars().all(is_host_char)) {
-            return Some(format!("has `{}` where a host is needed", host.as_str()));
+            return Some(format!("has `{host}` where a host is needed"));
         }
     }
     None

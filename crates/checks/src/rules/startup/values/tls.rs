@@ -104,7 +104,7 @@ fn identification(setting: &Setting) -> Diagnostic {
 }
 
 fn invalid(setting: &Setting, place: Slice<'_>) -> Diagnostic {
-    let message = format!("the value `{}` of {} is not one that Kafka knows", place.as_str(), setting.key());
+    let message = format!("the value `{place}` of {} is not one that Kafka knows", setting.key());
     Diagnostic::at(Code::KL505, place, message).label("invalid value").key(setting.key())
 }
 

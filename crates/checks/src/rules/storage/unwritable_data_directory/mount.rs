@@ -36,11 +36,8 @@ pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
         dirs(cx.node).is_some_and(|dirs| dirs.iter().any(|dir| dir.path == target.trim_end_matches('/')))
     };
     for mount in mounts.filter(|mount| mount.read_only && is_data(mount.target.as_str())) {
-        let message = format!(
-            "{} cannot write its data, because {} is read-only",
-            cx.node.title(),
-            mount.target.as_str()
-        );
+        let message =
+            format!("{} cannot write its data, because {} is read-only", cx.node.title(), mount.target);
         let finding = Diagnostic::at(Code::KL306, mount.target.slice(), message).label("the log directory");
         out.push(
             finding
@@ -68,11 +65,8 @@ fn disk_of_root(cx: &Context<'_>, pod: &Pod, node: &Node) -> Option<Diagnostic> 
     let volume =
         pod.disks().find(|disk| holds(disk.target.as_str()) && !disk.class().is_some_and(is_local_folder))?;
     let disk = &volume.target;
-    let message = format!(
-        "{} may not be able to write to its disk at {}, which belongs to root",
-        node.title(),
-        disk.as_str()
-    );
+    let message =
+        format!("{} may not be able to write to its disk at {disk}, which belongs to root", node.title());
     (!pod.is_prepared).then(|| {
         let finding = Diagnostic::at(Code::KL306, disk.slice(), message).label("a new disk");
         finding.severity(severity_on(cx, node, volume)).key("log.dirs").help(format!(
@@ -131,12 +125,7 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         let mount = process.mounts.iter().find(|m| is_at_or_below(file.as_str(), m.target.as_str()))?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };
         let user = contents.user;
-        let message = format!(
-            "on Linux, {} cannot write {}, because Docker creates the host folder {} for root",
-            process.name.as_str(),
-            file.as_str(),
-            source.as_str()
-        );
+        let message = format!("on Linux, {} cannot write {file}, because Docker creates the host folder {source} for root", process.name);
         cx.model.paths.new_folders.contains(folder).then(|| {
             Diagnostic::at(Code::KL306, source.slice(), message)
                 .label("does not exist yet")

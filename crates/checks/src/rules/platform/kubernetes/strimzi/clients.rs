@@ -117,7 +117,7 @@ fn closed_port(
         None if port == REPLICATION => "only for the brokers themselves, with their own certificates",
         None => "no listener has this port",
     };
-    let message = format!("{cluster} has no listener for clients at {}", client.address.as_str());
+    let message = format!("{cluster} has no listener for clients at {}", client.address);
     let mut finding = Diagnostic::at(Code::KL801, client.address.slice(), message).label(label).help(
         "The program keeps trying to connect. Use the port of a listener with the type internal, or add one to spec.kafka.listeners.",
     );
@@ -162,8 +162,7 @@ fn misfit(
             at(&client.address, format!("{name} does not log in, but {there} demands {}", proof(wanted)))
                 .label("no spec.authentication")
                 .help(format!(
-                    "The broker closes each connection. Add spec.authentication with the type {}.",
-                    wanted.as_str()
+                    "The broker closes each connection. Add spec.authentication with the type {wanted}."
                 )),
         ),
         // A certificate that nobody asks for does no harm as long as everybody may do everything.

@@ -87,11 +87,8 @@ fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziW
     let too_high: Vec<_> =
         worker.factors.iter().filter(|(_, value)| number(value).is_some_and(|n| n > brokers)).collect();
     let ((key, value), has) = (too_high.first()?, count(usize::try_from(brokers).ok()?, "broker"));
-    let message = format!(
-        "{} creates topics with {} replicas, but {name} has only {has}",
-        worker.name.as_str(),
-        number(value)?
-    );
+    let message =
+        format!("{} creates topics with {} replicas, but {name} has only {has}", worker.name, number(value)?);
     let keys: Vec<&str> = too_high.iter().map(|(key, _)| key.as_str()).collect();
     let finding = Diagnostic::at(Code::KL812, value.as_ref().unwrap_or(&worker.name).slice(), message)
         .label(if value.is_some() { "more copies than brokers" } else { "uses Connect's default" })
@@ -108,7 +105,7 @@ fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Diagnostic>
     let first = keys.next()?;
     let name = cluster.name.as_str();
     let mut finding =
-        Diagnostic::at(Code::KL631, first.slice(), format!("Strimzi ignores {} in the configuration of {name}", first.as_str()))
+        Diagnostic::at(Code::KL631, first.slice(), format!("Strimzi ignores {first} in the configuration of {name}"))
             .label("never reaches Kafka")
             .help(
                 "Strimzi makes the settings for listeners, logins, ids and folders itself. Remove it, and describe listeners and their addresses \
@@ -142,8 +139,7 @@ fn copies(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
     let mut all = cluster.config.iter().filter(is_too_high);
     let (key, value) = all.next()?;
     let has = count(usize::try_from(brokers).ok()?, "broker");
-    let message =
-        format!("{} is {}, but {} has only {has}", key.as_str(), value.as_str(), cluster.name.as_str());
+    let message = format!("{key} is {value}, but {} has only {has}", cluster.name);
     let mut finding = Diagnostic::at(Code::KL310, value.slice(), message)
         .label("more copies than brokers")
         .help(format!("Kafka cannot create the topic, so consumer groups or transactions do not work. Set it to {brokers}, or add brokers."))
@@ -184,11 +180,7 @@ fn copies_of_topics(
     let mut all = topics.filter(|(_, replicas)| replicas.as_str().parse().is_ok_and(|n: u32| n > brokers));
     let (name, replicas) = all.next()?;
     let has = count(usize::try_from(brokers).ok()?, "broker");
-    let message = format!(
-        "the topic {name} has {} replicas, but {} has only {has}",
-        replicas.as_str(),
-        cluster.name.as_str()
-    );
+    let message = format!("the topic {name} has {replicas} replicas, but {} has only {has}", cluster.name);
     let finding = Diagnostic::at(Code::KL310, replicas.slice(), message)
         .label("more copies than brokers")
         .help(format!("Strimzi cannot create the topic, and its resource never gets ready. Set replicas to {brokers}, or add brokers."))
@@ -200,7 +192,7 @@ fn copies_of_topics(
 fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]) -> Option<Diagnostic> {
     let mut users = created.iter().filter(|_| cluster.authorization.is_none());
     let (user, acls) = users.find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
-    let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name.as_str());
+    let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name);
     Some(
         Diagnostic::at(Code::KL721, acls.slice(), message)
             .label("nothing checks these rights")
@@ -239,7 +231,7 @@ fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet
         pools.iter().filter(|_| is_old).find_map(|pool| Some((pool, pool.second_disk.as_ref()?)))?;
     let message = format!(
         "the node pool {} has several volumes, but Kafka {} supports only one in KRaft mode",
-        pool.name.as_str(),
+        pool.name,
         versions.describe()
     );
     Some(
@@ -260,7 +252,7 @@ fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic>
     let has = |role: &str| pools.iter().any(|pool| pool.roles.iter().any(|r| r.as_str() == role));
     let role = ["controller", "broker"].into_iter().find(|role| !has(role))?;
     let names: Vec<&str> = pools.iter().map(|pool| pool.name.as_str()).collect();
-    let message = format!("no node pool of {} has the role {role}", cluster.name.as_str());
+    let message = format!("no node pool of {} has the role {role}", cluster.name);
     Some(
         Diagnostic::at(Code::KL632, first.roles.first()?.slice(), message)
             .label(format!("the pools are {}", join_names(&names)))
@@ -286,10 +278,8 @@ fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> O
     });
     let pool = strays.next()?;
     let (name, own) = (cluster.name.as_str(), pool.name.as_str());
-    let message = format!(
-        "the node pool {own} belongs to {}, but the cluster here is called {name}",
-        pool.cluster.as_str()
-    );
+    let message =
+        format!("the node pool {own} belongs to {}, but the cluster here is called {name}", pool.cluster);
     Some(
         Diagnostic::at(Code::KL632, pool.cluster.slice(), message)
             .label("no cluster has this name")
@@ -328,7 +318,7 @@ fn without_annotations(
     let release = cluster.operator.as_deref().filter(|release| is_old(release)).or(by_kafka)?;
     let message = format!(
         "Strimzi {release} looks for ZooKeeper, because {} lacks an annotation for KRaft",
-        cluster.name.as_str()
+        cluster.name
     );
     Some(
         Diagnostic::at(Code::KL632, cluster.name.slice(), message)
@@ -347,7 +337,7 @@ fn is_old(release: &str) -> bool {
 /// The data of a pool is lost with its pods.
 fn ephemeral(pool: &Pool) -> Option<Diagnostic> {
     let kind = pool.ephemeral.as_ref()?;
-    let message = format!("the node pool {} has ephemeral storage, which keeps no data", pool.name.as_str());
+    let message = format!("the node pool {} has ephemeral storage, which keeps no data", pool.name);
     Some(
         Diagnostic::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")

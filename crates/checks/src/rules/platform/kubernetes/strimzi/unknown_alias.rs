@@ -13,7 +13,7 @@ fn finding(mirror: &StrimziMirror) -> Option<Diagnostic> {
     let unknown = mirror.used.iter().find(|alias| !all.is_empty() && !all.contains(&alias.as_str()))?;
     // Flux or envsubst fill these in.
     all.iter().chain([&unknown.as_str()]).all(|alias| !alias.contains('$')).then_some(())?;
-    let message = format!("this KafkaMirrorMaker2 has no cluster with the alias {}", unknown.as_str());
+    let message = format!("this KafkaMirrorMaker2 has no cluster with the alias {unknown}");
     let finding =
         Diagnostic::at(Code::KL874, unknown.slice(), message).label("not in spec.clusters").help(format!(
             "Strimzi does not start MirrorMaker. Use an alias from spec.clusters, which has {}.",

@@ -31,7 +31,7 @@ fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener])
     let name = user.known()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
     let message = format!(
         "the super user CN={name} is the name of a certificate, but no listener of {} asks for one",
-        cluster.name.as_str()
+        cluster.name
     );
     Some(
         Diagnostic::at(Code::KL705, user.slice(), message)
