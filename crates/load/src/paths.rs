@@ -1,16 +1,15 @@
 //! What is at the paths that deployments refer to. If files are missing, is there a sign that they are missing on purpose?
 
 use crate::shared::code_files;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::Family;
 use knowledge::image::scripts::start_scripts;
 use knowledge::neighbour::connect;
 use knowledge::script::Created;
-use model::{Absent, Model, Neighbour, Node, Paths, Process};
+use model::{Absent, Paths};
 use reading::compose::{self, Problem};
-use reading::container::{Mount, MountKind, MountSource};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Files, Glob, Kind, path};
+use reading::container::MountKind;
+use reading::source::{Files, Glob, Kind};
 
 /// Looks at these paths.
 pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {

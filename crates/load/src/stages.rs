@@ -3,10 +3,10 @@
 use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::{application, container, discover, doubts, group, host, paths, release, unread};
-use model::{Loaded, Node, Places};
-use reading::source::{Files, path};
+use model::{Loaded, Places};
+use reading::source::Files;
 
 /// Reads everything below `roots` and builds the model.
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {

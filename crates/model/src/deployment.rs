@@ -1,5 +1,6 @@
 //! What runs where, in the same form for every platform.
 
+use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use crate::application::Outgoing;
@@ -224,6 +225,13 @@ impl Deployment {
             Some(name) => name.known().map(str::to_owned),
             None => Some([self.name.as_ref()?, "_", key].concat()),
         }
+    }
+}
+
+/// Its name.
+impl fmt::Display for Process {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.name.fmt(f)
     }
 }
 

@@ -1,5 +1,7 @@
 //! The programs beside the brokers, each with all settings that reach it, whether they are variables, options or files.
 
+use std::fmt;
+
 use crate::application::OwnCode;
 use crate::deployment::Process;
 use crate::table::ProcessRef;
@@ -55,6 +57,13 @@ pub struct Link<'n> {
     pub servers: &'n Setting,
     /// The part of the key that distinguishes this connection from others; see [`neighbour::base`].
     pub base: &'n str,
+}
+
+/// Its name.
+impl fmt::Display for Neighbour {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.name.fmt(f)
+    }
 }
 
 impl Neighbour {

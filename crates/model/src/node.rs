@@ -1,5 +1,6 @@
 //! A node: the settings that its Kafka reads, and where each of them came from.
 
+use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use crate::entry::Entry;
@@ -235,6 +236,13 @@ impl PartialEq for Node {
 
 impl Eq for Node {}
 
+/// Its name.
+impl fmt::Display for Node {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.name.fmt(f)
+    }
+}
+
 impl Node {
     /// A node on some host, without files or settings.
     pub fn new(name: &str, anchor: Span, folder: &str, versions: VersionSet) -> Node {
@@ -353,7 +361,7 @@ impl Node {
 
     /// The node's id, if it is known.
     pub fn id(&self) -> Option<i32> {
-        *self.known.id.get_or_init(|| self.id_setting()?.value.known()?.trim().parse().ok())
+        *self.known.id.get_or_init(|| self.id_setting()?.value.number())
     }
 
     /// The cluster id that the files give it, if that is known. An image's default says nothing about where a node belongs.

@@ -117,7 +117,7 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
                 }
                 Sees::Node(look) => {
                     for node in one.each() {
-                        check.run(found, |out| look(&node, out), |finding| cx.about(node.node, finding));
+                        check.run(found, |out| look(&node, out), |finding| cx.blame(node.node, finding));
                     }
                 }
                 Sees::Run(_) | Sees::File(_) | Sees::Deployment(_) => {}

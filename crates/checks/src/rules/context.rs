@@ -13,8 +13,8 @@ use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
 use model::connections::{self, Connection};
 use model::{
-    Aspect, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model, Neighbour,
-    Node, NodeRef, Process, ProcessRef, Table, cluster_of,
+    Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
+    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of,
 };
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources};
@@ -85,8 +85,13 @@ impl<'m> Context<'m> {
         self.model.nodes_near(self.sources.name(file))
     }
 
-    /// Makes a finding one about this node.
-    pub(crate) fn about(&self, node: &Node, finding: &mut Diagnostic) {
+    /// The finding as one about this node, if there is one.
+    pub(crate) fn about<'n>(&self, node: impl Into<Option<&'n Node>>, mut finding: Diagnostic) -> Diagnostic {
+        node.into().inspect(|node| self.blame(node, &mut finding));
+        finding
+    }
+
+    pub(super) fn blame(&self, node: &Node, finding: &mut Diagnostic) {
         finding.add_node(&node.name);
         finding.cluster = self.cluster_of(node);
     }
@@ -137,6 +142,26 @@ impl<'m> OneCluster<'m> {
         &self.listed
     }
 
+    /// Its nodes.
+    pub(crate) fn members(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        self.nodes(self.cluster)
+    }
+
+    /// Its clients.
+    pub(crate) fn clients(&self) -> impl Iterator<Item = &'m Client> + Clone + use<'m> {
+        rows(&self.cluster.clients, &self.context.model.clients)
+    }
+
+    /// The topics that commands create in it.
+    pub(crate) fn topics(&self) -> impl Iterator<Item = &'m Topic> + Clone + use<'m> {
+        rows(&self.cluster.topics, &self.context.model.topics)
+    }
+
+    /// The programs beside its brokers.
+    pub(crate) fn neighbours(&self) -> impl Iterator<Item = &'m Neighbour> + Clone + use<'m> {
+        rows(&self.cluster.neighbours, &self.context.model.neighbours)
+    }
+
     /// The MirrorMakers that connect to it.
     pub(super) fn mirrors(&self) -> impl Iterator<Item = &'m Neighbour> {
         self.context.mirrors.get(&self.at).into_iter().flatten().copied()
@@ -173,6 +198,10 @@ impl<'m> OneCluster<'m> {
         let context = self.context;
         context.nodes(self.cluster).map(move |node| OneNode { context, node })
     }
+}
+
+fn rows<'m, T>(places: &'m [usize], all: &'m [T]) -> impl Iterator<Item = &'m T> + Clone {
+    places.iter().filter_map(|at| all.get(*at))
 }
 
 /// One node.
@@ -223,7 +252,7 @@ impl<'m> OneFile<'m> {
     pub(super) fn about_it(&self, finding: &mut Diagnostic) {
         finding.client = self.document.client;
         if let Some(node) = self.document.node.and_then(|n| self.model.node(n)) {
-            self.about(node, finding);
+            self.blame(node, finding);
         }
     }
 }

@@ -60,7 +60,7 @@ pub(super) fn of(model: &Model, cluster: &Cluster) -> Option<Tolerance> {
         let replicas = topic.replication.as_ref()?.known()?.trim().parse().ok()?;
         let own = topic.configs.iter().find(|(key, _)| key.as_str() == "min.insync.replicas");
         let in_sync = match own {
-            Some((_, value)) => value.known()?.trim().parse().ok()?,
+            Some((_, value)) => value.number()?,
             None => known("min.insync.replicas")?,
         };
         Some(MayFail { what: format!("topic {}", topic.name.known()?), number: may_fail(replicas, in_sync) })
@@ -90,7 +90,7 @@ fn fewest_replicas(program: &Neighbour) -> Option<i64> {
         Created::AtSource | Created::AtTarget => false,
     });
     let factors = topics.filter_map(|topic| match program.get(topic.key) {
-        Some(setting) => setting.value.known()?.trim().parse().ok(),
+        Some(setting) => setting.value.number(),
         None => topic.default.filter(|_| program.is_complete).map(i64::from),
     });
     factors.filter(|factor| *factor > 0).min()

@@ -49,7 +49,7 @@ pub(super) fn leads_to<'m, 'h>(model: &'m Model, from: &Node, voter: &Voter<'h>)
 
 /// The ids of the voters, if there are controllers here and all of them list the same.
 pub(super) fn agreed_voters(cx: &super::OneCluster<'_>) -> Option<Vec<i32>> {
-    let controllers = cx.nodes(cx.cluster).filter(|node| node.roles().is_none_or(|roles| roles.controller));
+    let controllers = cx.members().filter(|node| node.roles().is_none_or(|roles| roles.controller));
     let mut lists = controllers.map(Node::voter_ids);
     let first = lists.next()?;
     lists.all(|ids| ids == first).then_some(first)?

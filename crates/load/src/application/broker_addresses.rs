@@ -1,9 +1,8 @@
 //! Whether an address leads to a broker, as a container sees it, or in which way it just misses one.
 
 use crate::shared::addresses::host_and_port;
-use knowledge::kafka::address;
-use model::{Model, Node, ProcessRef, Resolved, Through};
-use reading::text::Text;
+use crate::shared::prelude::*;
+use model::{Resolved, Through};
 
 /// How many nodes of a project are asked for a port.
 const MOST_NODES: usize = 16;

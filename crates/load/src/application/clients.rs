@@ -1,13 +1,8 @@
 //! Makes the clients that the steps find, and adds them to those that are known.
 
+use crate::shared::prelude::*;
 use crate::shared::program::Inside;
-use crate::shared::reader::Reader;
 use crate::shared::standalone;
-use knowledge::kafka::version::VersionSet;
-use model::{Client, Model, Neighbour, ProcessRef};
-use reading::hash::HashMap;
-use reading::source::{FileId, path};
-use reading::text::Text;
 
 /// The client that a file with the brokers' addresses stands for. Its library is unknown.
 pub(super) fn of_file(reader: &Reader<'_>, file: FileId, bootstrap: Vec<(Text, Text)>) -> Client {

@@ -10,18 +10,15 @@ use super::proxies::passes_on;
 use crate::shared::addresses::addresses;
 use crate::shared::code_files::{is_code, is_own};
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
-use knowledge::kafka::address;
+use crate::shared::prelude::*;
 use knowledge::kafka::listener::Listener;
 use knowledge::neighbour::SPRING;
 use model::folders::is_test;
-use model::{Client, Deployment, Form, Model, Node, Process, ProcessRef, Unread};
+use model::{Form, Unread};
 use reading::comments;
 use reading::compose::Build;
-use reading::container::{Mount, MountSource, Words};
-use reading::hash::HashSet;
-use reading::source::{Kind, Span, path};
-use reading::text::Text;
+use reading::container::Words;
+use reading::source::Kind;
 
 /// Of a program with more files than this, only those that speak of Kafka are kept.
 const SMALL_PROGRAM: usize = 64;

@@ -4,9 +4,8 @@
 
 use std::ops::Range;
 
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+use crate::shared::prelude::*;
 use reading::comments;
-use reading::text::Text;
 
 const PROTOCOL: &str = "security.protocol";
 const MECHANISM: &str = "sasl.mechanism";

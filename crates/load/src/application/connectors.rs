@@ -5,16 +5,13 @@ use std::cell::LazyCell;
 
 use super::clients;
 use crate::shared::framework;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::kafka::provider;
 use knowledge::neighbour::{KSQLDB, connect};
-use knowledge::script::{Edit, Envelope, Script};
+use knowledge::script::{Edit, Envelope};
 use model::folders::home;
-use model::{Client, Connector, Model, ProcessRef, ScriptFile};
-use reading::hash::{HashMap, HashSet};
+use model::{Connector, ScriptFile};
 use reading::json_object::Object;
-use reading::source::{FileId, Span, path};
-use reading::text::{Slice, Text};
 use reading::yaml;
 
 /// Larger files are data.

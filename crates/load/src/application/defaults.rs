@@ -1,10 +1,6 @@
 //! `${KAFKA_BROKERS:localhost:9092}` in the file of a framework: the default counts if no other file speaks of the variable.
 
-use crate::shared::reader::Reader;
-use model::Client;
-use reading::hash::HashMap;
-use reading::source::{FileId, path};
-use reading::text::{Slice, Text};
+use crate::shared::prelude::*;
 
 /// Replaces such addresses of the applications outside of containers.
 pub(super) fn apply(reader: &Reader<'_>, clients: &mut [Client]) {

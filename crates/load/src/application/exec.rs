@@ -4,10 +4,8 @@ use std::cell::LazyCell;
 
 use super::script_tools::expects_failure;
 use crate::shared::addresses::is_local;
-use crate::shared::reader::Reader;
-use model::{Model, ProcessRef, Runner, ScriptFile, Tool};
-use reading::hash::HashMap;
-use reading::source::path;
+use crate::shared::prelude::*;
+use model::{Runner, ScriptFile, Tool};
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<Tool> {
     let mut calls = Vec::new();

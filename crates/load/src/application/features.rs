@@ -1,9 +1,8 @@
 //! The features of Kafka that the code of an application asks for.
 
 use crate::shared::code_files::is_code;
-use crate::shared::reader::Reader;
-use model::{Client, Feature};
-use reading::source::{FileId, Span};
+use crate::shared::prelude::*;
+use model::Feature;
 
 /// How code asks for each: a word on the line, and the one to point at.
 const SIGNS: [(Feature, &str, &str); 11] = [

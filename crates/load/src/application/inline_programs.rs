@@ -2,11 +2,9 @@
 
 use std::cell::LazyCell;
 
+use crate::shared::prelude::*;
 use crate::shared::program;
 use knowledge::neighbour::{Parser, of_keys};
-use model::{Model, Neighbour, Process, ProcessRef};
-use reading::container::{Mount, MountSource};
-use reading::hash::HashSet;
 use reading::properties;
 
 /// Those that the command of a container starts with that file.

@@ -3,13 +3,12 @@
 use std::sync::LazyLock;
 
 use super::features;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::kafka::list;
 use knowledge::neighbour::{Scheme, library};
-use model::{Application, Client, Model, UsedLibrary};
+use model::{Application, UsedLibrary};
 use reading::compose::Build;
-use reading::source::{FileId, Kind, Span, path};
-use reading::text::{Slice, Text};
+use reading::source::Kind;
 use regex::Regex;
 
 /// Files that name libraries, in the folder from which an image is built.

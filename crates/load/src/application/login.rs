@@ -6,15 +6,11 @@ use super::code_settings::{self, CodeSettings};
 use super::mounted_settings::{is_settings, producer_limit};
 use super::property_sources::ContainerLogins;
 use crate::shared::code_files;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::kafka::listener::PROTOCOLS;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use model::{Client, ClientKind, Model, Node};
+use model::ClientKind;
 use reading::comments;
-use reading::container::{MountSource, Variable};
-use reading::hash::HashSet;
-use reading::source::{FileId, Kind, path};
-use reading::text::Text;
+use reading::source::Kind;
 
 /// A program with more files than this may have a login anywhere.
 const MOST_FILES: usize = 200;

@@ -13,17 +13,12 @@ use super::mounted_settings::{in_build, in_files};
 use super::proxies::passes_on;
 use crate::shared::addresses::{addresses, addresses_in_content, host_and_port, is_local};
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::kafka::hosted;
 use knowledge::neighbour::Without;
 use knowledge::neighbour::variables::{bare, is_servers_option, names_servers};
-use knowledge::script::{self, Script};
-use model::{Client, Deployment, Model, Neighbour, Node, Process, ProcessRef, Resolved};
+use model::Resolved;
 use reading::comments;
-use reading::container::Variable;
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::Text;
 
 /// Programs that only look whether a port is open, and never ask Kafka anything.
 const PORT_PROBES: [&str; 17] = [

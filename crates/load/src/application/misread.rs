@@ -3,16 +3,12 @@
 use super::code;
 use super::mounted_settings::is_settings;
 use super::script_tools::leaves_folder;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::{code_files, dockerfiles};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::library;
-use knowledge::script::Command;
-use model::{Client, ForeignSetting, Misnamed, Model, Node, Process};
-use reading::hash::HashSet;
+use model::{ForeignSetting, Misnamed};
 use reading::properties::Property;
-use reading::source::{FileId, path};
-use reading::text::{Slice, Text};
 
 /// A program with more files than this may read any variable.
 const MOST_FILES: usize = 200;

@@ -29,9 +29,9 @@ mod script_tools;
 mod spring_code;
 mod spring_topics;
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 pub(crate) use inline_programs::find as find_inline;
-use model::{Model, Node, OwnCode, ProcessRef};
+use model::OwnCode;
 
 /// Adds the programs that connect to the nodes. `unknown`: the containers that are neither a node nor a known client, with their names.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, unknown: &[(ProcessRef, String)]) {

@@ -4,13 +4,8 @@ use std::cell::OnceCell;
 
 use crate::shared::addresses::{addresses, addresses_in_content};
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
-use knowledge::kafka::address;
-use knowledge::kafka::setting::{Origin, Setting};
-use model::Process;
-use reading::container::MountSource;
-use reading::source::{Kind, path};
-use reading::text::Text;
+use crate::shared::prelude::*;
+use reading::source::Kind;
 
 /// Larger files are data, not settings.
 const LARGEST: usize = 256 * 1024;

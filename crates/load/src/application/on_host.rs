@@ -7,11 +7,10 @@ use super::clients;
 use super::mentions::is_only_for_brokers;
 use crate::shared::addresses::is_local;
 use crate::shared::framework;
+use crate::shared::prelude::*;
 use crate::shared::program::Entry;
-use crate::shared::reader::Reader;
 use knowledge::neighbour::variables::names_servers;
-use model::{Client, Deployment, Model};
-use reading::source::{Content, FileId, path};
+use reading::source::Content;
 use reading::{dotenv, yaml};
 
 /// The names of such files. `.env.local` overrides `.env`.

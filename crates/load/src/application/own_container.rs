@@ -4,12 +4,7 @@
 use super::clients;
 use crate::shared::addresses::is_local;
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
-use model::{Client, Model, Neighbour, Process, ProcessRef};
-use reading::container::Mount;
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::Text;
+use crate::shared::prelude::*;
 
 /// A client with these addresses for each such container.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {

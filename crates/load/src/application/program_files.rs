@@ -2,16 +2,12 @@
 //! of Logstash.
 
 use super::clients;
+use crate::shared::prelude::*;
 use crate::shared::program::{self, title};
-use crate::shared::reader::Reader;
 use crate::shared::settings_files::{is_yaml, read};
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::{address, voter};
+use knowledge::kafka::voter;
 use knowledge::neighbour as programs;
-use model::{Client, Model, Neighbour};
-use reading::hash::HashSet;
-use reading::source::{Content, FileId, path};
-use reading::text::Text;
+use reading::source::Content;
 
 /// Larger files are data.
 const LARGEST: usize = 128 * 1024;

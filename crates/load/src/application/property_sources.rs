@@ -5,13 +5,10 @@ use std::cell::LazyCell;
 
 use super::code;
 use crate::shared::code_files;
+use crate::shared::prelude::*;
 use crate::shared::program::is_for_login;
-use crate::shared::reader::Reader;
 use knowledge::neighbour::Parser;
-use model::{Model, Neighbour, Process, ProcessRef};
 use reading::comments;
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
 
 /// How many files with code are searched for an application.
 const FILES_PER_PROGRAM: usize = 200;

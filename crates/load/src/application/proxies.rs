@@ -1,11 +1,9 @@
 //! Containers that only pass connections on or watch a port, and so are no clients.
 
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::proxy::PROXIES;
-use model::Process;
-use reading::source::path;
 
 /// Images that only look whether a port is open, or that Kafka connects to.
 const WATCHERS: [&str; 8] = [

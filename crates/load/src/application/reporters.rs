@@ -1,12 +1,8 @@
 //! Metrics reporters inside the brokers that write to Kafka as clients of their own. They get nothing of the broker's login.
 
+use crate::shared::prelude::*;
 use crate::shared::program::Inside;
 use crate::shared::standalone;
-use knowledge::kafka::address;
-use knowledge::kafka::setting::{KafkaSettings, Setting};
-use knowledge::kafka::version::VersionSet;
-use model::{Client, Model, Node};
-use reading::text::Text;
 
 /// The end of each reporter's class, and where its settings are (`CruiseControlMetricsReporterConfig`, `ConfluentMetricsReporterConfig`).
 const REPORTERS: [(&str, &str); 2] = [

@@ -3,9 +3,9 @@
 use std::cell::OnceCell;
 
 use super::mounted_settings::in_files;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::reference::Reference;
-use model::{Model, ProcessRef, Scrape};
+use model::Scrape;
 
 /// Images that collect metrics over HTTP.
 const OVER_HTTP: [&str; 4] = ["prometheus", "vmagent", "victoria-metrics", "mimir"];

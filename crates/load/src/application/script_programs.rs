@@ -3,13 +3,10 @@
 use std::cell::LazyCell;
 
 use super::{clients, script_tools};
+use crate::shared::prelude::*;
 use crate::shared::program;
-use crate::shared::reader::Reader;
 use knowledge::neighbour as programs;
-use knowledge::script::Command;
-use model::{Client, Model, Neighbour, ScriptFile};
-use reading::source::path;
-use reading::text::Text;
+use model::ScriptFile;
 
 pub(super) fn find(reader: &Reader<'_>, model: &Model) -> Vec<(Neighbour, Client)> {
     let in_containers = LazyCell::new(|| script_tools::in_containers(model));

@@ -5,16 +5,11 @@ use std::sync::Arc;
 
 use super::clients;
 use crate::shared::addresses::is_local;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::tool_settings;
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::neighbour::variables::names_servers;
-use knowledge::script::{Call, Command, Script};
-use model::{Client, Model, Runner, Tool};
-use reading::container::Mount;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, path};
-use reading::text::Text;
+use knowledge::script::Call;
+use model::{Runner, Tool};
 
 /// Only a script with one of these can have a tool, or start an application.
 const SIGNS: [&str; 6] = ["--bootstrap", "--broker-list", "kcat", "kafkacat", "SERVERS=", "BROKERS="];

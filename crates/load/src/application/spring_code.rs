@@ -3,14 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::code;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::neighbour::SPRING;
 use knowledge::neighbour::variables::bare;
-use model::{Model, Neighbour, OwnCode, SpringListener};
+use model::{OwnCode, SpringListener};
 use reading::comments;
-use reading::hash::HashSet;
-use reading::source::{Kind, path};
-use reading::text::Text;
+use reading::source::Kind;
 
 /// Settings that bring in others.
 const ELSEWHERE: [&str; 7] = [

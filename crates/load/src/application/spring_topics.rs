@@ -1,10 +1,8 @@
 //! Topics in the code of Spring applications, which Spring creates at their start.
 
 use super::code;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::neighbour::SPRING;
-use model::{Model, Neighbour};
-use reading::text::Text;
 
 /// For each neighbour: the numbers of replicas in its code, if it is the file of an application that defines topics.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Option<Vec<Text>>> {

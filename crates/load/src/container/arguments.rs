@@ -1,8 +1,7 @@
 //! Settings that reach a program as arguments inside a variable: `CMD_ARGS=--kafka.brokerConnect=…` and `JVM_OPTS=-Dkafka.brokerConnect=…`.
 
+use crate::shared::prelude::*;
 use knowledge::image::Environment;
-use knowledge::kafka::setting::{Origin, Setting};
-use reading::text::Text;
 
 /// The variables with arguments for the program itself (Kafdrop's start script), and those with options for Java.
 const ARGUMENTS: &str = "CMD_ARGS";

@@ -3,17 +3,13 @@
 use super::container::Container;
 use super::neighbour::received;
 use crate::shared::binding;
+use crate::shared::prelude::*;
 use crate::shared::program::by_kind;
 use knowledge::image::{self, Environment, Family};
 use knowledge::kafka::mention::says_kafka;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{Program, clients};
-use model::{Client, ClientKind, Deployment, Neighbour, Node, Process, ProcessRef};
-use reading::container::Variable;
-use reading::hash::HashSet;
-use reading::source::FileId;
-use reading::text::Text;
+use model::ClientKind;
 
 /// A service that is configured with the brokers' addresses.
 pub(super) fn client(

@@ -4,18 +4,14 @@ use std::borrow::Cow;
 
 use super::run::{Program, Run, is_assignment};
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::{mentions_entrypoint, replaces_scripts};
 use knowledge::image::{self, Environment, Family, Image};
 use knowledge::kafka::placeholder;
-use knowledge::kafka::setting::Origin;
 use knowledge::secret::is_secret_key;
-use model::Process;
-use reading::container::{Mount, Variable, Words};
-use reading::source::FileId;
-use reading::text::Text;
+use reading::container::Words;
 
 /// A container before it is known what its image does.
 #[derive(Debug)]

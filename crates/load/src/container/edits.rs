@@ -4,17 +4,11 @@ use super::container::Container;
 use super::files::{as_received, config_file, text_at};
 use super::program;
 use crate::shared::dockerfiles::{build, provides};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::{edited, standalone};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
-use knowledge::kafka::version::VersionSet;
-use knowledge::script::{self, Command, Disk, Edit, Format, PossibleEdits, Script, ServerStart};
-use model::{Node, gap};
-use reading::container::Mount;
-use reading::properties::Properties;
-use reading::source::path;
-use reading::text::Text;
+use knowledge::script::{Disk, Edit, Format, PossibleEdits, ServerStart};
 
 /// Gives the node the settings of that file, and returns the command that starts it. `None` if the file is unknown, or simply mounted.
 pub(super) fn follow(

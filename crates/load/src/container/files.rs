@@ -3,20 +3,16 @@
 use std::sync::Arc;
 
 use super::container::{Container, below};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::{owner, standalone, template};
 use knowledge::image::{ConfigFile, Environment, Family, variable};
-use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
-use model::{Deployment, JaasFile, Node, gap};
+use model::JaasFile;
 use reading::compose::Problem;
-use reading::container::{Mount, MountSource, Variable};
 use reading::jinja::{self, Syntax};
 use reading::properties;
-use reading::source::{ReadError, path};
-use reading::text::Text;
+use reading::source::ReadError;
 
 /// Reads the property file that `mount` provides at `path` in the container of `node`.
 pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Mount, path: &str) -> ConfigFile {

@@ -3,11 +3,10 @@
 
 use std::borrow::Cow;
 
+use crate::shared::prelude::*;
 use model::Invisible;
-use reading::container::Variable;
 use reading::invisible;
-use reading::source::Span;
-use reading::text::{Part, Text};
+use reading::text::Part;
 
 /// `environment` without them, and where they were.
 pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<Invisible>) {

@@ -15,12 +15,10 @@ mod tools;
 
 use std::sync::Arc;
 
-use crate::shared::reader::Reader;
-use model::{Deployment, Document, Model, Node, ProcessRef};
+use crate::shared::prelude::*;
+use model::Document;
 use process::{Containers, Stage};
 use reading::compose::Problem;
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
 
 /// Adds what the containers run, in the deployments from number `first` on.
 pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> Containers {

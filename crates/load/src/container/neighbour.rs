@@ -4,19 +4,15 @@ use super::arguments;
 use super::container::Container;
 use super::files::text_at;
 use super::run::Program as Purpose;
+use crate::shared::prelude::*;
 use crate::shared::program::{is_for_login, options};
-use crate::shared::reader::Reader;
 use crate::shared::settings_files;
 use knowledge::image::Environment;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::neighbour::login::is_on;
 use knowledge::neighbour::{self, Change, Parser, Program, burrow};
-use model::{JaasFile, Neighbour, ProcessRef};
-use reading::container::{MountSource, Variable};
-use reading::source::{Span, path};
-use reading::text::Text;
+use model::JaasFile;
 use reading::{properties, yaml};
 
 /// The program in `container`, if it is a known one and its own start script may run.

@@ -5,18 +5,15 @@ use super::edits;
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
 use crate::shared::commands;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::scripts::mentions_entrypoint;
 use knowledge::image::{self, Environment, Family, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
-use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::script::PossibleEdits;
-use model::{Deployment, Entry, Networking, Node, Process, ProcessRef, Stack, gap};
+use model::{Entry, Networking, Stack};
 use reading::comments;
 use reading::compose::Problem;
-use reading::source::FileId;
-use reading::text::Text;
 
 /// The node that the container runs, if it runs one.
 pub(super) fn read(

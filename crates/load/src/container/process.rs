@@ -7,9 +7,8 @@ use super::container::Container;
 use super::run::Program;
 use super::{client, invisible, neighbour, node, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
-use crate::shared::reader::Reader;
-use model::{Client, Deployment, Form, Model, ProcessRef, Topic, Unread};
-use reading::source::FileId;
+use crate::shared::prelude::*;
+use model::{Form, Topic, Unread};
 
 /// What containers leave for later stages.
 #[derive(Default)]

@@ -4,14 +4,12 @@
 use super::container::{Container, below};
 use super::run::{Program, Run, is_assignment};
 use crate::shared::commands::Commands;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint};
-use knowledge::script::{self, Command, Edit, Script, Shell};
-use model::gap;
+use knowledge::script::{Edit, Shell};
 use reading::comments;
-use reading::container::{Gap, MountSource};
-use reading::source::path;
-use reading::text::{Holes as _, Text};
+use reading::container::Gap;
+use reading::text::Holes as _;
 
 /// The maximum depth of scripts that start other scripts.
 const MAX_SCRIPT_DEPTH: u32 = 4;

@@ -5,12 +5,10 @@ use std::sync::Arc;
 use super::container::Container;
 use super::files::text_at;
 use crate::shared::addresses::is_local;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::tool_settings;
-use knowledge::kafka::setting::KafkaSettings;
-use knowledge::script::{Call, Script};
-use model::{Node, ProcessRef, Runner, Tool, Topic};
-use reading::hash::HashMap;
+use knowledge::script::Call;
+use model::{Runner, Tool, Topic};
 
 /// `calls`: those in the command of the container. `node`, `topics`: what it runs and creates.
 pub(super) fn of(

@@ -2,9 +2,7 @@
 //! No one runs both, so a copy is not a second node. They are recognised by the names that file managers,
 //! browsers and people give them.
 
-use crate::shared::reader::Reader;
-use reading::hash::HashSet;
-use reading::source::{Candidate, FileId, Role, path};
+use crate::shared::prelude::*;
 
 /// Removes copies from `candidates`, unless the user named them. The same for files that came with the sources of other projects.
 pub(super) fn set_aside(

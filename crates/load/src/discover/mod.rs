@@ -3,12 +3,10 @@
 mod leftovers;
 
 use crate::shared::dockerfiles::is_dockerfile;
-use crate::shared::reader::{Reader, has_any};
+use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use reading::compose::Problem;
-use reading::hash::HashSet;
-use reading::source::{
-    Candidate, Content, FileId, ReadError, Role, is_cloud_config, is_user_data, path, role_of_named,
-};
+use reading::source::{Content, ReadError, is_cloud_config, is_user_data, role_of_named};
 
 /// The files below the roots.
 pub(crate) struct Found {

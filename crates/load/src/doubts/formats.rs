@@ -1,9 +1,8 @@
 //! Calls of the tool that formats storage, in places where they were not understood: a task of Ansible, a unit that a script writes.
 
 use super::{Found, Search, Whom};
+use crate::shared::prelude::*;
 use model::{Aspect, Doubt};
-use reading::hash::HashSet;
-use reading::source::FileId;
 
 /// A volume may be called `kafka-storage` too.
 const CALLS: [&str; 3] = ["kafka-storage.", "kafka-storage format", "StorageTool"];

@@ -11,8 +11,7 @@ mod search;
 mod settings;
 mod topics;
 
-use crate::shared::reader::Reader;
-use model::Model;
+use crate::shared::prelude::*;
 pub(crate) use reach::{Found, Whom, give};
 use search::Search;
 

@@ -2,10 +2,8 @@
 
 use super::{Found, Search, Whom};
 use crate::platform::docker_run::{self, WORKFLOWS};
-use knowledge::kafka::address;
-use knowledge::script::{self, Command, Script};
+use crate::shared::prelude::*;
 use model::{Aspect, Doubt};
-use reading::text::{Slice, Text};
 
 const HOSTS: &str = "/etc/hosts";
 

@@ -1,9 +1,8 @@
 //! Commands that change the owner or the mode of files.
 
 use super::{Found, Search, Whom};
-use knowledge::script::{self, Command, Script};
+use crate::shared::prelude::*;
 use model::{Aspect, Doubt};
-use reading::source::{FileId, path};
 use reading::text::HOLE;
 
 pub(super) fn find(search: &Search<'_>, found: &mut Found) {

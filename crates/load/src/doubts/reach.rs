@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use model::{Deployment, DeploymentRef, Doubt, Model, Platform};
-use reading::container::MountSource;
-use reading::hash::HashMap;
-use reading::source::{Sources, path};
+use crate::shared::prelude::*;
+use model::{DeploymentRef, Doubt, Platform};
 
 /// Doubts, each with whom it concerns.
 pub(crate) type Found = Vec<(Whom, Doubt)>;

@@ -1,9 +1,8 @@
 //! ACLs, which are in the cluster's metadata and not in its settings: commands, playbooks and code create them.
 
 use super::{Found, Search, Whom};
+use crate::shared::prelude::*;
 use model::{Aspect, Doubt};
-use reading::hash::HashMap;
-use reading::source::{FileId, Span};
 
 /// Kafka's tool, the option that others share with it, Ansible's module, and the calls of admin clients.
 const GRANTING: [&str; 6] =

@@ -1,10 +1,7 @@
 //! Where finders look: the model, the files and all commands.
 
-use crate::shared::reader::Reader;
-use knowledge::script::Command;
+use crate::shared::prelude::*;
 use memchr::memmem;
-use model::Model;
-use reading::source::{FileId, Span};
 
 /// What a finder sees.
 pub(super) struct Search<'a> {

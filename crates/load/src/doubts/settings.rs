@@ -4,10 +4,9 @@ use std::cell::LazyCell;
 use std::collections::BTreeMap;
 
 use super::{Found, Search, Whom};
+use crate::shared::prelude::*;
 use knowledge::neighbour::SPRING;
-use model::{Aspect, Doubt, Model, Node};
-use reading::hash::HashMap;
-use reading::source::{FileId, Span};
+use model::{Aspect, Doubt};
 
 /// Is there a program that reads such keys?
 type Applies = fn(&Model) -> bool;

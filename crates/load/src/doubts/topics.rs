@@ -1,9 +1,8 @@
 //! Topics whose names the model does not have: from commands with an unknown name, from other tools, or from code.
 
 use super::{Found, Search, Whom};
-use model::{Aspect, Doubt, Node};
-use reading::hash::HashSet;
-use reading::source::Span;
+use crate::shared::prelude::*;
+use model::{Aspect, Doubt};
 
 /// The calls of admin clients that create topics, and the variable of images that do.
 const CREATING: [&str; 6] =

@@ -13,11 +13,10 @@ use super::scopes::{Scope, Scopes};
 use super::strays;
 use super::view::{self, Entry, QuorumView, Token};
 use crate::options::Options;
-use knowledge::kafka::{address, list};
+use crate::shared::prelude::*;
+use knowledge::kafka::list;
 use model::copies::names_host;
-use model::{Cluster, Clusters, Model, Node, NodeRef, Table};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Sources, path};
+use model::{Cluster, Clusters, Table};
 
 /// Groups the nodes of `model` into clusters.
 pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, root_name: &str) -> Clusters {

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::view::{Entry, Id, QuorumView, Token, Words, names_hosts};
-use model::{Node, NodeRef, Table, copies};
-use reading::hash::{HashMap, HashSet};
+use crate::shared::prelude::*;
+use model::{Table, copies};
 
 /// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]

@@ -1,9 +1,6 @@
 //! Brokers that belong to a migration from ZooKeeper, although they do not name its controllers.
 
-use knowledge::kafka::address;
-use model::{Model, Node, NodeRef};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
+use crate::shared::prelude::*;
 
 /// Each such broker, and a node of its migration. A name without a domain may mean another ZooKeeper on each host. But if the folders of
 /// one migration share it, so does a folder beside them.

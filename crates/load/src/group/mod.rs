@@ -9,9 +9,8 @@ mod strays;
 mod view;
 
 use crate::shared::commands::ScriptFile;
-use crate::shared::reader::Reader;
-use model::{Clusters, Model};
-use reading::source::path;
+use crate::shared::prelude::*;
+use model::Clusters;
 
 /// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
 pub(crate) fn clusters(reader: &Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) -> Clusters {

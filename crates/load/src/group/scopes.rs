@@ -7,10 +7,9 @@ use std::ops::Range;
 
 use super::members::Nodes;
 use super::view::Token;
+use crate::shared::prelude::*;
+use model::DeploymentRef;
 use model::folders::by_folder;
-use model::{DeploymentRef, NodeRef};
-use reading::hash::{HashMap, HashSet};
-use reading::source::path;
 
 /// Nodes that are looked at together.
 pub(crate) struct Scope<'m> {

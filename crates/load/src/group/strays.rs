@@ -6,10 +6,9 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-use knowledge::kafka::{address, voter};
-use model::{Cluster, Model, Naming, Node};
-use reading::hash::HashMap;
-use reading::source::Sources;
+use crate::shared::prelude::*;
+use knowledge::kafka::voter;
+use model::{Cluster, Naming};
 
 /// More clusters than this in one place are a collection of examples. The limit also bounds the nodes and ports that are compared.
 const MAX_COMPARED: usize = 16;

@@ -7,10 +7,10 @@
 use std::borrow::Cow;
 
 use super::migrations::{self, migrates};
+use crate::shared::prelude::*;
 use knowledge::kafka::listener::Listener;
-use knowledge::kafka::{address, voter};
-use model::{DeploymentRef, Model, Node, NodeRef, Resolved, Stack, Table, copies};
-use reading::hash::HashMap;
+use knowledge::kafka::voter;
+use model::{DeploymentRef, Resolved, Stack, Table, copies};
 
 /// Something by which an entry finds a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

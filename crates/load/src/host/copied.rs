@@ -1,16 +1,12 @@
 //! Property files that a Dockerfile near them copies into an image.
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::{dockerfiles, edited, standalone};
 use knowledge::image::dockerfile::Built;
 use knowledge::image::{self, Family, Image};
 use knowledge::kafka::placeholder;
-use knowledge::script::{self, Disk, Edit, Format, PossibleEdits};
-use model::{Node, gap};
+use knowledge::script::{Disk, Edit, Format, PossibleEdits};
 use reading::compose::Build;
-use reading::container::MountSource;
-use reading::source::path;
-use reading::text::Text;
 
 /// Finds property files that a Dockerfile near them copies: its base image then determines their Kafka release.
 pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {

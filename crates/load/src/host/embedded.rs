@@ -7,15 +7,13 @@ use std::sync::Arc;
 
 use super::starts;
 use crate::platform::kubernetes::objects::Objects;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use crate::shared::{owner, standalone, template};
-use knowledge::script::{self, Command, Edit, HereDocument, PossibleEdits, Reach, Script, Shell};
-use model::{Document, Model, NodeRef, gap};
+use knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
+use model::Document;
 use reading::container::Gap;
 use reading::jinja::{self, Syntax};
-use reading::source::{Candidate, FileId, Role, Span, path};
-use reading::text::Text;
 use reading::{comments, properties};
 
 /// A file without any of these has no configuration of a server.

@@ -2,10 +2,9 @@
 
 use std::cell::LazyCell;
 
-use crate::shared::reader::Reader;
-use model::{EnvEntry, Model};
+use crate::shared::prelude::*;
+use model::EnvEntry;
 use reading::dotenv;
-use reading::hash::HashSet;
 
 pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
     let in_scripts = LazyCell::new(|| {

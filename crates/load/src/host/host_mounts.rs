@@ -1,9 +1,6 @@
 //! Settings that nodes mount by their path on the host, such as `~/shop/kafka/config`. The end of that path may be a folder among the files.
 
-use model::Model;
-use reading::container::MountSource;
-use reading::hash::HashSet;
-use reading::source::path;
+use crate::shared::prelude::*;
 
 /// The ends of these paths: `shop/kafka/config` and `kafka/config`.
 pub(crate) struct HostMounts(HashSet<String>);

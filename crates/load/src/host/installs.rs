@@ -1,20 +1,14 @@
 //! Scripts that set up nodes on a machine: they write or change a property file, and then format and start Kafka with it.
 
 use super::starts;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::{commands, edited, owner, standalone};
 use knowledge::kafka::placeholder;
-use knowledge::kafka::setting::KafkaSettings;
-use knowledge::kafka::version::VersionSet;
-use knowledge::script::{self, Disk, Edit, File, Format, PossibleEdits, Script, ServerStart, Shell};
-use model::{Model, Node, NodeRef, gap};
+use knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};
 use reading::comments;
 use reading::compose::Problem;
 use reading::container::Gap;
-use reading::hash::HashSet;
-use reading::properties::Properties;
-use reading::source::{FileId, Span, path};
-use reading::text::{HOLE, Text};
+use reading::text::HOLE;
 
 /// A script with more nodes is not followed.
 const MAX_NODES: usize = 32;

@@ -1,8 +1,8 @@
 //! Scripts saved with Windows line ends or encodings, and whether git will convert them.
 
-use knowledge::script;
+use crate::shared::prelude::*;
 use model::Saved;
-use reading::source::{File, Files, Glob, path};
+use reading::source::{File, Files, Glob};
 
 /// How a shell script was saved, unless git converts its CRLF to LF.
 pub(super) fn saved(files: &dyn Files, source: &File) -> Option<Saved> {

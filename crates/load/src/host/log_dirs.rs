@@ -2,12 +2,10 @@
 
 use std::hash::Hash;
 
+use crate::shared::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
-use model::{Meta, Model, Node, NodeRef};
-use reading::container::{Mount, MountSource};
-use reading::hash::HashMap;
-use reading::source::{self, Files, path};
-use reading::text::Text;
+use model::Meta;
+use reading::source::{self, Files};
 
 /// Gives each `meta.properties` to its node.
 pub(super) fn assign(files: &dyn Files, model: &mut Model, metas: Vec<Meta>) {

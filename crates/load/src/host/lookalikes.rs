@@ -2,11 +2,10 @@
 //! template, or a real file under another name. Skipping them silently would make a cluster look smaller than
 //! it is.
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use reading::compose::Problem;
 use reading::container::Gap;
 use reading::properties;
-use reading::source::{Candidate, FileId, Role, Span, path};
 
 /// If a file has two of these, it is for a node.
 const MARKS: [&str; 6] = [

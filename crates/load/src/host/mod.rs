@@ -18,9 +18,7 @@ mod templates;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::ScriptFile;
-use crate::shared::reader::Reader;
-use model::Model;
-use reading::source::{Candidate, FileId};
+use crate::shared::prelude::*;
 
 /// Adds what runs on hosts, and returns the commands for Kafka in scripts.
 ///

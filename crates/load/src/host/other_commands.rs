@@ -2,13 +2,11 @@
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::Commands;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::references::without_references;
 use crate::shared::value::Value;
-use knowledge::script::{self, CreateTopic, Script};
-use model::{Model, Topic};
-use reading::source::{Candidate, FileId, Role, path};
-use reading::text::Text;
+use knowledge::script::CreateTopic;
+use model::Topic;
 
 /// The keys of commands in YAML files.
 const KEYS: [&str; 7] = ["run", "script", "before_script", "command", "args", "shell", "cmd"];

@@ -8,16 +8,13 @@ use super::host_mounts::HostMounts;
 use super::{log_dirs, spring_boot};
 use crate::shared::framework::{self, Application};
 use crate::shared::owner::{self, Owner};
+use crate::shared::prelude::*;
 use crate::shared::program::{self, Inside};
-use crate::shared::reader::Reader;
 use crate::shared::standalone;
-use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::neighbour::{Parser, SPRING, connect};
 use model::folders::is_for_tests;
-use model::{Client, ClientKind, Connector, Document, DocumentKind, Model, Neighbour, NodeRef, gap, given};
-use reading::hash::HashSet;
-use reading::source::{self, Candidate, FileId, Files, Role, path};
-use reading::text::Text;
+use model::{ClientKind, Connector, Document, DocumentKind, given};
+use reading::source::{self, Files};
 
 /// Reads every property file and adds to the model what it configures.
 pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Candidate, FileId)]) {

@@ -1,14 +1,10 @@
 //! The facts about one script, unit or makefile.
 
 use super::line_ends;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::java;
-use knowledge::script::{self, Command};
-use model::{Deployment, DeploymentRef, Model, Platform, ScriptFile, Start};
+use model::{DeploymentRef, Platform, ScriptFile, Start};
 use reading::compose::CommandLine;
-use reading::hash::HashMap;
-use reading::source::{FileId, Sources, Span, path};
-use reading::text::Text;
 
 /// The Compose projects by their folder, and by their file if they have only one. `None` if several have that path.
 pub(super) type Projects = HashMap<String, Option<DeploymentRef>>;

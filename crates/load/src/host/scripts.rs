@@ -6,12 +6,10 @@ use super::{installs, script_files};
 use crate::platform::ansible;
 use crate::shared::cloud_init;
 use crate::shared::commands::{Commands, ScriptFile};
-use crate::shared::reader::Reader;
-use knowledge::script::{self, Shell};
-use model::{Model, Stack, Topic};
+use crate::shared::prelude::*;
+use knowledge::script::Shell;
+use model::{Stack, Topic};
 use reading::comments;
-use reading::source::{Candidate, FileId, Role, path};
-use reading::text::Text;
 
 /// Reads every script and adds the topics that it creates to the model.
 pub(crate) fn scripts(

@@ -1,9 +1,7 @@
 //! The release of Kafka's client that comes with Spring Boot.
 
-use crate::shared::reader::Reader;
-use knowledge::kafka::version::VersionSet;
+use crate::shared::prelude::*;
 use knowledge::neighbour::library;
-use reading::source::path;
 
 /// Releases of Spring Boot, and those of Kafka's client in them (`kafka.version` in spring-boot-dependencies).
 const CLIENTS_OF_BOOT: [((u32, u32), (u32, u32)); 9] = [

@@ -4,15 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::shared::commands::ScriptFile;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::standalone;
 use knowledge::kafka::placeholder;
-use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::script::{self, Edit, PossibleEdits, ServerStart};
-use model::{JaasFile, Known, Model, Node, NodeRef, Table, gap};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Sources, path};
-use reading::text::{HOLE, Holes as _, Text};
+use knowledge::script::{Edit, PossibleEdits, ServerStart};
+use model::{JaasFile, Known, Table};
+use reading::text::{HOLE, Holes as _};
 
 /// Applies the commands in `scripts` to the nodes of property files.
 pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) {

@@ -2,16 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::yaml_fields::nodes;
 use crate::shared::{owner, standalone, template};
-use knowledge::kafka::setting::Origin;
-use model::{Document, Model, Node, gap};
-use reading::hash::HashSet;
+use model::Document;
 use reading::jinja::{self, Syntax};
-use reading::properties::Properties;
-use reading::source::{Candidate, FileId, Role, path};
-use reading::yaml::Tree;
 
 /// Ansible's modules that may add settings to the result of a template.
 const EDITORS: [&str; 4] = ["lineinfile", "blockinfile", "ini_file", "assemble"];

@@ -2,16 +2,15 @@
 //! Tasks that change a property file are read like `sed`.
 
 use super::{docker, docker_run};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::yaml_fields::at;
 use knowledge::script::{DockerRun, Edit};
-use model::{Deployment, Platform};
+use model::Platform;
 use reading::compose::Project;
 use reading::container::Switches;
 use reading::jinja;
-use reading::source::{Candidate, Content, FileId, Role, path};
-use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Tree};
+use reading::source::Content;
+use reading::yaml::{Kind, NodeId};
 
 const STARTING: [&str; 2] = ["docker_container", "podman_container"];
 const EDITING: [&str; 4] = ["lineinfile", "blockinfile", "replace", "ini_file"];

@@ -3,11 +3,9 @@
 
 use std::sync::Arc;
 
-use model::{
-    Deployment, Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Process, Workload,
-};
+use crate::shared::prelude::*;
+use model::{Endpoint, EndpointKind, Instance, Networking, Parsed, Phase, Platform, Workload};
 use reading::compose::{Attachment, Project, Service};
-use reading::text::Text;
 
 pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
     let Project { name, folder, home, files, env_files, services, networks, volumes, fragment, problems } =

@@ -5,19 +5,17 @@ use std::sync::Arc;
 
 use super::docker;
 use crate::shared::cloud_init;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::yaml_fields::{at, items};
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
-use knowledge::script::{self, Command, DockerRun, Script, Shell};
+use knowledge::script::{DockerRun, Shell};
 use knowledge::{image, neighbour};
 use memchr::memmem;
-use model::{Deployment, Platform, gap};
+use model::Platform;
 use reading::compose::{self, Attachment, Network, Project, Service, Volume};
-use reading::container::{MountSource, Variable, Words};
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Candidate, FileId, Kind, Role, path};
-use reading::text::{HOLE, Slice, Text};
-use reading::yaml::Tree;
+use reading::container::Words;
+use reading::source::Kind;
+use reading::text::HOLE;
 
 /// The network of containers that name none.
 const DEFAULT: &str = "bridge";

@@ -2,15 +2,13 @@
 //! runner, so it is not read.
 
 use super::job::{network, variable};
+use crate::shared::prelude::*;
 use crate::shared::references::{with_variables, without_references};
 use crate::shared::yaml_fields::{at, items, words};
 use knowledge::neighbour::variables::names_servers;
-use model::gap;
 use reading::compose::Service;
-use reading::container::{Gap, Variable};
-use reading::hash::{HashMap, HashSet};
-use reading::text::Text;
-use reading::yaml::{NodeId, Plain, Tree};
+use reading::container::Gap;
+use reading::yaml::{NodeId, Plain};
 
 /// Mappings at the top of a file that are not jobs.
 const KEYWORDS: [&str; 6] = ["cache", "default", "image", "include", "variables", "workflow"];

@@ -1,8 +1,7 @@
 //! What the jobs of GitHub and GitLab have in common.
 
+use crate::shared::prelude::*;
 use reading::compose::Attachment;
-use reading::container::Variable;
-use reading::text::Text;
 
 /// The network of the services of a job.
 pub(super) const NETWORK: &str = "job";

@@ -3,13 +3,9 @@
 
 use super::docker;
 use crate::shared::dockerfiles;
-use crate::shared::reader::Reader;
-use model::{Deployment, Model, Platform, gap};
+use crate::shared::prelude::*;
+use model::Platform;
 use reading::compose::{Build, Project, Service};
-use reading::container::Variable;
-use reading::hash::HashSet;
-use reading::source::path;
-use reading::text::Text;
 
 /// A Dockerfile without any of these configures no server.
 const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.properties"];

@@ -9,12 +9,10 @@ pub(crate) mod kubernetes;
 mod lone_dockerfiles;
 mod workflows;
 
-use crate::shared::reader::Reader;
-use knowledge::script;
+use crate::shared::prelude::*;
 use kubernetes::Manifests;
-use model::{Deployment, Model, Platform};
+use model::Platform;
 use reading::compose;
-use reading::source::{Candidate, FileId, Role};
 
 /// What the platforms have found.
 pub(crate) struct Platforms {

@@ -3,17 +3,15 @@
 use super::docker_run::add_options;
 use super::job::{NETWORK, network, variable};
 use super::{docker, gitlab};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::references::without_references;
 use crate::shared::yaml_fields::{at, items};
+use knowledge::image;
 use knowledge::neighbour::variables::names_servers;
-use knowledge::{image, script};
-use model::{Deployment, Platform, STEPS};
+use model::{Platform, STEPS};
 use reading::compose::{self, Network, Project, Service};
-use reading::container::Variable;
-use reading::source::{Candidate, Content, FileId, Role, path};
-use reading::text::Text;
-use reading::yaml::{NodeId, Tree};
+use reading::source::Content;
+use reading::yaml::NodeId;
 
 pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Deployment> {
     let mut out = Vec::new();

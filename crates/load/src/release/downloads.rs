@@ -2,12 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use knowledge::kafka::mention::{self, Mention};
-use model::{Download, Model};
-use reading::source::{FileId, Span, path};
-use reading::text::Text;
+use model::Download;
 
 /// They only have the newest releases.
 const SERVERS: [&str; 3] =

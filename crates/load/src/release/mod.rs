@@ -10,14 +10,12 @@ mod settings;
 mod tools;
 mod unpacked;
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 pub(crate) use downloads::downloads;
 use knowledge::image::Family;
 use knowledge::kafka::mention::{self, Mention};
-use knowledge::kafka::version::{Named, VersionSet, with_kraft};
-use model::{Clusters, Evidence, Model, Node, NodeRef, Process, Table, Witness};
-use reading::source::{FileId, Span};
-use reading::text::Text;
+use knowledge::kafka::version::{Named, with_kraft};
+use model::{Clusters, Evidence, Table, Witness};
 use scripts::Scripts;
 use unpacked::Unpacked;
 

@@ -1,10 +1,8 @@
 //! The releases named in scripts and systemd units, for nodes with files near them.
 
+use crate::shared::prelude::*;
 use knowledge::kafka::mention;
-use model::{Evidence, Model, Witness};
-use reading::hash::HashMap;
-use reading::source::{Sources, path};
-use reading::text::Slice;
+use model::{Evidence, Witness};
 
 /// The releases named in scripts, by folder: the script's own, the one above it, and the next one.
 #[derive(Debug, Default)]

@@ -2,16 +2,15 @@
 //! release knows them.
 
 use super::is_kraft;
+use crate::shared::prelude::*;
 use knowledge::image::Family;
 use knowledge::kafka::accepted_values::{Verdict, accepts};
 use knowledge::kafka::catalog::{self, ChangeKind, Scope, Type};
 use knowledge::kafka::mention;
-use knowledge::kafka::setting::{Origin, Setting};
 use knowledge::kafka::storage_tool::{self, Kind, Server, Setting as Answer};
-use knowledge::kafka::version::{Named, VersionSet, with_kraft};
+use knowledge::kafka::version::{Named, with_kraft};
 use knowledge::script::Format;
-use model::{Evidence, Node, Witness};
-use reading::text::Text;
+use model::{Evidence, Witness};
 
 /// Keeps only the releases that know the node's keys, and the releases and classes named in their values.
 pub(super) fn narrow(node: &mut Node) {

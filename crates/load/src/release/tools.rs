@@ -1,11 +1,7 @@
 //! The release of a client's file that a tool reads in a container: that of the container's image.
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image;
-use knowledge::kafka::version::VersionSet;
-use model::Model;
-use reading::hash::HashMap;
-use reading::source::FileId;
 
 pub(super) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     let mut releases: HashMap<FileId, VersionSet> = HashMap::default();

@@ -1,9 +1,9 @@
 //! The release of a Kafka that is unpacked among the files, by the name of its jar: `libs/kafka_2.13-3.8.1.jar`.
 
+use crate::shared::prelude::*;
 use knowledge::kafka::mention;
 use model::{Evidence, Witness};
-use reading::hash::HashMap;
-use reading::source::{Files, path};
+use reading::source::Files;
 
 /// The releases, by the folder that has `libs` and `config`.
 #[derive(Debug)]

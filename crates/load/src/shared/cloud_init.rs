@@ -2,8 +2,7 @@
 
 use super::reader::Reader;
 use super::yaml_fields::{at, items};
-use reading::source::FileId;
-use reading::text::Text;
+use crate::shared::prelude::*;
 use reading::yaml::Kind;
 
 /// The script that cloud-init makes of `runcmd`, if the file contains `word`.

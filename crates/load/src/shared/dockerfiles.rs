@@ -1,11 +1,11 @@
 //! Reads Dockerfiles, and runs their commands.
 
 use super::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::image::dockerfile::{self, Built};
-use knowledge::script::{self, Disk, Original};
+use knowledge::script::{Disk, Original};
 use reading::compose::Build;
-use reading::container::Mount;
-use reading::source::{FileId, Kind, Span, path};
+use reading::source::Kind;
 
 /// The image that `build` describes, and the Dockerfile if it is a separate file.
 pub(crate) fn read(reader: &mut Reader<'_>, build: &Build) -> Option<(Built, Option<FileId>)> {

@@ -11,14 +11,10 @@ use super::binding;
 use super::names::Names;
 use super::program::{self, Entry, Inside};
 use super::reader::Reader;
+use crate::shared::prelude::*;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{self, Parser, Program, application};
-use model::Model;
-use reading::hash::{HashMap, HashSet};
-use reading::properties::Properties;
-use reading::source::{Candidate, FileId, Role, Sources, Span, path};
-use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Tree};
+use reading::yaml::{Kind, NodeId};
 
 /// What the configuration file of an application sets for one profile, or for all.
 pub(crate) struct Application {

@@ -11,6 +11,7 @@ pub(crate) mod framework;
 pub(crate) mod log;
 pub(crate) mod names;
 pub(crate) mod owner;
+pub(crate) mod prelude;
 pub(crate) mod program;
 pub(crate) mod reader;
 pub(crate) mod references;

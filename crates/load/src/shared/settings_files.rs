@@ -1,11 +1,10 @@
 //! The configuration files of programs beside the brokers, in the format of each program.
 
 use crate::shared::framework;
+use crate::shared::prelude::*;
 use crate::shared::program::{Entry, in_file};
-use crate::shared::reader::Reader;
-use knowledge::kafka::setting::Setting;
-use reading::source::{Content, Span};
-use reading::text::{Encoding, Text};
+use reading::source::Content;
+use reading::text::Encoding;
 use reading::{fluent_bit, logstash, toml, yaml};
 
 /// Is the file in YAML, by its name?

@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use super::reader::Reader;
 use super::standalone;
+use crate::shared::prelude::*;
 use knowledge::kafka::placeholder;
-use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
-use knowledge::script::{self, Call};
+use knowledge::script::Call;
 use reading::properties;
-use reading::text::Text;
 
 /// The settings in the `text` of such a file, if all of its keys are known.
 pub(crate) fn read(reader: &mut Reader<'_>, text: &Text) -> Option<Arc<KafkaSettings>> {

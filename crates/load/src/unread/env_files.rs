@@ -3,10 +3,8 @@
 use std::ops::Range;
 
 use super::{open_where, signs};
-use crate::shared::reader::Reader;
-use model::{Form, Model, Unread};
-use reading::hash::HashSet;
-use reading::source::{FileId, Span, path};
+use crate::shared::prelude::*;
+use model::{Form, Unread};
 
 /// `.env.node1`, `node1.env` or `env/node1`
 pub(super) fn is_env_file(file: &str) -> bool {

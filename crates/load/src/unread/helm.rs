@@ -4,12 +4,11 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 
 use super::signs::{self, names_server};
-use crate::shared::reader::{Reader, has_any};
+use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use crate::shared::yaml_fields::at;
 use model::{Form, Unread};
-use reading::hash::HashSet;
-use reading::source::{Candidate, FileId, Role, Span, path};
-use reading::yaml::{NodeId, Tree};
+use reading::yaml::NodeId;
 
 /// Values that only a chart for Kafka has (bitnami/charts `kafka`, 22 to 32).
 const OWN_VALUES: [&[&str]; 14] = [

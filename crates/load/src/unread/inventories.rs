@@ -4,11 +4,8 @@ use std::ops::Range;
 
 use super::signs::{self, says_kafka};
 use super::{extension, open_where};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use model::{Form, Unread};
-use reading::hash::HashSet;
-use reading::source::{Candidate, FileId, Role, Span, path};
-use reading::yaml::Tree;
 
 /// An inventory counts if it says Kafka, or if one of `files` near it is a Jinja template with the settings of a server.
 pub(super) fn find(

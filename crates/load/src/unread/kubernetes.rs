@@ -4,11 +4,10 @@ use super::helm::Charts;
 use super::signs::{self, names_server, says_kafka};
 use crate::platform::kubernetes::Manifests;
 use crate::platform::kubernetes::objects::{Object, Objects, SyntaxError, is_kustomization};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::{Form, Model, Unread};
-use reading::hash::HashSet;
-use reading::source::{File, Span};
+use model::{Form, Unread};
+use reading::source::File;
 
 pub(super) fn find(
     reader: &Reader<'_>,

@@ -12,12 +12,12 @@ use std::cell::LazyCell;
 
 use crate::platform::kubernetes::Manifests;
 use crate::shared::code_files;
-use crate::shared::reader::{Reader, has_any};
+use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use model::file_note::FileNote;
-use model::{Form, Model, Unread};
+use model::{Form, Unread};
 use reading::compose::Problem;
-use reading::hash::HashSet;
-use reading::source::{Candidate, Content, FileId, Role, Span, path, role_of};
+use reading::source::{Content, role_of};
 
 /// How the names of templates end.
 const TEMPLATES: [&str; 10] =

@@ -38,7 +38,7 @@ impl Model {
     /// How many containers or pods run the node; `None` if that is unknown.
     pub fn copies(&self, node: &Node) -> Option<u32> {
         let replicas = node.process.and_then(|at| self.process(at)?.workload().count.as_ref());
-        replicas.map_or(Some(1), |replicas| replicas.known()?.trim().parse().ok())
+        replicas.map_or(Some(1), |replicas| replicas.number())
     }
 
     /// Does the service have a container with its own addresses?

@@ -354,6 +354,11 @@ impl Text {
         self.place
     }
 
+    /// The number that it is, blanks aside, if all of it is known.
+    pub fn number<N: std::str::FromStr>(&self) -> Option<N> {
+        self.known()?.trim().parse().ok()
+    }
+
     /// The file of [`Text::place`].
     pub fn file(&self) -> FileId {
         self.place.file

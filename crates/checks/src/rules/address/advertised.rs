@@ -9,8 +9,7 @@ use super::{mixed_up, moved_port, publish_fix};
 use crate::rules::prelude::*;
 use crate::rules::quorum::unresolvable_voter_host::misspelt;
 use knowledge::neighbour::proxy::may_be_proxy;
-use model::{AdvertisedListener, Through, is_local};
-use reading::container::Port;
+use model::is_local;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -60,11 +59,11 @@ impl<'m> Look<'_, 'm> {
         // Reserved, so that no name server ever knows such a name (RFC 2606).
         if host.to_ascii_lowercase().ends_with(".invalid") {
             let message = format!("{} advertises the host {host}, which never resolves", node.title());
-            let finding = Diagnostic::at(Code::KL227, advertised.listener.host, message);
-            return Some(finding.label("reserved for names that do not exist").help(
+            let finding = Diagnostic::at(Code::KL227, advertised.listener.host, message).label("reserved for names that do not exist").help(
                 "Clients and other brokers are sent to a name that they cannot resolve (UnknownHostException). Advertise the name of the \
                  machine.",
-            ));
+            );
+            return Some(finding);
         }
         if address::is_loopback(host) {
             return self
@@ -132,12 +131,13 @@ impl<'m> Look<'_, 'm> {
                 advertised.listener.name
             ),
         };
-        Some(
-            Diagnostic::at(Code::KL228, advertised.listener.entry, message)
-                .label("no host: Kafka uses the name of the container")
-                .related_text(&port.text, "published for programs outside, which cannot resolve the id")
-                .help(format!("A client connects to its bootstrap server first, then to the advertised address. {advice}")),
-        )
+        let finding = Diagnostic::at(Code::KL228, advertised.listener.entry, message)
+            .label("no host: Kafka uses the name of the container")
+            .related_text(&port.text, "published for programs outside, which cannot resolve the id")
+            .help(format!(
+                "A client connects to its bootstrap server first, then to the advertised address. {advice}"
+            ));
+        Some(finding)
     }
 
     /// KL221: loopback, advertised to a broker in another place.
@@ -180,7 +180,7 @@ impl<'m> Look<'_, 'm> {
         }
         let (voters, _) = node.voters().filter(|_| between && node.is_for_each_voter())?;
         Some(
-            Diagnostic::at(Code::KL221, entry, format!("each machine of {} advertises {host} to the other brokers", node.name))
+            Diagnostic::at(Code::KL221, entry, format!("each machine of {node} advertises {host} to the other brokers"))
                 .label("each broker reads this as itself")
                 .related_value(voters.place(), "several machines")
                 .help("Each follower fetches from itself, so nothing is replicated. Advertise the name of each machine, as in the voter list."),
@@ -564,11 +564,11 @@ fn unopened_port(
     let message = format!("{} advertises {entry}, but listens on port {own}", node.title());
     let finding = Diagnostic::at(Code::KL226, entry, message)
         .label("clients and other brokers are sent here")
-        .related_value(advertised.opened.entry, "the port that is open");
-    Some(finding.help(
+        .related_value(advertised.opened.entry, "the port that is open").help(
         "The first connection of a client works, and the next one fails. Other brokers copy nothing from this one. Advertise the port of the \
          listener.",
-    ))
+    );
+    Some(finding)
 }
 
 /// Is this the listener between brokers, with the host under which the other voters reach the node's own port for the quorum?

@@ -4,8 +4,8 @@
 use super::projects::{Projects, project_of};
 use super::publish_fix::publish;
 use crate::rules::prelude::*;
-use knowledge::kafka::voter::{self, Voter};
-use model::{DeploymentRef, is_local};
+use knowledge::kafka::voter;
+use model::is_local;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
-use model::{AdvertisedListener, NodeRef, Through};
+use model::NodeRef;
 
 /// How many brokers each one is compared with, so that the time stays in proportion to their number.
 const FEW: usize = 16;
@@ -17,7 +17,7 @@ struct Advertiser<'m> {
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // Clients get the addresses of one listener at a time.
     let mut endpoints: BTreeMap<(&str, String, u16), Vec<Advertiser<'_>>> = BTreeMap::new();
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()) {
+    for node in cx.members().filter(|n| n.is_broker()) {
         for advertised in
             node.advertised_listeners().into_iter().filter(|t| t.setting.origin != Origin::Image)
         {

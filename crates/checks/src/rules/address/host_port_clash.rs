@@ -5,12 +5,11 @@
 use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
-use model::{ClusterRef, Networking};
-use reading::container::Port;
+use model::Networking;
 
 pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut hosts: BTreeMap<&str, Ports<'_>> = BTreeMap::new();
-    for node in cx.nodes(cx.cluster) {
+    for node in cx.members() {
         let Some(host) = node.machine() else { continue };
         let ports = hosts.entry(host).or_default();
         listens(ports, node, Who { node: Some(node), process: None, name: &node.name, is_ours: true });
@@ -265,10 +264,10 @@ fn clash(
 /// All containers of a service publish the same fixed port. A swarm handles that, Compose does not.
 fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Diagnostic> {
     let replicas = claim.who.process?.workload().count.as_ref()?;
-    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
+    let count: u32 = replicas.number().filter(|n| *n > 1)?;
     let node = claim.who.node?;
-    let message = format!("all {count} containers of {} publish host port {port}", node.name);
-    let mut finding = Diagnostic::at(Code::KL242, claim.value, message)
+    let message = format!("all {count} containers of {node} publish host port {port}");
+    let finding = Diagnostic::at(Code::KL242, claim.value, message)
     .label("the same host port for all of them")
     .related_value(replicas.slice().trim(), format!("{count} containers of one service"))
     .severity(Severity::Warning)
@@ -278,6 +277,5 @@ fn scaled(cx: &Context<'_>, port: u16, claim: &Claim<'_>) -> Option<Diagnostic> 
          per node, each with its own host port.",
     )
     .key("ports");
-    cx.about(node, &mut finding);
-    Some(finding)
+    Some(cx.about(node, finding))
 }

@@ -5,7 +5,6 @@
 use super::peers::Peers;
 use super::sent_astray::Callers;
 use crate::rules::prelude::*;
-use reading::container::Port;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let sends = VersionSet::since((3, 9, 0));
     let peers = Peers::new(cx, cx.cluster, |n| n.is_controller() || n.is_broker());
     let mut found: Option<Diagnostic> = None;
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_controller() && n.versions.meets(sends)) {
+    for node in cx.members().filter(|n| n.is_controller() && n.versions.meets(sends)) {
         let (Some((_, names)), Some((setting, advertised))) = (node.controller_names(), node.advertised())
         else {
             continue;

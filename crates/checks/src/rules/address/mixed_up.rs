@@ -1,7 +1,6 @@
 //! KL226: an advertised address with the port of another listener, or with the name of another node.
 
 use crate::rules::prelude::*;
-use model::{AdvertisedListener, Through};
 
 /// The node's own name, with the port of a listener that is of no use to these clients.
 pub(super) fn other_listener(
@@ -29,10 +28,11 @@ pub(super) fn other_listener(
         format!("{} advertises {entry}, but that is the port of the listener {}", node.title(), other.name);
     let finding = Diagnostic::at(Code::KL226, entry, message)
         .label("clients are sent here")
-        .related_value(other.entry, "the listener that answers");
-    Some(finding.help(format!(
-        "After their first connection, clients end up at a listener that {why}. Advertise port {own}."
-    )))
+        .related_value(other.entry, "the listener that answers")
+        .help(format!(
+            "After their first connection, clients end up at a listener that {why}. Advertise port {own}."
+        ));
+    Some(finding)
 }
 
 /// The name of another container, in which nothing has this port.
@@ -60,16 +60,13 @@ pub(super) fn other_node(
     }
     let entry = advertised.listener.entry;
     let message = format!("{} advertises {entry}, but that is the name of {}", node.title(), other.title());
-    let help = format!(
-        "Clients and other brokers are sent to the wrong container. Advertise {}:{own}.",
-        process.name
-    );
-    Some(
-        Diagnostic::at(Code::KL226, entry, message)
-            .label("nothing listens there")
-            .related_value(setting.place(), "the listeners there")
-            .help(help),
-    )
+    let help =
+        format!("Clients and other brokers are sent to the wrong container. Advertise {process}:{own}.");
+    let finding = Diagnostic::at(Code::KL226, entry, message)
+        .label("nothing listens there")
+        .related_value(setting.place(), "the listeners there")
+        .help(help);
+    Some(finding)
 }
 
 /// Does the port lead to the listener for programs on the host, which may know any name?

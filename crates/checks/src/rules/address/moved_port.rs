@@ -3,7 +3,6 @@
 
 use super::sent_astray::Callers;
 use crate::rules::prelude::*;
-use model::{AdvertisedListener, Through};
 
 pub(super) fn judge<'m>(
     cx: &Context<'m>,

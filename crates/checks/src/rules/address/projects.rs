@@ -1,7 +1,6 @@
 //! Whether the nodes of a cluster are in one project, where names without dots are enough.
 
 use crate::rules::prelude::*;
-use model::DeploymentRef;
 
 /// The projects that the nodes of one kind belong to.
 pub(super) struct Projects<'m> {

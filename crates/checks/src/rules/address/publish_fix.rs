@@ -14,7 +14,7 @@ pub(super) fn publish(
     let is_taken = node.process.is_none_or(|at| cx.model.may_publish(at.deployment, port));
     match new_lines::port(cx, process, port, target).filter(|_| !is_taken) {
         Some(edit) => {
-            let message = format!("publish port {port} of {}", node.name);
+            let message = format!("publish port {port} of {node}");
             finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })
         }
         None => finding,

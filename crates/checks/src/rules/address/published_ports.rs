@@ -3,7 +3,6 @@
 use super::projects::in_one_project;
 use crate::rules::prelude::*;
 use model::is_local;
-use reading::container::Port;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -104,13 +103,12 @@ fn overexposed(node: &Node, entry: &[Port]) -> Option<Diagnostic> {
         "{} publishes its controller port {number}, but all nodes of the cluster share a network",
         node.title()
     );
-    Some(
-        Diagnostic::at(Code::KL244, port.text.slice(), message)
+    let finding = Diagnostic::at(Code::KL244, port.text.slice(), message)
         .label("open to other hosts")
         .related_value(listener.entry, "the controller listener")
         .help(
             "The nodes reach each other without it, and anyone who can connect to a controller can change the whole cluster. \
              Remove the entry, or put 127.0.0.1: in front of it to publish it on this host only.",
-        ),
-    )
+        );
+    Some(finding)
 }

@@ -1,8 +1,7 @@
 //! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
 
 use crate::rules::prelude::*;
-use model::connections::{Connection, Onward, Place};
-use model::{AdvertisedListener, Through};
+use model::connections::{Onward, Place};
 
 /// How many programs each advertised address is checked for.
 const FEW: usize = 32;

@@ -1,7 +1,7 @@
 //! KL247: a published port, or the address that a client asks, that leads to a listener that the broker does not advertise.
 
 use crate::rules::prelude::*;
-use model::connections::{Answer, Connection};
+use model::connections::Answer;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let start = out.len();
@@ -40,8 +40,7 @@ fn asked(connection: &Connection<'_>) -> Option<Diagnostic> {
         connection.caller,
         node.title()
     );
-    Some(
-        Diagnostic::at(Code::KL247, connection.asked, message)
+    let finding = Diagnostic::at(Code::KL247, connection.asked, message)
             .label(format!("leads to {name}"))
             .related_value(listener.entry, "opened here")
             .related_value(setting.place(), format!("without {name}"))
@@ -50,8 +49,8 @@ fn asked(connection: &Connection<'_>) -> Option<Diagnostic> {
                  {name}://{address} to advertised.listeners."
             ))
             .node(&node.name)
-            .key(connection.key),
-    )
+            .key(connection.key);
+    Some(finding)
 }
 
 fn published(cx: &OneNode<'_>, out: &mut Sink) {
@@ -75,8 +74,7 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
         let name = listener.name;
         let message =
             format!("{} publishes the port of {name}, but does not advertise this listener", node.title());
-        out.push(
-            Diagnostic::at(Code::KL247, port.slice(), message)
+        let finding = Diagnostic::at(Code::KL247, port.slice(), message)
             .label(format!("leads to {name}"))
             .related_value(listener.entry, "opened here")
             .related_value(setting.place(), format!("without {name}"))
@@ -85,7 +83,7 @@ fn published(cx: &OneNode<'_>, out: &mut Sink) {
                  such as {name}://{outside}, to advertised.listeners."
             ))
             .node(&node.name)
-            .key("advertised.listeners"),
-        );
+            .key("advertised.listeners");
+        out.push(finding);
     }
 }

@@ -59,7 +59,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// A file that was copied from another machine, and still has that one's address in `listeners`.
 pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
-    let on_hosts = || cx.nodes(cx.cluster).filter(|node| node.process.is_none());
+    let on_hosts = || cx.members().filter(|node| node.process.is_none());
     let is_machine = |host: &&str| !address::is_wildcard(host) && !address::stays_on_machine(host);
     // The voter list says where each controller is.
     let mut owners: HashMap<&str, &Node> = HashMap::default();
@@ -91,17 +91,16 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
             node.title(),
             other.title()
         );
-        out.push(
-            Diagnostic::at(Code::KL246, listener.entry, message)
-                .label(format!("by its voter list, this node is on {home}"))
-                .related(other.anchor, "the node on that machine")
-                .help(format!(
-                    "Kafka stops with `Cannot assign requested address`. Leave out the host: {name}://:{}.",
-                    listener.port_text
-                ))
-                .node(&node.name)
-                .key("listeners"),
-        );
+        let finding = Diagnostic::at(Code::KL246, listener.entry, message)
+            .label(format!("by its voter list, this node is on {home}"))
+            .related(other.anchor, "the node on that machine")
+            .help(format!(
+                "Kafka stops with `Cannot assign requested address`. Leave out the host: {name}://:{}.",
+                listener.port_text
+            ))
+            .node(&node.name)
+            .key("listeners");
+        out.push(finding);
     }
 }
 

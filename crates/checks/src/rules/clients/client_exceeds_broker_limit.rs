@@ -70,8 +70,8 @@ fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) ->
         return None;
     }
     let message = format!(
-        "this sink of Flink asks for transactions of one hour, but {} allows at most {} ms",
-        node.name, limit.value
+        "this sink of Flink asks for transactions of one hour, but {node} allows at most {} ms",
+        limit.value
     );
     let finding = Diagnostic::new(Code::KL806, sink, message)
         .label(format!("{TRANSACTION} is not set"))
@@ -87,8 +87,8 @@ fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) ->
 
 fn with_limit(finding: Diagnostic, node: &Node, limit: Number<'_>) -> Diagnostic {
     match limit.setting {
-        Some(other) => finding.related_value(other.place(), format!("the limit of {}", node.name)),
-        None => finding.related(node.anchor, format!("{} has Kafka's default", node.name)),
+        Some(other) => finding.related_value(other.place(), format!("the limit of {node}")),
+        None => finding.related(node.anchor, format!("{node} has Kafka's default")),
     }
     .node(&node.name)
 }
@@ -102,10 +102,8 @@ fn beyond(rule: &Rule, client: &Side<'_>, node: &Node, limit: Number<'_>) -> Opt
     let is_beyond = if rule.is_minimum { value < limit.value } else { value > limit.value };
     let (word, advice) = if rule.is_minimum { ("at least", "Raise") } else { ("at most", "Lower") };
     is_beyond.then(|| {
-        let message = format!(
-            "{} sets {} to {value}, but {} allows {word} {}",
-            client.name, rule.key, node.name, limit.value
-        );
+        let message =
+            format!("{} sets {} to {value}, but {node} allows {word} {}", client.name, rule.key, limit.value);
         let finding = Diagnostic::at(Code::KL806, setting.place(), message)
             .label(format!("{word} {} is allowed", limit.value))
             .severity(Severity::Error)

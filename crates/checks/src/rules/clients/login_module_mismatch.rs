@@ -5,7 +5,6 @@
 
 use crate::rules::prelude::*;
 use knowledge::kafka::jaas;
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::neighbour::login::{Credentials, Login, Own, Used};
 use model::Link;
 

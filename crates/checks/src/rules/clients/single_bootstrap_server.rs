@@ -1,14 +1,13 @@
 //! KL834: a client that only knows one broker of a cluster that would survive without it.
 
 use crate::rules::prelude::*;
-use model::connections::Connection;
 
 /// How many other nodes are asked whether they have the same address.
 const FEW: usize = 16;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_optional = |node: &Node| cx.process_of(node).is_some_and(|s| !s.workload().profiles.is_empty());
-    let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_optional(node)).count();
+    let brokers = cx.members().filter(|node| node.is_broker() && !is_optional(node)).count();
     if brokers < 2 {
         return;
     }
@@ -59,5 +58,5 @@ fn is_its_alone(cx: &OneCluster<'_>, connection: &Connection<'_>) -> bool {
             })
     };
     !cx.model.platform(answer.node.process).has_flat_network()
-        && !cx.nodes(cx.cluster).take(FEW).any(|node| node != answer.node && answers_too(node))
+        && !cx.members().take(FEW).any(|node| node != answer.node && answers_too(node))
 }

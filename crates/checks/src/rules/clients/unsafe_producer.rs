@@ -4,10 +4,10 @@ use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With a single broker, there is nobody else to wait for.
-    if cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() < 2 {
+    if cx.members().filter(|n| n.is_broker()).count() < 2 {
         return;
     }
-    for client in cx.cluster.clients.iter().filter_map(|c| cx.model.clients.get(*c)) {
+    for client in cx.clients() {
         let acks = client.settings_as(ClientKind::Producer).filter_map(|settings| settings.get("acks"));
         for setting in acks {
             let Some(value @ ("0" | "1")) = setting.value.known().map(str::trim) else { continue };

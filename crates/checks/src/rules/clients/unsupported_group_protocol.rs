@@ -10,7 +10,7 @@ const PROTOCOLS: &str = "group.coordinator.rebalance.protocols";
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = brokers(cx, cx.cluster);
     let Some((node, why)) = brokers.iter().find_map(|node| Some((node, refuses(node)?))) else { return };
-    let clients = cx.cluster.clients.iter().filter_map(|c| cx.model.clients.get(*c));
+    let clients = cx.clients();
     for client in clients {
         let set = client.settings_as(ClientKind::Consumer).filter_map(|s| s.get("group.protocol"));
         let newer =

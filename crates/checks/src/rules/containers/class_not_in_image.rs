@@ -77,13 +77,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 setting.key()
             ),
         };
-        let message = format!("{} does not start, because {} has no class {name}", node.name, family.title());
-        out.push(
-            Diagnostic::at(Code::KL619, class, message)
-                .label("not in this image")
-                .help(format!("Kafka stops with \"Class {name} cannot be found\". {help}"))
-                .key(setting.key()),
-        );
+        let message = format!("{node} does not start, because {} has no class {name}", family.title());
+        let finding = Diagnostic::at(Code::KL619, class, message)
+            .label("not in this image")
+            .help(format!("Kafka stops with \"Class {name} cannot be found\". {help}"))
+            .key(setting.key());
+        out.push(finding);
     }
 }
 

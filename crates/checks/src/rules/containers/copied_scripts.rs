@@ -2,7 +2,6 @@
 
 use crate::rules::prelude::*;
 use knowledge::image::dockerfile::Built;
-use knowledge::script::Script;
 
 /// A script that is started by its path, and not by a shell before it.
 pub(crate) struct Started {

@@ -3,7 +3,6 @@
 use super::health_command::{TOOLS, is_one_command};
 use crate::rules::prelude::*;
 use reading::compose::Dependency;
-use reading::container::Words;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.extend(judge(cx));
@@ -15,9 +14,7 @@ fn judge(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     let mut starts = Starts { cx, known: HashMap::default() };
     // The voters that wait, each with what it waits for.
     let mut waiting: Vec<(ProcessRef, Wait<'_>)> = Vec::new();
-    for node in
-        cx.nodes(cx.cluster).filter(|n| n.is_controller() && n.id().is_some_and(|id| ids.contains(&id)))
-    {
+    for node in cx.members().filter(|n| n.is_controller() && n.id().is_some_and(|id| ids.contains(&id))) {
         let Some(at) = node.process else { continue };
         if let Some(wait) = starts.waits(at, 0) {
             waiting.push((at, wait));

@@ -32,13 +32,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
     let message =
         format!("{} formats its storage at each start, which fails from the second one on", node.title());
-    out.push(
-        Diagnostic::new(Code::KL624, format.span, message)
-            .label("without --ignore-formatted")
-            .help(help)
-            .key("cluster.id")
-            .severity(severity),
-    );
+    let finding = Diagnostic::new(Code::KL624, format.span, message)
+        .label("without --ignore-formatted")
+        .help(help)
+        .key("cluster.id")
+        .severity(severity);
+    out.push(finding);
 }
 
 /// Is it in the `CMD` or `ENTRYPOINT` of the Dockerfile that copies the node's file?

@@ -68,12 +68,10 @@ pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
                 .map(|(name, value)| (name, value))
         };
         out.extend(
-            options.find_map(|(name, value)| judge(name, value, java)).or_else(|| jmx_port(variable)).map(
-                |mut finding| {
-                    node.into_iter().for_each(|node| cx.about(node, &mut finding));
-                    finding
-                },
-            ),
+            options
+                .find_map(|(name, value)| judge(name, value, java))
+                .or_else(|| jmx_port(variable))
+                .map(|finding| cx.about(node, finding)),
         );
     }
 }
@@ -167,11 +165,10 @@ fn removed(value: &Text, java: u32) -> Option<Diagnostic> {
             "Leave it out: Java has good defaults, and Kafka's own start script chooses the collector G1."
         };
         let message = format!("Java does not start with the option {option}");
-        Some(
-            Diagnostic::at(Code::KL618, option, message)
-                .label(format!("no longer exists in Java {since}"))
-                .help(format!("Java stops with \"Unrecognized VM option\", so Kafka never runs. {advice}")),
-        )
+        let finding = Diagnostic::at(Code::KL618, option, message)
+            .label(format!("no longer exists in Java {since}"))
+            .help(format!("Java stops with \"Unrecognized VM option\", so Kafka never runs. {advice}"));
+        Some(finding)
     })
 }
 
@@ -208,12 +205,11 @@ fn heap(name: &Text, value: &Text) -> Option<Diagnostic> {
             let message = format!(
                 "Java does not start, because its heap begins with {least} (-Xms) but may only have {most} (-Xmx)"
             );
-            return Some(
-                Diagnostic::at(Code::KL618, least, message)
+            let finding = Diagnostic::at(Code::KL618, least, message)
                     .label("more than the maximum")
                     .related_value(most, "the maximum")
-                    .help("Java stops with \"Initial heap size set to a larger value than the maximum heap size\". Set both to the same size."),
-            );
+                    .help("Java stops with \"Initial heap size set to a larger value than the maximum heap size\". Set both to the same size.");
+            return Some(finding);
         }
     }
     let first = jvm::options(value).next()?;

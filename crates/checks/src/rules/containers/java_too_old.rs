@@ -13,12 +13,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // With several, any of them may run Kafka.
         let java = script.javas.first().filter(|_| script.javas.iter().all(|(_, java)| *java < NEEDED));
         let Some(((place, java), (release, _))) = java.zip(script.releases.first()) else { continue };
-        let mut finding =
-            Diagnostic::new(Code::KL623, *place, format!("Kafka 4 does not run with Java {java}"))
-                .label("too old")
-                .related(*release, "this release")
-                .help("It stops with UnsupportedClassVersionError. Brokers and tools need Java 17 or later.");
-        cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
-        out.push(finding);
+        let finding = Diagnostic::new(Code::KL623, *place, format!("Kafka 4 does not run with Java {java}"))
+            .label("too old")
+            .related(*release, "this release")
+            .help("It stops with UnsupportedClassVersionError. Brokers and tools need Java 17 or later.");
+        out.push(cx.about(cx.started_by(script.file), finding));
     }
 }

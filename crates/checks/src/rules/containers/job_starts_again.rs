@@ -10,15 +10,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             ["while sleep", "while true", "while :"].iter().any(|head| word.as_str().contains(head))
         };
         let Some(restart) = always.filter(|_| !process.words().any(is_endless)) else { continue };
-        let message =
-            format!("{} creates topics and ends, but Docker starts it again each time", process.name);
-        out.push(
-            Diagnostic::at(Code::KL641, restart.slice(), message)
-                .label("restarts it even after it succeeds")
-                .help(
-                    "The job runs in a loop, and brings back topics that you delete. Write restart: \"no\".",
-                )
-                .key("restart"),
-        );
+        let message = format!("{process} creates topics and ends, but Docker starts it again each time");
+        let finding = Diagnostic::at(Code::KL641, restart.slice(), message)
+            .label("restarts it even after it succeeds")
+            .help("The job runs in a loop, and brings back topics that you delete. Write restart: \"no\".")
+            .key("restart");
+        out.push(finding);
     }
 }

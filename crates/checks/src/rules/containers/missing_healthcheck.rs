@@ -1,7 +1,6 @@
 //! KL614: a service that waits for the health of a node that has no health check.
 
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // One finding for each service without a health check that others wait for.

@@ -3,7 +3,6 @@
 //! Source: apache/kafka#18389 (KAFKA-18229), which moved these files to `config` in 4.0.
 
 use crate::rules::prelude::*;
-use knowledge::script::Command;
 
 const FOLDER: &str = "config/kraft/";
 
@@ -18,9 +17,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         };
         let mut named = node.formats.iter().filter_map(|f| f.config.as_ref());
         if let Some(file) = named.find(|f| f.as_str().contains(FOLDER) && !is_mounted(f.as_str())) {
-            let mut finding = finding(file);
-            cx.about(node, &mut finding);
-            out.push(finding);
+            let finding = finding(file);
+            out.push(cx.about(node, finding));
         }
     }
     for script in cx.model.scripts.for_kafka().filter(|script| script.only_names(four)) {

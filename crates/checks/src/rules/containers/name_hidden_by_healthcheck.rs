@@ -47,12 +47,11 @@ fn controller(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Di
         "{} needs the name {host} to start, but Swarm hides it until the service is healthy",
         node.title()
     );
-    let mut finding = finding(voter.address.host, message).related(test.span, "the health check").help(
+    let finding = finding(voter.address.host, message).related(test.span, "the health check").help(
         "The controller stops with `UnknownHostException`, and Swarm starts it again and again. Remove the health check, or set `hostname` \
          to the same name if there is only one voter.",
     );
-    cx.about(node, &mut finding);
-    Some(finding)
+    Some(cx.about(node, finding))
 }
 
 /// A health check of a node or a known program that asks the name of its own service.

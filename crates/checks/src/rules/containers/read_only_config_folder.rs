@@ -29,12 +29,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             "{} cannot write its configuration to {folder}, because the mount there is read-only",
             node.title()
         );
-        out.push(
-            Diagnostic::at(Code::KL629, target.slice(), message)
+        let finding = Diagnostic::at(Code::KL629, target.slice(), message)
             .label("the start script of the image writes here")
             .help(format!("The container stops before Kafka starts. Mount only the single files that you need, each {how}."))
-            .key("server.properties"),
-        );
+            .key("server.properties");
+        out.push(finding);
         return;
     }
     let read_only = process.read_only.as_ref().filter(|v| v.known().is_some_and(|v| v.trim() == "true"));
@@ -48,10 +47,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         "{} cannot write its configuration to {folder}, because the whole container is read-only",
         node.title()
     );
-    out.push(
-        Diagnostic::at(Code::KL629, value.slice(), message)
-            .label("only mounts are writable")
-            .help(format!("The container stops before Kafka starts. Remove this line{advice}."))
-            .key("read_only"),
-    );
+    let finding = Diagnostic::at(Code::KL629, value.slice(), message)
+        .label("only mounts are writable")
+        .help(format!("The container stops before Kafka starts. Remove this line{advice}."))
+        .key("read_only");
+    out.push(finding);
 }

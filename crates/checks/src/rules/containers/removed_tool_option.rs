@@ -6,7 +6,6 @@ use super::health_command::TOOLS;
 use crate::rules::prelude::*;
 use knowledge::image;
 use knowledge::kafka::version::Parts;
-use knowledge::script::Script;
 use knowledge::spelling::is_near;
 
 /// The tools, the option, the first release without it, and what to write instead.
@@ -145,12 +144,10 @@ fn misspelt(tool: &str, word: &Text) -> Option<Diagnostic> {
     let right =
         if (tool, right) == ("kafka-console-consumer", "--partitions") { "--partition" } else { right };
     let message = format!("{tool} has no option {name}");
-    let finding = Diagnostic::at(Code::KL622, word.slice().range(0..name.len()), message);
-    Some(
-        finding
-            .label("unknown option")
-            .help(format!("The tool stops without doing anything. Write {right}.")),
-    )
+    let finding = Diagnostic::at(Code::KL622, word.slice().range(0..name.len()), message)
+        .label("unknown option")
+        .help(format!("The tool stops without doing anything. Write {right}."));
+    Some(finding)
 }
 
 fn is_option(word: &Text, option: &str) -> bool {

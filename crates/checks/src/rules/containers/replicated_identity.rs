@@ -10,9 +10,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let pod = cx.model.pod(node)?;
     let replicas = pod.count.as_ref().filter(|_| !pod.may_change(node))?;
-    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
+    let count: u32 = replicas.number().filter(|n| *n > 1)?;
     let (id, setting) = (node.id()?, node.id_setting()?);
-    let message = format!("node id {id} is used by all {count} pods of {}", node.name);
+    let message = format!("node id {id} is used by all {count} pods of {node}");
     let finding = Diagnostic::at(Code::KL608, setting.value.slice().trim(), message)
         .label("each pod gets this id")
         .related_value(replicas.slice().trim(), format!("{count} pods"))
@@ -27,10 +27,10 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
 /// All containers of a service get the same environment.
 fn scaled(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let replicas = cx.model.process(node.process?)?.workload().count.as_ref()?;
-    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| *n > 1)?;
+    let count: u32 = replicas.number().filter(|n| *n > 1)?;
     let id = node.id()?;
     let setting = node.id_setting()?;
-    let message = format!("node id {id} is used by all {count} containers of {}", node.name);
+    let message = format!("node id {id} is used by all {count} containers of {node}");
     let finding = Diagnostic::at(Code::KL608, setting.value.slice().trim(), message)
         .label("each container gets this id")
         .related_value(replicas.slice().trim(), format!("{count} containers of one service"))

@@ -3,7 +3,7 @@
 //! Sources: compose-go `types/project.go` (profiles); docker/cli `cli/compose/types/types.go`, and moby#46827, for `docker stack deploy`.
 
 use crate::rules::prelude::*;
-use model::{DeploymentRef, Start};
+use model::Start;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for start in cx.model.scripts.iter().flat_map(|script| &script.starts) {
@@ -44,9 +44,8 @@ impl<'m> Started<'m> {
             let count: u32 = count.parse().ok().filter(|count| *count > 1)?;
             let (node, _) = self.nodes(cx).find(|(_, process)| process.name.as_str() == name)?;
             let (id, setting) = (node.id()?, node.id_setting()?);
-            let message = format!("node id {id} is used by all {count} containers of {}", node.name);
-            Some(
-                Diagnostic::at(Code::KL608, word.slice(), message)
+            let message = format!("node id {id} is used by all {count} containers of {node}");
+            let finding = Diagnostic::at(Code::KL608, word.slice(), message)
                     .label(format!("{count} containers of one service"))
                     .related_value(setting.value.slice().trim(), "each container gets this id")
                     .help(
@@ -54,8 +53,8 @@ impl<'m> Started<'m> {
                          the same settings. Write a separate service for each node.",
                     )
                     .key(setting.key())
-                    .node(&node.name),
-            )
+                    .node(&node.name);
+            Some(finding)
         })
     }
 
@@ -73,16 +72,14 @@ impl<'m> Started<'m> {
                 })
             })?;
         let profile = other.workload().profiles.first()?;
-        let message =
-            format!("{} depends on {}, which this command does not start", process.name, other.name);
-        Some(
-            Diagnostic::at(Code::KL637, on.service.slice(), message)
+        let message = format!("{process} depends on {}, which this command does not start", other.name);
+        let finding = Diagnostic::at(Code::KL637, on.service.slice(), message)
                 .label("switched off")
                 .related_text(profile, "only started with this profile")
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("Compose refuses to start anything: \"depends on undefined service\". Remove `profiles`, or start with --profile {profile}."))
-                .key("profiles"),
-        )
+                .key("profiles");
+        Some(finding)
     }
 
     /// KL637: too few voters are started for a majority.
@@ -109,13 +106,12 @@ impl<'m> Started<'m> {
             off.len(),
             join_names(&names)
         );
-        Some(
-            Diagnostic::at(Code::KL637, profile.slice(), message)
+        let finding = Diagnostic::at(Code::KL637, profile.slice(), message)
                 .label("only started with this profile")
                 .related_text(&self.start.verb, "started without a profile")
                 .help(format!("The others find no majority, so no leader is elected and no broker starts. Remove `profiles`, or start with --profile {profile}."))
-                .key("profiles"),
-        )
+                .key("profiles");
+        Some(finding)
     }
 
     /// KL638: what `docker stack deploy` refuses or ignores.
@@ -158,19 +154,14 @@ impl<'m> Started<'m> {
             let is_alias = process.instance.aliases().any(|a| a.as_str() == host);
             let (_, advertised) = node.advertised().filter(|_| !is_hostname && !is_alias)?;
             let listener = advertised.iter().find(|l| l.host.known() == Some(host))?;
-            let message =
-                format!("nobody finds {} under the name {host} in a stack of Docker Swarm", node.name);
-            Some(
-                Diagnostic::at(Code::KL638, listener.host, message)
-                    .label("not known to other containers")
-                    .related_text(name, "ignored by docker stack deploy")
-                    .help(format!(
-                        "Swarm only knows services by their own names. Advertise {} instead.",
-                        process.name
-                    ))
-                    .key("container_name")
-                    .node(&node.name),
-            )
+            let message = format!("nobody finds {node} under the name {host} in a stack of Docker Swarm");
+            let finding = Diagnostic::at(Code::KL638, listener.host, message)
+                .label("not known to other containers")
+                .related_text(name, "ignored by docker stack deploy")
+                .help(format!("Swarm only knows services by their own names. Advertise {process} instead."))
+                .key("container_name")
+                .node(&node.name);
+            Some(finding)
         })
     }
 }

@@ -9,7 +9,6 @@ use super::copied_scripts;
 use super::mounted_scripts::mounted_script;
 use super::tool_not_in_image::misnamed;
 use crate::rules::prelude::*;
-use knowledge::script::{Command, Script};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.iter() {
@@ -31,10 +30,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                     .or_else(|| sent_to_host(cx, node, command)),
                 _ => None,
             };
-            out.extend(found.map(|mut finding| {
-                cx.about(node, &mut finding);
-                finding
-            }));
+            out.extend(found.map(|finding| cx.about(node, finding)));
         }
     }
 }
@@ -128,12 +124,11 @@ fn not_found(node: &Node, command: &Command) -> Option<Diagnostic> {
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
     let (label, advice) = misnamed(node.image.family, tool(command)?, program)?;
-    let message = format!("a script runs {program} in {}, where it is not found", node.name);
-    Some(
-        Diagnostic::at(Code::KL626, word.slice(), message)
-            .label(label)
-            .help(format!("The command fails: `executable file not found`. {advice}")),
-    )
+    let message = format!("a script runs {program} in {node}, where it is not found");
+    let finding = Diagnostic::at(Code::KL626, word.slice(), message)
+        .label(label)
+        .help(format!("The command fails: `executable file not found`. {advice}"));
+    Some(finding)
 }
 
 fn own<'c>(command: &'c Command) -> Option<Asked<'c>> {
@@ -145,8 +140,8 @@ fn own<'c>(command: &'c Command) -> Option<Asked<'c>> {
 fn in_new_container(node: &Node, command: &Command) -> Option<Diagnostic> {
     let asked = own(command)?;
     let message = format!(
-        "the tool looks for Kafka at {}:{}, but it runs in a new container, and not in that of {}",
-        asked.host, asked.port, node.name
+        "the tool looks for Kafka at {}:{}, but it runs in a new container, and not in that of {node}",
+        asked.host, asked.port
     );
     Some(Diagnostic::at(Code::KL801, asked.place, message).label("the new container itself").help(
         "`docker compose run` starts a second container of the service, in which no Kafka runs. Use `docker compose exec`, which runs the \
@@ -161,21 +156,20 @@ fn no_listener(node: &Node, command: &Command) -> Option<Diagnostic> {
         return None;
     }
     let message =
-        format!("the tool asks port {} in the container of {}, where no listener is", asked.port, node.name);
-    Some(
-        Diagnostic::at(Code::KL801, asked.place, message)
+        format!("the tool asks port {} in the container of {node}, where no listener is", asked.port);
+    let finding = Diagnostic::at(Code::KL801, asked.place, message)
             .label("no listener has this port")
             .related_value(setting.place(), "its listeners")
-            .help("The command runs inside the container, where published ports do not exist. Use the port of one of the listeners."),
-    )
+            .help("The command runs inside the container, where published ports do not exist. Use the port of one of the listeners.");
+    Some(finding)
 }
 
 fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diagnostic> {
     let asked = own(command).filter(|_| cx.model.alone_in_stack(node))?;
     let advertised = only_on_host(cx, node, command, &asked)?;
     let message = format!(
-        "a tool in {} asks {}:{} and is sent to port {}, which only the host has",
-        node.name, asked.host, asked.port, advertised.port_text
+        "a tool in {node} asks {}:{} and is sent to port {}, which only the host has",
+        asked.host, asked.port, advertised.port_text
     );
     let is_for_containers = |l: &Listener<'_>| {
         l.host()
@@ -186,12 +180,11 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diag
         Some(other) => format!("Ask {}:{} instead.", other.host, other.port_text),
         None => "Add a listener that advertises the name of the service, and ask that one.".to_owned(),
     };
-    Some(
-        Diagnostic::at(Code::KL226, asked.place, message)
-            .label("the listener for programs on the host")
-            .related_value(advertised.entry, "nothing listens here in the container")
-            .help(format!("Only the first connection works, and the tool then times out. {advice}")),
-    )
+    let finding = Diagnostic::at(Code::KL226, asked.place, message)
+        .label("the listener for programs on the host")
+        .related_value(advertised.entry, "nothing listens here in the container")
+        .help(format!("Only the first connection works, and the tool then times out. {advice}"));
+    Some(finding)
 }
 
 fn port_again(node: &Node, call: &Command, command: &Command) -> Option<Diagnostic> {
@@ -203,7 +196,7 @@ fn port_again(node: &Node, call: &Command, command: &Command) -> Option<Diagnost
 /// `how`: the command that clears a variable.
 fn inherits(node: &Node, tool: Span, taken: &Taken, how: &str) -> Diagnostic {
     let Taken { name, value, what, stops } = taken;
-    let message = format!("the tool tries to open {what} that {} already uses", node.name);
+    let message = format!("the tool tries to open {what} that {node} already uses");
     Diagnostic::new(Code::KL628, tool, message)
         .label(format!("inherits {name}"))
         .related_text(value, "used by Kafka and by each tool in its container")

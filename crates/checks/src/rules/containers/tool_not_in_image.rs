@@ -5,10 +5,8 @@
 
 use super::mounted_scripts::mounted_script;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::image::{self, contents};
 use knowledge::neighbour::library::is_line;
-use knowledge::script::{Command, Script};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);
@@ -37,7 +35,7 @@ fn install(node: &Node) -> Option<Diagnostic> {
     let is_bare = matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
         && node.versions.within(VersionSet::since((4, 3, 0)));
     built.runs.iter().find_map(|run| {
- let (script, as_user, run) = (run.script(), &run.user, &run.text);
+        let (script, as_user, run) = (run.script(), &run.user, &run.text);
         let mut words = script.commands.iter().flat_map(|c| &c.words);
         let word = words.find(|w| MANAGERS.contains(&w.text.as_str()))?;
         let name = word.text.as_str();
@@ -50,27 +48,24 @@ fn install(node: &Node) -> Option<Diagnostic> {
             return None;
         }
         if is_bare {
-            let message = format!("the image of {} cannot be built: {name} is not found in {}", node.name, built.base);
-            return Some(
-                Diagnostic::new(Code::KL626, word.span, message)
-                    .label("no package manager from 8.3 on")
-                    .help("Copy the program from another stage with COPY --from, or build on an earlier release.")
-                    .key(name),
-            );
+            let message =
+                format!("the image of {node} cannot be built: {name} is not found in {}", built.base);
+            let finding = Diagnostic::new(Code::KL626, word.span, message)
+                .label("no package manager from 8.3 on")
+                .help("Copy the program from another stage with COPY --from, or build on an earlier release.")
+                .key(name);
+            return Some(finding);
         }
         if !own.contains(&name) {
-            let message = format!("the image of {} cannot be built: {name} is not found in {}", node.name, built.base);
-            return Some(
-                Diagnostic::new(Code::KL626, word.span, message)
-                    .label("another distribution's")
-                    .help(format!(
-                        "This image has {first}. Write USER root before it, and USER {user} after it."
-                    ))
-                    .key(name),
-            );
+            let message =
+                format!("the image of {node} cannot be built: {name} is not found in {}", built.base);
+            let finding = Diagnostic::new(Code::KL626, word.span, message)
+                .label("another distribution's")
+                .help(format!("This image has {first}. Write USER root before it, and USER {user} after it."))
+                .key(name);
+            return Some(finding);
         }
-        let message =
-            format!("the image of {} cannot be built: {name} needs root, but runs as {user}", node.name);
+        let message = format!("the image of {node} cannot be built: {name} needs root, but runs as {user}");
         as_user.is_none().then(|| {
             Diagnostic::new(Code::KL626, word.span, message)
                 .label("not allowed to install anything")
@@ -94,17 +89,16 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .find_map(|script| wrong_call(process, script, family))?;
     let (what, help) = misnamed(family, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
-    let message = format!("{} runs {file}, which is not found in its image", process.name);
+    let message = format!("{process} runs {file}, which is not found in its image");
     // A copy of the image may have more, and a branch may be there for another image.
     let is_certain = Reference::parse(image.as_str()).is_official() && !command.is_conditional;
-    Some(
-        Diagnostic::at(Code::KL626, word.slice(), message)
-            .severity(if is_certain { Severity::Error } else { Severity::Warning })
-            .label(what)
-            .related_text(image, "the image")
-            .help(help)
-            .key(name),
-    )
+    let finding = Diagnostic::at(Code::KL626, word.slice(), message)
+        .severity(if is_certain { Severity::Error } else { Severity::Warning })
+        .label(what)
+        .related_text(image, "the image")
+        .help(help)
+        .key(name);
+    Some(finding)
 }
 
 /// `until nc -z kafka 9092; do …` in an image without `nc`.
@@ -122,15 +116,14 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .any(|sign| word.as_str().contains(sign));
     contents::of(image.as_str(), known.family, known.versions)
         .filter(|has| has.lacks("nc", known.versions) && !installs)?;
-    let message = format!("{} waits with nc, which is not found in its image", process.name);
-    Some(
-        Diagnostic::at(Code::KL626, word.slice().range(at..at + "nc".len()), message)
-            .severity(Severity::Warning)
-            .label("fails each time, so the loop never ends")
-            .related_text(image, "the image")
-            .help("Ask the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")
-            .key("nc"),
-    )
+    let message = format!("{process} waits with nc, which is not found in its image");
+    let finding = Diagnostic::at(Code::KL626, word.slice().range(at..at + "nc".len()), message)
+        .severity(Severity::Warning)
+        .label("fails each time, so the loop never ends")
+        .related_text(image, "the image")
+        .help("Ask the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")
+        .key("nc");
+    Some(finding)
 }
 
 /// The first call of a tool under a wrong name: the command, its first word, and the name of the tool.

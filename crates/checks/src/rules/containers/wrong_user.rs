@@ -25,14 +25,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     // These are the users of Kafka images.
     if ["kafka", "appuser", "confluent", "bitnami"].contains(&name) && name != own {
         let message = format!("{} runs as {name}, a user that its image does not have", node.title());
-        out.push(
-            Diagnostic::at(Code::KL636, user.slice(), message)
+        let finding = Diagnostic::at(Code::KL636, user.slice(), message)
                 .label("the user of another image")
                 .help(format!(
                     "Docker does not start the container: \"unable to find user {name}\". Remove this line: the image runs Kafka as {own}."
                 ))
-                .key("user"),
-        );
+                .key("user");
+        out.push(finding);
         return;
     }
     let Ok(number) = name.parse() else { return };
@@ -55,14 +54,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         user.as_str().trim(),
         config.folder
     );
-    out.push(
-        Diagnostic::at(Code::KL636, user.slice(), message)
+    let finding = Diagnostic::at(Code::KL636, user.slice(), message)
             .label("not the user of the image")
             .help(format!(
                 "The image's start script writes Kafka's configuration there, so the container stops before Kafka starts. Remove {lines}: the \
                  image runs Kafka as user {}.",
                 contents.user
             ))
-            .key("user"),
-    );
+            .key("user");
+    out.push(finding);
 }

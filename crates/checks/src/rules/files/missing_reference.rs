@@ -3,7 +3,7 @@
 use std::cell::LazyCell;
 
 use crate::rules::prelude::*;
-use model::{Absent, DeploymentRef, Table};
+use model::{Absent, Table};
 use reading::compose::Problem;
 use reading::container::MountKind;
 
@@ -48,7 +48,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             };
             let read = node.incomplete.as_ref().map(|gap| gap.span);
             for (source, mut finding) in mounts(cx, process, read) {
-                cx.about(node, &mut finding);
+                cx.blame(node, &mut finding);
                 put(&mut found, &mut index, (source, "mount"), finding);
             }
         }

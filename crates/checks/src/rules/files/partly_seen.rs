@@ -5,10 +5,8 @@ use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
 use knowledge::secret::is_secret_key;
-use model::{ClusterRef, DeploymentRef};
 use reading::compose::Problem;
 use reading::source::ReadError;
-use reading::text::HOLE;
 
 /// A node, its cluster, and the place to report.
 type Place<'m> = (ClusterRef, &'m Node, Span);
@@ -43,7 +41,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             }
             out.push(
-                finding(gap.span, format!("some settings of {} may be missing here: {}", node.name, gap.why))
+                finding(gap.span, format!("some settings of {node} may be missing here: {}", gap.why))
                     .help(FINISHED)
                     .node(&node.name)
                     .cluster(c),
@@ -114,7 +112,7 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
         true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",
         false => FINISHED,
     };
-    let message = format!("{} of {} {are} not known", join_names(&keys), node.name);
+    let message = format!("{} of {node} {are} not known", join_names(&keys));
     Some(finding(first.name.span(), message).label("not known").help(help))
 }
 
@@ -133,8 +131,8 @@ fn left_to_script(node: &Node) -> Option<Diagnostic> {
     let mut unknown = own.filter_map(|s| Some((s, s.value.as_str().find(HOLE)?)));
     let (first, at) = unknown.next()?;
     let what = match unknown.next() {
-        None => format!("{} of {} is", first.key(), node.name),
-        Some(_) => format!("{} and other settings of {} are", first.key(), node.name),
+        None => format!("{} of {node} is", first.key()),
+        Some(_) => format!("{} and other settings of {node} are", first.key()),
     };
     let place = first.value.slice().range(at..at + HOLE.len_utf8()).span();
     Some(finding(place, format!("{what} only known when the script runs")).help(FINISHED))

@@ -35,10 +35,9 @@ fn finding(name: &Text, value: &Text) -> Option<Diagnostic> {
     }
     let (option, key) = jvm::options(value).find_map(|option| Some((option, setting(option)?)))?;
     let message = format!("Kafka does not read {key} from the options for Java");
-    Some(
-        Diagnostic::at(Code::KL020, option, message)
+    let finding = Diagnostic::at(Code::KL020, option, message)
             .label("has no effect here")
             .help(format!("{name} is for Java itself. Write {key} into the configuration of Kafka. In a container, that is a variable of its own."))
-            .key(key),
-    )
+            .key(key);
+    Some(finding)
 }

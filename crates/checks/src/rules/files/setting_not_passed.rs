@@ -39,7 +39,7 @@ fn of_file(
         .filter_map(|name| Some((name, sets_kafka(name.as_str()).filter(|_| !is_passed(name.as_str()))?)));
     let (name, key) = lost.next()?;
     let (place, own) = (name.span(), name.as_str());
-    let message = format!("{own} in {} does not reach {}", cx.sources.name(place.file), node.name);
+    let message = format!("{own} in {} does not reach {node}", cx.sources.name(place.file));
     let mut finding = Diagnostic::new(Code::KL018, place, message)
         .label("no container gets it")
         .help(format!(
@@ -51,6 +51,5 @@ fn of_file(
     for (name, key) in lost {
         finding = finding.related(name.span(), "nor this one").key(key);
     }
-    cx.about(node, &mut finding);
-    Some(finding)
+    Some(cx.about(node, finding))
 }

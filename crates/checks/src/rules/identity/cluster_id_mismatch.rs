@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use super::cluster_ids::{comparable, effective, source};
-use crate::diagnostic::Edit;
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::agreed_voters;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};

@@ -3,7 +3,6 @@
 use std::cell::OnceCell;
 
 use super::cluster_ids::effective;
-use crate::diagnostic::Edit;
 use crate::rules::new_lines;
 use crate::rules::prelude::*;
 use knowledge::image::MissingId;
@@ -43,7 +42,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         finding.fix(Fix { safety: Safety::Unsafe, message, edits })
     };
     for node in lacking(MissingId::Refused) {
-        let message = format!("{} has no CLUSTER_ID, and its image does not start without one", node.name);
+        let message = format!("{node} has no CLUSTER_ID, and its image does not start without one");
         let finding = Diagnostic::new(Code::KL131, node.anchor, message)
             .label("CLUSTER_ID is not set")
             .effect(Effect::RefusesStart, Some(RefusedBy::Image))
@@ -91,7 +90,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in &random {
         finding = finding.node(&node.name);
         if !std::ptr::eq(*node, *first) {
-            finding = finding.related(node.anchor, format!("not set on {} either", node.name));
+            finding = finding.related(node.anchor, format!("not set on {node} either"));
         }
     }
     out.push(set(&random, finding));
@@ -103,7 +102,7 @@ fn empty(node: &Node) -> Diagnostic {
         true => (Severity::Info, ""),
         false => (Severity::Warning, "Up to 8.0, the image does not start without it. "),
     };
-    Diagnostic::new(Code::KL131, node.anchor, format!("{} has no CLUSTER_ID, so its cluster id is empty", node.name))
+    Diagnostic::new(Code::KL131, node.anchor, format!("{node} has no CLUSTER_ID, so its cluster id is empty"))
         .severity(severity)
         .effect(Effect::Misbehaves, None)
         .help(format!(
@@ -121,14 +120,14 @@ fn skips_format(cx: &OneCluster<'_>, node: &Node) -> bool {
 }
 
 fn formatted_twice(node: &Node, id: &ClusterId) -> Diagnostic {
-    Diagnostic::new(Code::KL131, node.anchor, format!("{} has no CLUSTER_ID, and its image does not take the id of its own format command", node.name))
+    Diagnostic::new(Code::KL131, node.anchor, format!("{node} has no CLUSTER_ID, and its image does not take the id of its own format command"))
         .related(id.span, "not the id that the image uses")
         .effect(Effect::RefusesStart, Some(RefusedBy::Image))
         .help("The image formats the directories itself, and the container stops at the second id. Set CLUSTER_ID, and remove your own format command.")
 }
 
 fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Diagnostic {
-    Diagnostic::new(Code::KL131, node.anchor, format!("{} has no CLUSTER_ID, but {} has one", node.name, other.name))
+    Diagnostic::new(Code::KL131, node.anchor, format!("{node} has no CLUSTER_ID, but {} has one", other.name))
         .related(id.span, format!("the id of {}", other.name))
         .help("The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). Set CLUSTER_ID to the same id on every node.")
 }
@@ -144,7 +143,7 @@ fn with_misnamed(node: &Node, finding: Diagnostic) -> Diagnostic {
 /// The id that all other nodes have, or else one made from the files: always the same for them, and another one for other files. `None` if
 /// the cluster may have an id that the files do not show.
 fn id_for(cx: &OneCluster<'_>) -> Option<String> {
-    let nodes = || cx.nodes(cx.cluster);
+    let nodes = || cx.members();
     let is_settled = nodes()
         .any(|node| effective(node).is_some_and(|id| node.is_controller() || id.source == IdSource::Meta));
     let may_have_data = |node: &Node| cx.process_of(node).is_none_or(|process| !process.mounts.is_empty());

@@ -1,7 +1,6 @@
 //! KL133: format commands that each generate a new cluster id.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -50,8 +49,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A script that checks for meta.properties first formats only once.
     let formats_again = |n: &&Node| !n.formats.iter().any(|f| f.looks_for_meta) && keeps_data(cx, n);
     let Some(node) = node.filter(formats_again) else { return };
-    let message =
-        format!("{} gets a new random cluster id at each start, but keeps its data directory", node.name);
+    let message = format!("{node} gets a new random cluster id at each start, but keeps its data directory");
     let finding = Diagnostic::new(Code::KL133, span, message)
     .label("a new id at each start")
     .help(

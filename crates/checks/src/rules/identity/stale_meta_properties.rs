@@ -5,7 +5,6 @@
 use super::cluster_ids::source;
 use crate::rules::prelude::*;
 use crate::rules::quorum::format_command;
-use crate::rules::refusal;
 use knowledge::kafka::cluster_id::{IdSource, IdValue};
 use model::Meta;
 
@@ -68,9 +67,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 Code::KL134,
                 stored.slice().trim(),
                 format!(
-                    "this directory was formatted for node {}, but {} is node {}",
+                    "this directory was formatted for node {}, but {node} is node {}",
                     a.trim(),
-                    node.name,
                     b.trim()
                 ),
             )
@@ -111,9 +109,8 @@ fn one(node: &Node, meta: &Meta, out: &mut Sink) {
                 Code::KL134,
                 stored.slice().trim(),
                 format!(
-                    "this directory was formatted for cluster {}, but {} is set to use {}",
+                    "this directory was formatted for cluster {}, but {node} is set to use {}",
                     a.trim(),
-                    node.name,
                     wanted.unwrap_or("")
                 ),
             )
@@ -133,8 +130,7 @@ fn missing(node: &Node, dir: &str, out: &mut Sink) {
         Some((s.key(), element))
     });
     let Some((key, element)) = found else { return };
-    let message =
-        format!("the log directory {dir} of {} is not formatted, although another one is", node.name);
+    let message = format!("the log directory {dir} of {node} is not formatted, although another one is");
     let finding = Diagnostic::at(Code::KL134, element, message)
     .label("has no meta.properties")
     .help(
@@ -158,12 +154,7 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
             Diagnostic::at(
                 Code::KL134,
                 y.slice().trim(),
-                format!(
-                    "two log directories of {} belong to different clusters, {} and {}",
-                    node.name,
-                    s.trim(),
-                    t.trim()
-                ),
+                format!("two log directories of {node} belong to different clusters, {} and {}", s.trim(), t.trim()),
             )
             .label("a different cluster id")
             .related_value(x.slice().trim(), "the other directory")
@@ -184,7 +175,7 @@ fn two(node: &Node, a: &Meta, b: &Meta, out: &mut Sink) {
                 Diagnostic::at(
                     Code::KL134,
                     y.slice().trim(),
-                    format!("two log directories of {} have the same directory.id", node.name),
+                    format!("two log directories of {node} have the same directory.id"),
                 )
                 .label("the same id")
                 .related_value(x.slice().trim(), "the other directory")

@@ -2,7 +2,6 @@
 
 use super::node_settings::is_blank;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -52,7 +51,7 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Diagnostic> {
         false => "",
     };
     let finding =
-        finding(node, setting, format!("{} is only a controller, but sets advertised.listeners", node.name))
+        finding(node, setting, format!("{node} is only a controller, but sets advertised.listeners"))
             .label("not allowed on a controller")
             .help(format!(
                 "{stops} Remove it: brokers find the controllers through controller.quorum.voters.{upgrade}"

@@ -6,8 +6,6 @@
 use super::bitnami_2023;
 use super::node_settings::{has, is_blank};
 use crate::rules::prelude::*;
-use crate::rules::refusal;
-use knowledge::image::reference::Reference;
 use knowledge::kafka::version::Parts;
 use model::Entry;
 
@@ -47,7 +45,7 @@ fn both_modes(node: &Node) -> Option<Diagnostic> {
     let migration = node.settings.get("zookeeper.metadata.migration.enable");
     let name = zookeeper.name.as_str();
     migration.is_none_or(|s| s.value.known() == Some("false")).then(|| {
-        let message = format!("the Bitnami image refuses {name} of {}, which runs in KRaft mode", node.name);
+        let message = format!("the Bitnami image refuses {name} of {node}, which runs in KRaft mode");
         Diagnostic::at(Code::KL612, zookeeper.place(), message)
             .label("only for ZooKeeper mode")
             .related_value(roles.place(), "turns on KRaft mode")
@@ -64,15 +62,14 @@ fn low_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let is_own_user = process.user.as_ref().is_none_or(|u| u.known().is_some_and(|u| !is_root(u)));
     let (setting, listeners) = node.listeners().filter(|_| is_own_user)?;
     let low = listeners.iter().find(|l| l.port().is_some_and(|port| (1..1024).contains(&port)))?;
-    let message = format!("the Bitnami image refuses port {} of {}", low.port()?, node.name);
-    Some(
-        Diagnostic::at(Code::KL612, low.entry, message)
+    let message = format!("the Bitnami image refuses port {} of {node}", low.port()?);
+    let finding = Diagnostic::at(Code::KL612, low.entry, message)
             .label("below 1024, which only root may use")
             .help(
                 "The script stops with \"An invalid port was specified\". Use a port above 1023 here, and publish it under the low number.",
             )
-            .key(setting.key()),
-    )
+            .key(setting.key());
+    Some(finding)
 }
 
 pub(crate) fn is_root(user: &str) -> bool {
@@ -83,7 +80,7 @@ fn store_type(node: &Node) -> Option<Diagnostic> {
     let (name, value) = node.variable("KAFKA_TLS_TYPE")?;
     let kind = value.known().map(str::trim).filter(|kind| !kind.is_empty())?;
     (!["JKS", "PEM"].iter().any(|known| kind.eq_ignore_ascii_case(known))).then(|| {
-        let message = format!("the Bitnami image does not know KAFKA_TLS_TYPE {kind} of {}", node.name);
+        let message = format!("the Bitnami image does not know KAFKA_TLS_TYPE {kind} of {node}");
         Diagnostic::at(Code::KL612, value.slice(), message)
             .label("neither JKS nor PEM")
             .help("The script stops with \"The allowed values for KAFKA_TLS_TYPE are: JKS PEM\". Convert the key store to one of these.")
@@ -114,10 +111,9 @@ fn passwords(node: &Node) -> Option<Diagnostic> {
     let (names, words) = (count(users)?, count(passwords)?);
     let (_, place) = passwords.or(users).filter(|_| names != words)?;
     let message = format!(
-        "the Bitnami image reads {} and {} for {}",
+        "the Bitnami image reads {} and {} for {node}",
         crate::rules::count(names, "user"),
-        crate::rules::count(words, "password"),
-        node.name
+        crate::rules::count(words, "password")
     );
     let mut finding = Diagnostic::at(Code::KL612, place.slice(), message)
         .label(if passwords.is_some() { "KAFKA_CLIENT_PASSWORDS" } else { "KAFKA_CLIENT_PASSWORDS is not set" })
@@ -161,16 +157,14 @@ fn mechanism(node: &Node) -> Option<Diagnostic> {
             };
             (!has(node, row.1)).then_some(row)
         })?;
-    let message =
-        format!("{} has no value for {variable}, which the Bitnami image needs to start", node.name);
-    Some(
-        Diagnostic::at(Code::KL603, map.value.slice(), message)
+    let message = format!("{node} has no value for {variable}, which the Bitnami image needs to start");
+    let finding = Diagnostic::at(Code::KL603, map.value.slice(), message)
             .label(format!("SASL between {who}"))
             .help(format!(
                 "The image's script stops, because it does not know the mechanism of this listener. Set {variable}, for example to PLAIN."
             ))
-            .key(key),
-    )
+            .key(key);
+    Some(finding)
 }
 
 /// Revisions before August 2023 only start without TLS and SASL if this is allowed.
@@ -187,7 +181,7 @@ fn plaintext(node: &Node) -> Option<(VersionSet, Diagnostic)> {
     if !node.versions.within(old) || is_secured || node.variable(NAME).is_some_and(|(_, v)| !is_blank(v)) {
         return None;
     }
-    let message = format!("{} has no value for {NAME}, which this Bitnami image needs to start", node.name);
+    let message = format!("{node} has no value for {NAME}, which this Bitnami image needs to start");
     let finding = Diagnostic::new(Code::KL603, node.anchor, message)
         .label("no listener has TLS or SASL")
         .help(format!(
@@ -205,10 +199,8 @@ fn old_id(node: &Node) -> Option<(VersionSet, Diagnostic)> {
     if !node.versions.within(old) || !is_kraft || names.iter().any(|name| node.variable(name).is_some()) {
         return None;
     }
-    let message = format!(
-        "{} has no value for KAFKA_CFG_BROKER_ID, which this Bitnami image needs to start",
-        node.name
-    );
+    let message =
+        format!("{node} has no value for KAFKA_CFG_BROKER_ID, which this Bitnami image needs to start");
     let mut finding = Diagnostic::new(Code::KL603, node.anchor, message)
         .label("KAFKA_CFG_BROKER_ID is not set")
         .help("Images before 2023 stop with \"KRaft requires KAFKA_CFG_BROKER_ID to be set\". Set it to the node's id.")
@@ -244,17 +236,16 @@ fn initial_controllers(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let others = ["controller.quorum.bootstrap.servers", "controller.quorum.voters"];
     let list =
         others.iter().filter_map(|key| node.settings.get(key)).find(|s| s.value.as_str().contains(','))?;
-    let message = format!("{} forms a quorum of its own, because {NAME} is not set", node.name);
-    Some(
-        Diagnostic::at(Code::KL603, list.value.slice(), message)
+    let message = format!("{node} forms a quorum of its own, because {NAME} is not set");
+    let finding = Diagnostic::at(Code::KL603, list.value.slice(), message)
             .label("names several controllers")
             .help(
                 "From 4.1 on, this image formats each controller with --standalone, so that the others never join it, or it stops. Set \
                  KAFKA_INITIAL_CONTROLLERS to ID@HOST:PORT:DIRECTORY_ID of each controller, the same on all.",
             )
             .severity(Severity::Warning)
-            .key(NAME),
-    )
+            .key(NAME);
+    Some(finding)
 }
 
 /// The contents of files only replace a fixed list of variables, which has no secrets among the settings of Kafka.
@@ -270,15 +261,14 @@ fn secret_file(node: &Node) -> Option<Diagnostic> {
         .map(|s| &s.name)
         .find(|n| is_secret(n.as_str()))?;
     let message = format!("{name} has no effect: the Bitnami image does not read this setting from a file");
-    Some(
-        Diagnostic::at(Code::KL602, name.slice(), message)
+    let finding = Diagnostic::at(Code::KL602, name.slice(), message)
             .label("becomes an unknown setting")
             .help(
                 "The image reads only its own variables from files, such as KAFKA_CLIENT_PASSWORDS_FILE. Use one of these, or mount a complete \
                  server.properties.",
             )
-            .key(name.as_str()),
-    )
+            .key(name.as_str());
+    Some(finding)
 }
 
 /// Other images turn `__` into an underscore. This one makes two dots of it.
@@ -287,10 +277,9 @@ fn underscore(node: &Node) -> Option<Diagnostic> {
     let name =
         node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| &s.name).find(|n| is_lost(n.as_str()))?;
     let message = format!("{name} has no effect: the Bitnami image cannot write an underscore");
-    Some(
-        Diagnostic::at(Code::KL602, name.slice(), message)
+    let finding = Diagnostic::at(Code::KL602, name.slice(), message)
             .label("`__` becomes `..`")
             .help("No listener has such a name. Give the listener a name without an underscore, here and in the other settings.")
-            .key(name.as_str()),
-    )
+            .key(name.as_str());
+    Some(finding)
 }

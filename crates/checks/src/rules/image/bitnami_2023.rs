@@ -5,7 +5,6 @@
 use super::node_settings::has;
 use crate::rules::prelude::*;
 use knowledge::image::bitnami_scripts::Scripts;
-use knowledge::image::reference::Reference;
 
 const ID: &str = "KAFKA_CFG_NODE_ID";
 
@@ -18,7 +17,7 @@ pub(super) fn missing(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
 }
 
 fn finding(node: &Node, image: &Text, name: &str) -> Diagnostic {
-    let message = format!("{} has no value for {name}, which this Bitnami image needs to start", node.name);
+    let message = format!("{node} has no value for {name}, which this Bitnami image needs to start");
     Diagnostic::at(Code::KL603, image.slice(), message)
 }
 
@@ -28,8 +27,7 @@ fn without_id(node: &Node, image: &Text) -> Diagnostic {
     if has_revision || !has(node, "broker.id") {
         return finding(node, image, ID).key("node.id");
     }
-    let message =
-        format!("{} has no value for {ID}, which the last Bitnami image with this tag needs", node.name);
+    let message = format!("{node} has no value for {ID}, which the last Bitnami image with this tag needs");
     Diagnostic::at(Code::KL603, image.slice(), message).severity(Severity::Info).key("node.id")
 }
 

@@ -23,13 +23,12 @@ fn jmx_port(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         let texts = others.filter_map(|v| v.value.as_ref()).chain(process.words());
         texts.chain(process.instance.ports.iter().map(|p| &p.text)).any(|text| text.as_str().contains(port))
     });
-    Some(
-        Diagnostic::at(Code::KL602, name.slice(), message)
-            .severity(if is_used { Severity::Warning } else { Severity::Info })
-            .label("read by Confluent's other images")
-            .help("Kafka opens no port for JMX. Rename the variable to JMX_PORT.")
-            .key(name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL602, name.slice(), message)
+        .severity(if is_used { Severity::Warning } else { Severity::Info })
+        .label("read by Confluent's other images")
+        .help("Kafka opens no port for JMX. Rename the variable to JMX_PORT.")
+        .key(name.as_str());
+    Some(finding)
 }
 
 /// Up to 8.0, the script that waits for Kafka passes the whole value to Java as one option.
@@ -39,17 +38,16 @@ fn two_options(node: &Node) -> Option<Diagnostic> {
     if !several || !node.versions.within(VersionSet::before((4, 1, 0))) {
         return None;
     }
-    let message = format!("confluent-local takes the options in {name} of {} for a single one", node.name);
-    Some(
-        Diagnostic::at(Code::KL612, value.slice(), message)
+    let message = format!("confluent-local takes the options in {name} of {node} for a single one");
+    let finding = Diagnostic::at(Code::KL612, value.slice(), message)
             .label("several options")
             .severity(Severity::Warning)
             .help(
                 "The script that waits for Kafka fails, for example with \"Invalid maximum heap size\". Put the heap into KAFKA_HEAP_OPTS, and \
                  other options into JAVA_TOOL_OPTIONS.",
             )
-            .key(name.as_str()),
-    )
+            .key(name.as_str());
+    Some(finding)
 }
 
 /// The REST proxy in the same container asks localhost:29092, unless it is told otherwise.
@@ -67,15 +65,13 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     if !is_known || !is_used || answers || node.variable(NAME).is_some() {
         return None;
     }
-    let message =
-        format!("the REST proxy in {} asks localhost:29092, where Kafka no longer listens", node.name);
-    Some(
-        Diagnostic::at(Code::KL801, name.slice(), message)
+    let message = format!("the REST proxy in {node} asks localhost:29092, where Kafka no longer listens");
+    let finding = Diagnostic::at(Code::KL801, name.slice(), message)
             .label("replaces the image's own listeners")
             .help(format!(
                 "confluent-local also starts a REST proxy. Set {NAME} to the address of one of these listeners, or keep a listener at port 29092."
             ))
             .severity(Severity::Warning)
-            .key(NAME),
-    )
+            .key(NAME);
+    Some(finding)
 }

@@ -61,7 +61,7 @@ fn finding(node: &Node, first: &Text, count: usize, lacking: &[&'static str]) ->
         format!("{what} the whole default configuration of {image}, so {} {is} missing", join_names(lacking));
     let mut finding = Diagnostic::new(Code::KL604, first.span(), message)
         .label(if count > 1 { "the first of them" } else { "this switches off the default configuration" })
-        .related(node.anchor, format!("{} needs a complete configuration", node.name))
+        .related(node.anchor, format!("{node} needs a complete configuration"))
         .help(help)
         .effect(Effect::RefusesStart, Some(RefusedBy::Config));
     for key in lacking {

@@ -2,7 +2,6 @@
 
 use super::node_settings::has;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -63,7 +62,7 @@ fn finding(
     severity: Severity,
     image: &reading::text::Text,
 ) -> Diagnostic {
-    Diagnostic::at(Code::KL605, image.slice(), format!("{what}, so {} does not start", node.name))
+    Diagnostic::at(Code::KL605, image.slice(), format!("{what}, so {node} does not start"))
         .label("no KRaft mode in this image")
         .related_text(&roles.value, "KRaft mode is requested here")
         .help(help)

@@ -2,7 +2,6 @@
 
 use super::node_settings::{has, is_blank};
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::image::demand::{Demand, When};
 use model::Entry;
 
@@ -76,15 +75,14 @@ fn program_logs(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     if is_set {
         return None;
     }
-    let message = format!("{} may not write its own log files, because LOG_DIR is not set", node.name);
-    Some(
-        Diagnostic::at(Code::KL603, image.slice(), message)
-            .label("the user of this image may not write to /opt/kafka/logs")
-            .help("Java stops with \"Invalid -Xlog option\", so Kafka never runs. Set LOG_DIR: /tmp/logs.")
-            .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
-            .severity(Severity::Warning)
-            .key("LOG_DIR"),
-    )
+    let message = format!("{node} may not write its own log files, because LOG_DIR is not set");
+    let finding = Diagnostic::at(Code::KL603, image.slice(), message)
+        .label("the user of this image may not write to /opt/kafka/logs")
+        .help("Java stops with \"Invalid -Xlog option\", so Kafka never runs. Set LOG_DIR: /tmp/logs.")
+        .effect(Effect::RefusesStart, Some(RefusedBy::Broker))
+        .severity(Severity::Warning)
+        .key("LOG_DIR");
+    Some(finding)
 }
 
 fn is_given(node: &Node, entry: &Entry, demand: &Demand) -> bool {
@@ -153,11 +151,10 @@ fn finding(node: &Node, missing: &Missing<'_>) -> Diagnostic {
         node.settings.get("zookeeper.connect").filter(|_| is_lost)
     };
     let message = match missing.demands.iter().find_map(|demand| zookeeper(demand)) {
-        Some(_) => format!(
-            "{} is set up for ZooKeeper, but from Kafka 4.0 on, {image} needs {listed} to start",
-            node.name
-        ),
-        None => format!("{} has no value for {listed}, which {image} needs to start", node.name),
+        Some(_) => {
+            format!("{node} is set up for ZooKeeper, but from Kafka 4.0 on, {image} needs {listed} to start")
+        }
+        None => format!("{node} has no value for {listed}, which {image} needs to start"),
     };
     let mut finding =
         Diagnostic::new(Code::KL603, node.anchor, message).label(format!("{listed} {are} not set"));

@@ -3,8 +3,7 @@
 use crate::rules::prelude::*;
 use crate::rules::storage::keeper;
 use knowledge::image;
-use knowledge::image::reference::Reference;
-use reading::text::{HOLE, Holes as _};
+use reading::text::Holes as _;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.
@@ -15,9 +14,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         if let Some(built) = &node.built {
             let base = Reference::parse(built.base.as_str());
             let family = image::recognise(&built.base, &cx.settings.images).family;
-            if let Some(mut finding) = unavailable(node, family, &built.base, &base) {
-                cx.about(node, &mut finding);
-                out.push(finding);
+            if let Some(finding) = unavailable(node, family, &built.base, &base) {
+                out.push(cx.about(node, finding));
                 continue;
             }
         }
@@ -36,7 +34,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             .filter(|_| node.entry.is_some() && (is_kept() || is_among_others(cx, node)));
         for finding in [pulled, broken] {
             let Some(mut finding) = finding else { continue };
-            cx.about(node, &mut finding);
+            cx.blame(node, &mut finding);
             let place = (finding.code, text.as_str());
             match told.get(&place).and_then(|i| out.get_mut(*i)) {
                 Some(known) => *known = known.clone().related(text.span(), "and here").node(&node.name),
@@ -65,14 +63,13 @@ fn unpinned(text: &Text, reference: &Reference<'_>) -> Option<Diagnostic> {
         Some("latest") => format!("{text} can be a different version at every pull"),
         _ => return None,
     };
-    Some(
-        Diagnostic::at(Code::KL607, text.slice(), what)
+    let finding = Diagnostic::at(Code::KL607, text.slice(), what)
             .label("no version")
             .help(
                 "Nodes that pull at different times run different releases, and a new major release can drop settings. Put the version \
                  that you run now into the tag.",
-            ),
-    )
+            );
+    Some(finding)
 }
 
 /// The last release in `bitnamilegacy/kafka`.

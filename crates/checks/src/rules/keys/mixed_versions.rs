@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = || cx.nodes(cx.cluster).filter(|n| n.is_release_told() && !n.is_early());
+    let nodes = || cx.members().filter(|n| n.is_release_told() && !n.is_early());
     // Any controller may become the leader, whose metadata version counts.
     let newest = nodes()
         .filter(|n| n.is_controller())
@@ -22,9 +22,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let place = |n: &Node| n.evidence.first().map_or(n.anchor, |e| e.span.unwrap_or(n.anchor));
         let (old, new) = (format!("{major}.{minor}"), format!("{}.{}", level.0, level.1));
         let message =
-            format!("{} runs Kafka {old}, but {} formats the cluster for {new}", node.name, controller.name);
-        out.push(
-            Diagnostic::new(Code::KL508, place(node), message)
+            format!("{node} runs Kafka {old}, but {} formats the cluster for {new}", controller.name);
+        let finding = Diagnostic::new(Code::KL508, place(node), message)
                 .label(format!("cannot read metadata of {new}"))
                 .related(place(controller), format!("{} runs {new}", controller.name))
                 .help(format!(
@@ -32,8 +31,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                      upgrade this is fine, as long as the metadata version is still {old}."
                 ))
                 .node(&node.name)
-                .node(&controller.name),
-        );
+                .node(&controller.name);
+        out.push(finding);
     }
 }
 

@@ -1,7 +1,6 @@
 //! The node or client whose keys are checked.
 
 use crate::rules::prelude::*;
-use knowledge::kafka::setting::KafkaSettings;
 
 /// The program whose settings are checked.
 pub(super) struct Owner<'m> {

@@ -6,7 +6,6 @@
 use super::finding::{at, shown};
 use super::owner::{Owner, runs_kraft};
 use super::releases;
-use crate::rules::count;
 use crate::rules::prelude::*;
 use knowledge::kafka::catalog::ChangeKind;
 

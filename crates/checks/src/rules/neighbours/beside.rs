@@ -8,8 +8,8 @@ use model::Link;
 
 /// The programs beside the brokers of a cluster.
 pub(crate) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
-    let model = cx.model;
-    cx.cluster.neighbours.iter().filter_map(move |n| model.neighbours.get(*n))
+    let _model = cx.model;
+    cx.neighbours()
 }
 
 /// The programs in containers whose brokers are not in the files, if `cx` has their clients.

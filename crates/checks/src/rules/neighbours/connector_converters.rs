@@ -40,15 +40,14 @@ fn without_registry(connector: &Connector, key: &str) -> Option<Diagnostic> {
         return None;
     }
 
-    Some(
-        Diagnostic::at(Code::KL871, class.slice(), format!("this converter needs {needed}"))
+    let finding = Diagnostic::at(Code::KL871, class.slice(), format!("this converter needs {needed}"))
             .label("does not get the worker's settings")
             .help(format!(
                 "A connector with its own converter gets none of the settings that the worker has for its converters, so the task fails. Add \
                  {needed} here, or remove {key} to use the worker's converter."
             ))
-            .key(needed),
-    )
+            .key(needed);
+    Some(finding)
 }
 
 /// A JDBC sink makes its columns from the schema of a record.

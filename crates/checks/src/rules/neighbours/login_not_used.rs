@@ -58,12 +58,11 @@ fn switched_off(neighbour: &Neighbour, link: &Link<'_>, own: &Own) -> Vec<Diagno
     {
         let user = format!("{}{}", link.base, own.user);
         let message = format!("{} does not log in, because {user} is not set", neighbour.title());
-        out.push(
-            Diagnostic::at(Code::KL815, password.name.slice(), message)
-                .label("has no effect without a user")
-                .help(format!("Set {user}, or remove the password if the listener needs no login."))
-                .key(password.name.as_str()),
-        );
+        let finding = Diagnostic::at(Code::KL815, password.name.slice(), message)
+            .label("has no effect without a user")
+            .help(format!("Set {user}, or remove the password if the listener needs no login."))
+            .key(password.name.as_str());
+        out.push(finding);
     }
     let tls = own.set_for_tls(link.base, &neighbour.settings);
     if let Some(first) = tls.first().filter(|_| is_unset(own.tls_switch)) {
@@ -107,12 +106,11 @@ fn without_protocol(neighbour: &Neighbour, link: &Link<'_>, prefixes: &[&str]) -
     let key = format!("{}{prefix}security.protocol", link.base);
     let name = if neighbour.process.is_some() { neighbour.program.variable(&key) } else { key };
     let message = format!("{} does not log in, because {name} is not set", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL815, set.name.slice(), message)
+    let finding = Diagnostic::at(Code::KL815, set.name.slice(), message)
         .label("has no effect with PLAINTEXT")
         .help(format!("Without a protocol, Kafka's client connects with PLAINTEXT. Set {name} to SASL_PLAINTEXT or SASL_SSL."))
-        .key(set.name.as_str()),
-    )
+        .key(set.name.as_str());
+    Some(finding)
 }
 
 /// Spring's settings for stores do not turn TLS on (`KafkaProperties.Ssl`).
@@ -185,14 +183,13 @@ fn without_login(
         return None;
     }
     let message = format!("{} uses {}, but has no login", neighbour.title(), protocol.value);
-    Some(
-        Diagnostic::at(Code::KL815, protocol.setting.place(), message)
+    let finding = Diagnostic::at(Code::KL815, protocol.setting.place(), message)
         .label("needs a login")
         .help(format!(
             "It stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set {name}."
         ))
-        .key(protocol.setting.name.as_str()),
-    )
+        .key(protocol.setting.name.as_str());
+    Some(finding)
 }
 
 /// A worker with a whole login, and half of one for its producers or consumers. Each connector may bring the rest.
@@ -243,13 +240,12 @@ fn only_one_kind(cx: &WholeRun<'_>, worker: &Neighbour, main: &Link<'_>) -> Opti
         worker.title(),
         protocol.value
     );
-    Some(
-        Diagnostic::at(Code::KL815, protocol.setting.place(), message)
+    let finding = Diagnostic::at(Code::KL815, protocol.setting.place(), message)
             .label("this is not for all of its clients")
             .related_text(&connector.class, format!("needs a {kind}"))
             .help(format!("The connector's tasks never reach a broker. Set {name}, and the SASL or SSL settings in the same way."))
-            .key(protocol.setting.name.as_str()),
-    )
+            .key(protocol.setting.name.as_str());
+    Some(finding)
 }
 
 /// The program itself logs in, but none of the clients inside it that have settings of their own.
@@ -284,15 +280,14 @@ fn only_itself(cx: &WholeRun<'_>, neighbour: &Neighbour, main: &Link<'_>) -> Opt
         .collect();
     let message =
         format!("{} uses {}, but PLAINTEXT for {}", neighbour.title(), protocol.value, join_names(&who));
-    Some(
-        Diagnostic::at(Code::KL815, protocol.setting.place(), message)
+    let finding = Diagnostic::at(Code::KL815, protocol.setting.place(), message)
         .label("this is not for all of its clients")
         .help(format!(
             "Each client inside the program needs the protocol and the login under its own prefix. Set {}, and the SASL or SSL settings in the same way.",
             join_names(&names)
         ))
-        .key(protocol.setting.name.as_str()),
-    )
+        .key(protocol.setting.name.as_str());
+    Some(finding)
 }
 
 /// Settings that look like the login's, but that the program does not read.
@@ -317,12 +312,11 @@ fn ignored(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
         }
         let name = neighbour.written_like(setting, &right);
         let message = format!("{} does not read {}", neighbour.title(), setting.name);
-        return Some(
-            Diagnostic::at(Code::KL815, setting.name.slice(), message)
-                .label("has no effect")
-                .help(format!("The program connects without this part of the login. Use {name} instead."))
-                .key(setting.name.as_str()),
-        );
+        let finding = Diagnostic::at(Code::KL815, setting.name.slice(), message)
+            .label("has no effect")
+            .help(format!("The program connects without this part of the login. Use {name} instead."))
+            .key(setting.name.as_str());
+        return Some(finding);
     }
     None
 }

@@ -4,7 +4,7 @@ use super::beside::beside;
 use crate::rules::containers::jvm;
 use crate::rules::prelude::*;
 use knowledge::neighbour::KAFKA_EXPORTER;
-use model::{Scrape, Through};
+use model::Scrape;
 
 /// A program that asks for metrics.
 struct Caller<'m> {
@@ -18,7 +18,7 @@ struct Caller<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers = || cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.process.is_some());
+    let brokers = || cx.members().filter(|n| n.is_broker() && n.process.is_some());
     // kafka-ui asks every broker at the same port.
     for neighbour in beside(cx) {
         for setting in neighbour.all("kafka.clusters.*.metrics.port") {
@@ -72,14 +72,13 @@ fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node
     let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
     let broker = node.title();
     let message = format!("{name} asks {asked} for the metrics of {broker}, which is its own container");
-    Some(
-        Diagnostic::at(Code::KL825, asked, message)
+    let finding = Diagnostic::at(Code::KL825, asked, message)
             .label("not the broker")
             .related_value(place, "the broker opens this port")
             .help("There are no metrics, only `Connection refused`. Use the name of the broker's container and its port inside the container.")
             .key("targets")
-            .node(&node.name),
-    )
+            .node(&node.name);
+    Some(finding)
 }
 
 /// The same for kafka_exporter at its usual port.
@@ -96,13 +95,12 @@ fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Op
         "{name} looks for the metrics of {} at {asked}, which is its own container",
         exporter.title()
     );
-    Some(
-        Diagnostic::at(Code::KL825, asked, message)
-            .label("not the exporter")
-            .related(exporter.anchor, "the exporter")
-            .help(format!("There are no metrics, only `Connection refused`. Write {right}:{port}."))
-            .key("targets"),
-    )
+    let finding = Diagnostic::at(Code::KL825, asked, message)
+        .label("not the exporter")
+        .related(exporter.anchor, "the exporter")
+        .help(format!("There are no metrics, only `Connection refused`. Write {right}:{port}."))
+        .key("targets");
+    Some(finding)
 }
 
 fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<Diagnostic> {

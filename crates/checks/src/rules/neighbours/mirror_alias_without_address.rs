@@ -49,16 +49,15 @@ fn without_address(mirror: &Neighbour) -> Option<Diagnostic> {
             let name = [from, to].into_iter().find(|name| !is_known(name))?.split('.').next()?;
             let all: Vec<&str> = aliases.iter().map(|alias| alias.as_str()).collect();
             let message = format!("{} mirrors nothing here: it has no cluster {name}", mirror.title());
-            Some(
-                Diagnostic::at(Code::KL874, setting.name.slice(), message)
-                    .label("this flow has no effect")
-                    .related_value(clusters.place(), "the clusters")
-                    .help(format!(
-                        "MirrorMaker only looks at flows between the clusters in its list: {}.",
-                        join_names(&all)
-                    ))
-                    .key(setting.key()),
-            )
+            let finding = Diagnostic::at(Code::KL874, setting.name.slice(), message)
+                .label("this flow has no effect")
+                .related_value(clusters.place(), "the clusters")
+                .help(format!(
+                    "MirrorMaker only looks at flows between the clusters in its list: {}.",
+                    join_names(&all)
+                ))
+                .key(setting.key());
+            Some(finding)
         },
     )
 }

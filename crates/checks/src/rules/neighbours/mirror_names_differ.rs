@@ -71,16 +71,15 @@ fn loops(a: &Neighbour, b: &Neighbour, x: &Flow<'_>, y: &Flow<'_>) -> Option<Dia
         name(ours),
         name(theirs)
     );
-    Some(
-        Diagnostic::at(Code::KL819, ours.servers.name.slice(), message)
+    let finding = Diagnostic::at(Code::KL819, ours.servers.name.slice(), message)
             .label(format!("this cluster is {} here", name(ours)))
             .related_value(theirs.servers.name.slice(), format!("and {} here", name(theirs)))
             .help(
                 "MirrorMaker recognises topics that it has already mirrored only by the cluster's name in front of them, so it mirrors \
                  the copies back. Use the same name for each cluster in both files.",
             )
-            .key(ours.servers.name.as_str()),
-    )
+            .key(ours.servers.name.as_str());
+    Some(finding)
 }
 
 /// Do both connect to one cluster? A plain name such as `kafka` can be another host on each machine.

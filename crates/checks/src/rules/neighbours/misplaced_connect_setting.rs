@@ -27,13 +27,11 @@ fn of_worker(worker: &Neighbour, kind: Scope, key: &str) -> Option<Diagnostic> {
     let setting = worker.get(key).filter(|_| worker.get(&right).is_none() && !worker.has_other_files)?;
     let (name, right) = (setting.name.as_str(), worker.written_like(setting, &right));
     let message = format!("{name} does not reach the connectors of {}", worker.title());
-    let finding =
-        Diagnostic::at(Code::KL876, setting.name.slice(), message).label("only for the worker's own topics");
-    Some(
-        finding
-            .help(format!("The {}s of the connectors keep their default. Set {right}.", kind.name()))
-            .key(name),
-    )
+    let finding = Diagnostic::at(Code::KL876, setting.name.slice(), message)
+        .label("only for the worker's own topics")
+        .help(format!("The {}s of the connectors keep their default. Set {right}.", kind.name()))
+        .key(name);
+    Some(finding)
 }
 
 /// `producer.linger.ms`, as in a worker, instead of `producer.override.linger.ms`.

@@ -9,10 +9,7 @@ use knowledge::neighbour::login::{Login, Used};
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.neighbours.iter().filter_map(of_program));
     for node in cx.model.nodes.iter().filter(|node| node.is_complete()) {
-        out.extend(of_node(node).map(|mut finding| {
-            cx.about(node, &mut finding);
-            finding
-        }));
+        out.extend(of_node(node).map(|finding| cx.about(node, finding)));
     }
 }
 

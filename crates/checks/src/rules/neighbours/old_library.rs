@@ -6,13 +6,13 @@ use knowledge::neighbour::release::{is_since, numbers};
 use model::UsedLibrary;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
+    let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
     let kafka_4 = VersionSet::since((4, 0, 0));
     let is_kafka_4 = brokers.peek().is_some() && brokers.all(|node| node.versions.within(kafka_4));
-    let is_4_0_0 = is_kafka_4
-        && cx.nodes(cx.cluster).filter(|n| n.is_broker()).all(|node| node.versions.within(first_of_4()));
+    let is_4_0_0 =
+        is_kafka_4 && cx.members().filter(|n| n.is_broker()).all(|node| node.versions.within(first_of_4()));
     let mut told = HashSet::default();
-    for client in cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i)) {
+    for client in cx.clients() {
         if is_kafka_4 {
             out.extend(old_protocol(client).filter(|finding| told.insert(finding.primary.span)));
         }
@@ -71,13 +71,12 @@ fn old_protocol(client: &Client) -> Option<Diagnostic> {
     let place = client.application.old_protocol?;
     let message =
         format!("{} speaks a protocol that is too old for these brokers, which run Kafka 4", client.name);
-    Some(
-        Diagnostic::new(Code::KL816, place, message)
+    let finding = Diagnostic::new(Code::KL816, place, message)
             .label("older than Kafka 0.11")
             .severity(Severity::Warning)
             .help("From 4.0 on, brokers close the connection when they get requests that old. Set version 2.1 or later here.")
-            .key("version"),
-    )
+            .key("version");
+    Some(finding)
 }
 
 /// Kafka 4.0.0.
@@ -110,8 +109,7 @@ fn scheme(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
     let (key, scheme) = used.refused_scheme.as_ref()?;
     let (name, key, place, scheme) = (used.facts.name, key.as_str(), scheme.span(), scheme.as_str());
     let message = format!("{} uses {name}, which does not accept the scheme {scheme} in {key}", client.name);
-    Some(
-        Diagnostic::new(Code::KL817, place, message)
+    let finding = Diagnostic::new(Code::KL817, place, message)
             .label("only Kafka's own clients skip a scheme")
             .severity(Severity::Warning)
             .related_text(&used.text, "the library")
@@ -119,8 +117,8 @@ fn scheme(client: &Client, used: &UsedLibrary) -> Option<Diagnostic> {
                 "It takes the scheme for a part of the address, so it never connects. Write only host and port, such as `kafka:9092`, \
                  unless the program itself removes the scheme.",
             )
-            .key(key),
-    )
+            .key(key);
+    Some(finding)
 }
 
 /// From Spring Boot 3.1 on, the servers have a setting of their own, whose default wins over `spring.kafka.properties`.

@@ -4,7 +4,6 @@
 
 use super::databases::asked;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 
 const PLUGIN: &str = "plugin.name";
 
@@ -49,13 +48,12 @@ fn without_plugin(connector: &Connector, image: &Text) -> Option<Diagnostic> {
         _ => return None,
     };
     let message = "this connector needs the plugin decoderbufs, which its database does not have";
-    Some(
-        Diagnostic::at(Code::KL879, place.slice(), message)
-            .label(label)
-            .related_text(image, "only has pgoutput")
-            .help("Its task fails with `could not access file \"decoderbufs\"`. Set plugin.name to pgoutput.")
-            .key(PLUGIN),
-    )
+    let finding = Diagnostic::at(Code::KL879, place.slice(), message)
+        .label(label)
+        .related_text(image, "only has pgoutput")
+        .help("Its task fails with `could not access file \"decoderbufs\"`. Set plugin.name to pgoutput.")
+        .key(PLUGIN);
+    Some(finding)
 }
 
 fn without_level(
@@ -88,11 +86,10 @@ fn without_level(
         "Debezium cannot read the changes of {}, because its wal_level is not logical",
         database.name
     );
-    Some(
-        Diagnostic::at(Code::KL879, image.slice(), message)
-            .label("starts with wal_level=replica")
-            .related_text(&connector.class, "the connector")
-            .help(help)
-            .key("wal_level"),
-    )
+    let finding = Diagnostic::at(Code::KL879, image.slice(), message)
+        .label("starts with wal_level=replica")
+        .related_text(&connector.class, "the connector")
+        .help(help)
+        .key("wal_level");
+    Some(finding)
 }

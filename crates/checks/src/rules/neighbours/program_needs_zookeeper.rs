@@ -10,7 +10,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         node.roles().is_some_and(|r| r.broker || r.controller)
             && node.settings.get("zookeeper.connect").is_none()
     };
-    if !cx.nodes(cx.cluster).all(is_kraft) {
+    if !cx.members().all(is_kraft) {
         return;
     }
     for neighbour in beside(cx) {

@@ -42,16 +42,14 @@ fn finding(
         format!("Give {broker} a health check and wait for it")
     };
     let message = format!("{} starts before {broker} answers, and then ends for good", client.name);
-    Some(
-        Diagnostic::at(Code::KL827, dependency.service.slice(), message)
-            .label("only waits until the container has started")
-            .help(format!(
-                "{what} gives up at once: `{says}`. {wait} with condition: service_healthy, or set \
-                 restart: on-failure for {}.",
-                process.name
-            ))
-            .key("depends_on"),
-    )
+    let finding = Diagnostic::at(Code::KL827, dependency.service.slice(), message)
+        .label("only waits until the container has started")
+        .help(format!(
+            "{what} gives up at once: `{says}`. {wait} with condition: service_healthy, or set \
+                 restart: on-failure for {process}."
+        ))
+        .key("depends_on");
+    Some(finding)
 }
 
 /// Does nothing wait for the broker, and nothing start the program again?

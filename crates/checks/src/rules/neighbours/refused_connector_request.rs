@@ -75,8 +75,8 @@ fn wrong_form(request: &Request, body: Option<Envelope>) -> Option<Diagnostic> {
     } else {
         ""
     };
-    let finding = Diagnostic::at(Code::KL881, request.url.slice(), message).label(format!("gets a {method}"));
-    Some(finding.help(format!(
+    let finding = Diagnostic::at(Code::KL881, request.url.slice(), message).label(format!("gets a {method}")).help(format!(
         "The worker answers with the error {status}, and does not get the connector. Send it with {right}{with}.{or}"
-    )))
+    ));
+    Some(finding)
 }

@@ -46,14 +46,13 @@ fn in_file(neighbour: &Neighbour, renamed: &Renamed) -> Option<Diagnostic> {
     let old = neighbour.settings.iter().find(is_old)?;
     let message = format!("{} does not know {}", neighbour.title(), from.trim_end_matches('.'));
     let (when, other) = if is_ahead(renamed) { ("still", "a newer") } else { ("now", "an older") };
-    Some(
-        Diagnostic::at(Code::KL823, old.name.slice(), message)
+    let finding = Diagnostic::at(Code::KL823, old.name.slice(), message)
             .severity(Severity::Error)
             .effect(Effect::RefusesStart, None)
             .label(format!("{when} called {}", to.trim_end_matches('.')))
             .help(format!("This release does not start with settings that it does not know. Rename this part of the file, or use {other} release."))
-            .key(old.name.as_str()),
-    )
+            .key(old.name.as_str());
+    Some(finding)
 }
 
 /// Is it the name that only later releases read?

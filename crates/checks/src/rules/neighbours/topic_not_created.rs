@@ -6,7 +6,7 @@ use crate::rules::prelude::*;
 const AUTOMATIC: &str = "auto.create.topics.enable";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
+    let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
     let Some(first) = brokers.peek().copied() else { return };
     let is_off = |lookup: Lookup<'_>| match lookup {
         Lookup::Set(setting) => setting.value.known().is_some_and(|v| v.trim().eq_ignore_ascii_case("false")),
@@ -21,9 +21,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         out.extend(of_connectors(cx, first));
         out.extend(of_tool(cx, first));
     }
-    let own = cx.cluster.topics.iter().filter_map(|i| cx.model.topics.get(*i));
+    let own = cx.topics();
     let created: HashSet<&str> = own.map(|topic| topic.name.as_str()).collect();
-    let used = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let used = cx.clients();
     let used = used.filter_map(|client| Some((client, cx.model.process(client.process?)?)));
     // A program that is known creates its own topics.
     let used = used.filter(|(client, _)| !cx.model.neighbours.iter().any(|n| n.process == client.process));
@@ -80,20 +80,19 @@ fn of_tool(cx: &OneCluster<'_>, broker: &Node) -> Option<Diagnostic> {
     let mut used = tools.filter_map(|tool| Some((tool, tool.process()?, tool.call.topic.as_ref()?)));
     let (tool, at, topic) =
         used.find(|(.., topic)| topic.known().is_some_and(|name| !name.starts_with('_')))?;
-    let mut clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let mut clients = cx.clients();
     if clients.any(|client| client.process != Some(at)) {
         return None;
     }
     let message = format!("{} uses the topic {topic}, which nothing creates", cx.model.runner(tool));
-    Some(
-        Diagnostic::at(Code::KL828, topic.slice(), message)
-            .label("no command creates it")
-            .related_value(broker.settings.get(AUTOMATIC)?.place(), "no topics by themselves")
-            .help(format!(
-                "Brokers with {AUTOMATIC}=false do not create it either. Run kafka-topics --create first."
-            ))
-            .key("--topic"),
-    )
+    let finding = Diagnostic::at(Code::KL828, topic.slice(), message)
+        .label("no command creates it")
+        .related_value(broker.settings.get(AUTOMATIC)?.place(), "no topics by themselves")
+        .help(format!(
+            "Brokers with {AUTOMATIC}=false do not create it either. Run kafka-topics --create first."
+        ))
+        .key("--topic");
+    Some(finding)
 }
 
 /// The topics that a variable names.

@@ -80,10 +80,9 @@ fn port_of_host(asked: &Asked<'_>, port: u16, database: &Process) -> Option<Diag
         return None;
     }
     let message = format!("this connector asks {name} at port {port}, which is its port on the host only");
-    Some(
-        Diagnostic::at(Code::KL878, asked.port?, message)
-            .label("nothing listens there in the container")
-            .related_text(&published.text, "the published port")
-            .help(format!("Between containers, published ports do not count. Use port {own}.")),
-    )
+    let finding = Diagnostic::at(Code::KL878, asked.port?, message)
+        .label("nothing listens there in the container")
+        .related_text(&published.text, "the published port")
+        .help(format!("Between containers, published ports do not count. Use port {own}."));
+    Some(finding)
 }

@@ -6,7 +6,6 @@
 use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::variables::bare;
-use reading::text::HOLE;
 
 /// How the names of such settings end, in lower case and without `.`, `-` and `_`.
 const URLS: [&str; 6] = [

@@ -7,7 +7,6 @@ use knowledge::kafka::jaas;
 use knowledge::neighbour::login::{Login, is_on};
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{self, Change};
-use reading::text::HOLE;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

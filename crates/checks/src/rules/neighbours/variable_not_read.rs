@@ -16,15 +16,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { continue };
         let (name, read, set) = (process.name.as_str(), found.read.as_str(), found.set.as_str());
         let message = format!("the code of {name} reads {read}, not {set}");
-        out.push(
-            Diagnostic::at(Code::KL829, found.set.slice(), message)
-                .label("nothing reads this variable")
-                .related_text(&found.read, "the code expects the brokers' address here")
-                .help(format!(
-                    "The program finds no address, or uses its default. Rename the variable to {read}."
-                ))
-                .key(set),
-        );
+        let finding = Diagnostic::at(Code::KL829, found.set.slice(), message)
+            .label("nothing reads this variable")
+            .related_text(&found.read, "the code expects the brokers' address here")
+            .help(format!(
+                "The program finds no address, or uses its default. Rename the variable to {read}."
+            ))
+            .key(set);
+        out.push(finding);
     }
 }
 

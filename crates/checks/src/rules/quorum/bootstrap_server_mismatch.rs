@@ -5,12 +5,11 @@
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::has_static_voters;
 use knowledge::kafka::voter;
-use model::Through;
 
 const KEY: &str = "controller.quorum.bootstrap.servers";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_kraft()) {
+    for node in cx.members().filter(|n| n.is_kraft()) {
         match has_static_voters(node) {
             Some(false) => out.extend(finding(cx, node)),
             Some(true) => out.extend(left_from_sample(cx, node)),
@@ -39,22 +38,21 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
             && cx.model.may_share_host(node, other)
             && !other.controller_listeners().is_some_and(|all| all.iter().all(|l| has_own_address(l.host)))
     };
-    let first = servers.first().filter(|_| is_elsewhere && !cx.nodes(cx.cluster).any(may_answer))?.entry;
+    let first = servers.first().filter(|_| is_elsewhere && !cx.members().any(may_answer))?.entry;
     let message =
         format!("{} looks for the controllers at {first} instead of asking its voters", node.title());
     let help = format!(
         "Unless a controller listens there, the broker never finds the leader and shuts down. Remove {}.",
         setting.name
     );
-    Some(
-        Diagnostic::at(Code::KL124, first, message)
-            .label("the broker's own host")
-            .severity(Severity::Warning)
-            .related_value(listed.place(), "not used to find the leader")
-            .help(help)
-            .node(&node.name)
-            .key(KEY),
-    )
+    let finding = Diagnostic::at(Code::KL124, first, message)
+        .label("the broker's own host")
+        .severity(Severity::Warning)
+        .related_value(listed.place(), "not used to find the leader")
+        .help(help)
+        .node(&node.name)
+        .key(KEY);
+    Some(finding)
 }
 
 fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
@@ -92,7 +90,7 @@ fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
     if let Met::Broker(entry, _) = met {
         finding = finding.related_value(*entry, "for clients and brokers");
     }
-    let controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
+    let controllers = cx.members().filter(|n| n.is_controller());
     let listener = controllers.filter_map(|n| Some((n, *n.controller_listeners()?.first()?))).next();
     Some(match listener {
         Some((n, l)) => finding.related_value(l.entry, format!("the controller listener of {}", n.title())),
@@ -114,7 +112,7 @@ fn meets<'m>(cx: &OneCluster<'m>, from: &Node, host: &str, port: u16) -> Met<'m>
     let reached: Vec<(&Node, u16)> = match cx.model.resolve(from, host) {
         Resolved::Node(node) => vec![(node, port)],
         Resolved::Own if address::is_loopback(host) => {
-            let near = cx.nodes(cx.cluster).filter(|n| cx.model.may_share_host(from, n));
+            let near = cx.members().filter(|n| cx.model.may_share_host(from, n));
             near.map(|node| (node, port)).collect()
         }
         Resolved::Own => cx.model.node(from.at).into_iter().map(|node| (node, port)).collect(),

@@ -37,14 +37,13 @@ fn at_voter(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {
     let mut voters = nodes().filter_map(Node::voters).flat_map(|(_, voters)| voters.iter());
     let voter = voters.find(|voter| voter.host() == Some(asked.host) && voter.port() == Some(asked.port))?;
     let message = format!("--bootstrap-server needs a broker, but {} is a controller", asked.place);
-    Some(
-        Diagnostic::at(Code::KL802, asked.place, message)
-            .label("answered by a controller")
-            .related_value(voter.entry, "the same address as a voter")
-            .severity(Severity::Warning)
-            .help("The tool fails, because a controller does not answer clients. Write the address of a broker.")
-            .key("--bootstrap-server"),
-    )
+    let finding = Diagnostic::at(Code::KL802, asked.place, message)
+        .label("answered by a controller")
+        .related_value(voter.entry, "the same address as a voter")
+        .severity(Severity::Warning)
+        .help("The tool fails, because a controller does not answer clients. Write the address of a broker.")
+        .key("--bootstrap-server");
+    Some(finding)
 }
 
 fn judge(cx: &Context<'_>, asked: &Asked<'_>) -> Option<Diagnostic> {

@@ -7,7 +7,7 @@ use crate::rules::prelude::*;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let checking = VersionSet::since((3, 7, 0));
     let mut seen: HashMap<&str, (&Node, &Text)> = HashMap::default();
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.versions.meets(checking)) {
+    for node in cx.members().filter(|n| n.is_broker() && n.versions.meets(checking)) {
         for id in node.metas.iter().filter_map(|m| m.directory_id.as_ref()) {
             let Some(text) = id.known().map(str::trim).filter(|t| !t.is_empty()) else { continue };
             let (other, theirs) = *seen.entry(text).or_insert((node, id));
@@ -17,8 +17,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let message =
                 format!("{} and {} have a directory with the same directory.id", other.title(), node.title());
             let is_certain = node.versions.within(checking);
-            out.push(
-                Diagnostic::at(Code::KL135, id.slice(), message)
+            let finding = Diagnostic::at(Code::KL135, id.slice(), message)
                     .label("copied from the other broker")
                     .related_text(theirs, format!("the same on {}", other.title()))
                     .severity(if is_certain { Severity::Error } else { Severity::Warning })
@@ -28,8 +27,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                     )
                     .node(&node.name)
                     .node(&other.name)
-                    .key("directory.id"),
-            );
+                    .key("directory.id");
+            out.push(finding);
         }
     }
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::leads_to;
-use knowledge::kafka::voter::Voter;
 use model::names_host;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -69,7 +68,7 @@ fn finding(cx: &OneCluster<'_>, id: i32, nodes: &[&Node]) -> Diagnostic {
         None => Diagnostic::new(Code::KL101, node.anchor, message).key("node.id"),
     };
     finding = finding
-        .label(format!("{} has id {id}", node.name))
+        .label(format!("{node} has id {id}"))
         .help(
             "Brokers and controllers share one set of ids. If two nodes have the same id, one of them is kicked out, and two \
              controllers with the same id can keep the whole cluster from forming. Give each node its own node.id, and \
@@ -97,7 +96,7 @@ fn finding(cx: &OneCluster<'_>, id: i32, nodes: &[&Node]) -> Diagnostic {
 /// Gives `node` the id that the voter list has for its address.
 fn new_id(cx: &OneCluster<'_>, node: &Node, rivals: &[&Node]) -> Option<Fix> {
     // An unknown id may be any id.
-    let used: Vec<i32> = cx.nodes(cx.cluster).map(Node::id).collect::<Option<_>>()?;
+    let used: Vec<i32> = cx.members().map(Node::id).collect::<Option<_>>()?;
     let is_its = |voter: &Voter<'_>| match leads_to(cx.model, node, voter) {
         Resolved::Own => !voter.host().is_some_and(knowledge::kafka::address::is_loopback),
         Resolved::Outside(host) => cx.model.claims(node, &host),
@@ -123,7 +122,7 @@ fn new_id(cx: &OneCluster<'_>, node: &Node, rivals: &[&Node]) -> Option<Fix> {
         }
         edits.push(setting.value.edit_at_source(value.bounds(), &id.to_string())?);
     }
-    let message = format!("give {} the id {id}", node.name);
+    let message = format!("give {node} the id {id}");
     (!edits.is_empty()).then_some(Fix { safety: Safety::Unsafe, message, edits })
 }
 

@@ -1,7 +1,6 @@
 //! KL136: several voters with the same address.
 
 use crate::rules::prelude::*;
-use knowledge::kafka::voter::Voter;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
@@ -9,7 +8,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let (host, port) = (second.address.host.as_str(), second.port().unwrap_or_default());
         let message =
             format!("voters {} and {} have the same address {host}:{port}", first.id_text, second.id_text);
-        let mut finding = Diagnostic::at(Code::KL136, second.address.host, message)
+        let finding = Diagnostic::at(Code::KL136, second.address.host, message)
             .label("the same as before")
             .related_value(first.address.host, "also here")
             .help(
@@ -17,8 +16,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                  replicas of one Compose or Swarm service have none.",
             )
             .key("controller.quorum.voters");
-        cx.about(list.node(), &mut finding);
-        out.push(finding);
+        out.push(cx.about(list.node(), finding));
         return;
     }
 }

@@ -3,12 +3,10 @@
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use crate::rules::voter_lists::has_static_voters;
 use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
 use knowledge::script::Format;
 use model::Meta;
-use reading::text::HOLE;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

@@ -36,13 +36,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             "the storage of {} is not formatted, because the script formats it with another file",
             node.title()
         );
-        let mut finding = Diagnostic::at(Code::KL129, formatted.slice(), message)
+        let finding = Diagnostic::at(Code::KL129, formatted.slice(), message)
         .label(format!("does not have {} in log.dirs", lost.path))
         .related_text(started, "Kafka starts with this file")
         .help(format!("Kafka stops with \"No readable meta.properties files found\". Use {started} in both commands."))
         .key("log.dirs");
-        cx.about(node, &mut finding);
-        out.push(finding);
+        out.push(cx.about(node, finding));
     }
 }
 

@@ -3,7 +3,6 @@
 use crate::rules::address::peers::Peers;
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::Listed;
-use knowledge::kafka::voter::Voter;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

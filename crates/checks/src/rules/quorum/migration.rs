@@ -4,13 +4,12 @@
 
 use crate::rules::prelude::*;
 use model::InterBroker;
-use reading::text::HOLE;
 
 const FLAG: &str = "zookeeper.metadata.migration.enable";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let migrating = VersionSet::between((3, 4, 0), (4, 0, 0));
-    let nodes = || cx.nodes(cx.cluster).filter(|n| n.versions.meets(migrating));
+    let nodes = || cx.members().filter(|n| n.versions.meets(migrating));
     let old = |n: &&Node| n.roles().is_some_and(|r| !r.broker && !r.controller);
     out.extend(
         nodes().filter(|n| n.is_broker() && n.is_controller()).find_map(|n| Some(combined(n, flag(n)?))),
@@ -143,7 +142,7 @@ fn out_of_reach(controller: &Node, broker: &Node) -> Option<Diagnostic> {
 
 fn same_id(node: &Node, broker: &Node) -> Diagnostic {
     let id = node.id().unwrap_or_default();
-    let message = format!("the controller {} has the id {id} of the broker {}", node.name, broker.name);
+    let message = format!("the controller {node} has the id {id} of the broker {}", broker.name);
     let finding = match node.id_setting() {
         Some(setting) => Diagnostic::at(Code::KL851, setting.place(), message).key(setting.key()),
         None => Diagnostic::new(Code::KL851, node.anchor, message).key("node.id"),

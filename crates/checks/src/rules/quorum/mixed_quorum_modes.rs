@@ -9,7 +9,7 @@ use knowledge::script::Format;
 const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_kraft()).collect();
+    let nodes: Vec<&Node> = cx.members().filter(|n| n.is_kraft()).collect();
     let is_dynamic = is_formatted_as_dynamic(cx, &nodes);
     let servers =
         |n: &Node| -> bool { has_static_voters(n) == Some(false) && n.settings.get(SERVERS).is_some() };

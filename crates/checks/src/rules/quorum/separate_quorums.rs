@@ -5,7 +5,6 @@
 use std::sync::LazyLock;
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use crate::rules::voter_lists::has_static_voters;
 use knowledge::kafka::storage_tool;
 use knowledge::script::Format;
@@ -84,7 +83,7 @@ fn never_formatted(node: &Node) -> Option<Diagnostic> {
         return None;
     }
     let servers = node.settings.get("controller.quorum.bootstrap.servers")?;
-    let message = format!("{} is a controller of a dynamic quorum, which its image cannot format", node.name);
+    let message = format!("{node} is a controller of a dynamic quorum, which its image cannot format");
     let finding = Diagnostic::at(Code::KL126, servers.place(), message)
         .label("makes the quorum dynamic")
         .help(
@@ -107,17 +106,13 @@ fn static_voters(node: &Node, controllers: usize) -> Option<Diagnostic> {
     let standalone = node.formats.iter().find_map(|f| f.standalone);
     let initial = node.formats.iter().find_map(|f| f.initial_controllers.as_ref());
     let (span, message) = match (standalone, initial) {
-        (Some(span), _) if several => (
-            span,
-            format!("{} becomes its own one-node cluster: --standalone makes it the only voter", node.name),
-        ),
-        (Some(span), _) => {
-            (span, format!("{} has static voters, but is formatted for a dynamic quorum", node.name))
+        (Some(span), _) if several => {
+            (span, format!("{node} becomes its own one-node cluster: --standalone makes it the only voter"))
         }
-        (None, initial) => (
-            initial?.place(),
-            format!("{} has static voters, but is formatted for a dynamic quorum", node.name),
-        ),
+        (Some(span), _) => (span, format!("{node} has static voters, but is formatted for a dynamic quorum")),
+        (None, initial) => {
+            (initial?.place(), format!("{node} has static voters, but is formatted for a dynamic quorum"))
+        }
     };
     let finding = Diagnostic::new(Code::KL127, span, message)
         .label("this release silently accepts it")

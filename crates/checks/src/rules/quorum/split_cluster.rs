@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use crate::rules::count;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
@@ -140,8 +139,8 @@ fn meant_as_one(nodes: &[&Node], has_one_id: bool) -> Option<Diagnostic> {
 fn each_alone(mut finding: Diagnostic, nodes: &[&Node]) -> Diagnostic {
     for (i, node) in nodes.iter().enumerate() {
         finding = match node.voters() {
-            Some(_) if i == 0 => finding.label(format!("{} is its own only voter", node.name)),
-            Some((setting, _)) => finding.related_value(setting.place(), format!("so is {}", node.name)),
+            Some(_) if i == 0 => finding.label(format!("{node} is its own only voter")),
+            Some((setting, _)) => finding.related_value(setting.place(), format!("so is {node}")),
             None => finding,
         }
         .node(&node.name);
@@ -236,12 +235,12 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
         for (i, node) in group.iter().enumerate() {
             finding = finding.node(&node.name);
             if let Some((setting, _)) = node.voters().filter(|_| i > 0) {
-                finding = finding
-                    .related_value(setting.value.slice().trim(), format!("{} has the same list", node.name));
+                finding =
+                    finding.related_value(setting.value.slice().trim(), format!("{node} has the same list"));
             }
             finding = finding.related_if(
                 node.id_setting().map(|id| id.value.slice().trim()),
-                format!("node id of {}", node.name),
+                format!("node id of {node}"),
             );
         }
         out.push(finding);

@@ -1,7 +1,6 @@
 //! KL137: a script that installs Kafka and starts it, while nothing formats the storage.
 
 use crate::rules::prelude::*;
-use knowledge::script::Command;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.nodes.iter().find_map(|node| in_own_image(cx, node)));
@@ -19,15 +18,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         if !node.metas.is_empty() || script.commands.iter().any(upgrades) || may_format(cx, node, file) {
             continue;
         }
-        let mut finding = Diagnostic::new(Code::KL137, start, format!("nothing formats the storage of {} before its first start", node.name))
+        let finding = Diagnostic::new(Code::KL137, start, format!("nothing formats the storage of {node} before its first start"))
             .label("starts Kafka")
             .related(install.span, "a new installation")
             .help(
                 "In KRaft mode, Kafka only starts with formatted log directories. Run `kafka-storage.sh format -t ID -c FILE` first, with the \
                  file that Kafka starts with. `kafka-storage.sh random-uuid` makes an ID, which all nodes of a cluster share.",
             );
-        cx.about(node, &mut finding);
-        out.push(finding);
+        out.push(cx.about(node, finding));
     }
 }
 
@@ -49,16 +47,15 @@ fn in_own_image(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     if has_own || !is_kraft || !node.is_kraft() || may_format(cx, node, node.anchor.file) {
         return None;
     }
-    let message = format!("nothing formats the storage of {} before its first start", node.name);
-    let mut finding = Diagnostic::at(Code::KL137, start.slice(), message)
+    let message = format!("nothing formats the storage of {node} before its first start");
+    let finding = Diagnostic::at(Code::KL137, start.slice(), message)
         .label("starts Kafka")
         .related_text(install, "a new installation")
         .help(
             "In KRaft mode, Kafka only starts with formatted log directories. Let the container run `kafka-storage.sh format \
              --ignore-formatted -t ID -c FILE` before it starts Kafka.",
         );
-    cx.about(node, &mut finding);
-    Some(finding)
+    Some(cx.about(node, finding))
 }
 
 /// Does anything format the node, or another one in the setup of `file`? One command may serve several of them.

@@ -46,7 +46,7 @@ fn even(list: &Listed<'_>, count: usize, matters: bool) -> Diagnostic {
 
 /// Are two controllers certainly on different machines? The containers of one project are usually on the same one.
 fn spans_machines(cx: &OneCluster<'_>) -> bool {
-    let mut controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
+    let mut controllers = cx.members().filter(|n| n.is_controller());
     let deployment = |n: &Node| n.process.map(|at| at.deployment);
     controllers.next().is_some_and(|first| {
         let is_apart = |n: &Node| deployment(n).is_none() || deployment(n) != deployment(first);
@@ -55,19 +55,18 @@ fn spans_machines(cx: &OneCluster<'_>) -> bool {
 }
 
 fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Diagnostic> {
-    let brokers = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count();
+    let brokers = cx.members().filter(|n| n.is_broker()).count();
     if brokers < 2 || !(cx.cluster.complete || cx.cluster.declared) {
         return None;
     }
     let production = cx.settings.production;
     let message = format!("{brokers} brokers depend on a single controller");
-    Some(
-        Diagnostic::at(Code::KL141, list.setting.place(), message)
+    let finding = Diagnostic::at(Code::KL141, list.setting.place(), message)
         .label("the only voter")
         .severity(if production { Severity::Warning } else { Severity::Info })
         .help(
             "Without the controller, no partition gets a new leader and nothing can be created or changed. Its disk has the only copy of \
              the cluster's metadata. Use three controllers in production.",
-        ),
-    )
+        );
+    Some(finding)
 }

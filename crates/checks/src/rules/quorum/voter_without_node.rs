@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::leads_to;
-use knowledge::kafka::voter::Voter;
 use reading::compose::Problem;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -67,7 +66,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         })
         .key("controller.quorum.voters");
     for (node, voter) in missing.values().flatten() {
-        finding = finding.node(&node.name).related_value(voter.entry, format!("listed on {}", node.name));
+        finding = finding.node(&node.name).related_value(voter.entry, format!("listed on {node}"));
     }
     for problem in &cx.model.problems {
         // Only a whole file has no place of its own.

@@ -3,7 +3,6 @@
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::{Listed, agreed_voters, leads_to};
 use knowledge::kafka::address::is_loopback;
-use knowledge::kafka::voter::Voter;
 use reading::text::Same;
 
 /// How many other lists a finding shows, and how many distinct lists are compared with each other. Real clusters have far fewer;

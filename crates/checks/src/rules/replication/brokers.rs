@@ -64,7 +64,7 @@ pub(crate) enum Certainty {
 /// Does its project have another broker, which lacks its quorum and so is in no cluster yet?
 fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
     const MOST_NODES: usize = 64;
-    let Some(at) = cx.nodes(cx.cluster).find_map(|node| node.process) else { return false };
+    let Some(at) = cx.members().find_map(|node| node.process) else { return false };
     let mut others =
         cx.model.nodes_of(at.deployment).take(MOST_NODES).filter(|node| cx.cluster_of(node) != Some(cx.at));
     others.any(|node| {
@@ -76,7 +76,7 @@ fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
 
 /// Does one Compose project run the whole cluster, with a quorum that other machines do not reach?
 fn is_one_project(cx: &OneCluster<'_>) -> bool {
-    let mut deployments = cx.nodes(cx.cluster).map(|n| n.process.map(|at| at.deployment));
+    let mut deployments = cx.members().map(|n| n.process.map(|at| at.deployment));
     let first = deployments.next().flatten();
     let is_inside = |host: &str| !host.contains(['.', ':']);
     first.is_some()

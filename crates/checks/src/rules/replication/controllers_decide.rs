@@ -9,7 +9,7 @@ const PARTITIONS: &str = "num.partitions";
 const IN_SYNC: &str = "min.insync.replicas";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = || cx.nodes(cx.cluster);
+    let nodes = || cx.members();
     let controllers: Vec<&Node> = nodes().filter(|n| n.is_controller()).collect();
     let brokers: Vec<&Node> = nodes().filter(|n| n.is_broker()).collect();
     if controllers.is_empty() || controllers.iter().any(|n| n.is_broker()) {
@@ -86,8 +86,8 @@ fn lost(key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Diagnosti
     for node in controllers {
         finding = finding.node(&node.name);
         finding = match node.settings.get(key) {
-            Some(setting) => finding.related_value(setting.place(), format!("the value of {}", node.name)),
-            None => finding.related(node.anchor, format!("{} does not set it", node.name)),
+            Some(setting) => finding.related_value(setting.place(), format!("the value of {node}")),
+            None => finding.related(node.anchor, format!("{node} does not set it")),
         };
     }
     Some(finding)

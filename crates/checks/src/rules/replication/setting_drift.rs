@@ -31,7 +31,7 @@ const KEYS: [&str; 19] = [
 const RETENTION: &str = "log.retention.ms";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
+    let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     if brokers.len() > 1 {
         out.extend(KEYS.iter().filter_map(|key| difference(key, &brokers)));
     }

@@ -20,7 +20,7 @@ pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
         }
     };
     let settings = clients(cx).flat_map(Client::all_settings);
-    let neighbours = cx.cluster.neighbours.iter().filter_map(|i| cx.model.neighbours.get(*i));
+    let neighbours = cx.neighbours();
     // ksqlDB writes its command topic in transactions.
     let ksqldb = neighbours.clone().find(|n| n.program.name == KSQLDB);
     let ksqldb = ksqldb.and_then(|n| n.links().next()).map(|link| link.servers);
@@ -34,8 +34,7 @@ pub(super) fn user(cx: &OneCluster<'_>) -> Option<Span> {
 }
 
 fn clients<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Client> + use<'m> {
-    let model = cx.model;
-    cx.cluster.clients.iter().filter_map(move |i| model.clients.get(*i))
+    cx.clients()
 }
 
 /// A variable of any program, or an option for Java in it: `-Dstreams.processing.guarantee=exactly_once_v2`.

@@ -6,13 +6,13 @@ const KEY: &str = "unclean.leader.election.enable";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // With one broker, there is no other replica.
-    if cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() < 2 {
+    if cx.members().filter(|n| n.is_broker()).count() < 2 {
         return;
     }
     let help = "If the replicas that are in sync are down, another one becomes the leader, and acknowledged messages that it lacks are \
                 lost. Remove the setting, and turn it on only for topics whose messages may be lost.";
     let is_on = |value: Option<&str>| value.is_some_and(|v| v.trim().eq_ignore_ascii_case("true"));
-    let mut on = cx.nodes(cx.cluster).filter_map(|node| {
+    let mut on = cx.members().filter_map(|node| {
         let setting = node.settings.get(KEY)?;
         is_on(setting.value.known()).then_some((node, setting))
     });
@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .node(&first.name)
         .key(KEY);
     for (node, setting) in on {
-        finding = finding.node(&node.name).related_value(setting.place(), format!("also on {}", node.name));
+        finding = finding.node(&node.name).related_value(setting.place(), format!("also on {node}"));
     }
     out.push(finding);
 }

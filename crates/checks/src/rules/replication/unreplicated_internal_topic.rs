@@ -17,7 +17,7 @@ const TOPICS: [(&str, &str); 2] = [
 ];
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
+    let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     let copies = |node: &&Node| u64::from(cx.model.copies(node).unwrap_or(1));
     let all: u64 = brokers.iter().map(copies).sum();
     // Without a profile, fewer brokers may run, and then the factor is right.
@@ -60,9 +60,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         finding = finding.key(key);
     }
     for (node, setting) in found.iter().flat_map(|(.., nodes)| nodes) {
-        finding = finding
-            .node(&node.name)
-            .related_value(setting.place(), format!("{} on {}", by(setting), node.name));
+        finding =
+            finding.node(&node.name).related_value(setting.place(), format!("{} on {node}", by(setting)));
     }
     out.push(finding);
 }

@@ -4,11 +4,11 @@ use crate::rules::prelude::*;
 use model::Topic;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).count();
+    let brokers = cx.members().filter(|node| node.is_broker()).count();
     if brokers < 3 {
         return;
     }
-    let topics = cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
+    let topics = cx.topics();
     let single: Vec<(&Topic, &Text)> = topics
         .filter_map(|t| Some((t, t.replication.as_ref().filter(|factor| factor.as_str().trim() == "1")?)))
         .collect();

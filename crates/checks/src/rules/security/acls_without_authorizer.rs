@@ -10,7 +10,7 @@ const OPTION: &str = "--allow-principal";
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let has_none = |node: &Node| node.is_kraft() && node.is_complete() && node.lookup(KEY).is_unset();
     let Some((caller, asked, node)) = in_container(cx).or_else(|| in_script(cx)) else { return };
-    if !cx.nodes(cx.cluster).all(has_none) {
+    if !cx.members().all(has_none) {
         return;
     }
     let message = format!("{caller} creates ACLs, but the cluster has no authorizer");
@@ -37,7 +37,7 @@ fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
 
 /// A script may be for any cluster, so it has to name a machine of this one.
 fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
-    let first = cx.nodes(cx.cluster).find(|node| node.process.is_none())?;
+    let first = cx.members().find(|node| node.process.is_none())?;
     let mut scripts = cx.model.scripts.iter().filter(|script| {
         cx.concerns(script.file, first) && script.commands.iter().any(|c| c.value(OPTION).is_some())
     });

@@ -8,7 +8,7 @@ use crate::rules::prelude::*;
 use knowledge::kafka::principal;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = || cx.nodes(cx.cluster).filter(|n| n.is_broker() || n.is_controller());
+    let nodes = || cx.members().filter(|n| n.is_broker() || n.is_controller());
     let Some((with, setting)) = nodes().find_map(|n| Some((n, authorizer(n)?))) else {
         return;
     };
@@ -28,8 +28,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         "The brokers check every request, but ACLs cannot be created: `No Authorizer is configured`."
     };
     let message = format!("{} has an authorizer, but {} has none", with.title(), without.title());
-    out.push(
-        Diagnostic::at(Code::KL706, setting.place(), message)
+    let finding = Diagnostic::at(Code::KL706, setting.place(), message)
         .label("not on every node")
         .related(without.anchor, "authorizer.class.name is not set here")
         .help(format!(
@@ -37,17 +36,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         ))
         .node(&with.name)
         .node(&without.name)
-        .key(setting.key()),
-    );
+        .key(setting.key());
+    out.push(finding);
 }
 
 /// Brokers forward changes to the controllers, which check the client's user themselves.
 fn super_user(cx: &OneCluster<'_>) -> Option<Diagnostic> {
-    let (controller, theirs) = cx
-        .nodes(cx.cluster)
-        .filter(|n| n.is_controller() && !n.is_broker())
-        .find_map(|n| Some((n, guard(n)?)))?;
-    let broker = cx.nodes(cx.cluster).find(|n| n.is_broker() && cx.model.together(n, controller))?;
+    let (controller, theirs) =
+        cx.members().filter(|n| n.is_controller() && !n.is_broker()).find_map(|n| Some((n, guard(n)?)))?;
+    let broker = cx.members().find(|n| n.is_broker() && cx.model.together(n, controller))?;
     let setting = guard(broker)?.users?;
     let call = |side| cx.calls(side).iter().find(|call| call.node == broker);
     // KL711 reports the first of these. The second only needs rights on the brokers.
@@ -66,14 +63,14 @@ fn super_user(cx: &OneCluster<'_>) -> Option<Diagnostic> {
     let help = format!(
         "The controllers decide who may create topics and ACLs, and refuse this user unless an ACL allows it. Add ;{name} to super.users on all controllers."
     );
-    let finding = Diagnostic::at(Code::KL706, user, message).label("only on the brokers").help(help);
-    Some(
-        finding
-            .related_value(theirs.users?.place(), "the super users of the controller")
-            .node(&broker.name)
-            .node(&controller.name)
-            .key(setting.key()),
-    )
+    let finding = Diagnostic::at(Code::KL706, user, message)
+        .label("only on the brokers")
+        .help(help)
+        .related_value(theirs.users?.place(), "the super users of the controller")
+        .node(&broker.name)
+        .node(&controller.name)
+        .key(setting.key());
+    Some(finding)
 }
 
 /// Brokers forward a change together with its user, in the form that their builder writes (KIP-590).
@@ -85,16 +82,15 @@ fn principal_builder(cx: &OneCluster<'_>) -> Option<Diagnostic> {
             .is_some_and(|class| class.contains('.') && !class.trim().starts_with("org.apache.kafka."))
     };
     let (broker, setting) = cx
-        .nodes(cx.cluster)
+        .members()
         .filter(|n| n.is_broker())
         .find_map(|n| Some((n, n.settings.get(KEY).filter(is_custom)?)))?;
     let lacks = |n: &&Node| n.is_complete() && !n.settings.iter().any(|s| s.key().ends_with(KEY));
     let controller =
-        cx.nodes(cx.cluster).filter(|n| n.is_controller() && cx.model.together(n, broker)).find(lacks)?;
+        cx.members().filter(|n| n.is_controller() && cx.model.together(n, broker)).find(lacks)?;
     let message =
         format!("{} has a principal builder of its own, but {} has none", broker.title(), controller.title());
-    Some(
-        Diagnostic::at(Code::KL706, setting.place(), message)
+    let finding = Diagnostic::at(Code::KL706, setting.place(), message)
             .label("only on the brokers")
             .related(controller.anchor, format!("{KEY} is not set here"))
             .help(format!(
@@ -103,8 +99,8 @@ fn principal_builder(cx: &OneCluster<'_>) -> Option<Diagnostic> {
             .severity(Severity::Warning)
             .node(&broker.name)
             .node(&controller.name)
-            .key(KEY),
-    )
+            .key(KEY);
+    Some(finding)
 }
 
 fn authorizer(node: &Node) -> Option<&Setting> {

@@ -5,12 +5,11 @@
 use std::net::IpAddr;
 
 use crate::rules::prelude::*;
-use knowledge::kafka::setting::KafkaSettings;
 
 const CHECK: &str = "ssl.endpoint.identification.algorithm";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let clients = cx.clients();
     let is_off = |settings: &KafkaSettings| {
         settings
             .iter()
@@ -19,12 +18,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if clients.into_iter().any(|client| is_off(&client.settings)) {
         return;
     }
-    for node in cx.nodes(cx.cluster).filter(|node| node.is_broker() && !is_off(&node.settings)) {
+    for node in cx.members().filter(|node| node.is_broker() && !is_off(&node.settings)) {
         let Some(store) = node.settings.get("ssl.keystore.location") else { continue };
         let file = path::file_name(store.value.as_str().trim());
         let mut made = cx.model.scripts.iter().flat_map(|script| &script.certificates).filter(|c| {
-            path::file_name(c.store.as_str()) == file
-                && cx.nodes(cx.cluster).any(|n| cx.concerns(c.store.file(), n))
+            path::file_name(c.store.as_str()) == file && cx.members().any(|n| cx.concerns(c.store.file(), n))
         });
         // Several scripts may make one for each broker.
         let (certificate, option) = match (node.certificate.as_deref(), made.next(), made.next()) {

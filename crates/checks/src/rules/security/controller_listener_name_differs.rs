@@ -36,8 +36,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         leader.node.title(),
         leader.listener
     );
-    out.push(
-        Diagnostic::at(Code::KL235, setting.place(), message)
+    let finding = Diagnostic::at(Code::KL235, setting.place(), message)
         .label("differs from the other nodes")
         .related_value(theirs.place(), format!("on {}", leader.node.title()))
         .severity(if is_certain { Severity::Error } else { Severity::Warning })
@@ -47,6 +46,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         )
         .node(&call.node.name)
         .node(&leader.node.name)
-        .key(setting.key()),
-    );
+        .key(setting.key());
+    out.push(finding);
 }

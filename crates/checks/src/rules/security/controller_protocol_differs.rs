@@ -26,8 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         call.protocol,
         controller.node.title()
     );
-    out.push(
-        Diagnostic::at(Code::KL233, call.place, message)
+    let finding = Diagnostic::at(Code::KL233, call.place, message)
         .label(format!("{} on this node", call.protocol))
         .related_value(controller.place, format!("{theirs} on {}", controller.node.title()))
         .help(
@@ -36,8 +35,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         )
         .node(&call.node.name)
         .node(&controller.node.name)
-        .key(call.key),
-    );
+        .key(call.key);
+    out.push(finding);
 }
 
 /// Two nodes that speak TLS, but allow different versions of it.

@@ -40,16 +40,15 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             format!("{} logs in at other nodes as {} with a well-known password", node.title(), login.user);
         let label =
             if is_images(node) { "the image's default, or one from an example" } else { "from an example" };
-        out.push(
-            Diagnostic::at(Code::KL709, login.place, message)
+        let finding = Diagnostic::at(Code::KL709, login.place, message)
                 .label(label)
                 .severity(if cx.settings.production { Severity::Warning } else { Severity::Info })
                 .help(
                     "Whoever reaches the listener can log in with the rights of a broker. Choose a password of your own, and set it on all \
                      nodes.",
                 )
-                .key(login.key.unwrap_or("sasl.jaas.config")),
-        );
+                .key(login.key.unwrap_or("sasl.jaas.config"));
+        out.push(finding);
         return;
     }
 }

@@ -47,8 +47,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         (None, Some(setting)) => (setting.place(), format!("the listeners of {}", other.node.title())),
         _ => (other.place, format!("on {}", other.node.title())),
     };
-    out.push(
-        Diagnostic::at(Code::KL232, place, message)
+    let finding = Diagnostic::at(Code::KL232, place, message)
             .label("differs between the brokers")
             .related_value(evidence.0, evidence.1)
             .help(
@@ -57,6 +56,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             )
             .node(&call.node.name)
             .node(&other.node.name)
-            .key(key),
-    );
+            .key(key);
+    out.push(finding);
 }

@@ -4,7 +4,6 @@
 
 use super::authorizer::standard_authorizer;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::{placeholder, principal};
 
 const RULES: &str = "ssl.principal.mapping.rules";
@@ -25,20 +24,19 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             out.push(commas(node, entry));
         } else if text.starts_with("User:") && text.contains(", ") && text.contains('=') {
             let message =
-                format!("super.users of {} has a name with blanks, which matches no certificate", node.name);
+                format!("super.users of {node} has a name with blanks, which matches no certificate");
             out.push(finding(entry, message, "blanks after commas").help(
                 "Kafka writes the name of a certificate without them, CN=kafka,OU=Data, so this user has no special rights. Remove the blanks.",
             ));
         } else if let Some((rules, user)) = renamed(node, text, &setting.value) {
             let message = format!(
-                "super.users of {} has the whole name of a certificate, but Kafka calls that user {user}",
-                node.name
+                "super.users of {node} has the whole name of a certificate, but Kafka calls that user {user}"
             );
             let finding =
                 finding(entry, message, "matches nobody").related_value(rules.place(), "shortens the name");
             out.push(finding.help(format!("Kafka compares the names after the rules, so this user has no special rights. Write User:{user}.")));
         } else if kind.is_none() && !placeholder::is_blanked(text) {
-            let message = format!("super.users of {} has the entry `{text}`, which has no type", node.name);
+            let message = format!("super.users of {node} has the entry `{text}`, which has no type");
             let finding = finding(entry, message, "write User: before the name").help(
                 "Kafka refuses to start: it expects principalType:principalName. Write User:NAME, and separate several entries with \
                  semicolons.",
@@ -47,8 +45,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         } else if kind
             .is_some_and(|kind| kind != "User" && kind.trim_matches('"').eq_ignore_ascii_case("User"))
         {
-            let message =
-                format!("super.users of {} has the entry `{text}`, which matches nobody", node.name);
+            let message = format!("super.users of {node} has the entry `{text}`, which matches nobody");
             let finding = finding(entry, message, "the type must be exactly User").help(
                 "Kafka compares the type with User, letter by letter, so this user has no special rights. Write User:NAME, without quotes.",
             );
@@ -67,8 +64,7 @@ pub(super) fn joined_users(entry: &str) -> impl Iterator<Item = &str> {
 
 /// The finding for an `entry` with several users.
 pub(super) fn commas(node: &Node, entry: Slice<'_>) -> Diagnostic {
-    let message =
-        format!("super.users of {} separates users with commas, so it names a single one", node.name);
+    let message = format!("super.users of {node} separates users with commas, so it names a single one");
     Diagnostic::at(Code::KL705, entry, message).label("one long name to Kafka").key("super.users").help(
         "None of them is a super user, and the nodes themselves may be locked out. Separate the entries with semicolons: \
          User:admin;User:broker.",

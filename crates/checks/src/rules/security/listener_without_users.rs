@@ -23,18 +23,15 @@ fn other_module(node: &Node, listener: &Listener<'_>, mechanism: &str) -> Option
         return None;
     }
     let simple = wrong.rsplit('.').next().unwrap_or(wrong);
-    let message = format!(
-        "nobody can log in at {} of {} with {mechanism}: {simple} is not for it",
-        listener.name, node.name
-    );
-    Some(
-        Diagnostic::at(Code::KL717, module.place, message)
-            .label("the module of another mechanism")
-            .related_value(listener.entry, "the listener")
-            .help(format!("The broker starts, but refuses every login. Write {right}."))
-            .node(&node.name)
-            .key(module.key.unwrap_or("sasl.jaas.config")),
-    )
+    let message =
+        format!("nobody can log in at {} of {node} with {mechanism}: {simple} is not for it", listener.name);
+    let finding = Diagnostic::at(Code::KL717, module.place, message)
+        .label("the module of another mechanism")
+        .related_value(listener.entry, "the listener")
+        .help(format!("The broker starts, but refuses every login. Write {right}."))
+        .node(&node.name)
+        .key(module.key.unwrap_or("sasl.jaas.config"));
+    Some(finding)
 }
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -66,8 +63,7 @@ pub(super) fn enables(node: &Node, listener: &str, mechanism: &str) -> bool {
 }
 
 fn finding(node: &Node, listener: &Listener<'_>, module: &Module<'_>) -> Diagnostic {
-    let message =
-        format!("nobody can log in at {} of {}: its login module has no users", listener.name, node.name);
+    let message = format!("nobody can log in at {} of {node}: its login module has no users", listener.name);
     Diagnostic::at(Code::KL717, module.place, message)
         .label("no user_NAME")
         .related_value(listener.entry, "the listener")

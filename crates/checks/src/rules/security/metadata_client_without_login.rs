@@ -49,11 +49,9 @@ fn finding(node: &Node) -> Option<Diagnostic> {
     };
     let key = format!("{prefix}remote.log.metadata.common.client.{missing}");
     let message = format!(
-        "tiered storage on {} connects to the listener {name} with {protocol}, but has no login of its own",
-        node.name
+        "tiered storage on {node} connects to the listener {name} with {protocol}, but has no login of its own"
     );
-    Some(
-        Diagnostic::at(Code::KL713, listener.place(), message)
+    let finding = Diagnostic::at(Code::KL713, listener.place(), message)
             .label(format!("{key} is not set"))
             .help(format!(
                 "The clients for the remote log metadata do not use the broker's own login, so tiered storage does not start. Set \
@@ -61,6 +59,6 @@ fn finding(node: &Node) -> Option<Diagnostic> {
                  without SASL."
             ))
             .key(LISTENER)
-            .key(key),
-    )
+            .key(key);
+    Some(finding)
 }

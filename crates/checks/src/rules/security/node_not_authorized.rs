@@ -12,7 +12,7 @@ use knowledge::kafka::{placeholder, principal};
 const SUPER: &str = "super.users";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    if !cx.nodes(cx.cluster).any(|n| standard_authorizer(n).is_some()) {
+    if !cx.members().any(|n| standard_authorizer(n).is_some()) {
         return;
     }
     let mut reported: Vec<String> = Vec::new();

@@ -33,16 +33,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             call.node.title(),
             server.node.title()
         );
-        out.push(
-            Diagnostic::at(Code::KL715, call.place, message)
+        let finding = Diagnostic::at(Code::KL715, call.place, message)
             .label("ssl.keystore.location is not set on this node")
             .related_value(required.place(), "requires a certificate")
             .help(format!("{result} Give the node a key store with a certificate that the others trust (ssl.keystore.location)."))
             .key(call.key)
             .effect(effect, None)
             .node(&call.node.name)
-            .node(&server.node.name),
-        );
+            .node(&server.node.name);
+        out.push(finding);
     }
 }
 

@@ -5,7 +5,6 @@
 
 use crate::rules::containers::jvm;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::image;
 
 const PROPERTY: &str = "org.apache.kafka.sasl.oauthbearer.allowed.urls";

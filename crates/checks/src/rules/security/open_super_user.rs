@@ -22,15 +22,14 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             open.name,
             node.title()
         );
-        out.push(
-            Diagnostic::at(Code::KL720, users.place(), message)
+        let finding = Diagnostic::at(Code::KL720, users.place(), message)
                 .label("User:ANONYMOUS is a super user")
                 .related_value(open.entry, "needs no login, so the user is ANONYMOUS")
                 .help(
                     "If the nodes need this listener themselves, let nobody else reach it, or give it a login, too. Then take \
                      User:ANONYMOUS out of super.users.",
                 )
-                .keys([users.key(), "listeners"]),
-        );
+                .keys([users.key(), "listeners"]);
+        out.push(finding);
     }
 }

@@ -20,8 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some((call, mechanism, by)) = found else { return };
     let message =
         format!("the controllers log in to each other with {mechanism}, so they cannot elect a leader");
-    out.push(
-        Diagnostic::at(Code::KL716, by.place(), message)
+    let finding = Diagnostic::at(Code::KL716, by.place(), message)
         .label("the users are in the cluster's metadata")
         .help(
             "A controller only knows the users once there is a leader. A running cluster works, but it does not \
@@ -29,8 +28,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
              controllers.",
         )
         .node(&call.node.name)
-        .key(by.key()),
-    );
+        .key(by.key());
+    out.push(finding);
 }
 
 /// Does a class of the user's own know the users?

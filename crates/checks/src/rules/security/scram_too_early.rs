@@ -3,7 +3,6 @@
 //! Source: KIP-900; `kafka-storage format --add-scram` and `ScramImage` exist since 3.5.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 const HELP: &str = "Before 3.5, a cluster in KRaft mode knows no SCRAM users, so every such login fails. Upgrade Kafka, or use PLAIN with TLS.";
 

@@ -9,7 +9,7 @@ use knowledge::kafka::placeholder;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for side in [Side::Controllers, Side::Brokers] {
-        let several = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() > 1;
+        let several = cx.members().filter(|n| n.is_broker()).count() > 1;
         let calls = cx.calls(side).iter();
         let found = calls.filter(|_| side == Side::Controllers || several).find_map(|call| {
             let (mechanism, by) = call.mechanism().filter(|(m, _)| m.starts_with("SCRAM-"))?;
@@ -31,8 +31,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             call.node.title(),
             user.as_deref().unwrap_or_default()
         );
-        out.push(
-            Diagnostic::at(Code::KL710, by.place(), message)
+        let finding = Diagnostic::at(Code::KL710, by.place(), message)
                 .label("the users are in the cluster's metadata")
                 .related(place, "formats the directory without --add-scram")
                 .help(format!(
@@ -40,8 +39,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                      '{mechanism}=[name=USER,password=PASSWORD]', or use PLAIN with TLS between the nodes."
                 ))
                 .node(&call.node.name)
-                .key(by.key()),
-        );
+                .key(by.key());
+        out.push(finding);
         return;
     }
 }
@@ -51,7 +50,7 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.cluster.scram_users.is_empty() {
         return;
     }
-    let several = cx.nodes(cx.cluster).filter(|n| n.is_broker()).count() > 1;
+    let several = cx.members().filter(|n| n.is_broker()).count() > 1;
     let to_brokers = cx.calls(Side::Brokers).iter().filter(|_| several);
     out.extend(cx.calls(Side::Controllers).iter().chain(to_brokers).find_map(|call| refused(cx, call)));
 }

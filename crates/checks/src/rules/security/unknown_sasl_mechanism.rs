@@ -28,7 +28,7 @@ fn finding(node: &Node, setting: &Setting, name: Slice<'_>, text: &str) -> Optio
         let meant = meant(text)?;
         (format!("not a SASL mechanism that Kafka knows; {meant} is"), format!("did you mean {meant}?"))
     };
-    let message = format!("{text} in {} of {} is {what}", setting.key(), node.name);
+    let message = format!("{text} in {} of {node} is {what}", setting.key());
     let finding = Diagnostic::at(Code::KL718, name, message).label(label).key(setting.key());
     let between = node.inter_broker().and_then(|listener| node.protocol_of(listener.name()));
     if setting.key() == "sasl.mechanism.inter.broker.protocol" && matches!(between, Some("PLAINTEXT" | "SSL"))

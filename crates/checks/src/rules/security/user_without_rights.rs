@@ -4,7 +4,6 @@
 
 use super::node_not_authorized::{Guard, guard};
 use crate::rules::prelude::*;
-use model::connections::Connection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
@@ -13,7 +12,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if !found.is_empty() && !cx.is_in_doubt(Aspect::Rights, None) {
         out.extend(found);
     }
-    out.extend(cx.nodes(cx.cluster).find_map(|node| without_certificates(cx, node)));
+    out.extend(cx.members().find_map(|node| without_certificates(cx, node)));
 }
 
 /// Users are named after their certificates, but a listener with TLS asks for none.
@@ -64,15 +63,13 @@ fn finding(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnosti
     let finding = Diagnostic::at(Code::KL719, place, message)
         .label(if setting.is_some() { "its user" } else { "a listener without a login" })
         .related_value(guard.authorizer.place(), "turns on authorization")
-        .related_if(guard.users, "the users who may do everything");
-    Some(
-        finding
+        .related_if(guard.users, "the users who may do everything")
             .help(format!(
                 "Requests fail with TopicAuthorizationException or GroupAuthorizationException, unless ACLs exist already. Create them with \
                  `kafka-acls.sh --add --allow-principal User:{user}`, for the topics and the consumer group. For a test, add User:{user} to \
                  super.users."
             ))
             .node(&answer.node.name)
-            .key(setting.map_or(connection.key, |s| s.key())),
-    )
+            .key(setting.map_or(connection.key, |s| s.key()));
+    Some(finding)
 }

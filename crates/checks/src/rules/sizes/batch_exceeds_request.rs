@@ -39,7 +39,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if bytes > limit {
             let f = finding(setting, producer.name, bytes, limit, "message.max.bytes")
                 .node(&node.name)
-                .related_if(l.setting.map(|s| s.value.slice().trim()), format!("the limit of {}", node.name));
+                .related_if(l.setting.map(|s| s.value.slice().trim()), format!("the limit of {node}"));
             out.push(f);
         }
     }

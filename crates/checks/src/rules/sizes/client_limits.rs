@@ -2,7 +2,6 @@
 
 use super::limits::number;
 use crate::rules::prelude::*;
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::neighbour::connect;
 
 /// The producer or the consumer of a client.

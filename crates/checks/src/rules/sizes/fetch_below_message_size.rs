@@ -32,8 +32,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 Code::KL402,
                 setting.value.slice().trim(),
                 format!(
-                    "{key} is {} bytes on {}, less than its largest message of {}",
-                    fetch.bytes, node.name, message.bytes
+                    "{key} is {} bytes on {node}, less than its largest message of {}",
+                    fetch.bytes, message.bytes
                 ),
             )
             .label(if fetch.setting.is_some() { "less than one message" } else { "more than one fetch" })

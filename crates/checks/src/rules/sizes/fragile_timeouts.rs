@@ -12,7 +12,7 @@ const MAX_SESSION: &str = "group.max.session.timeout.ms";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // The controllers decide when a broker is gone.
-    let controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller());
+    let controllers = cx.members().filter(|n| n.is_controller());
     let session = controllers.filter_map(|n| Some((n, number(n, SESSION)?))).min_by_key(|(_, l)| l.value);
     for node in brokers(cx, cx.cluster) {
         if let Some((controller, session)) = session {
@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         out.extend(no_session(node));
     }
-    out.extend(cx.nodes(cx.cluster).filter_map(short_fetch));
+    out.extend(cx.members().filter_map(short_fetch));
     out.extend(clients(cx, cx.cluster, ClientKind::Consumer).filter_map(|consumer| {
         let ((beat, setting), (session, other)) =
             (written(&consumer, "heartbeat.interval.ms")?, written(&consumer, "session.timeout.ms")?);
@@ -45,8 +45,7 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Diag
         beat.setting.or(session.setting).filter(|_| beat.value.saturating_mul(2) > session.value)?;
     let is_sure = beat.value >= session.value;
     let message = format!(
-        "{} sends a heartbeat every {} ms, but {} waits only {} ms for it",
-        node.name,
+        "{node} sends a heartbeat every {} ms, but {} waits only {} ms for it",
         beat.value,
         if node == controller { "as a controller it" } else { &controller.name },
         session.value
@@ -73,8 +72,7 @@ fn heartbeat(node: &Node, controller: &Node, session: Number<'_>) -> Option<Diag
 fn no_session(node: &Node) -> Option<Diagnostic> {
     let (least, most) = (number(node, MIN_SESSION)?, number(node, MAX_SESSION)?);
     let setting = least.setting.or(most.setting).filter(|_| least.value > most.value)?;
-    let message =
-        format!("{}: {MIN_SESSION} is {}, above {MAX_SESSION} of {}", node.name, least.value, most.value);
+    let message = format!("{node}: {MIN_SESSION} is {}, above {MAX_SESSION} of {}", least.value, most.value);
     let finding = Diagnostic::at(Code::KL405, setting.place(), message)
         .label("no value is between the two")
         .severity(Severity::Error)
@@ -92,8 +90,7 @@ fn short_fetch(node: &Node) -> Option<Diagnostic> {
     let setting = node.settings.get(KEY).filter(|_| node.is_controller())?;
     let timeout = number(node, KEY).filter(|timeout| (1..500).contains(&timeout.value))?.value;
     node.voters().filter(|(_, voters)| voters.iter().nth(1).is_some())?;
-    let message =
-        format!("{} gives up the leader of the quorum after {timeout} ms without an answer", node.name);
+    let message = format!("{node} gives up the leader of the quorum after {timeout} ms without an answer");
     let finding = Diagnostic::at(Code::KL405, setting.place(), message)
         .label("the leader may take 500 ms to answer")
         .help("The controllers elect a leader again and again, and brokers may not be able to register. Remove the setting; its default is 2000.");

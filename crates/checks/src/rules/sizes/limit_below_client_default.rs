@@ -51,8 +51,8 @@ fn finding(cx: &OneNode<'_>, limit: &Limit) -> Option<Diagnostic> {
     let setting = found.setting.filter(|_| rejects)?;
     let word = if limit.is_minimum { "below" } else { "above" };
     let message = format!(
-        "{} sets {} to {}, but the clients' default is {word} that: {}",
-        node.name, limit.key, found.value, limit.default
+        "{node} sets {} to {}, but the clients' default is {word} that: {}",
+        limit.key, found.value, limit.default
     );
     let finding = Diagnostic::at(Code::KL412, setting.place(), message)
         .label(format!("{} is {} by default", limit.client, limit.default))

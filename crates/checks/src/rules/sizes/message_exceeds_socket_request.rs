@@ -92,7 +92,7 @@ fn finding(
     let finding = Diagnostic::at(
         Code::KL403,
         at,
-        format!("{name} is {bytes} bytes, but {} on {} is only {}", what.key, node.name, cap.bytes),
+        format!("{name} is {bytes} bytes, but {} on {node} is only {}", what.key, cap.bytes),
     )
     .label(format!("{} allows {}", what.key, cap.bytes))
     .help(what.help)

@@ -20,7 +20,7 @@ fn oversized(node: &Node) -> Option<Diagnostic> {
     // With SASL, the first request has a limit of its own (`sasl.server.max.receive.size`).
     let plain =
         listeners.iter().find(|l| channels::protocol(node, l.name).as_deref() == Some("PLAINTEXT"))?;
-    let finding = Diagnostic::at(Code::KL411, setting.place(), format!("{KEY} is {}, so a TLS client can exhaust the memory of {}", found.bytes, node.name))
+    let finding = Diagnostic::at(Code::KL411, setting.place(), format!("{KEY} is {}, so a TLS client can exhaust the memory of {node}", found.bytes))
         .label("the default is 104857600")
         .related_value(plain.entry, "a listener without TLS")
         .help(

@@ -3,7 +3,6 @@
 //! Source: `AclAuthorizer.configure` (3.0 … 3.9), the class path of later releases, and real nodes of each minor release.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 const KEY: &str = "authorizer.class.name";
 
@@ -28,7 +27,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
         _ => return,
     };
-    let message = format!("the authorizer of {} does not work in KRaft mode", node.name);
+    let message = format!("the authorizer of {node} does not work in KRaft mode");
     let finding = Diagnostic::at(Code::KL704, setting.place(), message)
     .label(label)
     .help(

@@ -12,7 +12,6 @@ use std::sync::LazyLock;
 use super::listeners::Found;
 use super::{listeners as say, partly_known, protocols};
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
 use knowledge::kafka::role::Roles;
 use knowledge::kafka::version::Parts;

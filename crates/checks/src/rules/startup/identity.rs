@@ -5,7 +5,6 @@
 
 use crate::rules::key_spelling::spelled;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -41,7 +40,7 @@ fn roles(node: &Node) -> Option<Diagnostic> {
             Some(_) => VersionSet::since((4, 2, 0)),
             None => VersionSet::before((4, 0, 0)).or(VersionSet::since((4, 2, 0))),
         };
-        let empty = finding(setting.place(), format!("process.roles of {} is empty", node.name));
+        let empty = finding(setting.place(), format!("process.roles of {node} is empty"));
         return refused(node, refusing, empty.label("no role").key("zookeeper.connect"));
     }
     if elements.iter().any(|e| e.is_empty()) {
@@ -105,7 +104,7 @@ fn missing_roles(node: &Node) -> Option<Diagnostic> {
              controller or broker,controller."
         ),
     };
-    let finding = Diagnostic::new(Code::KL104, node.anchor, format!("{} has no process.roles", node.name))
+    let finding = Diagnostic::new(Code::KL104, node.anchor, format!("{node} has no process.roles"))
         .label(format!("{roles} is not set"))
         .help(help)
         .keys(["process.roles", "zookeeper.connect"])
@@ -132,22 +131,22 @@ fn id(node: &Node) -> Option<Diagnostic> {
         }
         // From 4.0 on it is required even if `process.roles` is empty.
         let refusing = if is_kraft(node) { VersionSet::all() } else { VersionSet::since((4, 0, 0)) };
-        let missing = Diagnostic::new(Code::KL102, node.anchor, format!("{} has no node.id", node.name));
+        let missing = Diagnostic::new(Code::KL102, node.anchor, format!("{node} has no node.id"));
         return refused(node, refusing, finding(missing.label("node.id is not set")).key("node.id"));
     };
     let text = setting.value.known()?.trim();
     let number: Option<i32> = text.parse().ok();
     let wrong = match number {
         Some(n) if n >= 0 => return None,
-        Some(n) => format!("the node id {n} of {} is negative", node.name),
-        None if text.is_empty() => format!("{} of {} is empty", setting.key(), node.name),
-        None => format!("the node id `{text}` of {} is not a whole number", node.name),
+        Some(n) => format!("the node id {n} of {node} is negative"),
+        None if text.is_empty() => format!("{} of {node} is empty", setting.key()),
+        None => format!("the node id `{text}` of {node} is not a whole number"),
     };
     // Up to 3.9 a node without a role may have a negative id: it then gets one from ZooKeeper.
     let refusing =
         if number.is_some() && !is_kraft(node) { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
     // 3.0 then uses `broker.id` (`KafkaConfig.brokerId`).
-    let broker_id = node.settings.get("broker.id").and_then(|s| s.value.known()?.trim().parse::<i32>().ok());
+    let broker_id = node.settings.get("broker.id").and_then(|s| s.value.number::<i32>());
     // That id must be a voter's if the node is a controller, and must not be otherwise.
     let fits = |id: i32| {
         let Some((_, voters)) = node.voters() else { return true };
@@ -173,7 +172,7 @@ fn two_ids(node: &Node) -> Option<Diagnostic> {
     if a == b {
         return None;
     }
-    let message = format!("{} has node.id {a} and broker.id {b}", node.name);
+    let message = format!("{node} has node.id {a} and broker.id {b}");
     let finding = Diagnostic::at(Code::KL103, broker_id.value.slice().trim(), message)
     .label("a different id")
     .related_value(node_id.value.slice().trim(), "node.id")
@@ -202,11 +201,11 @@ fn quorum(node: &Node) -> Option<Diagnostic> {
     let refusing = if servers { VersionSet::before((3, 9, 0)) } else { VersionSet::all() };
     let mut finding = match node.settings.get("controller.quorum.voters") {
         Some(setting) => {
-            let message = format!("controller.quorum.voters of {} is empty", node.name);
+            let message = format!("controller.quorum.voters of {node} is empty");
             Diagnostic::at(Code::KL110, setting.place(), message).label("lists no voter")
         }
         None => {
-            let message = format!("{} has no controller.quorum.voters", node.name);
+            let message = format!("{node} has no controller.quorum.voters");
             Diagnostic::new(Code::KL110, node.anchor, message).label("controller.quorum.voters is not set")
         }
     };
@@ -273,7 +272,7 @@ fn auto_join(node: &Node) -> Option<Diagnostic> {
     if roles.is_none() || !setting.value.known()?.trim().eq_ignore_ascii_case("true") {
         return None;
     }
-    let message = format!("{} is only a broker, but is set to join the quorum automatically", node.name);
+    let message = format!("{node} is only a broker, but is set to join the quorum automatically");
     let finding = Diagnostic::at(Code::KL125, setting.value.slice().trim(), message)
     .label("only for controllers")
     .help("Kafka 4.2 and later refuse to start a broker with this setting. Remove it from nodes that are only brokers.")

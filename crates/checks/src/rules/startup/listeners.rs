@@ -96,10 +96,8 @@ pub(super) fn unmapped(node: &Node, key: &str, listener: &Listener<'_>) -> Diagn
 
 /// KL205: the listener that Kafka opens by default.
 pub(super) fn unmapped_default(node: &Node) -> Diagnostic {
-    let message = format!(
-        "{} opens the listener PLAINTEXT by default, but the protocol map does not have it",
-        node.name
-    );
+    let message =
+        format!("{node} opens the listener PLAINTEXT by default, but the protocol map does not have it");
     let place = node.settings.get(MAP).map_or(node.anchor, |s| s.place().span());
     Diagnostic::new(Code::KL205, place, message)
         .label("PLAINTEXT is missing")
@@ -113,7 +111,7 @@ pub(super) fn unmapped_controller(node: &Node, name: Slice<'_>) -> Diagnostic {
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
         return with_map(empty_name(Code::KL215, node, setting).keys([MAP, ROLES]), node);
     }
-    let message = format!("the controller listener {name} has no security protocol on {}", node.name);
+    let message = format!("the controller listener {name} has no security protocol on {node}");
     let finding = Diagnostic::at(Code::KL215, name, message)
         .label("not in listener.security.protocol.map")
         .help(
@@ -126,7 +124,7 @@ pub(super) fn unmapped_controller(node: &Node, name: Slice<'_>) -> Diagnostic {
 
 /// KL211, KL215: an empty element of `controller.listener.names`.
 fn empty_name(code: Code, node: &Node, setting: &Setting) -> Diagnostic {
-    let message = format!("controller.listener.names of {} has an empty element", node.name);
+    let message = format!("controller.listener.names of {node} has an empty element");
     Diagnostic::at(code, setting.place(), message)
         .label("has an extra comma")
         .help("Kafka looks for a listener with an empty name, and refuses to start. Remove the extra comma.")
@@ -136,9 +134,9 @@ fn empty_name(code: Code, node: &Node, setting: &Setting) -> Diagnostic {
 /// KL230: an inter-broker listener that is not in the protocol map.
 pub(super) fn unmapped_inter_broker(node: &Node, setting: &Setting, name: &str) -> Diagnostic {
     let message = if name.is_empty() {
-        format!("inter.broker.listener.name of {} is empty", node.name)
+        format!("inter.broker.listener.name of {node} is empty")
     } else {
-        format!("the inter-broker listener {name} of {} has no security protocol", node.name)
+        format!("the inter-broker listener {name} of {node} has no security protocol")
     };
     let help = if node.is_broker() {
         "Kafka refuses to start. Set inter.broker.listener.name to the listener on which the brokers talk to each other, and add that \
@@ -157,11 +155,11 @@ pub(super) fn unmapped_inter_broker(node: &Node, setting: &Setting, name: &str) 
 pub(super) fn no_controller_names(node: &Node) -> Diagnostic {
     let finding = match node.settings.get(CONTROLLERS) {
         Some(setting) => {
-            let message = format!("controller.listener.names of {} is empty", node.name);
+            let message = format!("controller.listener.names of {node} is empty");
             Diagnostic::at(Code::KL210, setting.place(), message).label("lists no listener")
         }
         None => {
-            let message = format!("{} has no controller.listener.names", node.name);
+            let message = format!("{node} has no controller.listener.names");
             Diagnostic::new(Code::KL210, node.anchor, message).label("controller.listener.names is not set")
         }
     };
@@ -187,7 +185,7 @@ pub(super) fn not_opened(node: &Node, name: Slice<'_>) -> Diagnostic {
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
         return with_opened(empty_name(Code::KL211, node, setting).keys([LISTENERS, ROLES]), node);
     }
-    let message = format!("{} does not open the controller listener {name}", node.name);
+    let message = format!("{node} does not open the controller listener {name}");
     let finding = Diagnostic::at(Code::KL211, name, message)
         .label("not in listeners")
         .help(format!("Kafka refuses to start a controller that does not open every listener in controller.listener.names. Add it to listeners, \
@@ -226,12 +224,10 @@ pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Diagn
 
 /// KL212.
 pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    let message =
-        format!("{} is only a broker, but opens the controller listener {}", node.name, listener.name);
-    let finding = Diagnostic::at(Code::KL212, listener.entry, message)
+    let message = format!("{node} is only a broker, but opens the controller listener {}", listener.name);
+    Diagnostic::at(Code::KL212, listener.entry, message)
         .label("only for controllers")
-        .related_if(node.settings.get(CONTROLLERS), "the controller listener");
-    finding
+        .related_if(node.settings.get(CONTROLLERS), "the controller listener")
         .help(
             "Kafka refuses to start a broker that opens a controller listener. Remove it from listeners, but keep \
              controller.listener.names: the broker needs it to reach the controllers.",
@@ -241,12 +237,10 @@ pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Diagnos
 
 /// KL213.
 pub(super) fn foreign_listener(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    let message =
-        format!("{} is only a controller, but opens the broker listener {}", node.name, listener.name);
-    let finding = Diagnostic::at(Code::KL213, listener.entry, message)
+    let message = format!("{node} is only a controller, but opens the broker listener {}", listener.name);
+    Diagnostic::at(Code::KL213, listener.entry, message)
         .label("not in controller.listener.names")
-        .related_if(node.settings.get(CONTROLLERS), "the controller listeners");
-    finding
+        .related_if(node.settings.get(CONTROLLERS), "the controller listeners")
         .help(
             "Kafka refuses to start a controller that opens other listeners. Remove this one from listeners, or make the node a broker \
              too (process.roles=broker,controller).",
@@ -256,8 +250,7 @@ pub(super) fn foreign_listener(node: &Node, listener: &Listener<'_>) -> Diagnost
 
 /// KL211: one name twice on a node that is only a controller.
 pub(super) fn name_twice(node: &Node, name: Slice<'_>) -> Diagnostic {
-    let message =
-        format!("controller.listener.names of {} has more names than there are listeners", node.name);
+    let message = format!("controller.listener.names of {node} has more names than there are listeners");
     let finding = Diagnostic::at(Code::KL211, name.trim(), message)
         .label("listed more than once")
         .help(
@@ -269,7 +262,7 @@ pub(super) fn name_twice(node: &Node, name: Slice<'_>) -> Diagnostic {
 
 /// KL223.
 pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    let message = format!("{} advertises the controllers' listener {}", node.name, listener.name);
+    let message = format!("{node} advertises the controllers' listener {}", listener.name);
     Diagnostic::at(Code::KL223, listener.entry, message)
         .label("not for clients")
         .help("Up to 3.8, Kafka refuses to start if a broker advertises this listener, because clients must not use it. Remove the entry.")
@@ -278,7 +271,7 @@ pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Di
 
 /// KL224.
 pub(super) fn advertises_unopened(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    let message = format!("{} advertises the listener {}, which it does not open", node.name, listener.name);
+    let message = format!("{node} advertises the listener {}, which it does not open", listener.name);
     let finding = Diagnostic::at(Code::KL224, listener.entry, message)
         .label("missing from listeners")
         .help("Kafka refuses to start if it advertises a listener that it does not open. Add it to listeners, or remove it here.")
@@ -288,18 +281,18 @@ pub(super) fn advertises_unopened(node: &Node, listener: &Listener<'_>) -> Diagn
 
 /// KL220: it says so.
 pub(super) fn advertises_wildcard(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    unroutable(listener, format!("{} advertises 0.0.0.0", node.name), ADVERTISED)
+    unroutable(listener, format!("{node} advertises 0.0.0.0"), ADVERTISED)
 }
 
 /// KL220: it opens it.
 pub(super) fn inherits_wildcard(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    let message = format!("{} advertises 0.0.0.0, because advertised.listeners is not set", node.name);
+    let message = format!("{node} advertises 0.0.0.0, because advertised.listeners is not set");
     unroutable(listener, message, LISTENERS).key(ADVERTISED)
 }
 
 /// KL220: 3.9.0 takes the address of a controller listener for an advertised one.
 pub(super) fn inherits_wildcard_of_controller(node: &Node, listener: &Listener<'_>) -> Diagnostic {
-    let message = format!("{} advertises 0.0.0.0 for its controller listener {}", node.name, listener.name);
+    let message = format!("{node} advertises 0.0.0.0 for its controller listener {}", listener.name);
     unroutable(listener, message, LISTENERS).key(ADVERTISED).help(format!("Kafka 3.9.0 takes this address for an advertised one, and refuses to start (KAFKA-18281). Leave the host empty, as in \
          {}://:{}, or run 3.9.1 or later.", listener.name, listener.port_text))
 }
@@ -319,7 +312,7 @@ pub(super) fn no_broker_listener(node: &Node) -> Diagnostic {
     let setting = node.settings.get(ADVERTISED).or_else(|| node.settings.get(LISTENERS));
     let opens = setting.is_none_or(|s| s.key() == LISTENERS);
     let what = if opens { "opens" } else { "advertises" };
-    let message = format!("{} is a broker, but {what} no listener for brokers and clients", node.name);
+    let message = format!("{node} is a broker, but {what} no listener for brokers and clients");
     let finding = match setting {
         Some(setting) => {
             let empty = setting.value.as_str().trim().is_empty();
@@ -344,13 +337,11 @@ pub(super) fn no_inter_broker(node: &Node, inter: &InterBroker<'_>, offered: &[&
     let verb = if advertised.is_some() { "advertises" } else { "opens" };
     let message = match inter {
         InterBroker::Default => format!(
-            "brokers talk to each other on the listener PLAINTEXT by default, but {} only {verb} {}",
-            node.name,
+            "brokers talk to each other on the listener PLAINTEXT by default, but {node} only {verb} {}",
             join_names(offered)
         ),
         _ => format!(
-            "the inter-broker listener of {} is {}, but it only {verb} {}",
-            node.name,
+            "the inter-broker listener of {node} is {}, but it only {verb} {}",
             inter.name(),
             join_names(offered)
         ),
@@ -416,10 +407,7 @@ pub(super) fn shared_listener(
     let message = if broker {
         format!("{} is both the controller listener and the inter-broker listener", inter.name())
     } else {
-        format!(
-            "{} is only a controller, but sets inter.broker.listener.name to its controller listener",
-            node.name
-        )
+        format!("{node} is only a controller, but sets inter.broker.listener.name to its controller listener")
     };
     let finding = match inter {
         InterBroker::Named(s, _) => Diagnostic::at(Code::KL216, s.place(), message)
@@ -439,8 +427,7 @@ pub(super) fn shared_listener(
 
 /// KL234.
 pub(super) fn early_start(node: &Node, name: Slice<'_>) -> Diagnostic {
-    let message =
-        format!("early.start.listeners of {} has {name}, but the node has no such listener", node.name);
+    let message = format!("early.start.listeners of {node} has {name}, but the node has no such listener");
     Diagnostic::at(Code::KL234, name, message)
         .label("not in listeners")
         .help("Kafka refuses to start. List only names from listeners, in upper case.")
@@ -451,11 +438,10 @@ pub(super) fn early_start(node: &Node, name: Slice<'_>) -> Diagnostic {
 pub(super) fn control_plane(node: &Node, setting: &Setting) -> Diagnostic {
     let kraft = node.is_kraft();
     let message = if kraft {
-        format!("{} sets control.plane.listener.name, which KRaft mode does not support", node.name)
+        format!("{node} sets control.plane.listener.name, which KRaft mode does not support")
     } else {
         format!(
-            "the control plane listener of {} must be an advertised listener other than the inter-broker listener",
-            node.name
+            "the control plane listener of {node} must be an advertised listener other than the inter-broker listener"
         )
     };
     Diagnostic::at(Code::KL234, setting.place(), message)

@@ -4,7 +4,6 @@ use crate::rules::new_lines;
 use crate::rules::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 use model::InterBroker;
-use reading::text::HOLE;
 
 /// Adds an entry for each listener that `node` names, if the protocols of all of them are [`evident`].
 pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {

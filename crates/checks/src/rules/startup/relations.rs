@@ -7,7 +7,6 @@ use std::sync::LazyLock;
 
 use super::values::unsound;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::version::{Parts, Release};
 
 /// A relation that must hold between the numbers of two keys.
@@ -248,7 +247,7 @@ fn bound(
     [label, help]: [&'static str; 2],
 ) -> Option<Diagnostic> {
     let setting = node.settings.get(key)?;
-    let number: i64 = setting.value.known()?.trim().parse().ok()?;
+    let number: i64 = setting.value.number()?;
     if holds(number) {
         return None;
     }
@@ -286,7 +285,7 @@ impl Must {
 fn number(setting: Option<&Setting>, key: &str, release: Release) -> Option<i64> {
     let def = catalog::def_at(Scope::Server, key, release.index())?;
     match setting {
-        Some(setting) => setting.value.known()?.trim().parse().ok(),
+        Some(setting) => setting.value.number(),
         None => def.default.value()?.parse().ok(),
     }
 }

@@ -4,7 +4,6 @@
 
 use super::values;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -75,8 +74,7 @@ fn mechanism(node: &Node, listener: &str, evidence: &Setting) -> Option<Diagnost
         return None;
     }
     let message = format!(
-        "brokers log in to each other with {wanted}, but {} {}",
-        node.name,
+        "brokers log in to each other with {wanted}, but {node} {}",
         if list.is_empty() {
             "enables no mechanism".to_owned()
         } else {

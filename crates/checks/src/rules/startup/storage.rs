@@ -3,7 +3,6 @@
 //! Source: `KafkaConfig.validateValues`, with the real class run on 3.0 … 4.4.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -23,7 +22,7 @@ fn no_directory(node: &Node) -> Option<Diagnostic> {
     if value.has_hole() || list::filled(value).next().is_some() {
         return None;
     }
-    let finding = Diagnostic::at(Code::KL301, setting.place(), format!("{} of {} lists no directory", setting.key(), node.name))
+    let finding = Diagnostic::at(Code::KL301, setting.place(), format!("{} of {node} lists no directory", setting.key()))
         .label("no directory")
         .help(
             "Kafka refuses to start without a directory for its data. Set one, as in log.dirs=/var/lib/kafka/data. An empty log.dirs \
@@ -39,9 +38,8 @@ fn not_expanded(node: &Node) -> Option<Diagnostic> {
     let is_for_shell =
         |e: &Slice<'_>| ["~/", "$HOME", "${HOME}", "file:"].iter().any(|start| e.as_str().starts_with(start));
     let directory = list::filled(setting.value.slice()).find(is_for_shell)?;
-    let message = format!("{} of {} is `{directory}`, which Kafka takes literally", setting.key(), node.name);
-    Some(
-        Diagnostic::at(Code::KL301, directory, message)
+    let message = format!("{} of {node} is `{directory}`, which Kafka takes literally", setting.key());
+    let finding = Diagnostic::at(Code::KL301, directory, message)
             .label("not replaced by a path")
             .help(
                 "Kafka creates a folder with this name in the folder where it is started, so the data seems to be gone if it is started from \
@@ -50,8 +48,8 @@ fn not_expanded(node: &Node) -> Option<Diagnostic> {
             .severity(Severity::Warning)
             .effect(Effect::DataAtRisk, None)
             .node(&node.name)
-            .key(setting.key()),
-    )
+            .key(setting.key());
+    Some(finding)
 }
 
 /// An empty value does not mean "not set": it is the folder in which Kafka is started.
@@ -61,17 +59,15 @@ fn empty_metadata_dir(node: &Node) -> Option<Diagnostic> {
         .get("metadata.log.dir")
         .filter(|s| s.origin == Origin::File && s.value.as_str().trim().is_empty())?;
     let message =
-        format!("metadata.log.dir of {} is empty, which means the folder where Kafka is started", node.name);
+        format!("metadata.log.dir of {node} is empty, which means the folder where Kafka is started");
     let finding = Diagnostic::at(Code::KL301, setting.place(), message)
         .label("does not fall back to log.dirs")
-        .help("Kafka writes the cluster's metadata there, and does not find it if it is started from elsewhere. Remove the line, or write an absolute path.");
-    Some(
-        finding
+        .help("Kafka writes the cluster's metadata there, and does not find it if it is started from elsewhere. Remove the line, or write an absolute path.")
             .severity(Severity::Warning)
             .effect(Effect::DataAtRisk, None)
             .node(&node.name)
-            .key(setting.key()),
-    )
+            .key(setting.key());
+    Some(finding)
 }
 
 /// Up to 3.7, tiered storage supports only one directory (`KafkaConfig`, `RemoteLogManagerConfig`).
@@ -83,7 +79,7 @@ fn several(node: &Node) -> Option<Diagnostic> {
     if !on || list::filled(setting.value.slice()).count() < 2 {
         return None;
     }
-    let message = format!("{} uses tiered storage with several log directories", node.name);
+    let message = format!("{node} uses tiered storage with several log directories");
     let finding = Diagnostic::at(Code::KL301, setting.place(), message)
         .label("only one is allowed")
         .related_value(flag.place(), "turns on tiered storage")
@@ -116,7 +112,7 @@ fn cordoned(node: &Node) -> Option<Diagnostic> {
         Some(_) => return None,
         None => {
             let foreign = names.iter().find(|n| !n.has_hole() && !known.contains(&n.as_str()))?;
-            (*foreign, format!("`{foreign}` is not a log directory of {}", node.name))
+            (*foreign, format!("`{foreign}` is not a log directory of {node}"))
         }
     };
     let finding = Diagnostic::at(Code::KL301, place, message)

@@ -5,7 +5,6 @@
 
 use super::channels::{Channel, known};
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::trust_store;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

@@ -3,7 +3,6 @@
 //! Sources: `QuorumConfig.parseVoterConnections`, `KafkaConfig.validateValues` (3.0 and later).
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::voter::{Fault, Voters};
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -98,8 +97,7 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
                 "`{all}` is not a valid host name; Kafka {} silently uses `{taken}`",
                 node.versions.describe()
             );
-            out.push(
-                Diagnostic::at(Code::KL111, voter.entry, message)
+            let finding = Diagnostic::at(Code::KL111, voter.entry, message)
                 .label(format!("Kafka ignores `{skipped}`"))
                 .help(
                     "Kafka looks for this voter on the wrong host, and other releases refuse to start. Write a host name that has only \
@@ -107,8 +105,8 @@ fn entries(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sink) 
                 )
                 .severity(Severity::Warning)
                 .effect(Effect::CannotJoin, None)
-                .key("controller.quorum.voters"),
-            );
+                .key("controller.quorum.voters");
+            out.push(finding);
             continue;
         }
         let finding = Diagnostic::at(Code::KL111, voter.entry, format!("`{all}` is not a valid host name"))
@@ -131,11 +129,8 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
     if roles.controller && listed.is_none() {
         let mut ids: Vec<&str> = voters.iter().map(|v| v.id_text.as_str()).collect();
         ids.dedup();
-        let message = format!(
-            "{} is a controller with id {id}, but its voter list only has {}",
-            node.name,
-            ids.join(", ")
-        );
+        let message =
+            format!("{node} is a controller with id {id}, but its voter list only has {}", ids.join(", "));
         let finding = Diagnostic::at(Code::KL114, setting.place(), message)
             .label(format!("{id} is missing"))
             .related_value(id_setting.place(), "the id of this node")
@@ -147,7 +142,7 @@ fn membership(node: &Node, setting: &Setting, voters: &Voters<'_>, out: &mut Sin
         out.extend(refusal(node, VersionSet::all(), RefusedBy::Config, finding));
     }
     if let Some(voter) = listed.filter(|_| roles.broker && !roles.controller) {
-        let message = format!("{} is only a broker, but its id {id} is in its voter list", node.name);
+        let message = format!("{node} is only a broker, but its id {id} is in its voter list");
         let finding = Diagnostic::at(Code::KL115, voter.entry, message)
             .label(format!("{id} is the id of a voter"))
             .related_value(id_setting.place(), "the id of this node")

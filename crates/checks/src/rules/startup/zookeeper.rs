@@ -4,7 +4,6 @@
 //! Source: `KafkaConfig.validateValues` of 3.0 … 3.9, with the real class run.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::accepted_values::version_rank;
 use knowledge::kafka::role::Roles;
 
@@ -44,7 +43,7 @@ fn flag(node: &Node) -> Option<&Setting> {
 
 fn kraft_mode(node: &Node, out: &mut Found) {
     if let Some(flag) = flag(node).filter(|_| node.settings.get("zookeeper.connect").is_none()) {
-        let message = format!("{} is set to migrate from ZooKeeper, but has no zookeeper.connect", node.name);
+        let message = format!("{node} is set to migrate from ZooKeeper, but has no zookeeper.connect");
         let finding = Diagnostic::at(Code::KL850, flag.place(), message)
             .label("zookeeper.connect is not set")
             .help(
@@ -57,7 +56,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
     for key in ["create.topic.policy.class.name", "alter.config.policy.class.name"] {
         let Some(setting) = node.settings.get(key) else { continue };
         let finding =
-            Diagnostic::at(Code::KL505, setting.place(), format!("{} sets {key}, which Kafka 3.0 does not support in KRaft mode", node.name))
+            Diagnostic::at(Code::KL505, setting.place(), format!("{node} sets {key}, which Kafka 3.0 does not support in KRaft mode"))
                 .label("needs Kafka 3.1")
                 .help("Kafka 3.0 refuses to start in KRaft mode with this setting. Upgrade to 3.1 or later, or remove it.")
                 .key(key);
@@ -66,7 +65,7 @@ fn kraft_mode(node: &Node, out: &mut Found) {
     if let Some(setting) = node.settings.get(PROTOCOL) {
         let refusing = below(node, setting, "3.0-IV1").and(VersionSet::between((3, 3, 0), (4, 0, 0)));
         let text = setting.value.as_str().trim();
-        let message = format!("{PROTOCOL} of {} is {text}, which is too old for KRaft mode", node.name);
+        let message = format!("{PROTOCOL} of {node} is {text}, which is too old for KRaft mode");
         let finding = Diagnostic::at(Code::KL505, setting.place(), message)
             .label("must be at least 3.0-IV1")
             .help("Kafka refuses to start. Remove the setting: from 3.3 on, a KRaft cluster stores its own metadata.version instead.")
@@ -86,8 +85,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
         && let Some(protocol) = list::filled(setting.value.slice()).find(|p| p.as_str() == "consumer")
     {
         let message = format!(
-            "{} runs in ZooKeeper mode, which does not support the rebalance protocol `consumer`",
-            node.name
+            "{node} runs in ZooKeeper mode, which does not support the rebalance protocol `consumer`"
         );
         let finding = Diagnostic::at(Code::KL505, protocol, message)
             .label("only for KRaft mode")
@@ -97,7 +95,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
     }
     let flag = flag(node);
     if let Some(names) = names.filter(|s| filled(s)) {
-        let message = format!("{} has controller.listener.names, but no process.roles", node.name);
+        let message = format!("{node} has controller.listener.names, but no process.roles");
         let finding = Diagnostic::at(Code::KL850, names.place(), message)
             .label("only for KRaft mode or a migration")
             .help(
@@ -112,7 +110,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
     }
     let Some(flag) = flag else { return };
     let incomplete = |what: &str, key: &str| {
-        let message = format!("{} is set to migrate from ZooKeeper, but {what}", node.name);
+        let message = format!("{node} is set to migrate from ZooKeeper, but {what}");
         Diagnostic::at(Code::KL850, flag.place(), message)
             .label(format!("{key} is missing"))
             .help(
@@ -141,7 +139,7 @@ fn zookeeper_mode(node: &Node, out: &mut Found) {
 /// KL852.
 fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
     if let Some(setting) = node.settings.get(PROTOCOL) {
-        let message = format!("{PROTOCOL} of {} is too old to migrate", node.name);
+        let message = format!("{PROTOCOL} of {node} is too old to migrate");
         let finding = Diagnostic::at(Code::KL852, setting.place(), message)
         .label("must be at least 3.4")
         .related_value(flag.place(), "turns on the migration")
@@ -153,7 +151,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
         out.push((below(node, setting, "3.4-IV0").and(migrating()), finding));
     }
     if let Some(setting) = node.settings.get("authorizer.class.name") {
-        let message = format!("{} has an authorizer, which this release cannot migrate", node.name);
+        let message = format!("{node} has an authorizer, which this release cannot migrate");
         let finding = Diagnostic::at(Code::KL852, setting.place(), message)
             .label("needs Kafka 3.5.1")
             .related_value(flag.place(), "turns on the migration")
@@ -169,7 +167,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
             below(node, s, "3.7-IV2").and(VersionSet::between((3, 7, 0), (4, 0, 0)))
         });
         let refusing = VersionSet::between((3, 5, 2), (3, 7, 0)).or(old);
-        let finding = Diagnostic::at(Code::KL852, setting.place(), format!("{} is set to migrate with several log directories", node.name))
+        let finding = Diagnostic::at(Code::KL852, setting.place(), format!("{node} is set to migrate with several log directories"))
             .label("only one is supported here")
             .related_value(flag.place(), "turns on the migration")
             .help(
@@ -184,7 +182,7 @@ fn unsupported(node: &Node, flag: &Setting, out: &mut Found) {
 /// KL102, KL404: the `broker.id` of a broker that may get one from ZooKeeper.
 fn broker_id(node: &Node, out: &mut Found) {
     let number = |key: &str, default: i32| match node.settings.get(key) {
-        Some(setting) => setting.value.known()?.trim().parse().ok(),
+        Some(setting) => setting.value.number(),
         None => Some(default),
     };
     let known = |s: &Setting| s.value.known().and_then(|v| v.trim().parse::<i32>().ok());
@@ -208,20 +206,18 @@ fn broker_id(node: &Node, out: &mut Found) {
     };
     let all = VersionSet::before((4, 0, 0));
     if value < 0 && flag(node).is_some() {
-        let message = format!("{} is set to migrate from ZooKeeper, but has no fixed broker.id", node.name);
+        let message = format!("{node} is set to migrate from ZooKeeper, but has no fixed broker.id");
         let help = "Kafka 3.9 refuses to migrate a broker whose id was generated. Set broker.id to the number in the meta.properties of its \
                     log directory.";
         out.push((VersionSet::between((3, 9, 0), (4, 0, 0)), missing(message, help)));
     }
     if value < -1 || value < 0 && !generates {
         let help = "Kafka refuses to start. Set broker.id to a number from 0 up that no other broker has.";
-        out.push((all, missing(format!("{} has no valid broker.id", node.name), help)));
+        out.push((all, missing(format!("{node} has no valid broker.id"), help)));
     }
     if let Some(setting) = id.filter(|_| generates && value > most) {
-        let message = format!(
-            "the broker.id {value} of {} is above reserved.broker.max.id, which is {most}",
-            node.name
-        );
+        let message =
+            format!("the broker.id {value} of {node} is above reserved.broker.max.id, which is {most}");
         let finding = Diagnostic::at(Code::KL404, setting.place(), message)
             .label(format!("must not be more than {most}"))
             .help(
@@ -249,7 +245,7 @@ fn protocol(node: &Node, out: &mut Found) {
     let mut clash = |refusing: VersionSet, other: &Setting| {
         let text = setting.value.as_str().trim();
         let message = match other.key() {
-            PROTOCOL => format!("{PROTOCOL} {text} is too old for the messages that {} writes", node.name),
+            PROTOCOL => format!("{PROTOCOL} {text} is too old for the messages that {node} writes"),
             key => format!("{key} {} needs a later {PROTOCOL} than {text}", other.value.as_str().trim()),
         };
         let finding = Diagnostic::at(Code::KL404, other.place(), message)

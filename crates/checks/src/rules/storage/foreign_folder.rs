@@ -6,7 +6,6 @@ use super::dirs::{Dir, dirs};
 use crate::rules::mounts::{is_at_or_below, mount};
 use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::prelude::*;
-use knowledge::script::Command;
 use model::PodVolume;
 use reading::container::MountKind;
 
@@ -24,10 +23,7 @@ pub(crate) fn on_new_disks(cx: &WholeRun<'_>, out: &mut Sink) {
     for node in cx.model.nodes.iter().filter(|node| !disks.is_empty() && node.is_broker()) {
         let Some(dirs) = dirs(node).filter(|dirs| judge(cx, node, dirs).is_none()) else { continue };
         let near: Vec<_> = disks.iter().filter(|(_, span)| cx.concerns(span.file, node)).cloned().collect();
-        out.extend(whole_disk(node, &dirs, &near).map(|mut finding| {
-            cx.about(node, &mut finding);
-            finding.key("log.dirs")
-        }));
+        out.extend(whole_disk(node, &dirs, &near).map(|finding| cx.about(node, finding).key("log.dirs")));
     }
 }
 

@@ -84,7 +84,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn finding(node: &Node, setting: &Setting, harmful: &Harmful) -> Option<Diagnostic> {
     let value = setting.value.known()?.trim();
     (harmful.is_harmful)(value, node).then(|| {
-        Diagnostic::at(Code::KL321, setting.place(), format!("{} sets {} to {value}", node.name, harmful.key))
+        Diagnostic::at(Code::KL321, setting.place(), format!("{node} sets {} to {value}", harmful.key))
             .label("valid, but harmful")
             .severity(harmful.severity)
             .help(harmful.help)

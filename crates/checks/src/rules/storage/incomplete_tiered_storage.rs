@@ -3,7 +3,6 @@
 //! Source: `RemoteLogManager`, `ControllerConfigurationValidator`, and real clusters of 3.9.2 and 4.1.2.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 const ENABLE: &str = "remote.log.storage.system.enable";
 const MANAGER: &str = "remote.log.storage.manager.class.name";
@@ -14,10 +13,10 @@ const LOCAL: [(&str, &str); 2] =
     [("log.local.retention.ms", "log.retention.ms"), ("log.local.retention.bytes", "log.retention.bytes")];
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let tiered = cx.nodes(cx.cluster).filter(|n| n.is_broker()).find_map(|n| Some((n, switched_on(n)?)));
+    let tiered = cx.members().filter(|n| n.is_broker()).find_map(|n| Some((n, switched_on(n)?)));
     let Some((broker, setting)) = tiered else { return };
     out.extend(controller_without(cx, broker, setting));
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker() && n.is_complete()) {
+    for node in cx.members().filter(|n| n.is_broker() && n.is_complete()) {
         let Some(setting) = switched_on(node) else { continue };
         out.extend(no_manager(node, setting).or_else(|| unknown_listener(node, setting)));
         out.extend(LOCAL.iter().filter_map(|pair| local_retention(node, *pair)));
@@ -37,11 +36,9 @@ fn controller_without(cx: &OneCluster<'_>, broker: &Node, setting: &Setting) -> 
         Lookup::Default(value) => n.is_complete() && value == "false",
         _ => false,
     };
-    let node = cx.nodes(cx.cluster).find(|n| n.is_controller() && !n.is_broker() && is_off(n))?;
-    let message = format!(
-        "tiered storage is on for the broker {}, but off on the controller {}",
-        broker.name, node.name
-    );
+    let node = cx.members().find(|n| n.is_controller() && !n.is_broker() && is_off(n))?;
+    let message =
+        format!("tiered storage is on for the broker {}, but off on the controller {node}", broker.name);
     let finding = match node.settings.get(ENABLE) {
         Some(off) => Diagnostic::at(Code::KL322, off.place(), message).label("off"),
         None => Diagnostic::new(Code::KL322, node.anchor, message).label(format!("{ENABLE} is not set")),
@@ -63,7 +60,7 @@ fn no_manager(node: &Node, setting: &Setting) -> Option<Diagnostic> {
     if !node.lookup(MANAGER).is_unset() {
         return None;
     }
-    let message = format!("tiered storage is on for {}, but {MANAGER} is not set", node.name);
+    let message = format!("tiered storage is on for {node}, but {MANAGER} is not set");
     let finding = Diagnostic::at(Code::KL322, setting.place(), message)
         .label("needs a storage manager")
         .help(format!(
@@ -80,7 +77,7 @@ fn unknown_listener(node: &Node, switch: &Setting) -> Option<Diagnostic> {
         let is_topic = |s: &Setting| s.value.as_str().trim().ends_with(".TopicBasedRemoteLogMetadataManager");
         let is_kafkas = node.settings.get(METADATA).is_none_or(is_topic);
         let has_servers = node.settings.iter().any(|s| s.key().ends_with("client.bootstrap.servers"));
-        let message = format!("tiered storage is on for {}, but {LISTENER} is not set", node.name);
+        let message = format!("tiered storage is on for {node}, but {LISTENER} is not set");
         return (is_kafkas && !has_servers).then(|| {
             Diagnostic::at(Code::KL322, switch.place(), message)
                 .label("needs a listener")
@@ -97,8 +94,7 @@ fn unknown_listener(node: &Node, switch: &Setting) -> Option<Diagnostic> {
     if name.is_empty() || listeners.iter().any(|l| l.name.eq_ignore_ascii_case(name)) {
         return None;
     }
-    let message =
-        format!("tiered storage on {} uses {name}, which is not a listener of the broker", node.name);
+    let message = format!("tiered storage on {node} uses {name}, which is not a listener of the broker");
     let mut finding =
         Diagnostic::at(Code::KL322, setting.place(), message).label("no such listener of the broker");
     if let Some((listeners, _)) = node.listeners() {
@@ -114,7 +110,7 @@ fn unknown_listener(node: &Node, switch: &Setting) -> Option<Diagnostic> {
 
 /// KL404: what is kept on the broker must not be more than what is kept in total (`LogConfig.validateRemoteStorageRetention…`).
 fn local_retention(node: &Node, (local, total): (&str, &str)) -> Option<Diagnostic> {
-    let number = |setting: &Setting| setting.value.known()?.trim().parse::<i64>().ok();
+    let number = |setting: &Setting| setting.value.number::<i64>();
     let setting = node.settings.get(local)?;
     let kept = number(setting)?;
     // -2 stands for the total.
@@ -126,8 +122,7 @@ fn local_retention(node: &Node, (local, total): (&str, &str)) -> Option<Diagnost
     if kept == -2 || limit < 0 || (0..=limit).contains(&kept) {
         return None;
     }
-    let message =
-        format!("{local} of {} is {kept}, which is more than everything that is kept: {limit}", node.name);
+    let message = format!("{local} of {node} is {kept}, which is more than everything that is kept: {limit}");
     let finding = Diagnostic::at(Code::KL404, setting.place(), message)
         .label("more than the total")
         .related_if(by, "the total");
@@ -142,7 +137,7 @@ fn hours(node: &Node) -> Option<(i64, Option<&Setting>)> {
     let units = [("log.retention.minutes", 60_000), ("log.retention.hours", 3_600_000)];
     let found = units.iter().find_map(|(key, unit)| Some((node.settings.get(key)?, *unit)));
     let Some((setting, unit)) = found else { return Some((168 * 3_600_000, None)) };
-    Some((setting.value.known()?.trim().parse::<i64>().ok()?.saturating_mul(unit), Some(setting)))
+    Some((setting.value.number::<i64>()?.saturating_mul(unit), Some(setting)))
 }
 
 fn refuses(node: &Node, finding: Diagnostic) -> Option<Diagnostic> {

@@ -54,9 +54,8 @@ pub(crate) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
                 Some(finding.related(*span, "mounts the network file system").help(HELP).key("log.dirs"))
             },
         );
-        if let Some(mut finding) = found {
-            cx.about(node, &mut finding);
-            out.push(finding);
+        if let Some(finding) = found {
+            out.push(cx.about(node, finding));
         }
     }
 }

@@ -22,21 +22,18 @@ fn finding(node: &Node) -> Option<Diagnostic> {
         return None;
     }
     let message = format!(
-        "{RETENTION} of {} is {limit}, but Kafka only deletes whole segments, which are {segment} bytes each",
-        node.name
+        "{RETENTION} of {node} is {limit}, but Kafka only deletes whole segments, which are {segment} bytes each"
     );
     let finding =
         Diagnostic::at(Code::KL323, setting.place(), message).label("less than a segment").related_if(
             node.settings.get(SEGMENT).filter(|s| s.origin != Origin::Image),
             "the size of a segment",
-        );
-    Some(
-        finding
+        )
             .help(format!(
                 "A partition can grow to more than a segment before anything is deleted. Set {SEGMENT} to half of {RETENTION} or less, but \
                  not below 1 MiB."
             ))
             .node(&node.name)
-            .keys([RETENTION, SEGMENT]),
-    )
+            .keys([RETENTION, SEGMENT]);
+    Some(finding)
 }

@@ -1,7 +1,6 @@
 //! KL305: several log directories on a broker whose metadata version does not support them.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 
 const PROTOCOL: &str = "inter.broker.protocol.version";
 
@@ -24,10 +23,8 @@ fn several(node: &Node) -> Option<Diagnostic> {
     };
     if let Some((level, key)) = old_level(node) {
         let text = level.as_str().trim();
-        let message = format!(
-            "{} has {count} log directories, but metadata version {text} supports only one",
-            node.name
-        );
+        let message =
+            format!("{node} has {count} log directories, but metadata version {text} supports only one");
         let old = finding(message).related_text(level, "supports one directory").help(format!(
             "kafka-storage refuses to format them (3.7.1 to 3.8.1), or the broker reports an error at every start, and does not handle a \
              failed disk. Remove {key}, or use a single directory."
@@ -41,10 +38,8 @@ fn several(node: &Node) -> Option<Diagnostic> {
             _ => is_later.then(|| old.severity(Severity::Warning)),
         };
     }
-    let message = format!(
-        "{} has {count} log directories, which KRaft mode does not support before Kafka 3.7",
-        node.name
-    );
+    let message =
+        format!("{node} has {count} log directories, which KRaft mode does not support before Kafka 3.7");
     let help = "If one disk fails, the controller does not learn that its partitions are gone, and they stay without a leader. Upgrade to 3.7 \
                 or later, or use a single directory.";
     node.versions.within(VersionSet::before((3, 7, 0))).then(|| finding(message).help(help))

@@ -9,7 +9,7 @@ use super::dirs::{Dir, dirs};
 use super::keeper::{Keeper, keeper};
 use crate::rules::mounts::{has_unknown_mount, mount};
 use crate::rules::prelude::*;
-use model::{DeploymentRef, NodeRef};
+use model::NodeRef;
 use reading::text::Holes as _;
 
 /// A node with one of its directories.
@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let mut users: BTreeMap<Place, Vec<User<'_>>> = BTreeMap::new();
-    for node in cx.nodes(cx.cluster) {
+    for node in cx.members() {
         for dir in dirs(node).unwrap_or_default() {
             let Some(place) = place(cx, node, &dir) else { continue };
             let known = users.entry(place).or_default();

@@ -8,11 +8,11 @@ const SECOND: i64 = 1000;
 const DAY: i64 = 86_400;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()) {
+    for node in cx.members().filter(|n| n.is_broker()) {
         let setting = node.settings.get(KEY);
         out.extend(setting.and_then(|s| of_node(node, s).or_else(|| between_checks(node, s))));
     }
-    for topic in cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t)) {
+    for topic in cx.topics() {
         let value = topic
             .configs
             .iter()
@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn of_node(node: &Node, setting: &Setting) -> Option<Diagnostic> {
-    let ms: i64 = setting.value.known()?.trim().parse().ok()?;
+    let ms: i64 = setting.value.number()?;
     let days = days_in_seconds(ms);
     let is_short = (1..10 * SECOND).contains(&ms);
     (is_short || days.is_some()).then(|| finding(KEY, ms, days, setting.place()).node(&node.name).key(KEY))
@@ -40,7 +40,7 @@ fn of_node(node: &Node, setting: &Setting) -> Option<Diagnostic> {
 /// Kafka only looks for old messages now and then.
 fn between_checks(node: &Node, setting: &Setting) -> Option<Diagnostic> {
     const INTERVAL: &str = "log.retention.check.interval.ms";
-    let ms: i64 = setting.value.known()?.trim().parse().ok()?;
+    let ms: i64 = setting.value.number()?;
     let interval = number(node, INTERVAL)?.value;
     (ms > 0 && ms < interval).then(|| {
         let message = format!("{KEY} is {ms}, but Kafka only looks for old messages every {interval} ms");

@@ -41,13 +41,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let (message, label) = match (over, hidden) {
         (Some(_), Some(own)) => (
             format!(
-                "{} does not store its data in the volume at {target}, because the image has its own volume at {own}",
-                node.name
+                "{node} does not store its data in the volume at {target}, because the image has its own volume at {own}"
             ),
             "Kafka's data does not go here",
         ),
         _ => (
-            format!("{} writes its data to {}, not to the volume at {target}", node.name, dir.path),
+            format!("{node} writes its data to {}, not to the volume at {target}", dir.path),
             "Kafka writes nothing here",
         ),
     };
@@ -95,16 +94,13 @@ fn drive(cx: &OneNode<'_>, node: &Node, process: &Process) -> Option<Diagnostic>
         (letter.len() == 1 && path.starts_with('/') && is_declared).then(|| letter.to_owned())
     };
     let (mount, letter) = process.mounts.iter().find_map(|m| Some((m, letter(m)?)))?;
-    let message = format!(
-        "{} does not use the volume {letter}, because Compose takes {letter}: for a drive",
-        node.name
-    );
-    Some(
-        Diagnostic::at(Code::KL304, mount.target.slice(), message)
+    let message =
+        format!("{node} does not use the volume {letter}, because Compose takes {letter}: for a drive");
+    let finding = Diagnostic::at(Code::KL304, mount.target.slice(), message)
             .label("an unnamed volume at a strange path")
             .help("The data stays in the container and is lost with it. Give the volume a name of at least two letters.")
-            .key("log.dirs"),
-    )
+            .key("log.dirs");
+    Some(finding)
 }
 
 /// Does a program beside Kafka mount the same host folder? Then it is for files that they pass to each other.

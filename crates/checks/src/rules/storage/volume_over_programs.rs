@@ -17,12 +17,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
         let (message, label, help) = match &mount.source {
             MountSource::Volume(_) => (
-                format!("the volume at {target} keeps the Kafka of the first image that {} ran", node.name),
+                format!("the volume at {target} keeps the Kafka of the first image that {node} ran"),
                 "the image has its programs here",
                 "Docker copies the programs into the new volume once. After an upgrade of the image, the old Kafka still runs.",
             ),
             MountSource::Bind(_, Some(source)) if cx.model.paths.new_folders.contains(source) => (
-                format!("an empty host folder hides the programs of {} at {target}", node.name),
+                format!("an empty host folder hides the programs of {node} at {target}"),
                 "the image has its programs here",
                 "The container does not start, because its start script is not there.",
             ),
@@ -32,12 +32,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             Some(data) => format!("To keep the data, mount {data} instead."),
             None => "Mount only the folder that you want to keep.".to_owned(),
         };
-        out.push(
-            Diagnostic::at(Code::KL307, mount.target.slice(), message)
-                .label(label)
-                .help(format!("{help} {advice}"))
-                .key("volumes"),
-        );
+        let finding = Diagnostic::at(Code::KL307, mount.target.slice(), message)
+            .label(label)
+            .help(format!("{help} {advice}"))
+            .key("volumes");
+        out.push(finding);
     }
 }
 
@@ -51,10 +50,9 @@ fn hides_scripts(cx: &OneNode<'_>, mount: &Mount) -> Option<Diagnostic> {
     start_scripts(mount, mount.beside()?)
         .filter(|folder| is_apaches && !is_restored && cx.model.paths.new_folders.contains(folder))?;
     let message = format!("a host folder hides the start script of {} at /etc/kafka", cx.node.name);
-    Some(
-        Diagnostic::at(Code::KL307, mount.target.slice(), message)
+    let finding = Diagnostic::at(Code::KL307, mount.target.slice(), message)
             .label("the image has docker/run here")
             .help("The container does not start. Mount a server.properties at /mnt/shared/config, and other files at /etc/kafka/secrets.")
-            .key("volumes"),
-    )
+            .key("volumes");
+    Some(finding)
 }

@@ -6,7 +6,6 @@
 use crate::rules::prelude::*;
 use knowledge::image;
 use knowledge::image::scripts::mentions_entrypoint;
-use reading::container::Words;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx
@@ -44,23 +43,21 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
             );
         }
         let message = format!("the shell of {name} only runs `{command}`, without what follows");
-        return Some(
-            Diagnostic::at(Code::KL627, next.slice(), message)
+        let finding = Diagnostic::at(Code::KL627, next.slice(), message)
                 .label("not part of the command")
                 .help(
                     "After -c, a shell takes one word as its command, and Compose splits this text into several. Write the command as a \
                      list with a single item: `command:`, and below it `- |` with the text.",
-                ),
-        );
+                );
+        return Some(finding);
     }
     let parts = [&process.entrypoint, &process.command].into_iter().flatten();
     if let Some(lost) = parts.filter_map(|part| lost(cx, part)).next() {
         let message = format!("{name} only runs the first part of its command, because no shell runs it");
-        return Some(
-            Diagnostic::new(Code::KL627, lost, message)
-                .label("Compose leaves out everything from here on")
-                .help(HELP),
-        );
+        let finding = Diagnostic::new(Code::KL627, lost, message)
+            .label("Compose leaves out everything from here on")
+            .help(HELP);
+        return Some(finding);
     }
     let sign = words.iter().find(|w| matches!(w.as_str(), "&&" | "||" | "|" | ";"));
     let again = words

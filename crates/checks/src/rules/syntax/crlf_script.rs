@@ -2,7 +2,6 @@
 //!
 //! Source: bash 5.2, which treats a carriage return as an ordinary character; execve(2), which requires `#!` as the first two bytes.
 
-use crate::diagnostic::Edit;
 use crate::rules::containers::copied_scripts;
 use crate::rules::prelude::*;
 use model::Saved;
@@ -31,8 +30,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             finding = finding.related(span, format!("this {what}"));
         }
         for (node, run) in run_by {
-            finding = finding.related(run.span, format!("{} runs it", node.name));
-            cx.about(node, &mut finding);
+            finding = finding.related(run.span, format!("{node} runs it"));
+            cx.blame(node, &mut finding);
         }
         out.push(finding);
     }

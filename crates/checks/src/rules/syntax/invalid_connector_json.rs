@@ -39,10 +39,10 @@ fn first_mistake(file: FileId, text: &str) -> Option<Diagnostic> {
         () => return None,
     };
     let finding =
-        Diagnostic::new(Code::KL877, Span::new(file, at..at + 1), "this connector is not valid JSON");
-    Some(
-        finding.label(label).help(format!(
-            "The worker refuses the request, and `curl` without --fail does not notice. {help}"
-        )),
-    )
+        Diagnostic::new(Code::KL877, Span::new(file, at..at + 1), "this connector is not valid JSON")
+            .label(label)
+            .help(format!(
+                "The worker refuses the request, and `curl` without --fail does not notice. {help}"
+            ));
+    Some(finding)
 }

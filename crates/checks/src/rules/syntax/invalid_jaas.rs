@@ -1,7 +1,6 @@
 //! KL860: a login in JAAS form that Java cannot read, in a file of its own, a script, a manifest, or a setting of a program.
 
 use crate::rules::prelude::*;
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::{class, jaas, jaas_section};
 use knowledge::neighbour::variables::bare;
 use reading::source::Content;
@@ -80,12 +79,11 @@ fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
         setting.value.as_str().contains("LoginMod") && bare(setting.key()).ends_with("jaasloginmodule");
     let meant = class::meant(setting.value.known().filter(|_| is_it)?.trim())?;
     let message = format!("{} names a login module that does not exist", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL860, setting.place(), message)
-            .label("no such class")
-            .help(format!("The client stops with \"No LoginModule found\". Write {meant}."))
-            .key(setting.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL860, setting.place(), message)
+        .label("no such class")
+        .help(format!("The client stops with \"No LoginModule found\". Write {meant}."))
+        .key(setting.name.as_str());
+    Some(finding)
 }
 
 /// KL815: the file of a tool asks for SASL, and nothing has a login.
@@ -105,14 +103,13 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
     {
         return None;
     }
-    let message = format!("{} uses {}, but has no login", process.name, protocol.value.as_str().trim());
+    let message = format!("{process} uses {}, but has no login", protocol.value.as_str().trim());
     let help = "The tool stops with \"Could not find a 'KafkaClient' entry in the JAAS configuration\". Set sasl.jaas.config in this file.";
-    Some(
-        Diagnostic::at(Code::KL815, protocol.place(), message)
-            .label("needs a login")
-            .help(help)
-            .key(protocol.key()),
-    )
+    let finding = Diagnostic::at(Code::KL815, protocol.place(), message)
+        .label("needs a login")
+        .help(help)
+        .key(protocol.key());
+    Some(finding)
 }
 
 /// KL815: a login without its user or password. A callback handler may bring them, and so may the code of an application.
@@ -121,13 +118,11 @@ fn incomplete(who: &str, settings: &KafkaSettings, setting: &Setting) -> Option<
     let option =
         entry.lacks().filter(|_| !settings.iter().any(|s| s.key().ends_with("callback.handler.class")))?;
     let message = format!("the login of {who} has no option {option}");
-    let finding = Diagnostic::at(Code::KL815, setting.name.slice(), message);
-    Some(
-        finding
-            .label("incomplete")
-            .help("The client cannot log in. Give the login module both options, username and password.")
-            .key(setting.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL815, setting.name.slice(), message)
+        .label("incomplete")
+        .help("The client cannot log in. Give the login module both options, username and password.")
+        .key(setting.name.as_str());
+    Some(finding)
 }
 
 fn unreadable(who: &str, setting: &Setting) -> Option<Diagnostic> {
@@ -141,10 +136,9 @@ fn unreadable(who: &str, setting: &Setting) -> Option<Diagnostic> {
     };
     let name = setting.name.as_str();
     let message = format!("the login of {who} cannot be read: {name} {fault}");
-    Some(
-        Diagnostic::at(Code::KL860, setting.place(), message)
-            .label("Java cannot read this")
-            .help(HELP)
-            .key(name),
-    )
+    let finding = Diagnostic::at(Code::KL860, setting.place(), message)
+        .label("Java cannot read this")
+        .help(HELP)
+        .key(name);
+    Some(finding)
 }

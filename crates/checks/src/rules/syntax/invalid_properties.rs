@@ -2,7 +2,6 @@
 //!
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
-use crate::diagnostic::Edit;
 use crate::rules::prelude::*;
 use model::{Document, DocumentKind};
 use reading::properties::{Problem, Property};

@@ -1,7 +1,6 @@
 //! KL004: invisible characters in the settings of a properties file or a container.
 
 use super::known_keys::{is_known, refuses};
-use crate::diagnostic::Edit;
 use crate::rules::prelude::*;
 use model::{Document, DocumentKind};
 use reading::invisible;
@@ -45,9 +44,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 Unseen { span: u.span, character: u.character, name: &u.variable, part: u.part, is_refused }
             })
             .collect();
-        if let Some(mut finding) = finding(&all, RefusedBy::Config) {
-            cx.about(node, &mut finding);
-            out.push(finding);
+        if let Some(finding) = finding(&all, RefusedBy::Config) {
+            out.push(cx.about(node, finding));
         }
     }
 }

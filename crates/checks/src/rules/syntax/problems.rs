@@ -6,7 +6,7 @@ use super::{properties, unset_variable};
 use crate::rules::containers::jvm;
 use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
-use model::{ClusterRef, DeploymentRef, Table};
+use model::Table;
 use reading::comments;
 use reading::compose::Problem;
 use reading::source::ReadError;

@@ -70,11 +70,10 @@ fn stray(document: &Document, property: &Property, out: &mut Sink) {
         return;
     }
     let message = "this line is not a setting: it has no separator and is not a known key";
-    out.push(
-        Diagnostic::new(Code::KL012, property.line, message)
+    let finding = Diagnostic::new(Code::KL012, property.line, message)
         .label("read as a key without a value")
-        .help("Kafka ignores it. If it continues the line above, end that line with a backslash. Otherwise remove it, or put a # before it."),
-    );
+        .help("Kafka ignores it. If it continues the line above, end that line with a backslash. Otherwise remove it, or put a # before it.");
+    out.push(finding);
 }
 
 /// `log.retention hours=1`: a space ends the key.
@@ -116,12 +115,11 @@ fn joined(document: &Document, property: &Property) -> Option<Diagnostic> {
         Some(value.range(start..end)).filter(|name| is_key(name.as_str()))
     })?;
     let message = format!("{other} is not a setting here, but a part of the value of {key}");
-    Some(
-        Diagnostic::at(Code::KL012, other, message)
-            .label("on the line of another setting")
-            .help("Only the end of a line ends a value. Give each setting a line of its own.")
-            .key(key),
-    )
+    let finding = Diagnostic::at(Code::KL012, other, message)
+        .label("on the line of another setting")
+        .help("Only the end of a line ends a value. Give each setting a line of its own.")
+        .key(key);
+    Some(finding)
 }
 
 /// The start of the comment in `value # note`, `value // note` or `value -- note`. The end of a PEM has more dashes.

@@ -7,9 +7,8 @@ use crate::rules::prelude::*;
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
         let Ok(text) = std::str::from_utf8(cx.sources.file(script.file).bytes()) else { continue };
-        for mut finding in lost_options(script.file, text) {
-            cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
-            out.push(finding);
+        for finding in lost_options(script.file, text) {
+            out.push(cx.about(cx.started_by(script.file), finding));
         }
     }
 }
@@ -48,12 +47,11 @@ fn lost_options(file: FileId, text: &str) -> Vec<Diagnostic> {
             None => ("systemd", format!("Environment=\"{value}\"")),
         };
         let message = format!("{who} ignores {lost} in {name}, because the value ends at the first space");
-        Some(
-            Diagnostic::new(Code::KL017, Span::new(file, at..from + value.len()), message)
-                .label("not part of the value")
-                .help(format!("Use quotes: {whole}"))
-                .key(name),
-        )
+        let finding = Diagnostic::new(Code::KL017, Span::new(file, at..from + value.len()), message)
+            .label("not part of the value")
+            .help(format!("Use quotes: {whole}"))
+            .key(name);
+        Some(finding)
     });
     found.collect()
 }

@@ -5,7 +5,6 @@
 use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
-use reading::text::HOLE;
 use reading::{comments, dotenv};
 
 /// A finding for each unset variable of a project, with all its places.
@@ -95,17 +94,16 @@ fn hyphens_of(cx: &WholeRun<'_>, deployment: &Deployment, out: &mut Sink) {
         });
         let Some(place) = place else { continue };
         let (variable, default) = name.split_once('-').unwrap_or((name, ""));
-        out.push(
-            Diagnostic::new(Code::KL008, place, format!("{written} does not use {name} from .env"))
-                .label(format!("the variable {variable}, or else the text {default}"))
-                .related(entry.name.span(), "never used")
-                .help(format!(
-                    "Names of variables have no hyphens. Write {} in both places.",
-                    name.replace('-', "_")
-                ))
-                .severity(Severity::Warning)
-                .key(name),
-        );
+        let finding = Diagnostic::new(Code::KL008, place, format!("{written} does not use {name} from .env"))
+            .label(format!("the variable {variable}, or else the text {default}"))
+            .related(entry.name.span(), "never used")
+            .help(format!(
+                "Names of variables have no hyphens. Write {} in both places.",
+                name.replace('-', "_")
+            ))
+            .severity(Severity::Warning)
+            .key(name);
+        out.push(finding);
     }
 }
 

@@ -2,7 +2,6 @@
 
 use super::known_keys::is_known;
 use super::properties::{FORMED, without_quotes};
-use crate::diagnostic::Edit;
 use crate::rules::prelude::*;
 use knowledge::kafka::catalog::Type;
 use model::DocumentKind;
@@ -64,13 +63,12 @@ fn retyped(cx: &Context<'_>, name: &Text, text: &Text, key: &str) -> Option<Diag
     }
     let edit = Edit { span: text.span(), replacement: format!("\"{written}\"") };
     let message = format!("{name} becomes {value}, because {written} without quotes is a number");
-    Some(
-        Diagnostic::at(Code::KL011, text.slice(), message)
-            .label(format!("Kafka gets {value}"))
-            .help(format!("Compose rewrites unquoted numbers. Put the value in quotes: \"{written}\"."))
-            .key(key)
-            .fix(Fix { safety: Safety::Unsafe, message: "put it in quotes".to_owned(), edits: vec![edit] }),
-    )
+    let finding = Diagnostic::at(Code::KL011, text.slice(), message)
+        .label(format!("Kafka gets {value}"))
+        .help(format!("Compose rewrites unquoted numbers. Put the value in quotes: \"{written}\"."))
+        .key(key)
+        .fix(Fix { safety: Safety::Unsafe, message: "put it in quotes".to_owned(), edits: vec![edit] });
+    Some(finding)
 }
 
 /// Quotes in the `--env-file` of `docker run`, which keeps them.

@@ -10,10 +10,7 @@ use super::proxies::passes_on;
 use super::{clients, code};
 use crate::shared::addresses::addresses;
 use crate::shared::code_files;
-use crate::shared::reader::Reader;
-use model::{Client, Model, ProcessRef};
-use reading::source::path;
-use reading::text::Text;
+use crate::shared::prelude::*;
 use settings::{MAIN, Settings};
 
 /// How many files with code are read for one program.

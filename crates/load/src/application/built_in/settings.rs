@@ -4,15 +4,12 @@
 use crate::application::broker_addresses::{just_misses, leads_to_broker, looks_at_itself};
 use crate::application::clients::is_ignored_by_spring;
 use crate::shared::addresses::addresses;
+use crate::shared::prelude::*;
 use crate::shared::program::{self, Entry};
-use crate::shared::reader::Reader;
 use crate::shared::{binding, dockerfiles, framework};
 use knowledge::image::reference::Reference;
 use knowledge::neighbour::variables::{names_servers, without_index};
-use model::{Model, Process, ProcessRef};
-use reading::container::Mount;
-use reading::source::{Kind, path};
-use reading::text::Text;
+use reading::source::Kind;
 
 /// Files with the settings for all profiles: Spring's, Quarkus's and Micronaut's, and .NET's.
 pub(super) const MAIN: [&str; 4] =

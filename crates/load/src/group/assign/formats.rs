@@ -2,11 +2,9 @@
 
 use super::{Around, Near};
 use crate::shared::commands::ScriptFile;
+use crate::shared::prelude::*;
 use knowledge::script::Format;
-use model::{ClusterRef, Clusters, Model, NodeRef, Table};
-use reading::hash::HashMap;
-use reading::source::{Sources, path};
-use reading::text::Text;
+use model::{ClusterRef, Clusters, Table};
 
 /// The target of a format command.
 pub(super) enum Target {

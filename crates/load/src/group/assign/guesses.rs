@@ -4,12 +4,10 @@
 //! folder or profile it may be any other, so such a program joins no cluster, and no rule compares the two.
 
 use crate::group::grouping;
-use knowledge::kafka::address;
+use crate::shared::prelude::*;
+use model::Cluster;
 use model::folders::{is_for_tests, is_test};
-use model::{Cluster, Model, Node};
-use reading::hash::HashMap;
-use reading::source::{Files, Kind, Sources, path};
-use reading::text::Text;
+use reading::source::{Files, Kind};
 
 /// A folder with one of these is a module: a program that is built by itself.
 const IN_MODULE: [&str; 8] = [

@@ -8,17 +8,16 @@ use std::collections::BTreeSet;
 
 use super::grouping;
 use crate::shared::commands::{self, ScriptFile};
+use crate::shared::prelude::*;
 use formats::{Formats, Target};
 use guesses::Guesses;
-use knowledge::kafka::{address, hosted};
+use knowledge::kafka::hosted;
 use model::folders::home;
 use model::{
-    BootstrapRef, Client, Cluster, ClusterRef, Clusters, DeploymentRef, Model, Neighbour, Node, NodeRef,
-    ProcessRef, Resolved, Runner, Table, Through, Topic, cluster_of,
+    BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
+    cluster_of,
 };
-use reading::hash::HashMap;
-use reading::source::{Files, Sources, path};
-use reading::text::Text;
+use reading::source::Files;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
 pub(crate) fn assign(

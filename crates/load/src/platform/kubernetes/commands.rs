@@ -1,11 +1,7 @@
 //! What scripts do with `kubectl`, `helm` and the tools for a local cluster.
 
 use super::objects::{Object, Objects};
-use crate::shared::reader::Reader;
-use knowledge::script::Command;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Candidate, FileId, Role, path};
-use reading::text::Text;
+use crate::shared::prelude::*;
 
 /// The options whose value may be the next word.
 const WITH_VALUE: [&str; 16] = [

@@ -6,9 +6,9 @@ use super::groups::Group;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
 use super::{network_policies, pods, processes, strimzi};
+use crate::shared::prelude::*;
 use knowledge::neighbour;
-use model::{Aspect, Deployment, Doubt, Model, Phase, Platform, Resources};
-use reading::hash::HashSet;
+use model::{Aspect, Doubt, Phase, Platform, Resources};
 
 pub(super) fn read<'m>(group: &'m Group<'m>, model: &mut Model) -> Deployment {
     let services = Services::new(group);

@@ -5,10 +5,7 @@ use std::collections::BTreeMap;
 use super::commands::Commands;
 use super::kustomize::{Overlay, Overlays};
 use super::objects::{Object, Objects};
-use crate::shared::reader::Reader;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, path};
-use reading::text::Text;
+use crate::shared::prelude::*;
 
 /// Objects by kind and name.
 type Named<'m> = HashMap<(&'m str, &'m str), Vec<&'m Object>>;

@@ -3,11 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::objects::{Object, Objects, is_kustomization};
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::hash::{HashMap, HashSet};
-use reading::source::{Content, FileId, Span, path};
-use reading::text::Text;
+use reading::source::Content;
 use reading::yaml;
 
 /// The keys of a kustomization that leave the containers as they are.

@@ -17,13 +17,12 @@ mod variables;
 mod volumes;
 mod workload;
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use commands::Commands;
 use groups::Everywhere;
 use kustomize::Overlays;
-use model::{Deployment, Model, Platform};
+use model::Platform;
 use objects::Objects;
-use reading::source::{Candidate, FileId};
 
 /// What later stages need of the manifests.
 pub(crate) struct Manifests {

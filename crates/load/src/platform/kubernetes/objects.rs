@@ -4,13 +4,12 @@ use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::hash::HashMap;
 use reading::parallel;
-use reading::source::{Candidate, Content, File, FileId, Role, Span, path};
-use reading::text::{Encoding, Text};
-use reading::yaml::{self, Problem, Tree};
+use reading::source::{Content, File};
+use reading::text::Encoding;
+use reading::yaml::{self, Problem};
 
 /// A resource of Kubernetes, or a kustomization.
 pub(crate) struct Object {

@@ -5,11 +5,9 @@ use std::sync::Arc;
 use super::services::Services;
 use super::workload::{self, Workload};
 use super::{service_links, variables, volumes};
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::script;
-use model::{Action, Pod, PodCommand, Probe, Process, StatefulSet};
-use reading::source::path;
-use reading::text::Text;
+use model::{Action, Pod, PodCommand, Probe, StatefulSet};
 
 /// `main` is the place of its main process in the deployment.
 pub(super) fn read<'m>(

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
 use super::{variables, volumes};
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::certificate;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::only_leads_to_entrypoint;
-use model::{Endpoint, EndpointKind, Instance, Networking, Phase, Process, gap};
-use reading::container::{MountSource, Words};
+use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
+use reading::container::Words;
 use reading::jinja;
-use reading::text::Text;
 
 /// `is_scaled`: an autoscaler changes the number of its pods.
 pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Vec<Process> {

@@ -4,12 +4,11 @@ use std::sync::Arc;
 
 use super::groups::Group;
 use super::objects::Object;
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::kubernetes::POD_NAME_LABEL;
 use model::{Endpoint, EndpointKind, Service, ServicePort};
-use reading::hash::{HashMap, HashSet};
 use reading::jinja;
-use reading::text::Text;
 
 /// Further pods of a StatefulSet are only known by their Service.
 const MAX_NAMED_PODS: usize = 32;

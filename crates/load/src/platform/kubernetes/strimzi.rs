@@ -2,19 +2,15 @@
 
 use super::groups::Group;
 use super::objects::Object;
+use crate::shared::prelude::*;
 use crate::shared::standalone;
 use crate::shared::value::Value;
-use knowledge::kafka::setting::{Origin, Setting};
-use knowledge::kafka::version::VersionSet;
 use knowledge::kubernetes::is_dropped;
 use model::{
-    Model, Node, Pool, Stack, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror,
-    StrimziWorker, TopicOrUser, gap,
+    Pool, Stack, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
+    TopicOrUser,
 };
 use reading::jinja;
-use reading::properties::Properties;
-use reading::source::path;
-use reading::text::Text;
 
 /// Reads those of a group, and adds one node for each cluster.
 pub(super) fn read(group: &Group<'_>, model: &mut Model) -> Strimzi {

@@ -3,12 +3,9 @@
 use std::sync::Arc;
 
 use super::objects::Objects;
-use crate::shared::reader::Reader;
+use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::{Resource, StrimziClient, StrimziCluster};
-use reading::hash::HashMap;
-use reading::source::{Candidate, FileId, Role};
-use reading::text::Text;
 
 /// How the name of the Service for the internal listeners ends.
 const SERVICE: &str = "-kafka-bootstrap";

@@ -2,16 +2,13 @@
 
 use super::groups::Group;
 use super::workload;
+use crate::shared::prelude::*;
 use crate::shared::references::{self, without_references};
 use crate::shared::value::Value;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::spelling;
 use model::MissingKey;
-use reading::container::Variable;
-use reading::hash::{HashMap, HashSet};
 use reading::jinja;
-use reading::source::Span;
-use reading::text::Text;
 
 /// How the names of the variables end in which `$(NAME)` is filled in.
 const FILLED_IN: [&str; 9] =

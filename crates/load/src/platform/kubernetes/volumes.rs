@@ -1,11 +1,11 @@
 //! What is mounted in a container.
 
 use super::workload::Workload;
+use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
 use model::{PodVolume, VolumeClaim};
-use reading::container::{Mount, MountKind, MountSource};
+use reading::container::MountKind;
 use reading::jinja;
-use reading::text::Text;
 
 /// An entry of `volumeMounts`, with its volume.
 pub(super) struct Mounted<'m> {

@@ -6,11 +6,10 @@ pub(crate) mod odd_one;
 
 use super::peers::runs;
 use crate::rules::prelude::*;
-use model::AdvertisedListener;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_known = |node: &&Node| node.is_broker() && runs(cx, node) && has_known_listeners(node);
-    let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(is_known).collect();
+    let brokers: Vec<&Node> = cx.members().filter(is_known).collect();
     // With one listener each, all of them are for the brokers themselves (KL232).
     if brokers.len() < 2 || brokers.iter().all(|node| node.broker_listeners().is_none_or(|all| all.len() < 2))
     {
@@ -90,8 +89,7 @@ fn finding(
     let name = advertised.listener.name;
     let names: Vec<&str> = without.iter().map(|other| other.name.as_str()).collect();
     let verb = if names.len() == 1 { "does" } else { "do" };
-    let message =
-        format!("{} advertises the listener {name}, but {} {verb} not", node.name, join_names(&names));
+    let message = format!("{node} advertises the listener {name}, but {} {verb} not", join_names(&names));
     let mut finding = Diagnostic::at(Code::KL236, advertised.listener.entry, message)
         .label("not on every broker")
         .related(place, sign)

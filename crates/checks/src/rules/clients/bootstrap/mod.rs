@@ -6,7 +6,7 @@ pub(crate) mod waits_for_nobody;
 use crate::rules::prelude::*;
 use knowledge::neighbour::variables::names_servers;
 use model::Networking;
-use model::connections::{Answer, Connection, Onward, Place, Route};
+use model::connections::{Answer, Onward, Place, Route};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
@@ -116,7 +116,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
     let may_exist = |at| {
         cx.model.services_named(host).iter().any(|service| service.is_external)
             || cx.model.is_in_doubt(at, Aspect::Names, host)
-            || cx.nodes(cx.cluster).any(may_be_there)
+            || cx.members().any(may_be_there)
     };
     if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && may_exist(at))
     {
@@ -136,7 +136,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
         "The client keeps trying to connect. Use the address of a listener that a broker advertises. If the client is meant for \
          another cluster, ignore this finding.",
     );
-    for node in cx.nodes(cx.cluster).filter(|n| n.is_broker()).take(4) {
+    for node in cx.members().filter(|n| n.is_broker()).take(4) {
         let setting = node.settings.get("advertised.listeners").or_else(|| node.settings.get("listeners"));
         if let Some(s) = setting {
             finding =
@@ -167,10 +167,11 @@ fn name_of_other_project(
     let finding = Diagnostic::at(Code::KL801, connection.asked, message)
         .key(connection.key)
         .label("only a name in another project")
-        .related_value(entry, "the listener in this project");
-    Some(finding.help(format!(
-        "The client cannot resolve the name. To use the broker of this project, write {address}."
-    )))
+        .related_value(entry, "the listener in this project")
+        .help(format!(
+            "The client cannot resolve the name. To use the broker of this project, write {address}."
+        ));
+    Some(finding)
 }
 
 /// A name of the node that the program does not know where it runs.
@@ -254,8 +255,8 @@ fn itself(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic
     // A listener that this container can use, and the address of its broker: first of the one that has this port on the host.
     let port = asked.rsplit_once(':').and_then(|(_, port)| port.parse().ok());
     let is_meant = |node: &&Node| port.is_some_and(|port| cx.model.is_machine_port(node, port));
-    let meant = cx.model.nodes_of(at.deployment).chain(cx.nodes(cx.cluster)).filter(is_meant);
-    let advice = match for_container(cx, connection, at, meant.chain(cx.nodes(cx.cluster))) {
+    let meant = cx.model.nodes_of(at.deployment).chain(cx.members()).filter(is_meant);
+    let advice = match for_container(cx, connection, at, meant.chain(cx.members())) {
         Some((entry, address)) => {
             finding = finding.related_value(entry, "the listener for other containers");
             format!("{verb} the address of the broker's container: {address}.")

@@ -1,8 +1,7 @@
 //! KL801: a program on the host that asks `localhost` for a port that a broker only has inside its container.
 
 use crate::rules::prelude::*;
-use model::connections::{Connection, Route};
-use model::{AdvertisedListener, Through};
+use model::connections::Route;
 
 /// How many connections of a cluster are looked at.
 const FEW: usize = 32;
@@ -30,10 +29,10 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
             && matches!(cx.model.through(node, port), Through::No)
             && node.process.is_some_and(|at| !cx.model.may_publish(at.deployment, port))
     };
-    if cx.model.is_built(&client.folder) || !cx.nodes(cx.cluster).all(is_closed) {
+    if cx.model.is_built(&client.folder) || !cx.members().all(is_closed) {
         return None;
     }
-    let (node, inner) = cx.nodes(cx.cluster).filter(|node| node.is_broker()).find_map(|node| {
+    let (node, inner) = cx.members().filter(|node| node.is_broker()).find_map(|node| {
         Some((node, node.advertised_listeners().into_iter().find(|a| a.opened.port() == Some(port))?))
     })?;
     // KL226 reports an address on `localhost` that is advertised, but not published.

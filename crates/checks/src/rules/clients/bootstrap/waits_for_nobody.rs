@@ -3,7 +3,6 @@
 use crate::rules::containers::broken_healthcheck::address::asked;
 use crate::rules::containers::jvm;
 use crate::rules::prelude::*;
-use knowledge::script::{Command, Script};
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let waits = |word: &Text| {
@@ -52,11 +51,10 @@ fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Di
             "It waits for ever. Between containers, published ports do not count: use the port of one of the listeners."
         }
     };
-    let mut finding = Diagnostic::new(Code::KL801, command.span, message)
+    let finding = Diagnostic::new(Code::KL801, command.span, message)
         .label("never succeeds")
         .related_value(setting.place(), "its listeners")
         .help(help)
         .key("command");
-    cx.about(node, &mut finding);
-    Some(finding)
+    Some(cx.about(node, finding))
 }

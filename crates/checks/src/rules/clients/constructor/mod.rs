@@ -19,7 +19,6 @@ use crate::rules::prelude::*;
 use crate::rules::refusal_of_client;
 use knowledge::kafka::accepted_values::{Verdict, accepts};
 use knowledge::kafka::java::trim;
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::{Parts, Release};
 use reading::text::Holes as _;
 

@@ -6,12 +6,10 @@ pub(crate) mod store_passwords;
 pub(crate) mod store_with_scheme;
 
 use crate::rules::prelude::*;
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::trust_store;
 use knowledge::neighbour::Parser;
 use knowledge::neighbour::login::Login;
 use model::Tool;
-use model::connections::Connection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut seen = HashSet::default();
@@ -107,14 +105,12 @@ fn half_a_store(client: &Java<'_>) -> Option<Diagnostic> {
         ))
     })?;
     let message = format!("{} has {}, but not {lacking}", client.name, set.name);
-    let finding = Diagnostic::at(Code::KL809, set.name.slice(), message);
-    Some(
-        finding
-            .label("not enough alone")
-            .severity(Severity::Warning)
-            .help(format!("Kafka's client refuses to start with only one of them. Set {lacking}."))
-            .key(set.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL809, set.name.slice(), message)
+        .label("not enough alone")
+        .severity(Severity::Warning)
+        .help(format!("Kafka's client refuses to start with only one of them. Set {lacking}."))
+        .key(set.name.as_str());
+    Some(finding)
 }
 
 fn no_certificate(client: &Java<'_>, protocol: &Setting, node: &Node, listener: &str) -> Option<Diagnostic> {

@@ -1,16 +1,10 @@
 //! KL809: containers that open the same key or trust store with different passwords. The store itself is not read.
 
 use crate::rules::prelude::*;
-use knowledge::kafka::setting::KafkaSettings;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let nodes = cx.nodes(cx.cluster).map(|node| (&node.name, node.process, &node.settings));
-    let neighbours = cx
-        .cluster
-        .neighbours
-        .iter()
-        .filter_map(|i| cx.model.neighbours.get(*i))
-        .map(|n| (&n.name, n.process, &n.settings));
+    let nodes = cx.members().map(|node| (&node.name, node.process, &node.settings));
+    let neighbours = cx.neighbours().map(|n| (&n.name, n.process, &n.settings));
     let mut known = HashMap::default();
     for (name, at, settings) in nodes.chain(neighbours) {
         let Some((at, process)) = at.and_then(|at| Some((at, cx.model.process(at)?))) else { continue };

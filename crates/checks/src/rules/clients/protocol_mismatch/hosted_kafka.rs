@@ -5,7 +5,6 @@
 use crate::rules::prelude::*;
 use knowledge::kafka::hosted::{self, Service};
 use knowledge::neighbour::login::{Credentials, Used};
-use model::connections::Connection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // A list of servers leads to the same service several times.

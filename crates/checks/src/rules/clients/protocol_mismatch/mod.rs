@@ -5,7 +5,7 @@ pub(crate) mod scram_login;
 
 use crate::rules::prelude::*;
 use knowledge::neighbour::login::{self, By, Credentials, Used};
-use model::connections::{Connection, Place};
+use model::connections::Place;
 use model::{Answer, Login, Misfit, Refusal};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

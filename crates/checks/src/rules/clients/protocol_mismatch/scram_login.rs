@@ -2,7 +2,6 @@
 
 use crate::rules::prelude::*;
 use crate::rules::security::scram_users::{self, Difference};
-use model::connections::Connection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     if cx.cluster.scram_users.is_empty() {

@@ -2,10 +2,7 @@
 
 use super::tool;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::kafka::voter;
-use knowledge::script::Command;
-use reading::container::Port;
 
 const ZOOKEEPER: u16 = 2181;
 
@@ -73,8 +70,7 @@ pub(super) fn wrong(
         return None;
     }
     let message = format!(
-        "the health check of {} uses port {port}, but no listener in its container has this port",
-        node.name
+        "the health check of {node} uses port {port}, but no listener in its container has this port"
     );
     let mut finding = Diagnostic::at(Code::KL609, first.place, message)
     .label("no listener has this port")
@@ -91,16 +87,13 @@ pub(super) fn wrong(
 
 fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command, asked: &Asked<'_>) -> Option<Diagnostic> {
     let own = only_on_host(cx, node, command, asked)?;
-    let message = format!(
-        "the health check of {} is sent on to port {}, which only the host has",
-        node.name, own.port_text
-    );
-    Some(
-        Diagnostic::at(Code::KL609, asked.place, message)
+    let message =
+        format!("the health check of {node} is sent on to port {}, which only the host has", own.port_text);
+    let finding = Diagnostic::at(Code::KL609, asked.place, message)
             .label("the listener for programs on the host")
             .related_value(own.entry, "nothing listens here in the container")
-            .help("The tool times out, and the container never becomes healthy. Ask the listener that other containers use."),
-    )
+            .help("The tool times out, and the container never becomes healthy. Ask the listener that other containers use.");
+    Some(finding)
 }
 
 /// What the node advertises to a tool in its container, if no broker can be reached there at that address. A listener for the host often
@@ -137,8 +130,8 @@ fn controller(node: &Node, command: &Command, asked: &Asked<'_>) -> Option<Diagn
     let listeners = node.controller_listeners().filter(|_| is_for_brokers)?;
     listeners.iter().find(|l| l.port() == Some(asked.port))?;
     let message = format!(
-        "the health check of {} asks the controller at port {} as if it were a broker",
-        node.name, asked.port
+        "the health check of {node} asks the controller at port {} as if it were a broker",
+        asked.port
     );
     let path = command.words.first()?.text.as_str().replace(tool, "kafka-metadata-quorum");
     let advice = if node.versions.within(VersionSet::since((3, 7, 0))) {
@@ -162,8 +155,7 @@ fn unknown_host(cx: &Context<'_>, node: &Node, asked: &[Asked<'_>]) -> Option<Di
         _ => false,
     };
     let first = asked.first().filter(|_| asked.iter().all(is_unknown))?;
-    let message =
-        format!("the health check of {} asks {}, but no container has that name", node.name, first.host);
+    let message = format!("the health check of {node} asks {}, but no container has that name", first.host);
     Some(Diagnostic::at(Code::KL609, first.place, message).label("nobody answers there").help(format!(
         "The container never becomes healthy. A health check runs inside the container, so it can ask localhost:{}.",
         first.port
@@ -209,8 +201,7 @@ fn http(node: &Node, command: &Command, is_kafkas: impl Fn(u16) -> bool) -> Opti
         Some((&w.text, port.parse().ok()?)).filter(|_| address::is_loopback(host))
     })?;
     let message = format!(
-        "the health check of {} sends an HTTP request to port {port}, but Kafka does not speak HTTP",
-        node.name
+        "the health check of {node} sends an HTTP request to port {port}, but Kafka does not speak HTTP"
     );
     is_kafkas(port).then(|| {
         Diagnostic::at(Code::KL609, word.slice(), message).label("the port of a Kafka listener").help(format!(
@@ -230,8 +221,8 @@ fn is_bound(listener: &Listener<'_>, host: &str) -> bool {
 fn other_address(node: &Node, asked: &Asked<'_>, listener: &Listener<'_>) -> Diagnostic {
     let (host, port, bound) = (asked.host, asked.port, listener.host.as_str());
     let message = format!(
-        "the health check of {} connects to {host}:{port}, but {} only listens on {bound}",
-        node.name, listener.name
+        "the health check of {node} connects to {host}:{port}, but {} only listens on {bound}",
+        listener.name
     );
     Diagnostic::at(Code::KL609, asked.place, message)
         .label("refuses the connection")

@@ -4,7 +4,6 @@
 
 use super::waiting;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|_| !cx.deployment.fragment) {
@@ -44,13 +43,12 @@ fn without_port(
     let name = process.name.as_str();
     let (_, condition) = waiting(cx, at).into_iter().next()?;
     let message = format!("the health check of {name} asks port 80, because {PORT} is not set");
-    Some(
-        Diagnostic::at(Code::KL609, host.slice(), message)
+    let finding = Diagnostic::at(Code::KL609, host.slice(), message)
             .label("asked without a port")
             .related_text(condition, "never met")
             .help(format!("The image's own health check never succeeds, although the worker runs. Set {PORT} to the port of the worker, usually 8083."))
-            .key(PORT),
-    )
+            .key(PORT);
+    Some(finding)
 }
 
 /// The check takes a variable for Kafka's client as the scheme of its URL.
@@ -64,7 +62,7 @@ fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option
     {
         return None;
     }
-    let message = format!("the health check of {} uses https, but its REST API has no TLS", process.name);
+    let message = format!("the health check of {process} uses https, but its REST API has no TLS");
     let finding = Diagnostic::at(Code::KL609, value.slice(), message)
         .label("the image's own check takes this as the scheme")
         .help(format!("The container never becomes healthy, although the worker runs. Remove {NAME}: https is Kafka's default."))

@@ -4,7 +4,6 @@
 
 use crate::rules::prelude::*;
 use knowledge::image::contents::Contents;
-use reading::container::Words;
 
 /// `name` is that of the container.
 pub(in crate::rules::containers) fn fault(name: &str, test: &Words) -> Option<Diagnostic> {
@@ -80,7 +79,7 @@ pub(super) fn dev_tcp(node: &Node, test: &Words, contents: Option<&Contents>) ->
         return None;
     }
     let message =
-        format!("the health check of {} uses /dev/tcp, which /bin/sh does not have in its image", node.name);
+        format!("the health check of {node} uses /dev/tcp, which /bin/sh does not have in its image");
     Some(Diagnostic::at(Code::KL609, word.slice(), message).label("only bash has /dev/tcp").help(
         "The shell looks for a file of this name, so the result says nothing about Kafka. Call bash: [\"CMD\", \"bash\", \"-c\", \
          \"</dev/tcp/localhost/9092\"], with the port of a listener.",

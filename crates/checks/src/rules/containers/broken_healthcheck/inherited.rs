@@ -5,8 +5,6 @@
 use super::tool;
 use crate::rules::containers::memory;
 use crate::rules::prelude::*;
-use knowledge::script::Command;
-use reading::container::Words;
 
 /// A port that Kafka has opened because of a variable, and that each tool with the same variable tries to open again.
 pub(in crate::rules::containers) struct Taken {
@@ -55,16 +53,15 @@ pub(super) fn port(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
     let Taken { name, value, what, stops } =
         taken(node, |name| !test.words.iter().any(|w| w.as_str().contains(name)))?;
     let word = &command.words.first()?.text;
-    let message = format!("the health check of {} tries to open {what} that Kafka already uses", node.name);
-    Some(
-        Diagnostic::at(Code::KL609, word.slice(), message)
+    let message = format!("the health check of {node} tries to open {what} that Kafka already uses");
+    let finding = Diagnostic::at(Code::KL609, word.slice(), message)
             .label(format!("inherits {name}"))
             .related_text(&value, "used by Kafka and by each tool")
             .help(format!(
                 "The tool stops with {stops}, so the container never becomes healthy. Clear the variable in the check: {}.",
                 (cx.wording(node.process).shell_check)(&format!("{name}= {word} …"))
-            )),
-    )
+            ));
+    Some(finding)
 }
 
 /// The port in `-javaagent:exporter.jar=7071:rules.yml` or `…=0.0.0.0:7071:rules.yml`.
@@ -92,19 +89,17 @@ pub(super) fn heap(cx: &Context<'_>, node: &Node, test: &Words, command: &Comman
     }
     let word = &command.words.first()?.text;
     let message = format!(
-        "the health check of {} starts a second JVM with a heap of {}, for which the memory limit has no room",
-        node.name,
+        "the health check of {node} starts a second JVM with a heap of {}, for which the memory limit has no room",
         memory::shown(heap)
     );
-    Some(
-        Diagnostic::at(Code::KL609, word.slice(), message)
-            .label(format!("inherits {name}"))
-            .related_text(value, "for Kafka and for each tool")
-            .related_text(limit, "the limit for both together")
-            .keys(["healthcheck", "KAFKA_HEAP_OPTS"])
-            .help(format!(
-                "Linux may kill Kafka or the check when both use their memory. Give the check a small heap: {}.",
-                (cx.wording(node.process).shell_check)(&format!("KAFKA_HEAP_OPTS=-Xmx128m {word} …"))
-            )),
-    )
+    let finding = Diagnostic::at(Code::KL609, word.slice(), message)
+        .label(format!("inherits {name}"))
+        .related_text(value, "for Kafka and for each tool")
+        .related_text(limit, "the limit for both together")
+        .keys(["healthcheck", "KAFKA_HEAP_OPTS"])
+        .help(format!(
+            "Linux may kill Kafka or the check when both use their memory. Give the check a small heap: {}.",
+            (cx.wording(node.process).shell_check)(&format!("KAFKA_HEAP_OPTS=-Xmx128m {word} …"))
+        ));
+    Some(finding)
 }

@@ -2,7 +2,6 @@
 
 use super::{address, tool};
 use crate::rules::prelude::*;
-use knowledge::script::Command;
 
 pub(super) fn missing(node: &Node, command: &Command) -> Option<Diagnostic> {
     let tool = tool(command)?;
@@ -18,16 +17,15 @@ pub(super) fn missing(node: &Node, command: &Command) -> Option<Diagnostic> {
     let protocol = node.protocol_of(listener.name).filter(|p| *p != "PLAINTEXT")?;
     let what = if protocol.starts_with("SASL") { "a login" } else { "encryption" };
     let message = format!(
-        "the health check of {} asks the listener {} without {what}, but it speaks {protocol}",
-        node.name, listener.name
+        "the health check of {node} asks the listener {} without {what}, but it speaks {protocol}",
+        listener.name
     );
-    Some(
-        Diagnostic::at(Code::KL609, asked.place, message)
+    let finding = Diagnostic::at(Code::KL609, asked.place, message)
             .label(format!("needs {what}"))
             .related_value(setting.place(), "its listeners")
             .help(format!(
                 "The listener closes the connection, and the container never becomes healthy. Give the tool a file with security.protocol={protocol} \
                  and what else a client needs: --command-config client.properties. Or ask a listener with PLAINTEXT."
-            )),
-    )
+            ));
+    Some(finding)
 }

@@ -14,12 +14,8 @@ use super::mounted_scripts::mounted_script;
 use super::tool_not_in_image::misnamed;
 use crate::rules::prelude::*;
 use knowledge::image::contents::{self, Contents};
-use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
-use knowledge::script::{Command, Script};
 use model::Entry;
-use reading::container::Words;
-use reading::text::HOLE;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -205,17 +201,15 @@ fn not_on_loopback(node: &Node, test: &Words) -> Option<Diagnostic> {
     };
     let word = test.words.iter().find(|w| asks(w.as_str()))?;
     let message = format!(
-        "the health check of {} asks localhost, but Kafka only listens on the container's own address",
-        node.name
+        "the health check of {node} asks localhost, but Kafka only listens on the container's own address"
     );
-    Some(
-        Diagnostic::at(Code::KL609, word.slice(), message)
+    let finding = Diagnostic::at(Code::KL609, word.slice(), message)
             .label("refuses the connection")
             .help(
                 "This is the default of debezium/kafka. Ask the name of the service instead of localhost, or set KAFKA_LISTENERS to \
                  PLAINTEXT://0.0.0.0:9092 and the listener of the controller.",
-            ),
-    )
+            );
+    Some(finding)
 }
 
 /// The services that start only when `at` is healthy.
@@ -285,7 +279,7 @@ fn missing_program(
         _ => return None,
     };
     let name = path::file_name(program);
-    let message = format!("the health check of {} runs {name}, which is not found in its image", node.name);
+    let message = format!("the health check of {node} runs {name}, which is not found in its image");
     Some(Diagnostic::at(Code::KL609, word.slice(), message).label(what).help(help))
 }
 

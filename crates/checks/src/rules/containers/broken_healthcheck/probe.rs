@@ -5,12 +5,9 @@
 use super::{address, contents, deciding, form, inherited, login, missing_program, only, tool};
 use crate::rules::containers::health_command::is_one_command;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::image::scripts::replaces_scripts;
 use knowledge::kafka::address::is_loopback;
-use knowledge::script::Script;
 use model::{Action, Pod, Probe};
-use reading::container::Words;
 
 pub(super) fn check(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let pod = cx.model.pod(node)?;
@@ -37,10 +34,8 @@ fn as_probe(mut finding: Diagnostic) -> Diagnostic {
 fn http(node: &Node, port: &Text) -> Option<Diagnostic> {
     let (_, listeners) = node.listeners()?;
     let listener = listeners.iter().find(|listener| listener.port_text.known() == Some(port.as_str()))?;
-    let message = format!(
-        "a probe of {} sends an HTTP request to port {port}, but Kafka does not speak HTTP",
-        node.name
-    );
+    let message =
+        format!("a probe of {node} sends an HTTP request to port {port}, but Kafka does not speak HTTP");
     let finding = Diagnostic::at(Code::KL609, port.slice(), message)
         .label("the port of a Kafka listener")
         .related_value(listener.entry, "this one");
@@ -95,7 +90,7 @@ fn too_short(cx: &Context<'_>, node: &Node, probe: &Probe) -> Option<Diagnostic>
         }
         _ => return None,
     };
-    let message = format!("a probe of {} runs {name}, for which one second is too short", node.name);
+    let message = format!("a probe of {node} runs {name}, for which one second is too short");
     Some(Diagnostic::new(Code::KL609, place, message).label(label).help(
         "Kafka's tools start a JVM, which takes a few seconds. The probe fails, so the pod is not ready, or is restarted again and again. \
          Set timeoutSeconds: 10 in this probe.",
@@ -105,7 +100,7 @@ fn too_short(cx: &Context<'_>, node: &Node, probe: &Probe) -> Option<Diagnostic>
 /// `["kafka-topics --list"]`
 fn whole_line(node: &Node, line: &Text) -> Diagnostic {
     let message =
-        format!("the probe of {} has its whole command in one word, so no such program is found", node.name);
+        format!("the probe of {node} has its whole command in one word, so no such program is found");
     Diagnostic::at(Code::KL609, line.slice(), message).label("taken as the name of a program").help(
         "Kubernetes uses no shell, so each argument is an item of its own. To give the whole line to a shell, write \"sh\" and \"-c\" before it.",
     )
@@ -130,26 +125,25 @@ fn knock(cx: &Context<'_>, node: &Node, (pod, process): (&Pod, &Process), port: 
     if let Some(listener) = listeners.iter().find(|l| l.port() == Some(number)) {
         let host = listener.host().filter(|host| is_loopback(host))?;
         let message = format!(
-            "a probe of {} connects to port {number}, but {} only listens on {host}",
-            node.name, listener.name
+            "a probe of {node} connects to port {number}, but {} only listens on {host}",
+            listener.name
         );
         let finding = Diagnostic::at(Code::KL609, port.slice(), message)
             .label("Kubernetes asks the address of the pod")
-            .related_value(listener.entry, format!("bound to {host} only"));
-        return Some(finding.help(format!(
-            "The probe never succeeds. Leave out the host in `listeners`: {}://:{number}.",
-            listener.name
-        )));
+            .related_value(listener.entry, format!("bound to {host} only"))
+            .help(format!(
+                "The probe never succeeds. Leave out the host in `listeners`: {}://:{number}.",
+                listener.name
+            ));
+        return Some(finding);
     }
-    let message =
-        format!("a probe of {} connects to port {number}, but no listener has this port", node.name);
-    Some(
-        Diagnostic::at(Code::KL609, port.slice(), message)
+    let message = format!("a probe of {node} connects to port {number}, but no listener has this port");
+    let finding = Diagnostic::at(Code::KL609, port.slice(), message)
             .label("nothing listens here")
             .related_value(setting.place(), "its listeners")
             .help(
                 "Kubernetes never sends requests to a pod that is not ready, and restarts it again and again if this is the liveness probe. \
                  Use the port of one of the listeners.",
-            ),
-    )
+            );
+    Some(finding)
 }

@@ -5,8 +5,6 @@ use super::{deciding, form, tool};
 use crate::rules::prelude::*;
 use knowledge::image;
 use knowledge::image::contents::{self, Probe};
-use knowledge::image::reference::Reference;
-use reading::container::Words;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)
@@ -32,13 +30,11 @@ fn without_tools(process: &Process, image: &Text) -> Option<Diagnostic> {
     let script = process.health_script()?;
     let command = script.commands.first()?;
     let name = tool(command)?;
-    let message =
-        format!("the health check of {} runs {name}, which is not found in its image", process.name);
-    Some(
-        Diagnostic::at(Code::KL609, command.words.first()?.text.slice(), message)
+    let message = format!("the health check of {process} runs {name}, which is not found in its image");
+    let finding = Diagnostic::at(Code::KL609, command.words.first()?.text.slice(), message)
             .label("this image only has the server")
-            .help("The container never becomes healthy. Remove the check, and let clients try again until Kafka answers."),
-    )
+            .help("The container never becomes healthy. Remove the check, and let clients try again until Kafka answers.");
+    Some(finding)
 }
 
 fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Diagnostic> {
@@ -70,10 +66,9 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Dia
     };
     let message =
         format!("the health check of {} runs {word}, which is not found in its image", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL609, word.slice(), message)
-            .label("not in this image")
-            .related_text(image, "the image")
-            .help(format!("The container never becomes healthy. Use a tool that the image has: {check}")),
-    )
+    let finding = Diagnostic::at(Code::KL609, word.slice(), message)
+        .label("not in this image")
+        .related_text(image, "the image")
+        .help(format!("The container never becomes healthy. Use a tool that the image has: {check}"));
+    Some(finding)
 }

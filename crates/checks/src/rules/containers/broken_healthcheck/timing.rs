@@ -2,14 +2,13 @@
 
 use super::{health_check, tool};
 use crate::rules::prelude::*;
-use knowledge::script::Command;
 
 /// A timeout in which the JVM of a Kafka tool hardly starts.
 pub(super) fn too_short(node: &Node, process: &Process, command: &Command) -> Option<Diagnostic> {
     tool(command)?;
     let timeout = process.health_limits.as_ref()?.timeout.as_ref()?;
     (seconds(timeout.known()?)? <= 2.0).then(|| {
-        let message = format!("the health check of {} starts a JVM, for which {timeout} are too short", node.name);
+        let message = format!("the health check of {node} starts a JVM, for which {timeout} are too short");
         Diagnostic::at(Code::KL609, timeout.slice(), message)
             .label("the time for the whole check")
             .help("Kafka's tools take a few seconds, more while the broker itself starts. Docker then ends the check and counts it as failed. Write timeout: 10s.")
@@ -39,10 +38,8 @@ pub(super) fn gives_up(node: &Node, process: &Process) -> Option<Diagnostic> {
     if total >= LEAST || node.image.family == Family::ApacheNative || !node.image.family.is_kafka() {
         return None;
     }
-    let message = format!(
-        "the health check of {} gives up after {total} seconds, before Kafka can have started",
-        node.name
-    );
+    let message =
+        format!("the health check of {node} gives up after {total} seconds, before Kafka can have started");
     Some(Diagnostic::at(Code::KL609, interval.slice(), message).label("too short for the start").help(
         "Compose then stops with \"container is unhealthy\", also if Kafka starts a moment later. Add start_period: 30s, in which failures do \
          not count.",

@@ -121,14 +121,13 @@ fn password_for_a_name(cx: &OneNode<'_>, node: &Node, process: &Process) -> Opti
     let credentials =
         SECRETS.iter().filter(|name| name.ends_with("CREDENTIALS")).filter_map(|name| known(name));
     let (name, value, _) = credentials.into_iter().find(|(.., file)| !file.is_empty() && !is_there(file))?;
-    let message = format!("{name} of {} names a file that is not in the mounted folder", node.name);
-    Some(
-        Diagnostic::at(Code::KL617, value.slice(), message)
+    let message = format!("{name} of {node} names a file that is not in the mounted folder");
+    let finding = Diagnostic::at(Code::KL617, value.slice(), message)
             .label("the name of a file with the password, not the password")
             .related_text(&mount.target, "the folder is mounted here")
             .help("The container stops, because it does not find the file. Write the password into a file in that folder, and its name here.")
-            .key(name.as_str()),
-    )
+            .key(name.as_str());
+    Some(finding)
 }
 
 /// A path in a variable that takes the name of a file in `/etc/kafka/secrets`.
@@ -147,15 +146,14 @@ fn path_for_a_name(cx: &Context<'_>, node: &Node, process: &Process) -> Option<D
         .find(|(_, value)| value.as_str().trim().starts_with('/') && !is_mounted(value.as_str().trim()))?;
     let file = value.known()?.trim();
     let message = format!("the image looks for /etc/kafka/secrets/{file}, because {name} takes no path");
-    Some(
-        Diagnostic::at(Code::KL617, value.slice(), message)
-            .label("only the name of a file in /etc/kafka/secrets")
-            .help(format!(
-                "The container stops at this check. Write {}, and mount the file in /etc/kafka/secrets.",
-                path::file_name(file)
-            ))
-            .key(name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL617, value.slice(), message)
+        .label("only the name of a file in /etc/kafka/secrets")
+        .help(format!(
+            "The container stops at this check. Write {}, and mount the file in /etc/kafka/secrets.",
+            path::file_name(file)
+        ))
+        .key(name.as_str());
+    Some(finding)
 }
 
 /// Where Bitnami's scripts look for certificates.
@@ -181,8 +179,7 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Diag
         // Otherwise, the files may be created later.
         let has_others = cx.model.paths.below(source).any(|file| path::parent(file) == source.as_str());
         let is_folder = FOLDERS.contains(&mount.target.as_str().trim_end_matches('/'));
-        let message =
-            format!("the container of {} has no {missing}, which the image needs for TLS", node.name);
+        let message = format!("the container of {node} has no {missing}, which the image needs for TLS");
         return (has_others && is_folder).then(|| {
             Diagnostic::at(Code::KL617, mount.target.slice(), message)
                 .label(format!("the mounted folder has no {missing}"))
@@ -195,19 +192,16 @@ fn fixed_folder(cx: &Context<'_>, node: &Node, process: &Process) -> Option<Diag
         ["cert", "ssl", "tls", "keystore", "truststore"].iter().any(|word| target.contains(word))
     };
     let mount = process.mounts.iter().find(is_certificates)?;
-    let message = format!(
-        "{} does not find its key store, because its image does not look in {}",
-        node.name, mount.target
-    );
-    Some(
-        Diagnostic::at(Code::KL617, mount.target.slice(), message)
-            .label("not where the image looks for certificates")
-            .help(format!(
-                "The image stops without {}. Mount the folder at /bitnami/kafka/config/certs.",
-                names.join(" and ")
-            ))
-            .key("ssl.keystore.location"),
-    )
+    let message =
+        format!("{node} does not find its key store, because its image does not look in {}", mount.target);
+    let finding = Diagnostic::at(Code::KL617, mount.target.slice(), message)
+        .label("not where the image looks for certificates")
+        .help(format!(
+            "The image stops without {}. Mount the folder at /bitnami/kafka/config/certs.",
+            names.join(" and ")
+        ))
+        .key("ssl.keystore.location");
+    Some(finding)
 }
 
 /// Bitnami's scripts only know these names.
@@ -235,13 +229,12 @@ fn fixed_names(node: &Node, process: &Process) -> Option<Diagnostic> {
     })?;
     let certificates =
         process.mounts.iter().find(|m| FOLDERS.iter().any(|f| is_at_or_below(m.target.as_str(), f)))?;
-    let message = format!("the container of {} has no {name}, which the image needs for TLS", node.name);
-    Some(
-        Diagnostic::at(Code::KL617, certificates.target.slice(), message)
+    let message = format!("the container of {node} has no {name}, which the image needs for TLS");
+    let finding = Diagnostic::at(Code::KL617, certificates.target.slice(), message)
             .label("another name")
             .help(format!("The image only knows these names and stops without the file. Mount it at /bitnami/kafka/config/certs/{name}."))
-            .key(what),
-    )
+            .key(what);
+    Some(finding)
 }
 
 pub(super) fn by_options<'v>(

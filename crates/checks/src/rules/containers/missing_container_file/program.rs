@@ -2,7 +2,6 @@
 
 use super::{Needed, by_options, lacking, shows_all_files};
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::fits;
 use knowledge::neighbour::login::Login;
 use model::Tool;
@@ -106,11 +105,10 @@ fn folder(model: &Model, neighbour: &Neighbour, process: &Process, store: &Setti
     };
     let inside = model.paths.below(source).find(is_store)?;
     let message = format!("{} of {} names a folder, not a file", store.name, neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL617, store.place(), message)
-            .label("a mounted folder")
-            .related_text(&mount.target, "mounted here")
-            .help(format!("{WITHOUT} Write the whole path, such as {named}/{}.", path::file_name(inside)))
-            .key(store.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL617, store.place(), message)
+        .label("a mounted folder")
+        .related_text(&mount.target, "mounted here")
+        .help(format!("{WITHOUT} Write the whole path, such as {named}/{}.", path::file_name(inside)))
+        .key(store.name.as_str());
+    Some(finding)
 }

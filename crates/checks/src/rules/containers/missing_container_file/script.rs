@@ -43,7 +43,7 @@ fn judge(cx: &WholeRun<'_>, process: &Process, by_folder: &HashMap<&str, Vec<&st
         process.words().flat_map(|all| all.as_str().matches(word.as_str())).nth(1).is_none().then_some(())?;
         let (folder, name) = (path::parent(&file), path::file_name(&file));
         let similar = by_folder.get(folder)?.iter().take(MOST).find(|other| is_near(name, other))?;
-        let message = format!("{} runs {word}, but the mounted folder has no such script", process.name);
+        let message = format!("{process} runs {word}, but the mounted folder has no such script");
         let finding = Diagnostic::at(Code::KL617, word.slice(), message).label("no such file").help(format!(
             "The command fails: `No such file or directory`. The folder has {similar}; write that name."
         ));

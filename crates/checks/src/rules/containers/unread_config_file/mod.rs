@@ -58,7 +58,7 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Diagnostic> {
 }
 
 fn read_only(node: &Node, mount: &Mount) -> Diagnostic {
-    let message = format!("{} does not start, because {} is mounted read-only", node.name, mount.target);
+    let message = format!("{node} does not start, because {} is mounted read-only", mount.target);
     Diagnostic::at(Code::KL620, mount.target.slice(), message)
         .label("the image writes this file")
         .severity(Severity::Error)
@@ -67,8 +67,7 @@ fn read_only(node: &Node, mount: &Mount) -> Diagnostic {
 }
 
 fn without_effect(node: &Node, mount: &Mount, how: &str) -> Diagnostic {
-    let message =
-        format!("{} does not read the configuration file that is {how} {}", node.name, mount.target);
+    let message = format!("{node} does not read the configuration file that is {how} {}", mount.target);
     Diagnostic::at(Code::KL620, mount.target.slice(), message)
         .label("its settings have no effect")
         .key("server.properties")

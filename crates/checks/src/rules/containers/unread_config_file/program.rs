@@ -1,7 +1,6 @@
 //! KL620 for the programs beside the brokers: a configuration file at a path where the image does not look for one.
 
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::AKHQ;
 
 /// Their images start with a file in another format, with none, or with any file in a folder.
@@ -43,16 +42,15 @@ fn old_folder(process: &Process) -> Option<Diagnostic> {
         return None;
     }
     let target = mount.target.as_str();
-    let message = format!("{} does not read its settings from {target}", process.name);
-    Some(
-        Diagnostic::at(Code::KL620, mount.target.slice(), message)
-            .label("only releases before 3.0 look here")
-            .help(format!(
-                "Debezium Server stops, because it has no sink. Write {}.",
-                target.replacen("/conf", "/config", 1)
-            ))
-            .key(target),
-    )
+    let message = format!("{process} does not read its settings from {target}");
+    let finding = Diagnostic::at(Code::KL620, mount.target.slice(), message)
+        .label("only releases before 3.0 look here")
+        .help(format!(
+            "Debezium Server stops, because it has no sink. Write {}.",
+            target.replacen("/conf", "/config", 1)
+        ))
+        .key(target);
+    Some(finding)
 }
 
 /// A host folder over `/app`, where the images of AKHQ, Redpanda Console and kminion have the program itself.
@@ -65,13 +63,12 @@ fn hidden(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
     };
     let mount = process.mounts.iter().find(is_over).filter(|_| is_there)?;
     let message = format!("a host folder hides the program of {} at /app", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL307, mount.target.slice(), message)
+    let finding = Diagnostic::at(Code::KL307, mount.target.slice(), message)
             .severity(Severity::Warning)
             .label("the image has its program here")
             .help("The container does not start, because the program is not there. Mount only the configuration file.")
-            .key("volumes"),
-    )
+            .key("volumes");
+    Some(finding)
 }
 
 /// Redpanda Console and kminion read a file only if a variable or an option names it.
@@ -135,13 +132,12 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
     let target = mount.target.as_str();
     let message =
         format!("{} does not read the configuration file that is mounted at {target}", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL620, mount.target.slice(), message)
+    let finding = Diagnostic::at(Code::KL620, mount.target.slice(), message)
         .label("its settings have no effect")
         .help(format!(
             "Without a command, the image reads {}. Mount the file at {first}, or name it in the command.",
             join_names(program.files)
         ))
-        .key(target),
-    )
+        .key(target);
+    Some(finding)
 }

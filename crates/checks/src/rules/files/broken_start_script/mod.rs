@@ -11,26 +11,21 @@ use model::ScriptFile;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
-        for mut finding in background(script).into_iter().chain(without_zookeeper(cx, script)) {
-            cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
-            out.push(finding);
+        for finding in background(script).into_iter().chain(without_zookeeper(cx, script)) {
+            out.push(cx.about(cx.started_by(script.file), finding));
         }
     }
     for (node, pod) in cx.model.pods() {
         let Some(file) = &pod.plain_file else { continue };
         let message =
-            format!("{} cannot start {file}, because files from a ConfigMap are not executable", node.name);
-        let mut finding = Diagnostic::at(Code::KL017, file.slice(), message)
+            format!("{node} cannot start {file}, because files from a ConfigMap are not executable");
+        let finding = Diagnostic::at(Code::KL017, file.slice(), message)
             .label("permission denied")
             .help("Set defaultMode: 0755 for this volume. Or let a shell read the file: [\"sh\", \"…\"].");
-        cx.about(node, &mut finding);
-        out.push(finding);
+        out.push(cx.about(node, finding));
     }
     for node in cx.model.nodes.iter() {
-        out.extend(ends_at_once(cx, node).map(|mut finding| {
-            cx.about(node, &mut finding);
-            finding
-        }));
+        out.extend(ends_at_once(cx, node).map(|finding| cx.about(node, finding)));
     }
 }
 
@@ -84,13 +79,12 @@ fn without_zookeeper(cx: &Context<'_>, unit: &ScriptFile) -> Option<Diagnostic> 
         return None;
     }
     let message = format!("the unit of {} needs ZooKeeper, but the node does not use it", node.title());
-    Some(
-        Diagnostic::new(Code::KL017, value.slice().span(), message)
+    let finding = Diagnostic::new(Code::KL017, value.slice().span(), message)
             .label("without this unit, Kafka does not start")
             .help(format!(
                 "Where ZooKeeper is not installed, systemd stops with \"Unit zookeeper.service not found\". Remove it from {key}= and After=."
-            )),
-    )
+            ));
+    Some(finding)
 }
 
 /// A container whose command starts Kafka in the background, and which therefore ends.
@@ -113,14 +107,11 @@ fn ends_at_once(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
         return None;
     }
     let place = words.iter().find(|w| w.as_str().contains("-daemon"))?;
-    let message = format!(
-        "the container of {} ends at once, because -daemon starts Kafka in the background",
-        node.name
-    );
-    Some(
-        Diagnostic::at(Code::KL017, place.slice(), message)
-            .label("returns immediately")
-            .help("A container runs as long as its command. Remove -daemon.")
-            .effect(Effect::RefusesStart, None),
-    )
+    let message =
+        format!("the container of {node} ends at once, because -daemon starts Kafka in the background");
+    let finding = Diagnostic::at(Code::KL017, place.slice(), message)
+        .label("returns immediately")
+        .help("A container runs as long as its command. Remove -daemon.")
+        .effect(Effect::RefusesStart, None);
+    Some(finding)
 }

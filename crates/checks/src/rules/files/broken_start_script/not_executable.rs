@@ -46,7 +46,7 @@ fn judge(cx: &WholeRun<'_>, at: ProcessRef, process: &Process) -> Option<Diagnos
     scripts.iter().flatten().flat_map(|script| &script.commands).find_map(|command| {
         let word = &command.words.first()?.text;
         let name = without_mode(cx, at, mounted_script(cx, process, word)?.file, word)?;
-        let message = format!("{} cannot run {word}, because {name} is not executable", process.name);
+        let message = format!("{process} cannot run {word}, because {name} is not executable");
         let help = format!("A mounted file keeps its mode. Run `chmod +x {name}` and commit the change.");
         Some(Diagnostic::at(Code::KL017, word.slice(), message).label("permission denied").help(help))
     })

@@ -3,7 +3,7 @@
 //! Source: the Bash manual, "Redirections"; systemd.service(5), "Command lines".
 
 use crate::rules::prelude::*;
-use knowledge::script::{Command, Edit};
+use knowledge::script::Edit;
 
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
     for script in cx.model.scripts.for_kafka() {
@@ -12,14 +12,13 @@ pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
             starts || ["kafka", "server.properties"].iter().any(|word| edit.file.as_str().contains(word))
         };
         let edits = script.edits();
-        for mut finding in edits
+        for finding in edits
             .iter()
             .filter(is_kafkas)
             .filter_map(emptied)
             .chain(script.commands.iter().filter_map(in_unit))
         {
-            cx.started_by(script.file).into_iter().for_each(|node| cx.about(node, &mut finding));
-            out.push(finding);
+            out.push(cx.about(cx.started_by(script.file), finding));
         }
     }
 }

@@ -7,7 +7,6 @@ use super::node_settings::is_blank;
 use crate::rules::prelude::*;
 use knowledge::image::variable;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
-use knowledge::script::Command;
 use model::Entry;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -49,7 +48,7 @@ fn trust_store(node: &Node) -> Option<Diagnostic> {
     let is_known = node.is_complete() && node.lookup("ssl.client.auth").known().is_some();
     let is_needed = node.protocol_of(node.inter_broker()?.name())?.ends_with("SSL");
     (is_known && is_needed && !has_own).then(|| {
-        let message = format!("{} has no trust store, because its image only reads {name} if clients show certificates", node.name);
+        let message = format!("{node} has no trust store, because its image only reads {name} if clients show certificates");
         let help = format!("Unless a public authority signed their certificates, the brokers do not trust each other. Set KAFKA_SSL_TRUSTSTORE_LOCATION to \
              /etc/kafka/secrets/{file}, and set KAFKA_SSL_TRUSTSTORE_PASSWORD.");
         Diagnostic::at(Code::KL602, name.slice(), message).label("ignored").help(help).key(name.as_str())
@@ -91,14 +90,13 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
         0 => format!("{name} has no effect"),
         n => format!("{name} and {n} more have no effect"),
     };
-    let message = format!("{what}: the command of {} starts Kafka itself", node.name);
+    let message = format!("{what}: the command of {node} starts Kafka itself");
     let call = start.slice().split(b'\n').find(|line| line.as_str().contains("kafka-server-start"))?;
     let all = process
         .environment
         .iter()
         .filter_map(|v| Some((v, variable::property(family, v.name.as_str(), node.versions)?)));
-    Some(
-        Diagnostic::at(Code::KL602, first.name.slice(), message)
+    let finding = Diagnostic::at(Code::KL602, first.name.slice(), message)
             .severity(severity(node, &all.collect::<Vec<_>>()))
             .label("ignored")
             .related_value(call.trim(), "reads only its file")
@@ -108,22 +106,21 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
                 "The image's own start script turns variables into settings and formats the storage. Remove the command, so that this script \
                  runs."
             })
-            .key(name),
-    )
+            .key(name);
+    Some(finding)
 }
 
 /// The native image starts a program that is not run by Java (`docker/native/launch` in Kafka).
 fn heap_of_native(node: &Node) -> Option<Diagnostic> {
     let (name, value) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, value)| !is_blank(value))?;
     let message = format!("{name} has no effect: apache/kafka-native runs without Java");
-    Some(
-        Diagnostic::at(Code::KL602, name.slice(), message)
+    let finding = Diagnostic::at(Code::KL602, name.slice(), message)
             .label("ignored")
             .related_text(value, "an option for Java")
             .severity(Severity::Info)
             .help("The program takes its memory as it needs it. Limit the memory of the container instead, with mem_limit.")
-            .key(name.as_str()),
-    )
+            .key(name.as_str());
+    Some(finding)
 }
 
 /// Variables next to a mounted file, where the node reads only the file.
@@ -222,14 +219,13 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Diagnostic> {
     let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings.production;
     let severity = if is_harmless { Severity::Info } else { Severity::Warning };
     let message = format!("{name} has no effect: {image} reads the cluster id from CLUSTER_ID");
-    Some(
-        Diagnostic::at(Code::KL602, name.slice(), message)
+    let finding = Diagnostic::at(Code::KL602, name.slice(), message)
         .severity(severity)
         .label("not read as the cluster id")
         .help(format!(
             "Without CLUSTER_ID, {image} uses a built-in id that other clusters share. Rename the variable to CLUSTER_ID. If the \
              storage is already formatted, use the cluster.id from its meta.properties: with a different id the node may not start."
         ))
-        .key("cluster.id"),
-    )
+        .key("cluster.id");
+    Some(finding)
 }

@@ -15,23 +15,21 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     for variable in
         process.environment.iter().filter(|v| matches!(v.name.as_str(), "KAFKA_NODE_ID" | "KAFKA_BROKER_ID"))
     {
-        let wanted = variable.value.as_ref().and_then(|value| value.known()?.trim().parse::<i32>().ok());
+        let wanted = variable.value.as_ref().and_then(|value| value.number::<i32>());
         let Some(wanted) = wanted.filter(|wanted| *wanted != id) else { continue };
         let name = variable.name.as_str();
         let own = if node.is_kraft() { "NODE_ID" } else { "BROKER_ID" };
         let message = format!(
-            "{name} has no effect: debezium/kafka takes the id from {own}, so {} has id {id}, not {wanted}",
-            node.name
+            "{name} has no effect: debezium/kafka takes the id from {own}, so {node} has id {id}, not {wanted}"
         );
-        out.push(
-            Diagnostic::at(Code::KL602, variable.name.slice(), message)
+        let finding = Diagnostic::at(Code::KL602, variable.name.slice(), message)
                 .label("overwritten by the image")
                 .severity(if matters { Severity::Warning } else { Severity::Info })
                 .help(format!(
                     "Set {own} to {wanted} instead. The image keeps the data of each id in its own folder, so the node then starts \
                      empty: if it has data, first move its partitions to other brokers."
                 ))
-                .key(name),
-        );
+                .key(name);
+        out.push(finding);
     }
 }

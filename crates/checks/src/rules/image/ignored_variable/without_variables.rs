@@ -3,7 +3,6 @@
 //! Sources: canonical/kafka-rock `rockcraft.yaml` (3.9); strimzi/strimzi-kafka-operator `docker-images/kafka-based/kafka/Dockerfile`.
 
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::image::variable;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
@@ -27,16 +26,15 @@ fn judge(process: &Process) -> Option<Diagnostic> {
     if (reference.space, reference.name) == ("strimzi", "kafka") {
         let message =
             format!("the container of {name} ends at once, because strimzi/kafka has no command of its own");
-        return Some(
-            Diagnostic::at(Code::KL602, image.slice(), message)
+        let finding = Diagnostic::at(Code::KL602, image.slice(), message)
                 .label("starts nothing")
                 .related_text(&first.name, "not read")
                 .help(
                     "Strimzi's operator gives this image its command and files. Without the operator, use apache/kafka, which reads the same \
                      variables.",
                 )
-                .key(first.name.as_str()),
-        );
+                .key(first.name.as_str());
+        return Some(finding);
     }
     let is_old =
         reference.numbers().first() == Some(&3) && (reference.space, reference.name) == ("ubuntu", "kafka");

@@ -30,8 +30,7 @@ fn judge(node: &Node, brokers: u64, are_all: bool) -> Option<Diagnostic> {
         return None;
     }
     let message = format!(
-        "in Kafka 4.0.0, the group coordinator of {} keeps up to {partitions} buffers of {}, which do not fit into {} heap of {}",
-        node.name,
+        "in Kafka 4.0.0, the group coordinator of {node} keeps up to {partitions} buffers of {}, which do not fit into {} heap of {}",
         shown(size),
         if known.is_some() { "its" } else { "the default" },
         shown(heap)

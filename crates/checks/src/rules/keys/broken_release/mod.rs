@@ -14,13 +14,13 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// KAFKA-19760. `CoordinatorRuntime` is correct in 4.0.2, 4.1.1 and all later releases.
 fn compressed_offsets(node: &Node) -> Option<Diagnostic> {
     let setting = node.settings.get(KEY).filter(|_| node.is_broker())?;
-    let codec: u8 = setting.value.known()?.trim().parse().ok().filter(|codec| *codec > 0)?;
+    let codec: u8 = setting.value.number().filter(|codec| *codec > 0)?;
     let affected =
         ["4.0.0", "4.0.1", "4.1.0"].map(VersionSet::parse).into_iter().fold(VersionSet::NONE, VersionSet::or);
     let hit = node.versions.and(affected);
     let is_likely = !hit.is_empty() && node.is_release_told();
     is_likely.then(|| {
-        let message = format!("{} compresses offsets ({KEY}={codec}), which fails in Kafka {}", node.name, hit.describe());
+        let message = format!("{node} compresses offsets ({KEY}={codec}), which fails in Kafka {}", hit.describe());
         Diagnostic::at(Code::KL613, setting.place(), message)
             .label("KAFKA-19760")
             .severity(if node.versions.within(affected) { Severity::Warning } else { Severity::Info })
@@ -44,13 +44,12 @@ fn native_login(node: &Node) -> Option<Diagnostic> {
         .iter()
         .find(|l| node.protocol_of(l.name).is_some_and(|protocol| protocol.starts_with("SASL")))?;
     let message = format!(
-        "the listener {} of {} uses SASL, which does not work in apache/kafka-native",
-        listener.name, node.name
+        "the listener {} of {node} uses SASL, which does not work in apache/kafka-native",
+        listener.name
     );
-    let finding = Diagnostic::at(Code::KL613, listener.entry, message).label("KAFKA-19584");
-    Some(
-        finding
-            .help("Logins fail in this image. Use apache/kafka with the same settings.")
-            .key(setting.key()),
-    )
+    let finding = Diagnostic::at(Code::KL613, listener.entry, message)
+        .label("KAFKA-19584")
+        .help("Logins fail in this image. Use apache/kafka with the same settings.")
+        .key(setting.key());
+    Some(finding)
 }

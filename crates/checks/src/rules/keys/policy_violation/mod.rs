@@ -37,7 +37,7 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
     for policy in policies(cx).filter(|policy| !has(Scope::Server, &policy.key)) {
         let key = policy.key.as_str();
-        for client in cx.cluster.clients.iter().filter_map(|at| cx.model.clients.get(*at)) {
+        for client in cx.clients() {
             for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
                 let Some(scope) = kind.scope().filter(|scope| has(*scope, key)) else { continue };
                 // A program may set more in its code.
@@ -50,7 +50,7 @@ pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
                 out.extend(values.filter_map(|value| judge(policy, &client.name, client.anchor, value)));
             }
         }
-        for topic in cx.cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at)) {
+        for topic in cx.topics() {
             let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == key);
             let title =
                 topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));

@@ -47,12 +47,11 @@ fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     let right = neighbour.written_like(setting, &right);
     let name = setting.name.as_str();
     let message = format!("{} does not read {name}", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL501, setting.name.slice(), message)
-            .label(format!("must be {right}"))
-            .help(format!("{why} Write {right}."))
-            .key(name),
-    )
+    let finding = Diagnostic::at(Code::KL501, setting.name.slice(), message)
+        .label(format!("must be {right}"))
+        .help(format!("{why} Write {right}."))
+        .key(name);
+    Some(finding)
 }
 
 /// One or two letters away from a key of the program. Spring ignores case, dashes and underscores,
@@ -149,11 +148,10 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
         neighbour.title(),
         setting.name
     );
-    Some(
-        Diagnostic::at(Code::KL501, setting.name.slice(), message)
-            .severity(severity(is_default))
-            .label(why)
-            .help("The client ignores unknown settings, so its default applies. Correct the name.")
-            .key(setting.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL501, setting.name.slice(), message)
+        .severity(severity(is_default))
+        .label(why)
+        .help("The client ignores unknown settings, so its default applies. Correct the name.")
+        .key(setting.name.as_str());
+    Some(finding)
 }

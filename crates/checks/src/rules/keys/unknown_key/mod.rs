@@ -47,7 +47,7 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         && setting.mapped.is_some()
     {
         let message =
-            format!("{} is a variable of Bitnami's image and has no effect on {}", shown(setting), node.name);
+            format!("{} is a variable of Bitnami's image and has no effect on {node}", shown(setting));
         let help = "Other images do not need it, so nothing is lost. Remove it.";
         let finding = at(Code::KL501, setting, message).label("only for Bitnami's image").help(help);
         return Some(finding.severity(Severity::Info));
@@ -56,10 +56,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
         && key == "create.topics"
         && setting.mapped.is_some()
     {
-        let message = format!(
-            "{} is a variable of wurstmeister's image and has no effect on {}",
-            setting.name, node.name
-        );
+        let message =
+            format!("{} is a variable of wurstmeister's image and has no effect on {node}", setting.name);
         let help = "This image does not create the topics. Create them once the broker is up, for example from a service of their own, and remove the variable.";
         return Some(at(Code::KL501, setting, message).label("only for wurstmeister/kafka").help(help));
     }

@@ -9,7 +9,7 @@ use knowledge::neighbour::{self, Protocol};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let kafka_4 = VersionSet::since((4, 0, 0));
-    let mut brokers = cx.nodes(cx.cluster).filter(|node| node.is_broker()).peekable();
+    let mut brokers = cx.members().filter(|node| node.is_broker()).peekable();
     if brokers.peek().is_none() || !brokers.all(|node| node.versions.within(kafka_4)) {
         return;
     }
@@ -83,11 +83,10 @@ fn old_release(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     neighbour::of_image(image.as_str())?;
     let numbers: Vec<String> = lowest.iter().map(u32::to_string).collect();
     let message = format!("{} is too old for these brokers, which run Kafka 4", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL816, image.slice(), message)
-            .label("its Kafka client is too old")
-            .severity(Severity::Warning)
-            .help(format!("{EFFECT} Use release {} or later.", numbers.join(".")))
-            .key("image"),
-    )
+    let finding = Diagnostic::at(Code::KL816, image.slice(), message)
+        .label("its Kafka client is too old")
+        .severity(Severity::Warning)
+        .help(format!("{EFFECT} Use release {} or later.", numbers.join(".")))
+        .key("image");
+    Some(finding)
 }

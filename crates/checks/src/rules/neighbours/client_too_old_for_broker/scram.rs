@@ -3,9 +3,7 @@
 //! Sources: confluentinc/librdkafka#4895; edenhill/kcat#462; the recorded cluster `kcat-scram`.
 
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::release::{is_since, numbers};
-use model::connections::Connection;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut told = HashSet::default();

@@ -59,13 +59,12 @@ fn incomplete_worker(neighbour: &Neighbour) -> Option<Diagnostic> {
     let lacking: Vec<&str> = needed.filter(|key| !has(key)).copied().collect();
     let first = lacking.first()?;
     let message = format!("{} does not start without {}", neighbour.title(), join_names(&lacking));
-    Some(
-        Diagnostic::new(Code::KL810, neighbour.anchor, message)
+    let finding = Diagnostic::new(Code::KL810, neighbour.anchor, message)
         .severity(Severity::Warning)
         .label("the settings of the worker")
         .help(format!("The worker ends: `Missing required configuration \"{first}\" which has no default value`. Add it."))
-        .key(*first),
-    )
+        .key(*first);
+    Some(finding)
 }
 
 fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
@@ -320,15 +319,14 @@ fn without_number(neighbour: &Neighbour) -> Option<Diagnostic> {
     } else {
         ""
     };
-    Some(
-        Diagnostic::at(Code::KL810, first.name.slice(), message)
-            .label(label)
-            .severity(Severity::Warning)
-            .help(format!(
-                "The program reads its clusters one after the other, from number 0 on: {example}.{zero}"
-            ))
-            .key(first.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL810, first.name.slice(), message)
+        .label(label)
+        .severity(Severity::Warning)
+        .help(format!(
+            "The program reads its clusters one after the other, from number 0 on: {example}.{zero}"
+        ))
+        .key(first.name.as_str());
+    Some(finding)
 }
 
 /// A cluster that has a name, but no address.
@@ -357,12 +355,10 @@ fn without_servers(cx: &WholeRun<'_>, neighbour: &Neighbour) -> Option<Diagnosti
     let message = format!("{} has no address for its cluster {}", neighbour.title(), name.value);
     let finding = Diagnostic::at(Code::KL810, name.name.slice(), message)
         .label(format!("{variable} is not set"))
-        .severity(Severity::Warning);
-    Some(
-        finding
-            .help(format!("It cannot show this cluster. Set {variable} to the address of a broker."))
-            .key(&variable),
-    )
+        .severity(Severity::Warning)
+        .help(format!("It cannot show this cluster. Set {variable} to the address of a broker."))
+        .key(&variable);
+    Some(finding)
 }
 
 /// One of several clusters without a name of its own.
@@ -377,27 +373,25 @@ fn without_name(neighbour: &Neighbour) -> Option<Diagnostic> {
     for link in links {
         let Some(name) = neighbour.get(&format!("{}{key}", link.base)) else {
             let message = format!("{} does not start: one of its clusters has no name", neighbour.title());
-            return Some(
-                Diagnostic::at(Code::KL810, link.servers.place(), message)
-                    .label("the cluster without a name")
-                    .help(format!(
-                        "With several clusters, each needs a name. Set {}.",
-                        neighbour.program.variable(&format!("{}{key}", link.base))
-                    ))
-                    .key(link.servers.name.as_str()),
-            );
+            let finding = Diagnostic::at(Code::KL810, link.servers.place(), message)
+                .label("the cluster without a name")
+                .help(format!(
+                    "With several clusters, each needs a name. Set {}.",
+                    neighbour.program.variable(&format!("{}{key}", link.base))
+                ))
+                .key(link.servers.name.as_str());
+            return Some(finding);
         };
         let is_same = |other: &&&Setting| other.value.known().is_some_and(|o| name.value.known() == Some(o));
         if let Some(other) = named.iter().find(is_same) {
             let message =
                 format!("{} does not start: two of its clusters have the same name", neighbour.title());
-            return Some(
-                Diagnostic::at(Code::KL810, name.place(), message)
-                    .label("the same name again")
-                    .related_value(other.place(), "the first cluster of this name")
-                    .help("Give each cluster a different name.")
-                    .key(name.name.as_str()),
-            );
+            let finding = Diagnostic::at(Code::KL810, name.place(), message)
+                .label("the same name again")
+                .related_value(other.place(), "the first cluster of this name")
+                .help("Give each cluster a different name.")
+                .key(name.name.as_str());
+            return Some(finding);
         }
         debug_assert!(neighbour::base(pattern, name.key()).is_some());
         named.push(name);

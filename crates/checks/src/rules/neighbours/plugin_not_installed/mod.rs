@@ -6,7 +6,6 @@ pub(crate) mod of_kafka;
 
 use crate::rules::prelude::*;
 use knowledge::image;
-use knowledge::image::reference::Reference;
 use knowledge::kafka::class::is_name;
 use knowledge::neighbour::connect::CONVERTERS;
 use knowledge::spelling::is_near;

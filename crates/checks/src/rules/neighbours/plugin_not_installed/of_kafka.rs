@@ -5,10 +5,8 @@
 
 use super::is_untouched;
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{KSQLDB, connect};
-use knowledge::script::Command;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {

@@ -3,7 +3,6 @@
 //! Sources: `SinkConnectorConfig`, `TopicCreationConfig` and `MirrorSourceConfig` of Kafka Connect; the licence settings of
 //! Confluent's commercial connectors.
 
-use crate::rules::count;
 use crate::rules::neighbours::beside::{beside, leads_to};
 use crate::rules::prelude::*;
 use crate::rules::replication::brokers::{Brokers, Certainty};
@@ -71,7 +70,7 @@ fn finding(connector: &Connector, topics: &Topics, brokers: u32) -> Option<Diagn
     let (key, default) = topics.factor;
     let only = count(usize::try_from(brokers).ok()?, "broker");
     let (factor, place, label) = match connector.settings.get(key) {
-        Some(value) => (value.known()?.trim().parse().ok()?, value, format!("too high for {only}")),
+        Some(value) => (value.number()?, value, format!("too high for {only}")),
         None => {
             let default = default.filter(|_| connector.settings.is_complete)?;
             (default, cause, format!("the replication factor is not set: the default is {default}"))

@@ -6,9 +6,9 @@ pub(crate) mod spring;
 use std::cmp::Reverse;
 
 use super::beside::{beside, leads_to};
+use crate::rules::join_all;
 use crate::rules::prelude::*;
 use crate::rules::replication::brokers::{Brokers, Certainty};
-use crate::rules::{count, join_all};
 use knowledge::neighbour::{Created, Topic, mirror_maker};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -110,7 +110,7 @@ pub(crate) fn factor<'n>(
         return None;
     }
     match neighbour.get(topic.key) {
-        Some(setting) => Some((setting.value.known()?.trim().parse().ok()?, Some(setting))),
+        Some(setting) => Some((setting.value.number()?, Some(setting))),
         None => Some((
             topic.default.filter(|_| neighbour.is_complete && !cx.may_get(neighbour, topic.key))?,
             None,

@@ -2,7 +2,6 @@
 //!
 //! Source: `KafkaAdmin.initialize` of Spring for Apache Kafka, which logs the failure and goes on.
 
-use crate::rules::count;
 use crate::rules::neighbours::beside::beside;
 use crate::rules::prelude::*;
 use crate::rules::replication::brokers::{Brokers, Certainty};

@@ -34,16 +34,15 @@ fn shared((a, first): &(&Neighbour, Reader), (b, second): &(&Neighbour, Reader))
     }
     let (key, default) = (first.key, first.default);
     let message = format!("{} and {} read the same topics in one group, {default}", a.name, b.name);
-    Some(
-        Diagnostic::at(Code::KL813, theirs.name.slice(), message)
+    let finding = Diagnostic::at(Code::KL813, theirs.name.slice(), message)
             .severity(Severity::Warning)
             .label(format!("no {key}: the default is {default}"))
             .related_value(ours.name.slice(), "the same default here")
             .help(format!(
                 "Kafka gives each message to one member of a group, so each program gets only a part. Give one of them a {key} of its own."
             ))
-            .key(key),
-    )
+            .key(key);
+    Some(finding)
 }
 
 /// What reads topics in the default group.

@@ -5,7 +5,6 @@ pub(crate) mod default_group;
 use super::beside::beside;
 use super::groups::{pairs, value};
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::Group;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -28,7 +27,7 @@ fn consumer_among_workers(cx: &OneCluster<'_>) -> Option<Diagnostic> {
         .filter_map(|n| Some((n, n.program.group.as_ref()?)))
         .filter(|(_, group)| group.what == knowledge::neighbour::connect::CLUSTER)
         .collect();
-    cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i)).find_map(|client| {
+    cx.clients().find_map(|client| {
         let mut groups = client.settings_as(ClientKind::Consumer).filter_map(|settings| settings.get("group.id"));
         groups.find_map(|setting| {
             let id = setting.value.known()?.trim();

@@ -38,7 +38,7 @@ fn replicated(cx: &Context<'_>, neighbour: &Neighbour) -> Option<Diagnostic> {
     let replicas = process.workload().count.as_ref().filter(|_| {
         neighbour.get(group.id.0).is_none_or(|id| id.value.known().is_some_and(|id| !id.contains("{{")))
     })?;
-    let count = replicas.known()?.trim().parse::<u32>().ok().filter(|count| *count > 1)?;
+    let count = replicas.number::<u32>().filter(|count| *count > 1)?;
     let setting = neighbour.get(group.host)?;
     let host = setting.value.known().filter(|host| !host.contains(['{', '$']))?;
     let name = setting.name.as_str();
@@ -115,10 +115,9 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
     };
     let message =
         format!("{} tells the others in its group to reach it at {host}, which they cannot", from.title());
-    Some(
-        Diagnostic::at(Code::KL814, setting.place(), message)
-            .label(label)
-            .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))
-            .key(setting.name.as_str()),
-    )
+    let finding = Diagnostic::at(Code::KL814, setting.place(), message)
+        .label(label)
+        .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))
+        .key(setting.name.as_str());
+    Some(finding)
 }

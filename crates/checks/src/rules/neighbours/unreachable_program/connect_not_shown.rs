@@ -3,7 +3,6 @@
 //! Sources: confluentinc/cp-all-in-one#94, #123; tchiotludo/akhq#170, #208.
 
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::release::Releases;
 use knowledge::neighbour::{AKHQ, KSQLDB, connect, control_center};
 
@@ -30,13 +29,12 @@ fn without_url(cx: &WholeRun<'_>, server: &Neighbour) -> Option<Diagnostic> {
     let variable = server.program.variable("ksql.connect.url");
     let message =
         format!("{} looks for Connect at localhost:8083, which is its own container", server.title());
-    Some(
-        Diagnostic::new(Code::KL820, server.anchor, message)
-            .label(format!("{variable} is not set"))
-            .related(worker.anchor, "the worker")
-            .help(format!("CREATE CONNECTOR and SHOW CONNECTORS fail. Set {variable} to http://{name}:8083."))
-            .key(variable),
-    )
+    let finding = Diagnostic::new(Code::KL820, server.anchor, message)
+        .label(format!("{variable} is not set"))
+        .related(worker.anchor, "the worker")
+        .help(format!("CREATE CONNECTOR and SHOW CONNECTORS fail. Set {variable} to http://{name}:8083."))
+        .key(variable);
+    Some(finding)
 }
 
 /// AKHQ knows several Connect clusters from release 0.12 on.
@@ -74,11 +72,10 @@ fn without_page(cx: &WholeRun<'_>, center: &Neighbour, worker: &Neighbour) -> Op
         is_cluster(s.name.as_str()) && called == Some(at)
     })?;
     let message = format!("{} does not show {}", center.title(), worker.title());
-    Some(
-        Diagnostic::at(Code::KL820, asks.place(), message)
+    let finding = Diagnostic::at(Code::KL820, asks.place(), message)
             .label("it looks for /v1/metadata/id there")
             .related(worker.anchor, "only the image cp-server-connect has this page")
             .help(format!("Connect answers `404 Not Found`, and Control Center finds no Connect cluster. Set {ENDPOINT}: /connectors."))
-            .key(asks.name.as_str()),
-    )
+            .key(asks.name.as_str());
+    Some(finding)
 }

@@ -4,7 +4,6 @@ use super::{Web, old_port, port_setting, urls};
 use crate::rules::prelude::*;
 use knowledge::neighbour::Parser;
 use model::Action;
-use reading::container::Port;
 
 /// Its published port leads to another one than that on which it listens.
 pub(super) fn published_elsewhere(web: &Web<'_>) -> Option<Diagnostic> {
@@ -64,12 +63,11 @@ pub(super) fn deaf(web: &Web<'_>) -> Option<Diagnostic> {
     );
     let port = web.ports.first()?;
     let right = if setting.key() == "host" { "0.0.0.0".to_owned() } else { format!("http://0.0.0.0:{port}") };
-    Some(
-        Diagnostic::at(Code::KL820, setting.place(), message)
+    let finding = Diagnostic::at(Code::KL820, setting.place(), message)
             .label("its own container only")
             .help(format!("Other containers get `Connection refused`, and a published port leads nowhere. Set {} to {right}.", setting.name))
-            .key(setting.name.as_str()),
-    )
+            .key(setting.name.as_str());
+    Some(finding)
 }
 
 /// The same, because nothing says otherwise.
@@ -142,12 +140,11 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Diagnostic> {
     let own = web.ports.first()?;
     let message = format!("a probe of {} asks port {port}, but it listens at {own}", web.neighbour.title());
     let help = format!("The pod never becomes ready, or is restarted again and again. Ask port {own}.");
-    Some(
-        Diagnostic::at(Code::KL609, port.slice(), message)
-            .label("nothing listens there")
-            .help(help)
-            .key("healthcheck"),
-    )
+    let finding = Diagnostic::at(Code::KL609, port.slice(), message)
+        .label("nothing listens there")
+        .help(help)
+        .key("healthcheck");
+    Some(finding)
 }
 
 /// Schema Registry wants a listener with HTTP for its other instances, even if there are none (`KafkaSchemaRegistry.getInterInstanceListener`).
@@ -164,10 +161,9 @@ pub(super) fn only_https(registry: &Neighbour) -> Option<Diagnostic> {
         format!("{} only listens with https, but expects other instances to use http", registry.title());
     let help =
         format!("It stops with \"No listener configured with requested scheme\". Set {name} to https.");
-    Some(
-        Diagnostic::at(Code::KL820, listeners.place(), message)
-            .label(format!("{name} is not set"))
-            .help(help)
-            .key(name),
-    )
+    let finding = Diagnostic::at(Code::KL820, listeners.place(), message)
+        .label(format!("{name} is not set"))
+        .help(help)
+        .key(name);
+    Some(finding)
 }

@@ -7,7 +7,6 @@ mod services;
 
 use crate::rules::prelude::*;
 use knowledge::certificate;
-use knowledge::image::reference::Reference;
 use knowledge::neighbour::connect::CONNECT;
 use knowledge::neighbour::login::is_on;
 use knowledge::script::Call;

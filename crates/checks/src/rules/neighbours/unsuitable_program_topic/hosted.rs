@@ -1,9 +1,9 @@
 //! KL822: a program that creates topics with a replication factor that a hosted Kafka does not allow.
 
+use crate::rules::join_all;
 use crate::rules::neighbours::beside::{of_absent_brokers, servers};
 use crate::rules::neighbours::program_topics_exceed_brokers::{factor, name_of};
 use crate::rules::prelude::*;
-use crate::rules::{count, join_all};
 use knowledge::kafka::hosted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

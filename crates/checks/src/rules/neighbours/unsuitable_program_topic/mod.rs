@@ -10,7 +10,7 @@ use knowledge::neighbour::release::Releases;
 use model::Topic;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let topics = || cx.cluster.topics.iter().filter_map(|i| cx.model.topics.get(*i));
+    let topics = || cx.topics();
     // `kafka-configs --alter` may set it later.
     let with_policy: HashSet<&str> =
         topics().filter(|topic| policy(topic).is_some()).map(|topic| topic.name.as_str()).collect();
@@ -58,13 +58,12 @@ fn journal(neighbour: &Neighbour, topic: &Topic) -> Option<Diagnostic> {
     };
     let (key, value) = topic.configs.iter().find(is_wrong)?;
     let message = format!("{} does not start with {key}={value} of its topic {name}", neighbour.title());
-    Some(
-        Diagnostic::at(Code::KL822, value.slice(), message)
+    let finding = Diagnostic::at(Code::KL822, value.slice(), message)
             .severity(Severity::Error)
             .label("loses parts of the journal")
             .related(neighbour.anchor, "the program")
-            .help("The journal must keep all messages. Create it with --config cleanup.policy=delete --config retention.ms=-1, or let the program create it."),
-    )
+            .help("The journal must keep all messages. Create it with --config cleanup.policy=delete --config retention.ms=-1, or let the program create it.");
+    Some(finding)
 }
 
 /// `KafkaConfigBackingStore`, `TopicAdmin.verifyTopicCleanupPolicyOnlyCompact`, `KafkaStore.verifySchemaTopic`.

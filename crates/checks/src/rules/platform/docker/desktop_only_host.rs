@@ -2,19 +2,18 @@
 
 use crate::rules::prelude::*;
 use model::connections::Place;
-use reading::container::Port;
 
 const HOST: &str = "host.docker.internal";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let clients = cx.clients();
     let clients =
         clients.flat_map(|c| c.bootstrap.iter().map(|(_, value)| (c.name.as_str(), c.process, value)));
-    let voters = cx.nodes(cx.cluster).filter_map(|node| {
+    let voters = cx.members().filter_map(|node| {
         let (setting, _) = node.voters()?;
         Some((node.name.as_str(), node.process, &setting.value))
     });
-    out.extend(cx.nodes(cx.cluster).find_map(|node| in_workflow(cx, node)));
+    out.extend(cx.members().find_map(|node| in_workflow(cx, node)));
     out.extend(loopback_only(cx));
     let sent = cx.connections().iter().filter_map(|connection| {
         let (Place::Container(at), answer) = (connection.place, connection.answer()?) else { return None };
@@ -45,20 +44,19 @@ fn in_workflow(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
         return None;
     }
     let message =
-        format!("{} sends the steps of this job to {HOST}, a name that does not exist on Linux", node.name);
-    Some(
-        Diagnostic::at(Code::KL248, listener.host, message)
+        format!("{node} sends the steps of this job to {HOST}, a name that does not exist on Linux");
+    let finding = Diagnostic::at(Code::KL248, listener.host, message)
             .label("only Docker Desktop knows it")
             .help("The runner is a Linux machine, so clients connect once and then find no broker. Advertise localhost and the published port.")
             .severity(Severity::Warning)
             .key("advertised.listeners")
-            .node(&node.name),
-    )
+            .node(&node.name);
+    Some(finding)
 }
 
 /// `host-gateway` is the address of a bridge, where a port that is only published on 127.0.0.1 does not answer.
 fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
-    let clients = cx.cluster.clients.iter().filter_map(|i| cx.model.clients.get(*i));
+    let clients = cx.clients();
     let asked = clients.filter(|c| c.process.is_some()).flat_map(|c| &c.bootstrap).find_map(|(_, value)| {
         let (_, port) = value
             .known()
@@ -68,15 +66,14 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
         Some((value, port.strip_prefix(':')?.parse::<u16>().ok()?))
     });
     let (value, port) = asked?;
-    cx.nodes(cx.cluster).find_map(|node| {
+    cx.members().find_map(|node| {
         let process = cx.model.process(node.process?)?;
         let published = process.instance.ports.iter().filter(|p| p.publishes(port));
         let all: Vec<&Port> = published.collect();
         let [entry] = all.as_slice() else { return None };
         entry.host_ip.as_deref().filter(|ip| address::is_loopback(ip))?;
-        let message = format!("on Linux, containers do not reach port {port} of {} through {HOST}", node.name);
-        Some(
-            Diagnostic::at(Code::KL248, entry.text.slice(), message)
+        let message = format!("on Linux, containers do not reach port {port} of {node} through {HOST}");
+        let finding = Diagnostic::at(Code::KL248, entry.text.slice(), message)
                 .label("only published on the loopback address")
                 .related_text(value, "a container asks for it here")
                 .help(format!(
@@ -86,8 +83,8 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
                 ))
                 .severity(Severity::Warning)
                 .key("ports")
-                .node(&node.name),
-        )
+                .node(&node.name);
+        Some(finding)
     })
 }
 

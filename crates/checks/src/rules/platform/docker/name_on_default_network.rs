@@ -40,17 +40,15 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         )
     };
     let message = format!(
-        "{} looks for its controller at {name}, a name that Docker's default network does not know",
-        node.name
+        "{node} looks for its controller at {name}, a name that Docker's default network does not know"
     );
-    out.push(
-        Diagnostic::at(Code::KL249, voter.address.host, message)
-            .label("containers cannot resolve this host")
-            .help(format!(
-                "The broker never reaches the controller and stops (UnknownHostException: {name}). {advice}"
-            ))
-            .key(setting.key()),
-    );
+    let finding = Diagnostic::at(Code::KL249, voter.address.host, message)
+        .label("containers cannot resolve this host")
+        .help(format!(
+            "The broker never reaches the controller and stops (UnknownHostException: {name}). {advice}"
+        ))
+        .key(setting.key());
+    out.push(finding);
 }
 
 /// A client that a script starts without `--network`, and that asks for the broker's container.
@@ -76,13 +74,12 @@ pub(crate) fn of_clients(cx: &OneCluster<'_>, out: &mut Sink) {
             "{} looks for Kafka at {name}, a name that Docker's default network does not know",
             connection.caller
         );
-        out.push(
-            Diagnostic::at(Code::KL249, connection.asked, message)
+        let finding = Diagnostic::at(Code::KL249, connection.asked, message)
                 .label("containers cannot resolve this host")
                 .severity(Severity::Warning)
                 .effect(Effect::Misbehaves, None)
                 .help("The client never connects. Run `docker network create kafka`, and start both containers with --network kafka.")
-                .key(connection.key),
-        );
+                .key(connection.key);
+        out.push(finding);
     }
 }

@@ -19,15 +19,12 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             if !is_ours || is_compose || !target.ends_with(end) {
                 continue;
             }
-            let message = format!("{} gets an empty folder at {target}, not the file {file}", process.name);
-            out.push(
-                Diagnostic::at(Code::KL617, name.slice(), message)
-                    .label("without a slash, this is the name of a volume")
-                    .help(format!(
-                        "Docker creates a volume with this name. Write -v \"$(pwd)/{file}:{target}\"."
-                    ))
-                    .key(target),
-            );
+            let message = format!("{process} gets an empty folder at {target}, not the file {file}");
+            let finding = Diagnostic::at(Code::KL617, name.slice(), message)
+                .label("without a slash, this is the name of a volume")
+                .help(format!("Docker creates a volume with this name. Write -v \"$(pwd)/{file}:{target}\"."))
+                .key(target);
+            out.push(finding);
         }
     }
 }

@@ -19,7 +19,7 @@ struct Caller<'m> {
 }
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    for node in cx.nodes(cx.cluster).filter(|node| node.stack == Stack::Container) {
+    for node in cx.members().filter(|node| node.stack == Stack::Container) {
         let Some(labels) = labels(cx, node) else { continue };
         let namespace = node.process.and_then(|at| cx.model.namespace(at));
         let is_elsewhere = |policy: &NetworkPolicy| {
@@ -71,7 +71,7 @@ fn finding(
         None => "Add this entry to `ingress` of the policy".to_owned(),
     };
     let message =
-        format!("{} connects to port {port} of {}, but no NetworkPolicy allows that", caller.name, node.name);
+        format!("{} connects to port {port} of {node}, but no NetworkPolicy allows that", caller.name);
     Diagnostic::at(Code::KL251, policy.name.slice(), message)
         .label("blocks what no policy of these pods allows")
         .related(caller.place, "connects to it")
@@ -88,7 +88,7 @@ fn labels<'m>(cx: &OneCluster<'m>, node: &Node) -> Option<&'m Labels> {
 /// The other nodes, and the other pods of this one. A pod always reaches itself.
 fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
     let has_copies = cx.model.copies(node).is_some_and(|copies| copies > 1);
-    let others = cx.nodes(cx.cluster).take(MAX_CALLERS).filter(|other| {
+    let others = cx.members().take(MAX_CALLERS).filter(|other| {
         if *other == node {
             has_copies
         } else {

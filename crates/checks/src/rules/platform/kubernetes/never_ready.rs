@@ -4,9 +4,7 @@ use crate::rules::containers::broken_healthcheck::{address, deciding, tool};
 use crate::rules::containers::name_hidden_by_healthcheck::finding;
 use crate::rules::prelude::*;
 use knowledge::kafka::address::{is_loopback, is_name_of_service};
-use knowledge::script::Script;
 use model::{Action, Pod, Service};
-use reading::container::Words;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(pod) = cx.model.pod(cx.node) else { return };

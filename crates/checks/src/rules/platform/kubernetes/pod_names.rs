@@ -4,12 +4,12 @@
 
 use super::service_names::may_exist;
 use crate::rules::prelude::*;
-use model::connections::{Connection, Place, Route};
-use model::{AdvertisedListener, Networking, Pod};
+use model::connections::{Place, Route};
+use model::{Networking, Pod};
 use reading::text::Holes as _;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let pods = || cx.nodes(cx.cluster).filter_map(|node| Some((node, cx.model.pod(node)?)));
+    let pods = || cx.members().filter_map(|node| Some((node, cx.model.pod(node)?)));
     for (node, pod) in pods() {
         let found = voters(cx, node)
             .into_iter()
@@ -68,14 +68,14 @@ fn voters(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     // A quorum may span namespaces, but the node itself is in its own.
     let all: Option<Vec<_>> =
         voters.iter().map(|voter| other_namespace(cx, node, voter.address.host)).collect();
-    let who = format!("{} looks for its voters", node.name);
+    let who = format!("{node} looks for its voters");
     Some(wrong_namespace(Code::KL119, who, all?.into_iter().next()?).key(setting.key()))
 }
 
 fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let (setting, listeners) = node.advertised()?;
     let found = listeners.iter().find_map(|listener| other_namespace(cx, node, listener.host))?;
-    Some(wrong_namespace(Code::KL227, format!("{} advertises a name", node.name), found).key(setting.key()))
+    Some(wrong_namespace(Code::KL227, format!("{node} advertises a name"), found).key(setting.key()))
 }
 
 /// The name of a pod alone is only known in that pod.
@@ -89,8 +89,7 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagno
     let mut names =
         pod.name_variables.iter().flat_map(|v| [format!("$({v})"), format!("${{{v}}}"), format!("${v}")]);
     let name = names.find(|name| written.contains(&format!("{}://{name}:", inter.name())))?;
-    let message =
-        format!("{} advertises the name of each pod alone, which other pods do not know", node.name);
+    let message = format!("{node} advertises the name of each pod alone, which other pods do not know");
     let finding = Diagnostic::new(Code::KL227, setting.value.place(), message)
         .label("without the Service")
         .related_text(&set.service, "gives the pods their names")
@@ -121,8 +120,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
             node.process.filter(|at| !cx.model.is_joined(*at))?;
             let (port, own) = (listener.port()?, opened.port()?);
             node.listeners()?.1.iter().all(|l| l.port().is_some_and(|opened| opened != port)).then_some(())?;
-            let message =
-                format!("{} advertises port {port} of each pod, but listens on port {own}", node.name);
+            let message = format!("{node} advertises port {port} of each pod, but listens on port {own}");
             Diagnostic::at(Code::KL226, listener.port_text, message)
             .label("nothing listens there")
             .related_value(opened.entry, "the listener")
@@ -133,8 +131,7 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
             let is_service = is_full || names(cx, node).any(|own| own == name);
             (is_service && !cx.model.is_in_doubt(node, Aspect::Names, name)).then_some(())?;
             let message = format!(
-                "{} advertises each pod under the Service {name}, but they only have names under {right}",
-                node.name
+                "{node} advertises each pod under the Service {name}, but they only have names under {right}"
             );
             Diagnostic::at(Code::KL227, service, message)
                 .label("gives no names to pods")
@@ -162,20 +159,17 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnosti
         let name = of_set.filter(is_inside).or_else(|| Some(workload).filter(|name| host == *name))?;
         (!may_exist(cx, node.process?, name)).then_some((listener.host, name))
     })?;
-    let message = format!(
-        "{} advertises a name that needs a Service called {name}, but the manifests have none",
-        node.name
-    );
-    Some(
-        Diagnostic::at(Code::KL227, host, message)
+    let message =
+        format!("{node} advertises a name that needs a Service called {name}, but the manifests have none");
+    let finding = Diagnostic::at(Code::KL227, host, message)
             .label("unknown in Kubernetes")
             .severity(Severity::Warning)
             .help(format!(
                 "Clients in other pods get an UnknownHostException. Add a headless Service (`clusterIP: None`) called {name} that selects \
                  these pods. If it is in a file elsewhere, check that file together with these."
             ))
-            .key(setting.key()),
-    )
+            .key(setting.key());
+    Some(finding)
 }
 
 /// A short name that nothing in the manifests has, often one that is left from a compose file.
@@ -210,14 +204,15 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
             (Code::KL227, host, setting.key(), "advertises")
         }
     };
-    let message = format!("{} {what} {host}, but no Service in the manifests has this name", node.name);
-    Some(
-        Diagnostic::at(code, host, message)
-            .label("unknown in Kubernetes")
-            .severity(Severity::Warning)
-            .help(format!("Whoever uses this name gets an UnknownHostException. The Service of this pod is called {right}."))
-            .key(key),
-    )
+    let message = format!("{node} {what} {host}, but no Service in the manifests has this name");
+    let finding = Diagnostic::at(code, host, message)
+        .label("unknown in Kubernetes")
+        .severity(Severity::Warning)
+        .help(format!(
+            "Whoever uses this name gets an UnknownHostException. The Service of this pod is called {right}."
+        ))
+        .key(key);
+    Some(finding)
 }
 
 /// A pod asks a name that none of the brokers' Services has.

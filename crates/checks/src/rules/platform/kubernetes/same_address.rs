@@ -3,7 +3,7 @@
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    out.extend(cx.nodes(cx.cluster).filter_map(|node| several_pods(cx, node)));
+    out.extend(cx.members().filter_map(|node| several_pods(cx, node)));
 }
 
 fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
@@ -15,7 +15,7 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let is_known = node.id().is_none() && node.is_complete() && pod.set.is_some()
         || pod.script.as_ref().is_some_and(sets_only_ids);
     let replicas = pod.count.as_ref()?;
-    let count: u32 = replicas.known()?.trim().parse().ok().filter(|n| is_known && *n > 1)?;
+    let count: u32 = replicas.number().filter(|n| is_known && *n > 1)?;
     let listeners = node.advertised_listeners();
     let shared = listeners.iter().find(|a| {
         let host = a.listener.host().filter(|host| !host.is_empty() && !address::is_loopback(host));
@@ -24,7 +24,7 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let entry = shared.listener.entry;
     let service = pod.set.as_ref().map_or("SERVICE", |set| set.service.as_str());
     let own = format!("{}://$HOSTNAME.{service}:{}", shared.listener.name, shared.opened.port_text);
-    let message = format!("all {count} pods of {} advertise the same address: {entry}", node.name);
+    let message = format!("all {count} pods of {node} advertise the same address: {entry}");
     let is_between = node.inter_broker().is_none_or(|inter| inter.name() == shared.listener.name);
     if !is_between {
         let finding = Diagnostic::at(Code::KL225, entry, message)
@@ -39,14 +39,13 @@ fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
                 .key(shared.setting.key()),
         );
     }
-    Some(
-        Diagnostic::at(Code::KL225, entry, message)
+    let finding = Diagnostic::at(Code::KL225, entry, message)
             .label("each pod advertises this")
             .related_value(replicas.slice().trim(), format!("{count} pods"))
             .help(format!(
                 "Clients and the other brokers connect to the broker that leads a partition, and reach any of the pods. Let the start \
                  script set the address next to the id, with the name of the pod: `export KAFKA_ADVERTISED_LISTENERS={own}`."
             ))
-            .key(shared.setting.key()),
-    )
+            .key(shared.setting.key());
+    Some(finding)
 }

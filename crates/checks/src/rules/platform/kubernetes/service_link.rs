@@ -1,7 +1,6 @@
 //! KL612 in Kubernetes: a Service whose name becomes a variable that an image refuses.
 
 use crate::rules::prelude::*;
-use knowledge::image::reference::Reference;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for link in cx.model.kubernetes().flat_map(|resources| &resources.pods).flat_map(|pod| &pod.service_links)
@@ -17,12 +16,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             ),
         };
         let message = format!("{image} does not start if a Service is called {service}");
-        out.push(
-            Diagnostic::at(Code::KL612, link.service.slice(), message)
+        let finding = Diagnostic::at(Code::KL612, link.service.slice(), message)
             .label(format!("becomes {variable} in every pod"))
             .related_text(&link.image, if link.is_port { "its port" } else { "this image refuses the variable" })
             .help(format!("{why} Set enableServiceLinks: false in the spec of the pod, or give the Service another name."))
-            .key(variable.as_str()),
-        );
+            .key(variable.as_str());
+        out.push(finding);
     }
 }

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use crate::rules::address::unbindable_listener;
 use crate::rules::prelude::*;
-use model::{AdvertisedListener, Service, ServicePort};
+use model::{Service, ServicePort};
 
 /// Those that Kubernetes allows by default.
 const NODE_PORTS: RangeInclusive<u16> = 30_000..=32_767;
@@ -35,13 +35,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             advertised.listener.entry,
             way.port
         );
-        let mut finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
+        let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
             .label("no listener of the broker")
             .related_value(advertised.listener.entry, "where clients are sent")
             .help("No client gets an answer at this address. Set targetPort to the port of the listener.")
             .key("advertised.listeners");
-        cx.about(node, &mut finding);
-        out.push(finding);
+        out.push(cx.about(node, finding));
     }
 }
 
@@ -55,13 +54,12 @@ fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> O
         way.target,
         node.title()
     );
-    let mut finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
+    let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
         .label("no listener of the broker")
         .related_value(listener.entry, "the listener")
         .help(format!("Clients that ask this Service get no answer. Set targetPort to {port}."))
         .key("listeners");
-    cx.about(node, &mut finding);
-    Some(finding)
+    Some(cx.about(node, finding))
 }
 
 /// A pod that uses the name of its Service for itself.
@@ -110,13 +108,11 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
             );
             let finding = Diagnostic::at(Code::KL240, voter.entry, message)
                 .label("nothing answers here")
-                .severity(Severity::Warning);
-            out.push(
-                finding
-                    .related_text(&first.name, "forwards only the ports that it lists")
-                    .help(help)
-                    .key("controller.quorum.voters"),
-            );
+                .severity(Severity::Warning)
+                .related_text(&first.name, "forwards only the ports that it lists")
+                .help(help)
+                .key("controller.quorum.voters");
+            out.push(finding);
         }
     }
 }
@@ -231,12 +227,10 @@ fn from_outside(cx: &OneNode<'_>, (own, way): Way<'_>, is_only: bool) -> Option<
         );
         let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
             .label("not the port of this listener")
-            .related_value(meant.entry, "the listener");
-        return Some(
-            finding
-                .help(format!("Clients outside of Kubernetes do not get to it. Set targetPort to {right}."))
-                .key(setting.key()),
-        );
+            .related_value(meant.entry, "the listener")
+            .help(format!("Clients outside of Kubernetes do not get to it. Set targetPort to {right}."))
+            .key(setting.key());
+        return Some(finding);
     }
     let told = advertised.iter().find(|a| a.opened.port() == Some(target))?;
     let host = told.listener.host.as_str();

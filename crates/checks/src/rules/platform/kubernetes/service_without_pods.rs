@@ -30,18 +30,16 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             }
             let message = format!(
-                "the Service {name} selects {key}: {value}, but the pods of {} have {key}: {own}",
-                node.name
+                "the Service {name} selects {key}: {value}, but the pods of {node} have {key}: {own}"
             );
-            let mut finding = Diagnostic::new(Code::KL250, service.selector_place, message)
+            let finding = Diagnostic::new(Code::KL250, service.selector_place, message)
                 .label("fits no pod")
                 .related(node.anchor, "these pods")
                 .help(format!(
                     "Whoever asks this Service gets no answer. Write {key}: {own} in its selector."
                 ))
                 .key("selector");
-            cx.about(node, &mut finding);
-            out.push(finding);
+            out.push(cx.about(node, finding));
         }
     }
 }

@@ -19,8 +19,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         for (span, _) in pod.shell_variables.iter().skip(1) {
             finding = finding.related(*span, "and here");
         }
-        cx.about(node, &mut finding);
-        out.push(finding);
+        out.push(cx.about(node, finding));
     }
     for program in cx.model.neighbours.iter().filter(|n| n.is_started_by_image) {
         let references = program

@@ -21,13 +21,12 @@ fn in_empty_dir(cx: &OneNode<'_>) -> Option<Diagnostic> {
         .find(|m| m.kind == MountKind::Volume(Some("emptyDir")))?;
     let message =
         format!("{} stores its data in an emptyDir, which is deleted with its pod", cx.node.title());
-    Some(
-        Diagnostic::at(Code::KL303, volume.target.slice(), message)
+    let finding = Diagnostic::at(Code::KL303, volume.target.slice(), message)
             .label("not persistent")
             .severity(severity(cx))
             .help("Each update of the StatefulSet replaces its pods, and their data is lost. Mount a volume from volumeClaimTemplates here.")
-            .key("log.dirs"),
-    )
+            .key("log.dirs");
+    Some(finding)
 }
 
 /// A command in a pod that changes a file of a ConfigMap.

@@ -51,12 +51,11 @@ fn number(cx: &OneCluster<'_>, list: &Listed<'_>, pod: &Pod, set: &StatefulSet) 
         ),
     };
     let message = format!("{name}-{number} gets the node id {id}, which {which}");
-    Some(
-        Diagnostic::at(code, list.setting.place(), message)
-            .label(label)
-            .related_text(&set.name, "Kubernetes numbers its pods from 0 on")
-            .help(format!("Kafka refuses to start. {advice}")),
-    )
+    let finding = Diagnostic::at(code, list.setting.place(), message)
+        .label(label)
+        .related_text(&set.name, "Kubernetes numbers its pods from 0 on")
+        .help(format!("Kafka refuses to start. {advice}"));
+    Some(finding)
 }
 
 /// The id of the first pod, if its command counts on from there with the number at the end of each pod's name.
@@ -93,13 +92,12 @@ fn name(list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Diagnostic> {
     }
     let pod = host.split('.').next()?;
     let message = format!("{host} is unknown in Kubernetes: this pod is called {pod}.{service}");
-    Some(
-        Diagnostic::at(Code::KL119, voter.address.host, message)
+    let finding = Diagnostic::at(Code::KL119, voter.address.host, message)
             .label("no pod has this name")
             .related_text(&set.service, "gives the pods their names")
             .help(format!(
                 "The voters never reach each other (UnknownHostException). Write {pod}.{service} in controller.quorum.voters, also for the \
                  other pods."
-            )),
-    )
+            ));
+    Some(finding)
 }

@@ -3,7 +3,6 @@
 use crate::rules::address::projects::in_one_project;
 use crate::rules::prelude::*;
 use knowledge::spelling::is_slip;
-use model::Through;
 
 /// The node's own entry among the voters.
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -33,12 +32,11 @@ pub(crate) fn judge(
     let message = format!("{} calls itself {host}; did you mean {right}?", node.title());
     let help =
         format!("Unless a name server knows it, nobody can connect (UnknownHostException). Write {right}.");
-    Some(
-        Diagnostic::at(code, host, message)
-            .label("no file defines this name")
-            .severity(Severity::Warning)
-            .help(help),
-    )
+    let finding = Diagnostic::at(code, host, message)
+        .label("no file defines this name")
+        .severity(Severity::Warning)
+        .help(help);
+    Some(finding)
 }
 
 fn meant<'m>(cx: &OneCluster<'m>, node: &Node, host: Slice<'_>, is_together: bool) -> Option<&'m str> {

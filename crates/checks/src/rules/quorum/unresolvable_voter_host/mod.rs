@@ -8,8 +8,7 @@ use std::net::Ipv4Addr;
 use crate::rules::address::projects::in_one_project;
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::{Listed, leads_to};
-use knowledge::kafka::voter::Voter;
-use model::{EndpointKind, Through};
+use model::EndpointKind;
 
 /// The entries with the same host, each with the list it is in.
 type Hits<'c, 'm> = BTreeMap<String, Vec<(&'c Listed<'m>, Voter<'m>)>>;
@@ -150,7 +149,7 @@ fn finding(
     let names: Vec<&str> = entries.iter().map(|(l, _)| l.node.name.as_str()).collect();
     let is_apart = is_apart(cx, list, host);
     let message = format!(
-        "{} {} for voter {} at {host}, but {}: node {} is the service {}",
+        "{} {} for voter {} at {host}, but {}: node {} is the service {process}",
         join_names(&names),
         if names.len() == 1 { "looks" } else { "look" },
         voter.id_text,
@@ -159,15 +158,14 @@ fn finding(
         } else {
             "nothing in this project has that name"
         },
-        voter.id_text,
-        process.name
+        voter.id_text
     );
     // On a shared network, a proxy of another project may have the name.
     let is_certain = !cx.model.on_shared_network(list.node);
     let advice = if is_apart {
         "Put both services on a network where this name is defined.".to_owned()
     } else {
-        format!("Use the service name {} in controller.quorum.voters on every node.", process.name)
+        format!("Use the service name {process} in controller.quorum.voters on every node.")
     };
     let mut finding = Diagnostic::at(Code::KL119, voter.address.host, message)
         .label("containers cannot resolve this host")

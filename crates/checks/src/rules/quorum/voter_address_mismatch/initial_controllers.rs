@@ -10,7 +10,7 @@ const ONLY_AT_FIRST: &str = "The list only counts when an empty directory is for
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let found: Vec<_> =
-        cx.nodes(cx.cluster).filter(|n| n.is_controller()).filter_map(|node| finding(cx, node)).collect();
+        cx.members().filter(|n| n.is_controller()).filter_map(|node| finding(cx, node)).collect();
     // Only several controllers whose entries are all wrong failed on each release.
     let wrong = found.len();
     for (finding, entries) in found {
@@ -78,13 +78,12 @@ fn wrong_id(node: &Node, id: i32, here: &[&InitialController<'_>]) -> Option<Dia
     let (listed, (host, _)) = (entry.id.filter(|listed| *listed != id)?, entry.address?);
     let message =
         format!("the initial controllers have node {listed} at {host}:{port}, but that is {}", node.title());
-    Some(
-        Diagnostic::at(Code::KL117, entry.entry, message)
+    let finding = Diagnostic::at(Code::KL117, entry.entry, message)
             .label(format!("where the other controllers look for node {listed}"))
             .related_value(node.id_setting()?.value.slice().trim(), format!("node {id} is at that address"))
             .help(format!(
                 "With a wrong id, the quorum lacks this voter or may not work at all. Change the id to {id} in the list of every controller. {ONLY_AT_FIRST}"
             ))
-            .key("node.id"),
-    )
+            .key("node.id");
+    Some(finding)
 }

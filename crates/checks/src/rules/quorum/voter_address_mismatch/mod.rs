@@ -9,8 +9,6 @@ use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::{Listed, leads_to};
-use knowledge::kafka::voter::Voter;
-use model::Through;
 use reading::text::Same;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -57,8 +55,8 @@ fn of_template(list: &Listed<'_>) -> Option<Diagnostic> {
     let (port, right) = (first.port()?, own.port()?);
     let other = node.broker_listeners()?.into_iter().find(|listener| listener.port() == Some(port))?;
     let message = format!(
-        "the voters of {} have port {port}, which is that of the brokers' listener {}",
-        node.name, other.name
+        "the voters of {node} have port {port}, which is that of the brokers' listener {}",
+        other.name
     );
     let finding = Diagnostic::at(Code::KL117, first.entry, message)
         .label("no controller answers there")
@@ -139,8 +137,7 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
         node.title(),
         own.port_text
     );
-    Some(
-        Diagnostic::at(Code::KL117, entry.entry, message)
+    let finding = Diagnostic::at(Code::KL117, entry.entry, message)
         .label("the brokers will use this address")
         .related_value(own.entry, "the controller listener")
         .help(
@@ -148,8 +145,8 @@ fn advertised(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
              so no broker ever registers. Advertise the port that the listener opens.",
         )
         .node(&node.name)
-        .keys(["advertised.listeners", "listeners"]),
-    )
+        .keys(["advertised.listeners", "listeners"]);
+    Some(finding)
 }
 
 /// Whether all lists have the same address for a voter.

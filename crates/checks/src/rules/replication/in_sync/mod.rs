@@ -41,7 +41,7 @@ const PAIRS: [Pair; 3] = [
 ];
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers: Vec<&Node> = cx.nodes(cx.cluster).filter(|n| n.is_broker()).collect();
+    let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     // Other machines may have more.
     let all = if cx.cluster.complete { i64::try_from(brokers.len()).unwrap_or(i64::MAX) } else { i64::MAX };
     for pair in &PAIRS {
@@ -75,7 +75,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.push(finding);
         }
     }
-    let topics = cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
+    let topics = cx.topics();
     out.extend(topics.filter_map(|topic| of_topic(topic, &brokers)));
 }
 
@@ -243,11 +243,11 @@ fn label(relation: Relation) -> &'static str {
 fn of_topic(topic: &Topic, brokers: &[&Node]) -> Option<Diagnostic> {
     const KEY: &str = "min.insync.replicas";
     let replicas = topic.replication.as_ref()?;
-    let factor: i64 = replicas.known()?.trim().parse().ok()?;
+    let factor: i64 = replicas.number()?;
     let own = topic.configs.iter().rev().find(|(key, _)| key.as_str() == KEY).map(|(_, value)| value);
     let versions = brokers.iter().fold(VersionSet::NONE, |all, n| all.or(n.versions));
     let (in_sync, place): (i64, Slice<'_>) = match own {
-        Some(value) => (value.known()?.trim().parse().ok()?, value.slice().trim()),
+        Some(value) => (value.number()?, value.slice().trim()),
         None => {
             let numbers: Option<Vec<i64>> = brokers.iter().map(|n| Some(number(n, KEY)?.value)).collect();
             (numbers?.into_iter().min()?, replicas.slice().trim())

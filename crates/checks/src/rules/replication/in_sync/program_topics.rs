@@ -1,6 +1,5 @@
 //! KL311 for the topics that a program beside Kafka creates: fewer replicas than must be in sync.
 
-use crate::rules::count;
 use crate::rules::neighbours::beside::beside;
 use crate::rules::neighbours::groups::value;
 use crate::rules::neighbours::program_topics_exceed_brokers::factor;
@@ -10,7 +9,7 @@ use crate::rules::prelude::*;
 const KEY: &str = "min.insync.replicas";
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let brokers: Vec<_> = cx.nodes(cx.cluster).filter(|node| node.is_broker()).collect();
+    let brokers: Vec<_> = cx.members().filter(|node| node.is_broker()).collect();
     // Later releases accept writes if all replicas are in sync (KAFKA-15583).
     let strict = VersionSet::before((3, 7, 0));
     let numbers: Option<Vec<_>> = brokers.iter().map(|node| number(node, KEY)).collect();

@@ -72,7 +72,7 @@ fn not_set(brokers: &Brokers<'_>, node: &Node) -> Option<Diagnostic> {
     let stops = keys.first()? == &LICENSE;
     let effect = if stops { ", and stops if it cannot store its license" } else { "" };
     let mut finding = Diagnostic::new(Code::KL310, node.anchor, message)
-        .label(format!("{} uses the default", node.name))
+        .label(format!("{node} uses the default"))
         .severity(if stops { Severity::Warning } else { Severity::Info })
         .help(format!(
             "Confluent Server cannot create {}. It logs INVALID_REPLICATION_FACTOR again and again{effect}. Set {} to {}.",

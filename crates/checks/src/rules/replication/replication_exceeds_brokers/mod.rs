@@ -64,7 +64,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
         if *key == DEFAULT {
             // Topics that clients create without a factor get that of the controllers.
-            let controllers = cx.nodes(cx.cluster).filter(|n| n.is_controller() && !n.is_broker());
+            let controllers = cx.members().filter(|n| n.is_controller() && !n.is_broker());
             set.extend(controllers.filter_map(|node| {
                 let Number { value, setting } = number(node, key)?;
                 Some((node, setting?, value)).filter(|_| value > i64::from(brokers.count))
@@ -79,7 +79,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
         if is_needed { finding.severity(Severity::Warning) } else { finding }
     }));
-    let topics = || cx.cluster.topics.iter().filter_map(|t| cx.model.topics.get(*t));
+    let topics = || cx.topics();
     let factor = |topic: &Topic| topic.replication.as_ref()?.known()?.trim().parse::<u32>().ok();
     // A script may choose between two commands for a topic, one of them for a larger cluster.
     let fitting: HashSet<_> = topics()
@@ -127,7 +127,7 @@ fn has_share_groups(cx: &OneCluster<'_>) -> bool {
     };
     has_share_consumer(cx)
         || calls(cx).any(|call| call.tool.contains("share-groups") || call.task.contains("share.version"))
-        || cx.nodes(cx.cluster).any(sets_up)
+        || cx.members().any(sets_up)
 }
 
 /// The factor that a broker uses, unless the feature is off or unknown.
@@ -162,8 +162,7 @@ fn too_high(brokers: &Brokers<'_>, factor: usize, set: &[(&Node, &Setting, i64)]
         .help(format!("{effect} {}", advice(brokers, first, &[*key])))
         .key(*key);
     for (node, setting, value) in set {
-        finding =
-            finding.node(&node.name).related_value(setting.place(), format!("{value} on {}", node.name));
+        finding = finding.node(&node.name).related_value(setting.place(), format!("{value} on {node}"));
     }
     Some(finding)
 }
@@ -214,8 +213,7 @@ fn not_set(
     }
     finding = finding.related_if(user, "needs transactions");
     for node in *nodes {
-        finding =
-            finding.node(&node.name).related(node.anchor, format!("{} uses the default too", node.name));
+        finding = finding.node(&node.name).related(node.anchor, format!("{node} uses the default too"));
     }
     Some(finding)
 }

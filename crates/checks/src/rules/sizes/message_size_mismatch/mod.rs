@@ -83,10 +83,8 @@ fn finding(producer: &Wanted<'_>, limit: i64) -> Diagnostic {
 fn at_broker(finding: Diagnostic, node: &Node, limit: Limit<'_>) -> Diagnostic {
     let finding = finding.node(&node.name);
     match limit.setting {
-        Some(s) => finding.related_value(s.value.slice().trim(), format!("the limit of {}", node.name)),
-        None => {
-            finding.related(node.anchor, format!("{} has Kafka's default, {} bytes", node.name, limit.bytes))
-        }
+        Some(s) => finding.related_value(s.value.slice().trim(), format!("the limit of {node}")),
+        None => finding.related(node.anchor, format!("{node} has Kafka's default, {} bytes", limit.bytes)),
     }
 }
 
@@ -117,10 +115,10 @@ fn disagreement(brokers: &[&Node]) -> Option<Diagnostic> {
         finding = match l.setting {
             Some(s) => finding
                 .node(&node.name)
-                .related_value(s.value.slice().trim(), format!("{} bytes on {}", l.bytes, node.name)),
+                .related_value(s.value.slice().trim(), format!("{} bytes on {node}", l.bytes)),
             None => finding
                 .node(&node.name)
-                .related(node.anchor, format!("{} bytes on {}, by default", l.bytes, node.name)),
+                .related(node.anchor, format!("{} bytes on {node}, by default", l.bytes)),
         };
     }
     Some(finding)

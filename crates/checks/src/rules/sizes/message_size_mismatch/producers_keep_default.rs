@@ -34,19 +34,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     {
         return;
     }
-    let message = format!(
-        "{} accepts messages of {} bytes, but producers stop at 1 MB by default",
-        node.name, limit.bytes
-    );
-    out.push(
-        Diagnostic::at(Code::KL401, setting.place(), message)
+    let message =
+        format!("{node} accepts messages of {} bytes, but producers stop at 1 MB by default", limit.bytes);
+    let finding = Diagnostic::at(Code::KL401, setting.place(), message)
             .label("only raises the limit of the broker")
             .related(producer.anchor, "no other limit was found for this client")
             .severity(Severity::Info)
             .help("A producer refuses larger messages itself. Raise its limit, too: max.request.size in Java, message.max.bytes in librdkafka.")
             .node(&node.name)
-            .key("message.max.bytes"),
-    );
+            .key("message.max.bytes");
+    out.push(finding);
 }
 
 /// For librdkafka, the key has the same name as for a broker.
@@ -80,7 +77,7 @@ fn raised_on_broker(
     if own.any(|settings| settings.get(KEY).is_some() || settings.get("message.max.bytes").is_some()) {
         return None;
     }
-    let mut programs = cx.cluster.neighbours.iter().filter_map(|at| cx.model.neighbours.get(*at));
+    let mut programs = cx.neighbours();
     let (name, anchor, key) = match programs.find(|program| keeps_default(cx, program)) {
         Some(worker) => {
             (&worker.name, worker.anchor, worker.written_like(worker.get("bootstrap.servers")?, IN_WORKER))
@@ -92,10 +89,8 @@ fn raised_on_broker(
             (&file.name, file.anchor, KEY.to_owned())
         }
     };
-    let message = format!(
-        "{KEY} is raised on the broker {}, which does not read it; {name} still stops at 1 MB",
-        node.name
-    );
+    let message =
+        format!("{KEY} is raised on the broker {node}, which does not read it; {name} still stops at 1 MB");
     let finding = Diagnostic::at(Code::KL401, setting.name.slice(), message)
         .label("a setting of producers")
         .related(anchor, "keeps the default")

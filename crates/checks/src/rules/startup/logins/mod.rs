@@ -9,10 +9,8 @@ pub(crate) mod unusable;
 use super::channels::{Channel, known};
 use crate::rules::containers::jvm;
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas;
-use knowledge::script::Command;
 
 const LOGIN: &str = "sasl.jaas.config";
 const ENABLED: &str = "sasl.enabled.mechanisms";
@@ -126,8 +124,8 @@ fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Dia
     }
     let key = wanted.key;
     let message = format!(
-        "{} uses GSSAPI on the listener {}, but its JAAS file has no login for that",
-        node.name, channel.name
+        "{node} uses GSSAPI on the listener {}, but its JAAS file has no login for that",
+        channel.name
     );
     let help = format!(
         "Kafka stops with \"No serviceName defined\". Set {key} to the mechanism of the login module, such as PLAIN."

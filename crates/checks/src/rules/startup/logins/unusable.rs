@@ -4,7 +4,6 @@
 //! `Krb5LoginModule`, and real nodes of 3.9.2 and 4.1.2.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use crate::rules::startup::channels::Channel;
 use model::Module;
 
@@ -107,7 +106,7 @@ fn kerberos(channel: &Channel<'_>, module: &Module<'_>) -> Option<Lack> {
 fn finding(channel: &Channel<'_>, module: &Module<'_>, mechanism: &str, lack: Lack) -> Option<Diagnostic> {
     let node = channel.node;
     let message =
-        format!("the login for {mechanism} on the listener {} of {} {}", channel.name, node.name, lack.what);
+        format!("the login for {mechanism} on the listener {} of {node} {}", channel.name, lack.what);
     let result = if lack.stops.is_empty() { "" } else { "Kafka stops when it opens the listener. " };
     let finding = Diagnostic::at(Code::KL702, module.place, message)
         .label("incomplete")

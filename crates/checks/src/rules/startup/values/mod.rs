@@ -8,13 +8,12 @@ pub(crate) mod tls;
 
 use crate::rules::clients::constructor::has_providers;
 use crate::rules::prelude::*;
-use crate::rules::{refusal, refusal_of_client};
+use crate::rules::refusal_of_client;
 use knowledge::kafka::accepted_values::{self, Judgement};
 use knowledge::kafka::address::is_host_char;
 use knowledge::kafka::catalog::Type;
 use knowledge::kafka::class;
 use knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
-use knowledge::kafka::setting::KafkaSettings;
 use knowledge::kafka::version::Parts;
 use reading::text::Holes as _;
 

@@ -4,7 +4,6 @@
 //! 4.1.2. `rules/catalog/classes.tsv` has Kafka's own plugins.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use knowledge::spelling;
 
 const AUTHORIZER: &str = "authorizer.class.name";

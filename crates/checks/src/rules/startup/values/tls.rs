@@ -3,7 +3,6 @@
 //! Source: `DefaultSslEngineFactory`, `SslPrincipalMapper`, `sun.security.x509.HostnameChecker`, and real nodes of 3.9.2 and 4.1.2.
 
 use crate::rules::prelude::*;
-use crate::rules::refusal;
 use crate::rules::startup::channels::{Channel, known};
 
 const IDENTIFICATION: &str = "ssl.endpoint.identification.algorithm";

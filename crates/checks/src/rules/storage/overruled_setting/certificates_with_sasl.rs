@@ -27,10 +27,9 @@ fn unread(node: &Node) -> Option<Diagnostic> {
         "Clients log in without a certificate. To require one, set listener.name.{}.{KEY} to required. Each client and node that uses this listener then needs a key store.",
         name.to_lowercase()
     );
-    Some(
-        Diagnostic::at(Code::KL330, setting.place(), message)
-            .label("only for listeners with SSL")
-            .help(help)
-            .key(KEY),
-    )
+    let finding = Diagnostic::at(Code::KL330, setting.place(), message)
+        .label("only for listeners with SSL")
+        .help(help)
+        .key(KEY);
+    Some(finding)
 }

@@ -10,7 +10,7 @@ use knowledge::image::contents::{self, Contents};
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut faults: Vec<Fault<'_>> = cx.nodes(cx.cluster).filter_map(|node| judge(cx, node)).collect();
+    let mut faults: Vec<Fault<'_>> = cx.members().filter_map(|node| judge(cx, node)).collect();
     // One finding for all nodes with the same mistake.
     while let Some(first) = faults.first() {
         let (kind, path) = (first.kind, first.dir.path);
@@ -105,7 +105,7 @@ fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
     let paths = [source.as_deref().unwrap_or(written.as_str()), mount.target.as_str()];
     let is_changed =
         |node: &Node| paths.iter().any(|path| cx.model.is_path_in_doubt(node, Aspect::Owners, path));
-    cx.nodes(cx.cluster).any(is_changed)
+    cx.members().any(is_changed)
 }
 
 /// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).

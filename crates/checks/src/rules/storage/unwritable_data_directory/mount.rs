@@ -16,10 +16,7 @@ use model::{Pod, PodVolume};
 
 pub(crate) fn of_pods(cx: &WholeRun<'_>, out: &mut Sink) {
     for (node, pod) in cx.model.pods() {
-        out.extend(disk_of_root(cx, pod, node).map(|mut finding| {
-            cx.about(node, &mut finding);
-            finding
-        }));
+        out.extend(disk_of_root(cx, pod, node).map(|finding| cx.about(node, finding)));
     }
 }
 
@@ -38,14 +35,11 @@ pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
     for mount in mounts.filter(|mount| mount.read_only && is_data(mount.target.as_str())) {
         let message =
             format!("{} cannot write its data, because {} is read-only", cx.node.title(), mount.target);
-        let finding = Diagnostic::at(Code::KL306, mount.target.slice(), message).label("the log directory");
-        out.push(
-            finding
-                .help(
-                    "Kafka does not start. Make the mount writable: remove `:ro`, `read_only` or `readOnly`.",
-                )
-                .key("log.dirs"),
-        );
+        let finding = Diagnostic::at(Code::KL306, mount.target.slice(), message)
+            .label("the log directory")
+            .help("Kafka does not start. Make the mount writable: remove `:ro`, `read_only` or `readOnly`.")
+            .key("log.dirs");
+        out.push(finding);
     }
 }
 
@@ -68,8 +62,7 @@ fn disk_of_root(cx: &Context<'_>, pod: &Pod, node: &Node) -> Option<Diagnostic> 
     let message =
         format!("{} may not be able to write to its disk at {disk}, which belongs to root", node.title());
     (!pod.is_prepared).then(|| {
-        let finding = Diagnostic::at(Code::KL306, disk.slice(), message).label("a new disk");
-        finding.severity(severity_on(cx, node, volume)).key("log.dirs").help(format!(
+        Diagnostic::at(Code::KL306, disk.slice(), message).label("a new disk").severity(severity_on(cx, node, volume)).key("log.dirs").help(format!(
             "This image runs Kafka as user {user}, so it stops with `AccessDeniedException` on most kinds of disks. Add securityContext: \
              {{fsGroup: {user}}} to the spec of the pod."
         ))
@@ -99,16 +92,15 @@ fn machine_folder_of_root(
         node.title()
     );
     let path = if path.contains(' ') { format!("'{path}'") } else { path.to_owned() };
-    Some(
-        Diagnostic::at(Code::KL306, folder.slice(), message)
+    let finding = Diagnostic::at(Code::KL306, folder.slice(), message)
             .label("fsGroup does not apply to a hostPath")
             .related_text(&volume.target, "the data goes here")
             .help(format!(
                 "This image runs Kafka as user {user}, so it stops with `AccessDeniedException`. On each machine, run \
                  `sudo mkdir -p {path} && sudo chown {user} {path}` first, or let an init container with runAsUser: 0 change the owner."
             ))
-            .key("log.dirs"),
-    )
+            .key("log.dirs");
+    Some(finding)
 }
 
 /// A script that writes to a host folder that Docker has to create.
@@ -125,7 +117,7 @@ fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         let mount = process.mounts.iter().find(|m| is_at_or_below(file.as_str(), m.target.as_str()))?;
         let MountSource::Bind(source, Some(folder)) = &mount.source else { return None };
         let user = contents.user;
-        let message = format!("on Linux, {} cannot write {file}, because Docker creates the host folder {source} for root", process.name);
+        let message = format!("on Linux, {process} cannot write {file}, because Docker creates the host folder {source} for root");
         cx.model.paths.new_folders.contains(folder).then(|| {
             Diagnostic::at(Code::KL306, source.slice(), message)
                 .label("does not exist yet")

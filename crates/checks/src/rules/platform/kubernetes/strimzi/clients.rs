@@ -93,7 +93,7 @@ fn other_name(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluste
 
 fn judge(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluster) -> Option<Diagnostic> {
     let listeners = cluster.listeners.as_deref()?;
-    let mut finding = match listeners.iter().find(|listener| listener.number == client.port) {
+    let finding = match listeners.iter().find(|listener| listener.number == client.port) {
         Some(listener) if listener.is_internal() => {
             misfit(client, client.resource.as_ref()?, cluster, listener)?
         }
@@ -101,8 +101,7 @@ fn judge(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluster) ->
         _ if cluster.is_patched => return None,
         other => closed_port(client, listeners, other),
     };
-    cx.about(cx.model.node(cluster.node)?, &mut finding);
-    Some(finding.key("bootstrap.servers"))
+    Some(cx.about(cx.model.node(cluster.node)?, finding).key("bootstrap.servers"))
 }
 
 /// `external` is the listener that has the port, but another Service.
@@ -138,8 +137,9 @@ fn misfit(
     let there = format!("the listener at port {} of {}", client.port, client.cluster);
     let at = |place: &Text, message: String| {
         // A patch or a chart may change either side.
-        let finding = Diagnostic::at(Code::KL803, place.slice(), message).severity(Severity::Warning);
-        finding.related_text(&listener.port, "the listener that answers")
+        Diagnostic::at(Code::KL803, place.slice(), message)
+            .severity(Severity::Warning)
+            .related_text(&listener.port, "the listener that answers")
     };
     if resource.has_tls != listener.has_tls {
         let (message, advice) = match listener.has_tls {

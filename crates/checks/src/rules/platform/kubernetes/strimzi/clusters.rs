@@ -3,7 +3,6 @@
 //! Source: strimzi-kafka-operator `KafkaClusterSpec.java` and its documentation about node pools.
 
 use super::resources::{all, clusters};
-use crate::rules::count;
 use crate::rules::prelude::*;
 use knowledge::kubernetes::is_dropped;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
@@ -66,11 +65,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .chain(unknown_mode(cluster))
             .chain(without_annotations(cluster, pools, versions))
             .chain(pools.iter().filter_map(|pool| ephemeral(pool)));
-        for mut finding in found {
-            if let Some(node) = cx.model.node(cluster.node) {
-                cx.about(node, &mut finding);
-            }
-            out.push(finding);
+        for finding in found {
+            out.push(cx.about(cx.model.node(cluster.node), finding));
         }
     }
 }
@@ -193,13 +189,12 @@ fn acls_without_authorization(cluster: &StrimziCluster, created: &[&TopicOrUser]
     let mut users = created.iter().filter(|_| cluster.authorization.is_none());
     let (user, acls) = users.find_map(|user| Some((user.name.as_str(), user.acls.as_ref()?)))?;
     let message = format!("the user {user} has ACLs, but {} has no authorization", cluster.name);
-    Some(
-        Diagnostic::at(Code::KL721, acls.slice(), message)
+    let finding = Diagnostic::at(Code::KL721, acls.slice(), message)
             .label("nothing checks these rights")
             .related_text(&cluster.name, "has no spec.kafka.authorization")
             .help("Whoever can connect may do everything. Add `authorization: {type: simple}` to spec.kafka, and give each user its ACLs.")
-            .key("authorization"),
-    )
+            .key("authorization");
+    Some(finding)
 }
 
 /// Somebody counts on several copies, but new topics get one.
@@ -208,19 +203,18 @@ fn single_copy(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> 
     let get =
         |name: &str| cluster.config.iter().find(|(key, _)| key.as_str() == name).map(|(_, value)| value);
     let value = get("min.insync.replicas").filter(|_| get(FACTOR).is_none())?;
-    let wanted: u32 = value.known()?.trim().parse().ok().filter(|wanted| *wanted > 1)?;
+    let wanted: u32 = value.number().filter(|wanted| *wanted > 1)?;
     let brokers = having(pools, "broker").filter(|brokers| *brokers > wanted)?;
     let message = format!("min.insync.replicas is {wanted}, but {FACTOR} is only 1 by default");
-    Some(
-        Diagnostic::at(Code::KL311, value.slice(), message)
+    let finding = Diagnostic::at(Code::KL311, value.slice(), message)
             .label("more than a new topic has")
             .help(format!(
                 "New topics get a single copy unless they name their own factor. Up to Kafka 3.6, they reject writes with acks=all. Set {FACTOR} to {}.",
                 brokers.min(wanted + 1)
             ))
             .severity(Severity::Warning)
-            .key(FACTOR),
-    )
+            .key(FACTOR);
+    Some(finding)
 }
 
 /// KRaft mode has had several log directories since Kafka 3.7.
@@ -234,13 +228,12 @@ fn several_disks(cluster: &StrimziCluster, pools: &[&Pool], versions: VersionSet
         pool.name,
         versions.describe()
     );
-    Some(
-        Diagnostic::at(Code::KL632, disk.slice(), message)
+    let finding = Diagnostic::at(Code::KL632, disk.slice(), message)
             .label("a second log directory")
             .severity(Severity::Error)
             .help("Strimzi refuses the pool. Use a single volume, or Kafka 3.7 or later with Strimzi 0.41 or later.")
-            .key("storage"),
-    )
+            .key("storage");
+    Some(finding)
 }
 
 /// Every cluster needs both roles.
@@ -253,14 +246,13 @@ fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic>
     let role = ["controller", "broker"].into_iter().find(|role| !has(role))?;
     let names: Vec<&str> = pools.iter().map(|pool| pool.name.as_str()).collect();
     let message = format!("no node pool of {} has the role {role}", cluster.name);
-    Some(
-        Diagnostic::at(Code::KL632, first.roles.first()?.slice(), message)
-            .label(format!("the pools are {}", join_names(&names)))
-            .help(format!(
-                "Strimzi creates no cluster without it. Add {role} to the roles of a pool, or another pool."
-            ))
-            .key("roles"),
-    )
+    let finding = Diagnostic::at(Code::KL632, first.roles.first()?.slice(), message)
+        .label(format!("the pools are {}", join_names(&names)))
+        .help(format!(
+            "Strimzi creates no cluster without it. Add {role} to the roles of a pool, or another pool."
+        ))
+        .key("roles");
+    Some(finding)
 }
 
 /// A pool in the same folder belongs to a cluster that does not exist, and this one has none.
@@ -280,15 +272,14 @@ fn stray_pool(cx: &WholeRun<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> O
     let (name, own) = (cluster.name.as_str(), pool.name.as_str());
     let message =
         format!("the node pool {own} belongs to {}, but the cluster here is called {name}", pool.cluster);
-    Some(
-        Diagnostic::at(Code::KL632, pool.cluster.slice(), message)
-            .label("no cluster has this name")
-            .related_text(&cluster.name, "has no pool")
-            .help(format!(
-                "Strimzi finds the pools of a cluster by this label. Write strimzi.io/cluster: {name}."
-            ))
-            .key("strimzi.io/cluster"),
-    )
+    let finding = Diagnostic::at(Code::KL632, pool.cluster.slice(), message)
+        .label("no cluster has this name")
+        .related_text(&cluster.name, "has no pool")
+        .help(format!(
+            "Strimzi finds the pools of a cluster by this label. Write strimzi.io/cluster: {name}."
+        ))
+        .key("strimzi.io/cluster");
+    Some(finding)
 }
 
 /// The annotation for KRaft has a value that Strimzi does not know, on a cluster that is to leave ZooKeeper.
@@ -320,12 +311,11 @@ fn without_annotations(
         "Strimzi {release} looks for ZooKeeper, because {} lacks an annotation for KRaft",
         cluster.name
     );
-    Some(
-        Diagnostic::at(Code::KL632, cluster.name.slice(), message)
+    let finding = Diagnostic::at(Code::KL632, cluster.name.slice(), message)
             .label("without annotations")
             .help("Up to 0.45, KRaft and node pools have to be switched on: add the annotations strimzi.io/kraft: enabled and strimzi.io/node-pools: enabled.")
-            .key("annotations"),
-    )
+            .key("annotations");
+    Some(finding)
 }
 
 /// Is it one of the releases 0.36 to 0.45, which know node pools?
@@ -338,11 +328,10 @@ fn is_old(release: &str) -> bool {
 fn ephemeral(pool: &Pool) -> Option<Diagnostic> {
     let kind = pool.ephemeral.as_ref()?;
     let message = format!("the node pool {} has ephemeral storage, which keeps no data", pool.name);
-    Some(
-        Diagnostic::at(Code::KL303, kind.slice(), message)
+    let finding = Diagnostic::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")
             .severity(Severity::Info)
             .help("That is fine for tests. Otherwise write type: persistent-claim, with a size. If the cluster has data, do that in a new node pool, and reassign the partitions.")
-            .key("storage"),
-    )
+            .key("storage");
+    Some(finding)
 }

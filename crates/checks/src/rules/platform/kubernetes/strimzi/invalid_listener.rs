@@ -43,10 +43,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             if cluster.is_patched {
                 finding = finding.severity(Severity::Warning);
             }
-            if let Some(node) = cx.model.node(cluster.node) {
-                cx.about(node, &mut finding);
-            }
-            out.push(finding);
+            out.push(cx.about(cx.model.node(cluster.node), finding));
         }
     }
 }

@@ -11,11 +11,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let kind = cluster.authorization.as_ref().filter(|kind| kind.as_str() == "simple");
         let (Some(kind), Some(listeners)) = (kind, cluster.listeners.as_deref()) else { continue };
         let found = [without_certificates(cluster, listeners), anonymous(cx, cluster, listeners, kind)];
-        for mut finding in found.into_iter().flatten().filter(|_| !cluster.is_patched) {
-            if let Some(node) = cx.model.node(cluster.node) {
-                cx.about(node, &mut finding);
-            }
-            out.push(finding);
+        for finding in found.into_iter().flatten().filter(|_| !cluster.is_patched) {
+            out.push(cx.about(cx.model.node(cluster.node), finding));
         }
     }
 }
@@ -33,15 +30,12 @@ fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener])
         "the super user CN={name} is the name of a certificate, but no listener of {} asks for one",
         cluster.name
     );
-    Some(
-        Diagnostic::at(Code::KL705, user.slice(), message)
-            .label("nobody has this name")
-            .related_text(login, "users log in with a password")
-            .help(format!(
-                "This user has no special rights. With SCRAM, the name has no prefix: write {name}."
-            ))
-            .key("super.users"),
-    )
+    let finding = Diagnostic::at(Code::KL705, user.slice(), message)
+        .label("nobody has this name")
+        .related_text(login, "users log in with a password")
+        .help(format!("This user has no special rights. With SCRAM, the name has no prefix: write {name}."))
+        .key("super.users");
+    Some(finding)
 }
 
 /// A program asks a listener without authentication, where it may do nothing.
@@ -76,8 +70,7 @@ fn anonymous(
         "programs at port {} of {} are the user ANONYMOUS, who has no rights",
         client.port, client.cluster
     );
-    Some(
-        Diagnostic::at(Code::KL719, client.address.slice(), message)
+    let finding = Diagnostic::at(Code::KL719, client.address.slice(), message)
             .severity(Severity::Warning)
             .label("does not log in here")
             .related_text(&listener.port, "a listener without authentication")
@@ -86,6 +79,6 @@ fn anonymous(
                 "The brokers deny every request (TopicAuthorizationException). Use a listener with authentication, and give the program \
                  a KafkaUser with ACLs.",
             )
-            .key("authorization"),
-    )
+            .key("authorization");
+    Some(finding)
 }

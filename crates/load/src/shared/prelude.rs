@@ -1,0 +1,14 @@
+//! What nearly every reader needs.
+
+pub(crate) use super::reader::Reader;
+pub(crate) use knowledge::kafka::address;
+pub(crate) use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
+pub(crate) use knowledge::kafka::version::VersionSet;
+pub(crate) use knowledge::script::{self, Command, Script};
+pub(crate) use model::{Client, Deployment, Model, Neighbour, Node, NodeRef, Process, ProcessRef, gap};
+pub(crate) use reading::container::{Mount, MountSource, Variable};
+pub(crate) use reading::hash::{HashMap, HashSet};
+pub(crate) use reading::properties::Properties;
+pub(crate) use reading::source::{Candidate, FileId, Role, Sources, Span, path};
+pub(crate) use reading::text::{Slice, Text};
+pub(crate) use reading::yaml::Tree;
