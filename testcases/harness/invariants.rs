@@ -1,12 +1,12 @@
 //! What the source code must contain and must not contain: the boundaries between modules.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use super::{Complaints, case, trial};
 use libtest_mimic::Trial;
 use serde::Deserialize as _;
-
-use super::{Complaints, case, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
     vec![
@@ -37,6 +37,8 @@ pub(super) fn trials() -> Vec<Trial> {
             only(&["env::var"], &["cli/check.rs"], c);
         }),
         trial("invariants::only checks of syntax see the bytes of files", bytes_in_checks),
+        trial("invariants::only checks of platforms ask which one it is", platforms_in_checks),
+        trial("invariants::a rule has one place", one_place_for_a_rule),
         trial("invariants::no path of a machine", machine_paths),
         trial("invariants::every YAML file that we ship parses", shipped_yaml),
         trial("invariants::stages of loading only use those before them", order_of_stages),
@@ -113,65 +115,76 @@ fn order_of_stages(complaints: &mut Complaints) {
     complaints.check(looked > 50, || format!("only {looked} uses were found"));
 }
 
-/// Where rules may see bytes: checks of syntax, builders of fixes, and what arranges findings.
-const SEE_BYTES: [&str; 6] = [
-    "syntax/",
-    "new_lines.rs",
-    "identity/missing_cluster_id.rs",
-    "suppression.rs",
-    "consequences.rs",
-    "files/partly_seen.rs",
-];
-
-/// Checks that read bytes although loading should give them a fact or a doubt. Add none.
-const STILL_SEE_BYTES: &[&str] = &[
-    "address/advertised.rs",
-    "address/desktop_only_host.rs",
-    "address/listener_bound_to_loopback.rs",
-    "address/name_on_default_network.rs",
-    "clients/port_not_published.rs",
-    "context.rs",
-    "filled_in.rs",
-    "image/wrong_variable_prefix.rs",
-    "neighbours/unreachable_program/mod.rs",
-    "platform/kubernetes/pod_name_as_id.rs",
-    "platform/kubernetes/pod_names.rs",
-    "quorum/formatted_elsewhere.rs",
-    "quorum/unformatted_storage.rs",
-    "replication/replication_exceeds_brokers.rs",
-    "replication/transactions.rs",
-    "sizes/producers_keep_default.rs",
-    "startup/logins.rs",
-];
-
+/// Only checks of syntax, builders of fixes and what arranges findings see bytes. Loading gives the others facts and doubts.
 fn bytes_in_checks(complaints: &mut Complaints) {
-    const SIGNS: [&str; 10] = [
+    let signs = [
         "sources.file(",
         "sources.text(",
+        "::parse_argv",
         "script::parse",
         "dotenv::parse",
         "properties::parse",
         "yaml::parse",
         "comments::blank",
-        "is_mentioned",
-        ".mentions(",
-        "file_says",
     ];
+    let homes = "syntax/ new_lines.rs identity/missing_cluster_id.rs suppression.rs consequences.rs filled_in.rs files/partly_seen.rs";
+    // These look at how one value is written.
+    let rest = "neighbours/unreachable_program/mod.rs platform/kubernetes/pod_name_as_id.rs platform/kubernetes/pod_names.rs";
+    only_in_checks(&signs, &[homes, rest], complaints);
+}
+
+/// Checks about Kafka ask the platform for its wording, or what it does. They never ask which one it is.
+fn platforms_in_checks(complaints: &mut Complaints) {
+    let signs = ["Platform::", ".is_pod(", ".pod(", ".pods(", ".are_pods(", "is_kubernetes(", "is_workflow("];
+    // These ask for what only the model of a pod has so far: its copies, probes, claims and Services.
+    let rest = "address/unadvertised_listener.rs clients/bootstrap/mod.rs containers/broken_healthcheck/probe.rs \
+        containers/read_only_config_folder.rs containers/replicated_identity.rs \
+        containers/tool_in_container.rs files/broken_start_script/mod.rs \
+        quorum/voter_address_mismatch/mod.rs quorum/voter_without_node.rs replication/brokers.rs \
+        storage/foreign_folder.rs storage/unwritable_data_directory/mount.rs \
+        storage/volume_misses_log_dirs.rs";
+    only_in_checks(&signs, &["platform/", rest], complaints);
+}
+
+/// Exactly the listed files and folders of `rules/` have one of the `signs`. Such a list may only shrink.
+fn only_in_checks(signs: &[&str], lists: &[&str], complaints: &mut Complaints) {
+    let homes = || lists.iter().flat_map(|list| list.split_whitespace());
     let mut found = Vec::new();
     for (name, lines) in sources_of("crates/checks") {
         let Some(name) = name.strip_prefix("rules/") else { continue };
         // A chain of calls may have several lines.
         let code: String = lines.iter().map(|(_, line)| line.trim()).collect();
-        let Some(sign) = SIGNS.iter().find(|sign| code.contains(**sign)) else { continue };
-        let is_listed = SEE_BYTES.iter().chain(STILL_SEE_BYTES).any(|home| name.starts_with(home));
-        complaints.check(is_listed, || format!("rules/{name}: `{sign}`: let loading find a fact or a doubt"));
+        let Some(sign) = signs.iter().find(|sign| code.contains(**sign)) else { continue };
+        complaints.check(homes().any(|home| name.starts_with(home)), || format!("rules/{name}: `{sign}`"));
         found.push(name.to_owned());
     }
-    for listed in SEE_BYTES.iter().chain(STILL_SEE_BYTES) {
-        complaints.check(found.iter().any(|name| name.starts_with(listed)), || {
-            format!("rules/{listed} sees no bytes: remove it from the list")
-        });
+    for home in homes().filter(|home| !found.iter().any(|name| name.starts_with(home))) {
+        complaints.add(format!("rules/{home} has none of {signs:?}: remove it from the list"));
     }
+}
+
+/// Checks that report one rule alone share a file or a folder. Those that follow a real program through its steps report several.
+fn one_place_for_a_rule(complaints: &mut Complaints) {
+    let mut rules_of: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    let apart = |name: &str| name.starts_with("rules/platform/") || name.starts_with("rules/syntax/");
+    for (name, lines) in sources_of("crates/checks").into_iter().filter(|(name, _)| !apart(name)) {
+        let code: String = lines.iter().map(|(_, line)| line.trim()).collect();
+        let table = code.split_once("const CHECKS: &[Check] = &[").map_or("", |(_, table)| table);
+        for (call, rules) in table.split(')').filter_map(|row| row.split_once('(')?.1.split_once("&[")) {
+            let module = name.replace("mod.rs", call.split("::").next().unwrap());
+            rules_of
+                .entry(module)
+                .or_default()
+                .extend(rules.match_indices("KL").map(|(at, _)| rules[at..at + 5].to_owned()));
+        }
+    }
+    let mut homes = BTreeMap::new();
+    for (module, rules) in rules_of.iter().filter(|(_, rules)| rules.len() == 1) {
+        if let Some(other) = homes.insert(rules, module) {
+            complaints.add(format!("{rules:?} is in {other} and in {module}: give it one folder"));
+        }
+    }
+    complaints.check(homes.len() > 100, || format!("only {} checks were found", homes.len()));
 }
 
 /// Test cases are left out: some are broken on purpose.

@@ -262,7 +262,7 @@ fn questions(c: &mut Complaints) {
     let talk = session.end();
     let shown = talk.result(hover)["contents"]["value"].as_str().unwrap_or_default();
     c.has(
-        &shown,
+        shown,
         &["**log.dirs**", "(Kafka 3.9.1)", "host3/kafka: /var/lib/kafka/data  host3/compose.yml:16"],
     );
     let place = |id: i64| {
@@ -306,7 +306,7 @@ fn renaming(c: &mut Complaints) {
     let changed = talk.changed(&folder, talk.result(id));
     c.equal("files with the voter", &3, &changed.len());
     for text in changed.values() {
-        c.has(&text, &["VOTERS: 11@192.168.10.11:9093,2@"]);
+        c.has(text, &["VOTERS: 11@192.168.10.11:9093,2@"]);
     }
     c.check(changed.get("host1/compose.yml").is_some_and(|t| t.contains("NODE_ID: 11\n")), || {
         format!("{changed:?}")

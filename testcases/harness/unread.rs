@@ -57,7 +57,7 @@ pub(super) fn trials() -> Vec<Trial> {
     let form = |(file, text, [old, new]): (&'static str, &'static str, [&'static str; 2])| {
         trial(format!("unread::{file}"), move |c| {
             let folder = beside_a_node(&file.replace('/', "-"));
-            run::write(&folder, file, &text.replace(old, new));
+            run::write(&folder, file, text.replace(old, new));
             c.equal("the near-miss", &0, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
             run::write(&folder, file, text);
             c.equal("with --strict", &1, &run::run(&folder, &["--strict", "--fail-on", "error"]).code);
@@ -75,7 +75,7 @@ fn beside_a_node(name: &str) -> PathBuf {
     let folder = empty(&format!("unread-{name}"));
     // The folder of the tests is ignored by git.
     fs::create_dir(folder.join(".git")).unwrap();
-    run::write(&folder, "dev/server.properties", &format!("{NODE}offsets.topic.replication.factor=1\n"));
+    run::write(&folder, "dev/server.properties", format!("{NODE}offsets.topic.replication.factor=1\n"));
     folder
 }
 
@@ -103,7 +103,7 @@ fn source_files(c: &mut Complaints) {
         "compose.yml",
         "services:\n  bus:\n    image: apache/kafka:4.1.0\n    ports: ['9092:9092']\n",
     );
-    (0..300).for_each(|n| run::write(&folder, &format!("app/part{n}.py"), "pass\n"));
+    (0..300).for_each(|n| run::write(&folder, format!("app/part{n}.py"), "pass\n"));
     run::write(&folder, "app/shop.py", CODE);
     c.equal(
         "clients",

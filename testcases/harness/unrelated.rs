@@ -13,9 +13,11 @@ use reading::source::{MemoryFiles, path};
 use super::subject::Subject;
 use super::{Complaints, case, trial};
 
+type Test = fn(&Subject, &mut Complaints);
+type Written = Vec<(String, Vec<u8>)>;
+
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
-    let tests: [(&str, fn(&Subject, &mut Complaints)); 3] =
-        [("comments", comments), ("unrelated", beside), ("manifests", manifests)];
+    let tests: [(&str, Test); 3] = [("comments", comments), ("unrelated", beside), ("manifests", manifests)];
     let mut trials = Vec::new();
     for (name, test) in tests {
         for subject in
@@ -70,7 +72,7 @@ fn some_words(subject: &Subject) -> String {
 }
 
 /// The same files, each as `change` gives it back.
-fn changed(subject: &Subject, mut change: impl FnMut(&str, &[u8]) -> Vec<(String, Vec<u8>)>) -> MemoryFiles {
+fn changed(subject: &Subject, mut change: impl FnMut(&str, &[u8]) -> Written) -> MemoryFiles {
     let mut files = MemoryFiles::default();
     for (name, bytes) in subject.files.iter() {
         for (new, bytes) in change(name, bytes) {
@@ -184,7 +186,7 @@ fn plain_manifests(subject: &Subject) -> Vec<(&str, Vec<&str>)> {
 
 fn manifests(subject: &Subject, complaints: &mut Complaints) {
     let plain = plain_manifests(subject);
-    let mut check = |what: &str, write: &mut dyn FnMut(&str, &[&str]) -> Vec<(String, Vec<u8>)>| {
+    let mut check = |what: &str, write: &mut dyn FnMut(&str, &[&str]) -> Written| {
         let files = changed(subject, |name, bytes| match plain.iter().find(|(known, _)| *known == name) {
             Some((_, documents)) => write(name, documents),
             None => vec![(name.to_owned(), bytes.to_vec())],

@@ -349,7 +349,22 @@ impl Process {
 
     /// Is this number in the value of one of its variables?
     pub fn names_number(&self, number: u16) -> bool {
-        let values = self.environment.iter().filter_map(|v| v.value.as_ref());
-        values.flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit())).any(|n| n.parse() == Ok(number))
+        let mut numbers = self.values().flat_map(|v| v.as_str().split(|c: char| !c.is_ascii_digit()));
+        numbers.any(|n| n.parse() == Ok(number))
+    }
+
+    /// Its variable with this name.
+    pub fn variable(&self, name: &str) -> Option<&Variable> {
+        self.environment.iter().find(|variable| variable.name.as_str() == name)
+    }
+
+    /// The names of its variables.
+    pub fn variable_names(&self) -> impl Iterator<Item = &str> + Clone {
+        self.environment.iter().map(|variable| variable.name.as_str())
+    }
+
+    /// The values of its variables.
+    pub fn values(&self) -> impl Iterator<Item = &Text> + Clone {
+        self.environment.iter().filter_map(|variable| variable.value.as_ref())
     }
 }

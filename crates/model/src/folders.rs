@@ -1,7 +1,5 @@
 //! The usual layout of folders: which files belong together.
 
-use std::cmp::Ordering;
-
 use crate::node::Node;
 use crate::table::NodeRef;
 use crate::tables::Model;
@@ -49,12 +47,6 @@ impl Model {
         let setup = self.setup(file);
         setup.is_empty() || path::is_below(&node.folder, setup)
     }
-}
-
-/// An order in which each folder is followed by all that are below it.
-pub fn by_folder(a: &str, b: &str) -> Ordering {
-    let rank = |byte: u8| if byte == b'/' { 0 } else { byte };
-    a.starts_with('/').cmp(&b.starts_with('/')).then_with(|| a.bytes().map(rank).cmp(b.bytes().map(rank)))
 }
 
 /// Does a folder on this path hold tests?

@@ -48,6 +48,6 @@ fn is_named(process: &Process, mount: &Mount) -> bool {
     let target = mount.target.as_str();
     let words = [&process.command, &process.entrypoint, &process.health_test];
     let words = words.into_iter().flatten().flat_map(|w| &w.words);
-    let values = process.environment.iter().filter_map(|v| v.value.as_ref());
+    let values = process.values();
     words.chain(values).map(Text::as_str).any(|text| text.contains(target))
 }

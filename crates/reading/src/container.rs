@@ -28,6 +28,13 @@ pub struct Variable {
     pub overrides: Vec<Span>,
 }
 
+impl Variable {
+    /// One that is set once, in the file that defines the container.
+    pub fn new(name: Text, value: Option<Text>) -> Variable {
+        Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
+    }
+}
+
 /// A range of ports, both ends included.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct PortRange {

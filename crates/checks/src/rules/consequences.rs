@@ -1,11 +1,8 @@
 //! Cause and consequence: hides findings that only follow from another one, as `hidden-by` on their rules' pages says.
 
-use super::Sink;
+use super::prelude::*;
 use crate::diagnostic::code::{Cause, Code, Near};
-use crate::diagnostic::{Diagnostic, Severity};
-use model::ClusterRef;
-use reading::hash::HashSet;
-use reading::source::{FileId, Sources};
+use reading::source::Sources;
 
 /// Drops the findings that only follow from others.
 pub(super) fn silence(found: &mut Sink, sources: &Sources) {

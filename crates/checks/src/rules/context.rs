@@ -11,6 +11,7 @@ use super::platform::wording::{Wording, wording};
 use super::voter_lists::{self, Listed};
 use crate::diagnostic::Diagnostic;
 use crate::settings::Settings;
+use knowledge::kafka::version::VersionSet;
 use model::connections::{self, Connection};
 use model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
@@ -145,6 +146,11 @@ impl<'m> OneCluster<'m> {
     /// Its nodes.
     pub(crate) fn members(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
         self.nodes(self.cluster)
+    }
+
+    /// The releases that any of its nodes may run.
+    pub(crate) fn versions(&self) -> VersionSet {
+        self.members().fold(VersionSet::NONE, |all, node| all.or(node.versions))
     }
 
     /// Its clients.

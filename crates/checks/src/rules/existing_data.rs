@@ -1,8 +1,6 @@
 //! What to do first if the cluster has data. A help describes the right configuration, but the way there can lose messages.
 
-use super::Sink;
-use crate::diagnostic::{Code, Diagnostic, Severity};
-use knowledge::kafka::catalog::{self, Scope};
+use super::prelude::*;
 use knowledge::kafka::data_keys::{Stake, stake};
 
 pub(super) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \

@@ -1,11 +1,8 @@
 //! Drops findings about placeholders that an installer replaces with `sed` before anything reads the file.
 
-use super::Sink;
-use crate::diagnostic::Diagnostic;
+use super::prelude::*;
 use knowledge::kafka::placeholder;
-use model::Model;
-use reading::hash::HashMap;
-use reading::source::{Sources, path};
+use reading::source::Sources;
 
 /// How many placeholders count for each name of a file.
 const PLACEHOLDERS_PER_FILE: usize = 64;

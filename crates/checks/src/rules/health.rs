@@ -2,9 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
-use model::Model;
-use reading::hash::{HashMap, HashSet};
+use super::prelude::*;
 use reading::source::Sources;
 
 /// How many findings of a rule in a file have at least a severity.

@@ -1,7 +1,7 @@
 //! Which mount of a service covers a path.
 
-use model::Process;
-use reading::container::{Mount, MountKind, MountSource};
+use super::prelude::*;
+use reading::container::MountKind;
 
 /// The mount over `path` that counts: the longest target.
 pub(super) fn mount<'m>(process: &'m Process, path: &str) -> Option<&'m Mount> {

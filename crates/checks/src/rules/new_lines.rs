@@ -1,11 +1,8 @@
 //! New lines that fixes add beside existing ones: a setting of a node, a variable or a port of its container.
 
-use super::Context;
-use crate::diagnostic::Edit;
-use knowledge::image::{Family, variable};
-use knowledge::kafka::setting::Origin;
-use model::{Node, Process};
-use reading::source::{File, Span};
+use super::prelude::*;
+use knowledge::image::variable;
+use reading::source::File;
 
 const QUOTES: [char; 2] = ['"', '\''];
 

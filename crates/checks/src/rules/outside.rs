@@ -1,9 +1,7 @@
 //! Whether the start of a node depends on more than its settings.
 
-use knowledge::kafka::setting::Setting;
-use knowledge::kafka::{catalog, jaas, list};
-use model::Node;
-use reading::text::Slice;
+use super::prelude::*;
+use knowledge::kafka::jaas;
 
 /// Does the start depend on something that is not in the configuration files: the content of key stores, a plugin, a SASL login?
 pub(super) fn depends_on_more(node: &Node) -> bool {

@@ -1,11 +1,9 @@
 //! Secrets that get to their key from another place: `set_password hush`, `sed s/@PW@/hush/`. Their own line does not show what they are.
 
+use super::prelude::*;
 use crate::diagnostic::mask;
-use model::Model;
 use reading::compose::Project;
-use reading::container::Variable;
 use reading::source::Sources;
-use reading::text::Text;
 
 pub(super) fn hide(model: &Model, sources: &mut Sources) {
     let of_clients = model.clients.iter().flat_map(|client| {

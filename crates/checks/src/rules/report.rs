@@ -6,24 +6,16 @@ use std::collections::BTreeSet;
 
 use super::clients::constructor;
 use super::outside::depends_on_more;
+use super::prelude::*;
 use super::routes::Routes;
 use super::startup::values::undecided;
 use super::tolerance;
-use crate::diagnostic::{Code, Diagnostic, Effect, RefusedBy, Severity};
 use crate::report::{self, Config, Verdict};
 use crate::settings::Detail;
-use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::cluster_id::IdValue;
-use knowledge::kafka::list;
-use knowledge::kafka::setting::Origin;
-use knowledge::kafka::version::{Release, VersionSet};
-use model::{
-    Client, Cluster, ClusterRef, Deployed as _, Deployment, Doubt, Evidence, Loaded, Lookup, Model, Node,
-    Stack, Table,
-};
-use reading::hash::HashMap;
-use reading::source::{FileId, Sources, path};
-use reading::text::{HOLE, Slice};
+use knowledge::kafka::version::Release;
+use model::{Deployed as _, Doubt, Evidence, Loaded, Table};
+use reading::source::Sources;
 
 /// What keeps a node from starting.
 #[derive(Default, Clone, Copy)]

@@ -4,16 +4,12 @@ use std::collections::BTreeMap;
 
 use super::calls::{Call, Side};
 use super::containers::broken_healthcheck::address as health;
+use super::prelude::*;
 use super::voter_lists::leads_to;
 use crate::diagnostic::mask;
 use crate::report;
 use knowledge::kafka::voter;
-use model::connections::{self, Connection};
-use model::{
-    BootstrapRef, Cluster, ClusterRef, Clusters, Model, Node, NodeRef, Resolved, Table, Through, cluster_of,
-};
-use reading::hash::{HashMap, HashSet};
-use reading::text::{HOLE, Slice};
+use model::{BootstrapRef, Clusters, NodeRef, Table, cluster_of, connections};
 
 /// To how many others the connections of a node are shown.
 const FEW: usize = 16;

@@ -1,9 +1,6 @@
 //! Findings about Kafka's sample file. It is in none of the user's files, so they point at its path, and must say why.
 
-use super::Sink;
-use model::Model;
-use reading::hash::HashSet;
-use reading::source::Span;
+use super::prelude::*;
 
 pub(super) fn explain(found: &mut Sink, model: &Model) {
     let samples: HashSet<Span> = model.nodes.iter().filter_map(|node| node.sample).collect();

@@ -2,11 +2,11 @@
 //!
 //! This runs after all other rules, when it is known which comments were used.
 
-use super::Sink;
+use super::prelude::*;
 use crate::diagnostic::code::Code;
-use crate::diagnostic::{Diagnostic, Edit, Fix, Safety, Severity, Suppression, Suppressions};
+use crate::diagnostic::{Suppression, Suppressions};
 use crate::settings::{Settings, SettingsFile};
-use reading::source::{File, FileId, Sources, Span};
+use reading::source::{File, Sources};
 
 /// Longer names are shortened in messages.
 const LONGEST_SHOWN: usize = 60;

@@ -1,10 +1,9 @@
 //! How many nodes of a cluster may fail before something stops.
 
 use super::numbers::number;
+use super::prelude::*;
 use crate::report::{MayFail, Tolerance};
-use knowledge::kafka::version::VersionSet;
 use knowledge::neighbour::Created;
-use model::{Cluster, Model, Neighbour, Node};
 
 /// What stops if too many brokers fail: the keys for its replicas, and for those that must be in sync.
 const USES: [(&str, &str, &str); 3] = [

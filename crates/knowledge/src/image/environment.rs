@@ -26,7 +26,7 @@ impl<'v> Environment<'v> {
 
     /// Sets a variable, or unsets it with `None`.
     pub fn set(&mut self, name: Text, value: Option<Text>, origin: Origin) {
-        let mut variable = Variable { name, value, from_file: false, listed: false, overrides: Vec::new() };
+        let mut variable = Variable::new(name, value);
         match self.0.iter_mut().find(|s| s.variable.name.as_str() == variable.name.as_str()) {
             Some(old) => {
                 variable.overrides.extend(old.variable.value.as_ref().map(Text::span));

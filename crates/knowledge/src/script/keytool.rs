@@ -47,7 +47,7 @@ fn is(command: &Command, name: &str) -> bool {
 }
 
 fn has(command: &Command, option: &str) -> bool {
-    command.words.iter().any(|word| word.text.as_str() == option)
+    command.has_word(option)
 }
 
 /// `openssl x509 -req` leaves out the alternative names of a request, unless an option says otherwise (seen with OpenSSL 3.0).

@@ -150,6 +150,16 @@ impl Command {
         self.words.first().map_or("", |word| wrapper::program(&word.text))
     }
 
+    /// Its words as they read.
+    pub fn texts(&self) -> impl DoubleEndedIterator<Item = &str> + Clone {
+        self.words.iter().map(|word| word.text.as_str())
+    }
+
+    /// Is this one of its words?
+    pub fn has_word(&self, word: &str) -> bool {
+        self.texts().any(|own| own == word)
+    }
+
     /// Does one of its words contain `part`?
     pub fn has_word_with(&self, part: &str) -> bool {
         self.words.iter().any(|word| word.text.as_str().contains(part))
@@ -379,9 +389,9 @@ impl Script {
 
     /// The calls of `kafka-storage format`.
     pub fn formats(&self) -> Vec<Format> {
-        let speaks = |c: &Command| c.words.iter().any(|w| w.text.as_str().contains("meta.properties"));
+        let speaks = |c: &Command| c.has_word_with("meta.properties");
         let looks_for_meta = self.commands.iter().any(speaks);
-        let draws = |c: &&Command| c.words.iter().any(|word| word.text.as_str() == "random-uuid");
+        let draws = |c: &&Command| c.has_word("random-uuid");
         let draws: Vec<&Command> = self.commands.iter().filter(draws).take(MOST_DRAWS).collect();
         const MOST_REMOVED: usize = 16;
         let mut removed: Vec<Text> = Vec::new();

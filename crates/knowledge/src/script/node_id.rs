@@ -24,7 +24,7 @@ fn id_in<'c>(command: &'c Command, prefix: &str) -> Option<&'c str> {
         return Some(value.as_str());
     }
     match command.words.first()?.text.as_str() {
-        "let" if command.words.iter().any(|word| word.text.as_str().contains("NODE_ID")) => return Some(""),
+        "let" if command.has_word_with("NODE_ID") => return Some(""),
         // It only says what the id is.
         "echo" | "printf" if command.writes.is_empty() => return None,
         _ => {}

@@ -148,7 +148,7 @@ fn best_addresses(
     let known = model.neighbour_of(at).into_iter().filter(|n| n.is_complete).flat_map(Neighbour::servers);
     let known = known.filter(|(_, value)| !value.as_str().contains(['$', '{', '/', ','])).collect();
     let of_image = || {
-        (!process.environment.iter().any(|v| speaks_of_kafka(v.name.as_str()))).then_some(())?;
+        (!process.variable_names().any(speaks_of_kafka)).then_some(())?;
         let mut named = in_build(reader, process);
         named.extend(in_command(&script::parse_argv(&command_of_image(reader, process))));
         among(&named, is_name_of_broker)
@@ -356,8 +356,7 @@ fn is_behind_bootstrap_key(reader: &Reader<'_>, address: &Text) -> bool {
 
 /// A variable for the brokers overrides the address in a file.
 fn may_override_files(process: &Process) -> bool {
-    process.environment_incomplete.is_some()
-        || process.environment.iter().any(|v| is_for_brokers(v.name.as_str()))
+    process.environment_incomplete.is_some() || process.variable_names().any(is_for_brokers)
 }
 
 /// Does the name of a variable suggest that it has the brokers' address?

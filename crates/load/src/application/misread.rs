@@ -168,7 +168,7 @@ fn read_instead(
     }
     // The only variable with the address.
     let [(set, _)] = client.bootstrap.as_slice() else { return None };
-    process.environment.iter().find(|v| v.name.as_str() == set.as_str())?;
+    process.variable(set.as_str())?;
     let (built, _) = dockerfiles::read(reader, build)?;
     let mut read_instead = None;
     if path::all_below(files, &folder).nth(MOST_FILES).is_some() {
@@ -211,7 +211,7 @@ fn read_instead(
 }
 
 fn is_set(process: &Process, name: &str) -> bool {
-    process.environment.iter().any(|v| v.name.as_str() == name)
+    process.variable(name).is_some()
 }
 
 /// Is this the name of a variable with the brokers' address?

@@ -69,7 +69,7 @@ fn in_containers(reader: &mut Reader<'_>, model: &mut Model, unknown: &[(Process
 fn outside_containers(reader: &mut Reader<'_>, model: &mut Model) {
     let programs = program_files::find(reader, model);
     clients::add_programs(model, programs);
-    program_files::open_for_checks(reader);
+    program_files::open_logins_and_proxies(reader);
     // A container may start one of these programs with its file.
     let local = own_container::find(reader, model);
     clients::merge(&mut model.clients, local);

@@ -15,8 +15,8 @@ const LARGEST: usize = 128 * 1024;
 /// How many files are read that may be for anything.
 const MOST_FILES: usize = 200;
 
-/// Opens the files that only checks read: those of JAAS, and of proxies.
-pub(super) fn open_for_checks(reader: &mut Reader<'_>) {
+/// Opens the files of JAAS and of proxies, for their syntax and for the doubts in them.
+pub(super) fn open_logins_and_proxies(reader: &mut Reader<'_>) {
     let is_it = |name: &str| {
         [".conf", ".config", ".cfg", ".jaas"].iter().any(|end| name.ends_with(end))
             && ["jaas", "nginx", "haproxy"].iter().any(|part| name.contains(part))

@@ -98,6 +98,6 @@ fn gives_login(process: &Process) -> bool {
         .filter_map(|v| v.value.as_ref())
         .chain(process.words())
         .map(|text| comments::blank(comments::ANY_FORMAT, text.as_str()));
-    process.environment.iter().any(|v| is_for_login(v.name.as_str()))
+    process.variable_names().any(is_for_login)
         || texts.any(|text| (text.contains("-D") || text.contains("spring")) && is_for_login(&text))
 }

@@ -166,8 +166,7 @@ fn listeners(text: &Text, sets: Sets) -> Vec<SpringListener> {
 /// Does a container give its program such a setting in the command, or in an option for Java? `part` is a [`bare`] part of its key.
 fn is_an_argument(model: &Model, part: &str) -> bool {
     let processes = model.deployments.iter().flat_map(|deployment| &deployment.processes);
-    let mut texts =
-        processes.flat_map(|s| s.words().chain(s.environment.iter().filter_map(|v| v.value.as_ref())));
+    let mut texts = processes.flat_map(|s| s.words().chain(s.values()));
     texts.any(|text| {
         text.as_str().contains("spring")
             && bare(&comments::blank(comments::ANY_FORMAT, text.as_str())).contains(part)

@@ -1,7 +1,7 @@
 //! Services that are configured with the brokers' addresses.
 
-use super::container::Container;
 use super::neighbour::received;
+use super::view::Container;
 use crate::shared::binding;
 use crate::shared::prelude::*;
 use crate::shared::program::by_kind;

@@ -1,8 +1,8 @@
 //! The property file with which a container's command starts Kafka, after the commands of its Dockerfile and its own have changed it.
 
-use super::container::Container;
 use super::files::{as_received, config_file, text_at};
 use super::program;
+use super::view::Container;
 use crate::shared::dockerfiles::{build, provides};
 use crate::shared::prelude::*;
 use crate::shared::{edited, standalone};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::container::{Container, below};
+use super::view::{Container, below};
 use crate::shared::prelude::*;
 use crate::shared::{owner, standalone, template};
 use knowledge::image::{ConfigFile, Environment, Family, variable};
@@ -98,7 +98,7 @@ pub(super) fn stays_empty(deployment: &Deployment, container: &Container<'_>, mo
     let process = container.process;
     let is_plain = process.build.is_none() && !process.is_prepared && container.words.is_empty();
     is_plain
-        && process.environment.iter().any(|variable| variable.name.as_str() == "KAFKA_PROCESS_ROLES")
+        && process.variable("KAFKA_PROCESS_ROLES").is_some()
         && mount.target.as_str().starts_with("/mnt/")
         && !deployment.platform.starts_one_by_one()
         && !deployment.is_kubernetes()

@@ -2,7 +2,6 @@
 
 mod arguments;
 mod client;
-mod container;
 mod edits;
 mod files;
 mod invisible;
@@ -12,6 +11,7 @@ mod process;
 mod program;
 mod run;
 mod tools;
+mod view;
 
 use std::sync::Arc;
 

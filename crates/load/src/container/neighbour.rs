@@ -1,9 +1,9 @@
 //! The program beside the brokers that a container runs, with its variables, options and configuration files.
 
 use super::arguments;
-use super::container::Container;
 use super::files::text_at;
 use super::run::Program as Purpose;
+use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::program::{is_for_login, options};
 use crate::shared::settings_files;

@@ -1,9 +1,9 @@
 //! The node that a container runs, with the settings that its command or its image gives Kafka.
 
-use super::container::Container;
 use super::edits;
 use super::files::{self, config_file, config_mount, server_mount, stays_empty};
 use super::run::{Program, Run};
+use super::view::Container;
 use crate::shared::commands;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile::Built;

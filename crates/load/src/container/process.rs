@@ -3,8 +3,8 @@
 //! What the container runs decides: a tool is not a node, whatever its image; a start command with a file reads
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
-use super::container::Container;
 use super::run::Program;
+use super::view::Container;
 use super::{client, invisible, neighbour, node, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;

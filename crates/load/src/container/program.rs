@@ -1,8 +1,8 @@
 //! What a container runs, according to its entrypoint and command, and to those of their scripts that are
 //! available.
 
-use super::container::{Container, below};
 use super::run::{Program, Run, is_assignment};
+use super::view::{Container, below};
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint};
@@ -197,7 +197,7 @@ fn of_command(command: &Command) -> Program {
         "kafka-storage" => Program::Idle,
         // Its file has the address that it connects to, which is usually that of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => Program::Idle,
-        "cub" if !command.words.iter().any(|w| w.text.as_str() == "kafka-ready") => Program::Idle,
+        "cub" if !command.has_word("kafka-ready") => Program::Idle,
         _ if CLIENTS.split(' ').any(|known| known == name) => Program::Client,
         _ if UTILITIES.split(' ').any(|known| known == file) => Program::Idle,
         _ => Program::Unknown,

@@ -2,8 +2,8 @@
 
 use std::sync::Arc;
 
-use super::container::Container;
 use super::files::text_at;
+use super::view::Container;
 use crate::shared::addresses::is_local;
 use crate::shared::prelude::*;
 use crate::shared::tool_settings;

@@ -7,7 +7,7 @@ use reading::text::HOLE;
 
 pub(super) fn find(search: &Search<'_>, found: &mut Found) {
     for command in search.commands() {
-        let words = || command.words.iter().map(|word| word.text.as_str());
+        let words = || command.texts();
         let subject = match command.program() {
             "docker" | "docker-compose" | "podman" | "kubectl" | "oc" if words().any(|word| word == "cp") => {
                 let Some((_, target)) = words().next_back().and_then(|last| last.split_once(':')) else {

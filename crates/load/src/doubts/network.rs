@@ -38,7 +38,7 @@ pub(super) fn find(search: &Search<'_>, found: &mut Found) {
 
 /// The ports that a command opens and leads elsewhere.
 fn tunnels(command: &Command) -> Vec<Doubt> {
-    let words = || command.words.iter().map(|word| word.text.as_str());
+    let words = || command.texts();
     let ports: Vec<&str> = match command.program() {
         // `-L [ADDRESS:]PORT:HOST:PORT`
         "ssh" | "autossh" => (words().zip(words().skip(1)))

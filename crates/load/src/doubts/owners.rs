@@ -30,7 +30,7 @@ pub(super) fn find(search: &Search<'_>, found: &mut Found) {
 }
 
 fn doubts(command: &Command) -> Vec<Doubt> {
-    let mut words = command.words.iter().map(|word| word.text.as_str());
+    let mut words = command.texts();
     // These find the files for another program.
     let is_indirect = matches!(command.program(), "find" | "xargs");
     let is_known =

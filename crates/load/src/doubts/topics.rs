@@ -23,11 +23,9 @@ pub(super) fn find(search: &Search<'_>, found: &mut Found) {
         .iter()
         .filter(|topic| topic.name.known().is_none_or(|name| name.contains('$')))
         .map(|topic| topic.span);
-    let from_lists = search.commands().filter(|command| {
-        ["xargs", "--create"]
-            .iter()
-            .all(|wanted| command.words.iter().any(|word| word.text.as_str().contains(wanted)))
-    });
+    let from_lists = search
+        .commands()
+        .filter(|command| ["xargs", "--create"].iter().all(|wanted| command.has_word_with(wanted)));
     // A playbook or a program may run the tool, too.
     let read: HashSet<_> = topics.iter().map(|topic| topic.span.file).collect();
     let is_unread = |option: &Span| {

@@ -9,7 +9,6 @@ use super::members::Nodes;
 use super::view::Token;
 use crate::shared::prelude::*;
 use model::DeploymentRef;
-use model::folders::by_folder;
 
 /// Nodes that are looked at together.
 pub(crate) struct Scope<'m> {
@@ -59,7 +58,7 @@ impl<'m> Scopes<'m> {
         });
 
         let mut nodes = free.to_vec();
-        nodes.sort_by(|a, b| by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
+        nodes.sort_by(|a, b| path::by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
         let mut ranges: HashMap<&str, Range<usize>> = HashMap::default();
         let mut start = 0;
         for same in nodes.chunk_by(|a, b| folder(*a) == folder(*b)) {

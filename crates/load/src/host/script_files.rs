@@ -64,7 +64,7 @@ fn leaves_folder(command: &Command) -> bool {
 
 fn start(reader: &Reader<'_>, model: &Model, projects: &Projects, command: &Command) -> Option<Start> {
     command.program().starts_with("docker").then_some(())?;
-    let words: Vec<&str> = command.words.iter().map(|word| word.text.as_str()).collect();
+    let words: Vec<&str> = command.texts().collect();
     let is_stack = words.starts_with(&["docker", "stack", "deploy"]);
     let (verb, files) = if is_stack {
         let named = words

@@ -174,7 +174,7 @@ fn connect(project: &mut Project, command: &Command) {
 
 /// `docker network create [--driver bridge] NETWORK`. Other options may give it the addresses of the host's network.
 fn create_bridge(project: &mut Project, command: &Command) {
-    let words: Vec<&str> = command.words.iter().map(|word| word.text.as_str()).collect();
+    let words: Vec<&str> = command.texts().collect();
     if let ["docker", "network", "create", rest @ ..] = words.as_slice()
         && let [name] | [name, "-d" | "--driver", "bridge"] | ["-d" | "--driver", "bridge", name] = rest
         && let Some(network) = project.networks.iter_mut().find(|n| n.name.as_str() == *name)

@@ -11,5 +11,5 @@ pub(super) fn network() -> Vec<Attachment> {
 }
 
 pub(super) fn variable(name: Text, value: Text) -> Variable {
-    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+    Variable::new(name, Some(value))
 }

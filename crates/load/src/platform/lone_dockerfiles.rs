@@ -56,7 +56,7 @@ fn project(reader: &mut Reader<'_>, name: &str, text: &Text) -> Option<Project> 
     let to_fill =
         built.variables.into_iter().filter(|(_, value)| value.as_str().is_empty()).map(|(name, value)| {
             let value = Some(Text::hole(value.span()));
-            Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
+            Variable::new(name, value)
         });
     let service = Service {
         build: Some(Box::new(build)),

@@ -3,7 +3,6 @@
 use std::borrow::Cow;
 
 use crate::deployment::Deployment;
-use crate::folders::by_folder;
 use crate::instance::{Endpoint, Networking};
 use crate::neighbour::Neighbour;
 use crate::node::Node;
@@ -11,6 +10,9 @@ use crate::table::{DeploymentRef, NodeRef, Table};
 use knowledge::kafka::address;
 use reading::hash::{HashMap, HashSet};
 use reading::source::path;
+
+/// A deployment, and the process in it that answers to a name, if that is known.
+type Answerer = (DeploymentRef, Option<usize>);
 
 /// Longer port ranges are not checked.
 const LONGEST_RANGE: u16 = 64;
@@ -80,7 +82,7 @@ pub struct Places {
     pub(super) deployments: Table<DeploymentRef, Names>,
     pub(super) claims: HashMap<String, Vec<NodeRef>>,
     /// For each network that several projects use, the services with each name, ordered by the folder of their project. `None` is the flat one.
-    pub(super) networks: HashMap<Option<u32>, HashMap<Box<str>, Vec<(DeploymentRef, Option<usize>)>>>,
+    pub(super) networks: HashMap<Option<u32>, HashMap<Box<str>, Vec<Answerer>>>,
 }
 
 impl Places {
@@ -193,7 +195,7 @@ impl Places {
             }
         }
         for called in self.networks.values_mut().flat_map(HashMap::values_mut) {
-            called.sort_by(|a, b| by_folder(folder_of(deployments, a.0), folder_of(deployments, b.0)));
+            called.sort_by(|a, b| path::by_folder(folder_of(deployments, a.0), folder_of(deployments, b.0)));
         }
     }
 }

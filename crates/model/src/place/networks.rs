@@ -2,7 +2,6 @@
 
 use super::Resolved;
 use super::index::folder_of;
-use crate::folders::by_folder;
 use crate::table::{DeploymentRef, ProcessRef};
 use crate::tables::Model;
 use reading::source::path;
@@ -17,7 +16,7 @@ impl Model {
         shared.chain(instance.is_on_flat_network().then_some(None)).find_map(|network| {
             let called = self.places.networks.get(&network)?.get(name)?;
             path::upwards(folder_of(&self.deployments, at.deployment)).find_map(|above| {
-                let first = called.partition_point(|other| by_folder(folder(other), above).is_lt());
+                let first = called.partition_point(|other| path::by_folder(folder(other), above).is_lt());
                 let mut below = called
                     .iter()
                     .skip(first)

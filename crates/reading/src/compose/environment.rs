@@ -169,7 +169,7 @@ fn mapping(
                 Some(Text::hole(values.span(entry.value)))
             }
         };
-        table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+        table.set(Variable::new(name, value));
     }
     // compose-go treats extensions as variables (`loader/loader.go`, `processExtensions`).
     extensions.sort_by(|a, b| a.0.as_str().cmp(b.0.as_str()));
@@ -177,7 +177,7 @@ fn mapping(
         let pairs: Vec<String> = extensions.iter().map(|(name, value)| format!("{name}:{value}")).collect();
         let name = Text::decoded("#extensions", first.place());
         let value = Some(Text::decoded(format!("map[{}]", pairs.join(" ")), first.place()));
-        table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+        table.set(Variable::new(name, value));
     }
 }
 
@@ -272,7 +272,7 @@ fn merged_mapping(
         {
             problems.refuse(name.span(), Some(service), format!("there is a space after the name `{name}`"));
         }
-        table.set(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() });
+        table.set(Variable::new(name, value));
     }
 }
 

@@ -2,6 +2,8 @@
 //!
 //! This is purely lexical: [`super::DiskFiles`] handles links.
 
+use std::cmp::Ordering;
+
 /// `path` relative to the folder `base`, normalised. An absolute `path` remains unchanged.
 pub fn join(base: &str, path: &str) -> String {
     if path.starts_with('/') || base.is_empty() {
@@ -111,6 +113,12 @@ pub fn is_below(path: &str, folder: &str) -> bool {
     folder.is_empty() && !path.starts_with('/') && !path.starts_with("..")
         || path == folder
         || path.strip_prefix(folder).is_some_and(|rest| rest.starts_with('/') || folder == "/")
+}
+
+/// An order in which each folder is followed by all that are below it.
+pub fn by_folder(a: &str, b: &str) -> Ordering {
+    let rank = |byte: u8| if byte == b'/' { 0 } else { byte };
+    a.starts_with('/').cmp(&b.starts_with('/')).then_with(|| a.bytes().map(rank).cmp(b.bytes().map(rank)))
 }
 
 #[cfg(test)]

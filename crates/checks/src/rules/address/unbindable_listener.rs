@@ -4,7 +4,6 @@ use std::net::Ipv4Addr;
 
 use crate::rules::prelude::*;
 use reading::compose::Network;
-use reading::text::Holes as _;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -26,7 +26,7 @@ pub(crate) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
             return None;
         }
         let (limit, most) = limit_of(cx.model, program.process?)?;
-        let get = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
+        let get = |name: &str| process.variable(name)?.value.as_ref();
         let of_debezium = get("HEAP_OPTS").filter(|_| program.program.name == connect::DEBEZIUM.name);
         let Some(set) = of_debezium.or_else(|| get(&variable)) else {
             return default_of_worker(program, process, (limit, most)).filter(|_| connect::is_worker(program.program));

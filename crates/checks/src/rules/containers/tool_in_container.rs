@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             // `… || docker exec …`, with another name for the tool.
             let has_fallback =
                 calls.peek().is_some_and(|(next, ..)| next.is_conditional && tool(next) == tool(command));
-            let may_find = has_fallback || call.words.iter().any(|word| word.text.as_str().contains("PATH="));
+            let may_find = has_fallback || call.has_word_with("PATH=");
             let Some(node) = node_of(cx, container) else { continue };
             let found = match call.docker_verb().or(is_kubectl(call).then_some("exec")) {
                 Some("run") => in_new_container(node, command),
@@ -188,7 +188,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diag
 }
 
 fn port_again(node: &Node, call: &Command, command: &Command) -> Option<Diagnostic> {
-    let says = |name: &str| call.words.iter().any(|w| w.text.as_str().contains(name));
+    let says = |name: &str| call.has_word_with(name);
     let how = if is_kubectl(call) { "kubectl exec POD -- env" } else { "docker exec -e" };
     Some(inherits(node, command.words.first()?.text.span(), &taken(node, |name| !says(name))?, how))
 }

@@ -79,7 +79,7 @@ fn install(node: &Node) -> Option<Diagnostic> {
 fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
     let image = process.image.as_ref().filter(|_| process.has_command())?;
     let family = image::recognise(image, &cx.settings.images).family;
-    if !family.is_kafka() || process.environment.iter().any(|v| v.name.as_str() == "PATH") {
+    if !family.is_kafka() || process.variable("PATH").is_some() {
         return None;
     }
     let mounted = process.words().filter_map(|word| Some(&*mounted_script(cx, process, word)?.parsed));

@@ -9,7 +9,7 @@ use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
-    let versions = cx.nodes(cluster).fold(VersionSet::NONE, |all, n| all.or(n.versions));
+    let versions = cx.versions();
     let mut given: Vec<(Option<&Node>, &ClusterId)> =
         cx.nodes(cluster).filter_map(|n| Some((Some(n), effective(n)?))).collect();
     given.extend(cluster.ids.iter().map(|id| (None, id)));

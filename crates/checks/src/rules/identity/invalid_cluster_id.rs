@@ -11,7 +11,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             judge(cx, Some(node), node.versions, id, out);
         }
     }
-    let versions = cx.nodes(cluster).fold(VersionSet::NONE, |all, n| all.or(n.versions));
+    let versions = cx.versions();
     for id in &cluster.ids {
         let only = cx.nodes(cluster).next().filter(|_| cluster.nodes.len() == 1);
         judge(cx, only, versions, id, out);

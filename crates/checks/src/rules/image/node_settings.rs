@@ -1,7 +1,6 @@
 //! What a node sets, leaves blank or lacks.
 
 use crate::rules::prelude::*;
-use reading::text::Holes as _;
 
 /// True for a blank text. A text with unknown parts is not blank.
 pub(super) fn is_blank(text: &Text) -> bool {

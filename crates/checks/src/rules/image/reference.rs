@@ -3,7 +3,6 @@
 use crate::rules::prelude::*;
 use crate::rules::storage::keeper;
 use knowledge::image;
-use reading::text::Holes as _;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.

@@ -92,7 +92,7 @@ fn folders(neighbour: &Neighbour, process: &Process) -> Option<(Vec<String>, boo
     let mut folders: Vec<String> = match set {
         Some(setting) => list(setting.value.known()?),
         None if is_debezium && neighbour.is_complete => {
-            let own = process.environment.iter().find(|v| v.name.as_str() == "KAFKA_CONNECT_PLUGINS_DIR");
+            let own = process.variable("KAFKA_CONNECT_PLUGINS_DIR");
             list(own.map_or(Some("/kafka/connect"), |v| v.value.as_ref()?.known())?)
         }
         // `ENV CONNECT_PLUGIN_PATH` of kafka-connect-base.

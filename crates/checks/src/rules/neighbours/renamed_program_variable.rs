@@ -65,7 +65,7 @@ fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Optio
         true => Some(format!("{}{}", renamed.to, name.strip_prefix(renamed.from)?)),
         false => (name == renamed.from).then(|| renamed.to.to_owned()),
     };
-    let is_set = |name: &str| process.environment.iter().any(|v| v.name.as_str() == name);
+    let is_set = |name: &str| process.variable(name).is_some();
     // Both names together serve several releases.
     let mut old = process.environment.iter().filter_map(|v| Some((&v.name, new(v.name.as_str())?)));
     let (first, right) = old.find(|(_, right)| !is_set(right))?;

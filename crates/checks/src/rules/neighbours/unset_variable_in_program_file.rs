@@ -26,8 +26,7 @@ fn unset(neighbour: &Neighbour, process: &Process) -> Vec<Diagnostic> {
         let in_file = |name: &str| {
             neighbour.settings.iter().any(|s| s.name.as_str().strip_prefix("env.") == Some(name))
         };
-        let is_set =
-            |name: &str| process.environment.iter().any(|v| v.name.as_str() == name) || in_file(name);
+        let is_set = |name: &str| process.variable(name).is_some() || in_file(name);
         let Some(name) = variables(link.servers.value.as_str()).find(|name| !is_set(name)) else { continue };
         let message =
             format!("{} takes the brokers' address from {name}, which is not set", neighbour.title());

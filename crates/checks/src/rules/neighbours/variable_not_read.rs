@@ -33,7 +33,7 @@ fn java_options(cx: &WholeRun<'_>, program: &Neighbour) -> Option<Diagnostic> {
     let read = Some(program.program.java_options).filter(|read| !["", SET].contains(read))?;
     let process =
         cx.model.process(program.process?).filter(|_| program.is_complete && program.is_started_by_image)?;
-    let variable = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name);
+    let variable = |name: &str| process.variable(name);
     let set = variable(SET).filter(|_| variable(read).is_none())?;
     let options = set.value.as_ref()?.known()?;
     (options.contains("-Dorg.apache.kafka.") && !options.contains("login.config")).then(|| {

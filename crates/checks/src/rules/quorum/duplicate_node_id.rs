@@ -7,9 +7,8 @@ use crate::rules::voter_lists::leads_to;
 use model::names_host;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let cluster = cx.cluster;
     let mut by_id: BTreeMap<i32, Vec<&Node>> = BTreeMap::new();
-    for node in cx.nodes(cluster) {
+    for node in cx.members() {
         // With a negative id, a ZooKeeper broker gets one automatically.
         let Some(id) = node.id().filter(|id| *id >= 0) else { continue };
         by_id.entry(id).or_default().push(node);

@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             of_node(node, format, out);
         }
     }
-    let versions = cx.nodes(cluster).fold(VersionSet::NONE, |all, n| all.or(n.versions));
+    let versions = cx.versions();
     for format in &cluster.formats {
         of_unknown_node(versions, format, out);
     }

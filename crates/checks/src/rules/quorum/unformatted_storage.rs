@@ -74,7 +74,7 @@ fn upgrades(command: &Command) -> bool {
 
 /// `tar xzf kafka_2.13-3.9.1.tgz`, also with a variable as the release.
 fn unpacks_kafka(command: &Command) -> bool {
-    let mut words = command.words.iter().map(|w| w.text.as_str());
+    let mut words = command.texts();
     let program = words.next().unwrap_or_default();
     let unpacks = ["tar", "unzip", "bsdtar"].contains(&program.rsplit('/').next().unwrap_or_default());
     unpacks && words.any(|w| w.contains("kafka_2.") || w.contains("kafka") && w.ends_with("gz"))
@@ -93,7 +93,7 @@ fn creates_log_dir(cx: &WholeRun<'_>, script: FileId, command: &Command) -> bool
 
 /// `systemctl start kafka`
 fn starts_service(command: &Command) -> bool {
-    let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
+    let words: Vec<&str> = command.texts().collect();
     let is = |word: &str| words.contains(&word);
     words.first() == Some(&"systemctl")
         && (is("start") || is("--now"))

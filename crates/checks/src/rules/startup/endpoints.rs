@@ -16,7 +16,6 @@ use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
 use knowledge::kafka::role::Roles;
 use knowledge::kafka::version::Parts;
 use model::InterBroker;
-use reading::text::Holes as _;
 
 /// The releases in which the way Kafka reads listeners changed.
 const BOUNDARIES: [Parts; 12] = [

@@ -5,7 +5,6 @@ use super::listeners::Found;
 use crate::rules::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 use knowledge::kafka::role::Roles;
-use reading::text::Holes as _;
 
 /// The roles of a node. If they are unknown, the only ones with which Kafka accepts its listeners.
 pub(super) fn roles(node: &Node) -> Option<Roles> {

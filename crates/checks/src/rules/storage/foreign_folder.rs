@@ -215,7 +215,7 @@ fn new_disks(cx: &WholeRun<'_>) -> Vec<(String, Span)> {
             continue;
         }
         for command in &script.commands {
-            let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
+            let words: Vec<&str> = command.texts().collect();
             if let ["mount", .., _, target] = words.as_slice() {
                 out.push((target.trim_end_matches('/').to_owned(), command.span));
             }

@@ -35,7 +35,7 @@ pub(crate) fn on_machines(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut shares = Vec::new();
     for script in cx.model.scripts.for_kafka() {
         for command in script.commands.iter().filter(|command| command.program() == "mount") {
-            let words: Vec<&str> = command.words.iter().map(|w| w.text.as_str()).collect();
+            let words: Vec<&str> = command.texts().collect();
             let ["mount", options @ .., _, target] = words.as_slice() else { continue };
             let kind = options.iter().find_map(|option| shown(option));
             shares.extend(kind.map(|kind| (command.span, (*target).to_owned(), kind)));

@@ -10,7 +10,6 @@ use super::keeper::{Keeper, keeper};
 use crate::rules::mounts::{has_unknown_mount, mount};
 use crate::rules::prelude::*;
 use model::NodeRef;
-use reading::text::Holes as _;
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);

@@ -94,11 +94,7 @@ fn absent(cx: &WholeRun<'_>, at: ProcessRef, settings: &KafkaSettings) -> Option
         settings.get("security.protocol").filter(|s| s.value.as_str().trim().starts_with("SASL"))?;
     if settings.get("sasl.jaas.config").is_some()
         || process.environment_incomplete.is_some()
-        || process
-            .environment
-            .iter()
-            .filter_map(|v| v.value.as_ref())
-            .any(|value| value.as_str().contains(FILE))
+        || process.values().any(|value| value.as_str().contains(FILE))
         || cx.model.is_in_doubt(at, Aspect::Settings, FILE)
     {
         return None;

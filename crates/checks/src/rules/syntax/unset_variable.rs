@@ -128,7 +128,7 @@ fn of_container(deployment: &Deployment, spans: &[Span], name: &str) -> Option<S
     deployment.processes.iter().find_map(|process| {
         let words = [&process.command, &process.entrypoint, &process.health_test];
         let using = words.into_iter().flatten().find(|words| is_inside(&words.span))?;
-        let Some(own) = process.environment.iter().find(|v| v.name.as_str() == name) else {
+        let Some(own) = process.variable(name) else {
             return using.words.iter().find_map(|script| assignment(script, name));
         };
         // `NAME: ${NAME}` passes the same variable on.

@@ -177,7 +177,7 @@ impl Parser<'_, '_> {
     /// Whether a command since `before` generates a cluster id.
     fn is_random(&self, before: usize) -> bool {
         let commands = self.state.script.commands.get(before..).unwrap_or_default();
-        commands.iter().any(|c| c.words.iter().any(|w| w.text.as_str() == "random-uuid"))
+        commands.iter().any(|c| c.has_word("random-uuid"))
     }
 
     /// Reads `(…)` here, whose `$` or other sign is at `start`.

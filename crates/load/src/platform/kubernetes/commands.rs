@@ -104,7 +104,7 @@ impl Commands {
                     found.calls.insert([verb.to_owned(), plain_kind(kind), name.to_owned()]);
                 }
                 if ["minikube", "kind", "k3d", "k3s"].contains(&command.program())
-                    || command.words.iter().any(|word| word.text.as_str() == "docker-desktop")
+                    || command.has_word("docker-desktop")
                 {
                     found.local.insert(top(*file));
                 }
@@ -144,8 +144,7 @@ fn plain_kind(kind: &str) -> String {
 
 /// The release of Strimzi that a command installs from a chart or a download.
 fn strimzi_release(command: &Command) -> Option<String> {
-    let words =
-        || command.words.iter().map(|word| word.text.as_str()).filter(|word| word.contains("strimzi"));
+    let words = || command.texts().filter(|word| word.contains("strimzi"));
     let downloaded = words().find_map(|word| word.split_once("/download/")?.1.split('/').next());
     downloaded
         .or_else(|| words().next().and(command.value("--version")).map(|release| release.as_str()))

@@ -35,7 +35,7 @@ pub(super) fn find(
 fn refused(workload: &Workload<'_>, process: &Process) -> Option<Vec<(String, bool)>> {
     let image = process.image.as_ref()?;
     let program = neighbour::of_image(image.as_str());
-    let is_set = |name: &str| process.environment.iter().any(|variable| variable.name.as_str() == name);
+    let is_set = |name: &str| process.variable(name).is_some();
     let of_kafka =
         image::recognise(image, workload.group.all.reader.options.images).family.refused_variables().iter();
     let of_others = program.into_iter().flat_map(|program| {

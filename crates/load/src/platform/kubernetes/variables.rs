@@ -39,7 +39,7 @@ pub(super) fn environment<'m>(
         {
             *former = None;
         }
-        out.push(Some(Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }));
+        out.push(Some(Variable::new(name, value)));
     };
     for entry in container.items("envFrom") {
         let found = source(entry, "configMapRef", "secretRef")

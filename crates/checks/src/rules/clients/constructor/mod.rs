@@ -20,7 +20,6 @@ use crate::rules::refusal_of_client;
 use knowledge::kafka::accepted_values::{Verdict, accepts};
 use knowledge::kafka::java::trim;
 use knowledge::kafka::version::{Parts, Release};
-use reading::text::Holes as _;
 
 /// A value that decides the answer is unknown.
 struct Unknown;

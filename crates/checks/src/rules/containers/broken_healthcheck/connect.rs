@@ -36,8 +36,7 @@ fn without_port(
     host: &Text,
 ) -> Option<Diagnostic> {
     const PORT: &str = "CONNECT_REST_PORT";
-    if process.environment_incomplete.is_some() || process.environment.iter().any(|v| v.name.as_str() == PORT)
-    {
+    if process.environment_incomplete.is_some() || process.variable(PORT).is_some() {
         return None;
     }
     let name = process.name.as_str();
@@ -54,7 +53,7 @@ fn without_port(
 /// The check takes a variable for Kafka's client as the scheme of its URL.
 fn with_tls(cx: &OneDeployment<'_>, at: ProcessRef, process: &Process) -> Option<Diagnostic> {
     const NAME: &str = "CONNECT_SSL_ENDPOINT_IDENTIFICATION_ALGORITHM";
-    let get = |name: &str| process.environment.iter().find(|v| v.name.as_str() == name)?.value.as_ref();
+    let get = |name: &str| process.variable(name)?.value.as_ref();
     let value =
         get(NAME).filter(|value| value.known().is_some_and(|value| value.eq_ignore_ascii_case("https")))?;
     if process.environment_incomplete.is_some()

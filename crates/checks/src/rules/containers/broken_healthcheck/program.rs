@@ -48,7 +48,7 @@ fn missing(neighbour: &Neighbour, process: &Process, test: &Words) -> Option<Dia
     let command = deciding(test, script)?;
     let word = &command.words.first()?.text;
     let probe = contents::instead_of(word.as_str(), &Reference::parse(image.as_str()))?;
-    let words = || command.words.iter().map(|word| word.text.as_str());
+    let words = || command.texts();
     // The advice asks the program itself, so the port of another host is of no use.
     let in_address = |word: &str| {
         let (url, rest) = word.rsplit_once(':')?;

@@ -114,7 +114,7 @@ fn finding(neighbour: &Neighbour, process: &Process) -> Option<Diagnostic> {
     // It has the address of a broker, so it is meant for this program.
     neighbour.links().find(|link| link.servers.origin == Origin::File)?;
     let is_named = |m: &Mount| {
-        let mut values = process.environment.iter().filter_map(|v| v.value.as_ref());
+        let mut values = process.values();
         values.any(|value| value.as_str().contains(m.target.as_str()))
     };
     let counts = |m: &&Mount| {

@@ -10,7 +10,6 @@ use super::finding::shown;
 use super::owner::Owner;
 use crate::rules::prelude::*;
 use knowledge::kafka::provider;
-use reading::text::Holes as _;
 
 pub(super) fn judge(owner: &Owner<'_>, setting: &Setting) -> Option<Diagnostic> {
     let value = setting.value.as_str();

@@ -91,7 +91,7 @@ fn standalone(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
         };
         let adds_plugins = |c: &Command| {
             c.assignments.iter().any(|(name, _)| name.as_str() == "CLASSPATH")
-                || c.words.iter().any(|word| word.text.as_str().contains("plugin.path"))
+                || c.has_word_with("plugin.path")
         };
         cx.model
             .scripts

@@ -259,7 +259,7 @@ fn port_setting(neighbour: &Neighbour) -> Option<&Setting> {
 fn is_in_browser(process: &Process) -> bool {
     let name = process.image.as_ref().map_or("", |image| Reference::parse(image.as_str()).name);
     PAGES.iter().find(|(page, _)| *page == name).is_some_and(|(_, by_default)| {
-        let proxy = process.environment.iter().find(|v| v.name.as_str() == "PROXY");
+        let proxy = process.variable("PROXY");
         !proxy.map_or(*by_default, |v| v.value.as_ref().and_then(Text::known).is_some_and(is_on))
     })
 }

@@ -6,7 +6,6 @@ use super::service_names::may_exist;
 use crate::rules::prelude::*;
 use model::connections::{Place, Route};
 use model::{Networking, Pod};
-use reading::text::Holes as _;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let pods = || cx.members().filter_map(|node| Some((node, cx.model.pod(node)?)));
@@ -174,7 +173,7 @@ fn missing_service(cx: &Context<'_>, node: &Node, pod: &Pod) -> Option<Diagnosti
 
 /// A short name that nothing in the manifests has, often one that is left from a compose file.
 fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
-    let right = names(cx, node).find(|name| cx.model.has_service(*name)).filter(|_| node.is_complete())?;
+    let right = names(cx, node).find(|name| cx.model.has_service(name)).filter(|_| node.is_complete())?;
     let process =
         cx.process_of(node).filter(|process| !matches!(process.networking(), Networking::Host(_)))?;
     let (at, workload) = (node.process?, process.name.as_str());
@@ -230,7 +229,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
     let name = host.as_str();
     let is_meant =
         name.contains("kafka") || cx.process_of(broker).is_some_and(|own| own.name.as_str() == name);
-    let right = names(cx, broker).find(|name| cx.model.has_service(*name))?;
+    let right = names(cx, broker).find(|name| cx.model.has_service(name))?;
     let right = cx
         .model
         .missing_namespace(at, broker, "")

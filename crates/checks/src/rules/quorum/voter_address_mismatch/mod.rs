@@ -12,14 +12,13 @@ use crate::rules::voter_lists::{Listed, leads_to};
 use reading::text::Same;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let cluster = cx.cluster;
-    for node in cx.nodes(cluster) {
+    for node in cx.members() {
         out.extend(advertised(cx, node));
     }
     let lists = Lists::new(cx.listed());
     out.extend(cx.listed().iter().filter_map(|list| of_pods(cx, &lists, list).or_else(|| of_template(list))));
     let mut owners: HashMap<i32, Option<&Node>> = HashMap::default();
-    for node in cx.nodes(cluster) {
+    for node in cx.members() {
         let Some(id) = node.id() else { continue };
         owners.entry(id).and_modify(|o| *o = None).or_insert(Some(node));
     }

@@ -15,7 +15,6 @@ use knowledge::kafka::catalog::Type;
 use knowledge::kafka::class;
 use knowledge::kafka::listener::{PROTOCOLS, ReadProtocolMap};
 use knowledge::kafka::version::Parts;
-use reading::text::Holes as _;
 
 /// Keys whose values other rules judge.
 const JUDGED_ELSEWHERE: [&str; 5] = [

@@ -1,4 +1,4 @@
-//! The parts of a container: its service, and the image that Compose builds for it.
+//! What a container is made of: its process, and the image that is built for it.
 
 use std::borrow::Cow;
 
@@ -117,7 +117,7 @@ impl<'s> Container<'s> {
         let built = self.built.iter().flat_map(|b| &b.variables).filter(move |(name, _)| !is_own(name));
         built.map(|(name, value)| {
             let (name, value) = (name.clone(), Some(value.clone()));
-            Variable { name, value, from_file: false, listed: false, overrides: Vec::new() }
+            Variable::new(name, value)
         })
     }
 
