@@ -80,9 +80,13 @@ impl<'a> Reader<'a> {
     pub(crate) fn code(&self, file: FileId) -> Text {
         let source = self.sources.file(file);
         let blank = || {
-            let text = std::str::from_utf8(source.bytes()).unwrap_or_default();
+            // One sign for each byte that is not UTF-8 keeps all places.
+            let mut text = String::new();
+            for chunk in source.bytes().utf8_chunks() {
+                text.extend([chunk.valid(), &"?".repeat(chunk.invalid().len())]);
+            }
             let place = Span::new(file, 0..text.len());
-            Text::literal(comments::blank(source.name(), text), place, Encoding::default())
+            Text::literal(comments::blank(source.name(), &text), place, Encoding::default())
         };
         self.codes.borrow_mut().entry(file).or_insert_with(blank).clone()
     }
