@@ -72,9 +72,12 @@ pub(super) struct Check {
     /// Leave out the findings recorded in FILE; see `kraftlint baseline`
     #[arg(long, value_name = "FILE", help_heading = "Known findings")]
     pub(super) baseline: Option<String>,
-    /// Report only findings that did not exist at this git revision
+    /// Report only what is new since this git revision, and what the change does to a running cluster
     #[arg(long, value_name = "REV", help_heading = "Known findings")]
     pub(super) since: Option<String>,
+    /// The same as --since, with a copy of the earlier files in place of git
+    #[arg(long, value_name = "DIR", conflicts_with = "since", help_heading = "Known findings")]
+    pub(super) before: Option<String>,
     /// Ignore each finding from now on: write a comment next to it
     #[arg(
         long,

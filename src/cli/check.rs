@@ -39,6 +39,9 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if let Some(revision) = &args.since {
         input.since(revision).map_err(|why| Failure(format!("--since: {why}")))?;
     }
+    if let Some(folder) = &args.before {
+        input.before(folder).map_err(|why| Failure(format!("--before: {why}")))?;
+    }
     let (mut report, model) = input.lint();
     drop(progress);
     let (mut fixed, mut notes) = (0, Vec::new());

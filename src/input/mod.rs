@@ -8,11 +8,11 @@ use std::sync::atomic::AtomicUsize;
 
 use engine::cluster::Model;
 use engine::diagnostic::Baseline;
-use engine::lint;
 use engine::report::Report;
-use engine::rules::Health;
+use engine::rules::{Health, Revision};
 use engine::settings::Settings;
-use reading::source::{DiskFiles, Excluded, Files, GitFiles, path};
+use reading::source::{DiskFiles, Elsewhere, Excluded, Files, GitFiles, path};
+
 pub(crate) use stdin::{Given, Stdin};
 
 /// What a run reads, and its settings.
@@ -40,6 +40,8 @@ pub(crate) struct Known {
     pub(crate) baseline: Option<Baseline>,
     /// What was found at the revision of `--since`.
     pub(crate) old: Baseline,
+    /// That revision.
+    pub(crate) before: Option<Revision>,
 }
 
 impl Input {
@@ -56,8 +58,15 @@ impl Input {
 
     /// The same, with what it takes to tell whether a fix makes things worse.
     pub(crate) fn lint_for_fixes(&self, files: &dyn Files) -> (Report, Model, Health) {
-        let (mut report, model, health) = engine::lint_for_fixes(files, &self.roots, &self.settings);
-        let Known { baseline, old } = &self.known;
+        let Revision { report, model, health, .. } = self.revision(files);
+        (report, model, health)
+    }
+
+    /// The same, with all that it takes to compare it with the earlier revision.
+    pub(crate) fn revision(&self, files: &dyn Files) -> Revision {
+        let Known { baseline, old, before } = &self.known;
+        let mut now = engine::lint_since(before.as_ref(), files, &self.roots, &self.settings);
+        let report = &mut now.report;
         let left_out = &mut report.suppressed;
         report.diagnostics.retain(|d| {
             let in_baseline = baseline.as_ref().is_some_and(|b| b.knows(d));
@@ -66,7 +75,7 @@ impl Input {
             left_out.not_new += usize::from(is_old);
             !in_baseline && !is_old
         });
-        (report, model, health)
+        now
     }
 
     /// What this run may read: the disk, and standard input in place of one file.
@@ -83,12 +92,32 @@ impl Input {
         let root = self.roots.first().map_or(".", String::as_str);
         let folder = if Path::new(root).is_dir() { root } else { path::parent(root) };
         let files = GitFiles::at(revision, folder, self.only_disk())?;
-        let (report, _) = lint(&files, &self.roots, &self.settings);
+        self.compare_with(&files);
         if files.missing() > 0 {
             let why = "this clone lacks files of that revision, so new findings cannot be told from old ones; fetch the files first";
             return Err(why.to_owned());
         }
-        self.known.old = Baseline::of(&report.diagnostics, &report.sources, &self.settings.path_base);
         Ok(())
+    }
+
+    /// The same for a copy of the earlier files in `folder`.
+    pub(crate) fn before(&mut self, folder: &str) -> Result<(), String> {
+        let [root] = self.roots.as_slice() else {
+            return Err("it stands for one PATH, but there are several".to_owned());
+        };
+        let disk = DiskFiles::below(&[folder]).counted(&self.reads).excluding(&self.excluded);
+        if disk.kind(folder) != self.only_disk().kind(root) {
+            let kind = if Path::new(root).is_dir() { "folder" } else { "file" };
+            return Err(format!("there is no {kind} {folder} to compare {root} with"));
+        }
+        self.compare_with(&Elsewhere::new(&disk, folder, root));
+        Ok(())
+    }
+
+    fn compare_with(&mut self, files: &dyn Files) {
+        let before = engine::earlier(files, &self.roots, &self.settings);
+        self.known.old =
+            Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);
+        self.known.before = Some(before);
     }
 }

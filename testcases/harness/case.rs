@@ -159,6 +159,11 @@ impl Case {
         self.args.iter().any(|arg| arg == "--config")
     }
 
+    /// True if the case compares two folders, which only the program does.
+    pub(super) fn is_change(&self) -> bool {
+        self.args.iter().any(|arg| arg == "--before")
+    }
+
     /// The folder that paths are relative to in the program: the top of the git work tree, if the files are in
     /// one.
     pub(super) fn path_base(&self) -> PathBase {
@@ -205,7 +210,7 @@ pub(super) fn settings(args: &[String]) -> (Settings, Vec<String>) {
                     _ => None,
                 }
             }
-            "--config" => _ = value(),
+            "--config" | "--before" => _ = value(),
             "--allow-empty" => {}
             path if !path.starts_with('-') => roots.push(path.to_owned()),
             _ => panic!("testcases/harness/case.rs does not know the argument {arg}"),

@@ -67,7 +67,9 @@ fn found(case: &Case, complaints: &mut Complaints) {
     }
     complaints.equal("exit code", &case.exit.unwrap_or_else(|| exit_code(case, &json)), &ran.code);
     // The library must report the same for the same files in memory, if there is nothing outside them.
-    let is_alone = !ran.out.contains("it is outside the folder being checked") && !case.has_settings();
+    let is_alone = !ran.out.contains("it is outside the folder being checked")
+        && !case.has_settings()
+        && !case.is_change();
     if let Some(files) = case.files().filter(|_| is_alone) {
         let (mut settings, roots) = case::settings(&case.args);
         settings.path_base = case.path_base();

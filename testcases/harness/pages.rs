@@ -131,9 +131,11 @@ fn shows(code: &str, example: &Example, complaints: &mut Complaints) {
     }
 }
 
-/// The findings in an example, as JSON. Only the program reads a settings file.
+/// The findings in an example, as JSON. Only the program reads a settings file, or compares two folders.
 fn found(code: &str, example: &Example) -> String {
-    if example.files.iter().all(|(name, _)| name != "kraftlint.toml") {
+    if example.files.iter().all(|(name, _)| name != "kraftlint.toml")
+        && !example.args.iter().any(|arg| arg == "--before")
+    {
         let (settings, roots) = case::settings(&example.args);
         return run::render(&engine::lint(&example.files, &roots, &settings).0, Format::Json);
     }
@@ -191,7 +193,7 @@ fn codes() {
 }
 
 /// The sections of the rules' page, by the start of their codes.
-const THEMES: [(&str, &str); 10] = [
+const THEMES: [(&str, &str); 11] = [
     ("KL0", "Reading the files"),
     ("KL1", "Identity and quorum"),
     ("KL2", "Listeners and addresses"),
@@ -201,7 +203,8 @@ const THEMES: [(&str, &str); 10] = [
     ("KL6", "Images and Compose"),
     ("KL7", "Security"),
     ("KL8", "Clients and migration"),
-    ("KL9", "kraftlint itself"),
+    ("KL90", "kraftlint itself"),
+    ("KL9", "Changes to a running cluster"),
 ];
 
 fn tables(complaints: &mut Complaints) {

@@ -7,12 +7,12 @@ pub mod fixes;
 
 pub use checks::{diagnostic, path_base, policy, report, rules, settings};
 pub use knowledge::{certificate, image, kafka, neighbour, script};
-pub use model::{connections, effective, file_note};
+pub use model::{change, connections, effective, file_note};
 
 use cluster::Model;
 use reading::source::Files;
 use report::Report;
-use rules::Health;
+use rules::{Health, Revision};
 use settings::Settings;
 
 /// Reads everything below `roots` (paths as the user gave them). Gives the report, and the model behind it for
@@ -24,7 +24,23 @@ pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report
 
 /// The same, with what it takes to tell whether a fix makes things worse.
 pub fn lint_for_fixes(files: &dyn Files, roots: &[String], settings: &Settings) -> (Report, Model, Health) {
-    let (mut report, model, health) = rules::examine(cluster::load(files, roots, settings), settings);
-    fixes::review(&mut report, &model, &health, &fixes::ReportInput { files, roots, settings });
+    let Revision { report, model, health, .. } = lint_since(None, files, roots, settings);
     (report, model, health)
+}
+
+/// The same, also with what the step from an [`earlier`] revision does to the clusters that run.
+pub fn lint_since(
+    before: Option<&Revision>,
+    files: &dyn Files,
+    roots: &[String],
+    settings: &Settings,
+) -> Revision {
+    let mut now = rules::examine_since(before, cluster::load(files, roots, settings), settings);
+    fixes::review(&mut now.report, &now.model, &now.health, &fixes::ReportInput { files, roots, settings });
+    now
+}
+
+/// Reads a revision that is only there to be compared with. Its fixes are not tried.
+pub fn earlier(files: &dyn Files, roots: &[String], settings: &Settings) -> Revision {
+    rules::examine_since(None, cluster::load(files, roots, settings), settings)
 }

@@ -4,6 +4,7 @@
 
 mod application;
 mod built_from;
+pub mod change;
 mod client;
 pub mod connections;
 mod connector;
@@ -30,6 +31,7 @@ mod release;
 mod saved;
 mod scripts;
 mod stack;
+pub mod storage;
 mod table;
 mod tables;
 mod unread;

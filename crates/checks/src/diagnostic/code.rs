@@ -87,6 +87,11 @@ impl Meta {
 }
 
 impl Code {
+    /// Does the rule compare two revisions of the files?
+    pub fn is_about_change(self) -> bool {
+        self >= Code::KL950
+    }
+
     /// The metadata on the rule's page.
     #[expect(clippy::indexing_slicing, reason = "one macro writes the variants and the rows")]
     pub fn meta(self) -> &'static Meta {

@@ -265,4 +265,5 @@ rules! {
     KL902 "unknown-rule" "a rule that does not exist, in a comment or in the settings" Error Hygiene (None) (None) "0.1.0" log [] hidden_by [];
     KL903 "partly-seen" "something that kraftlint could not see, so some checks were skipped" Info Hygiene (None) (None) "0.1.0" log [] hidden_by [];
     KL904 "policy-violation" "a setting that breaks a rule of your own" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
+    KL950 "node-id-changed" "a node that keeps its disk gets another id" Error RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log [] hidden_by [];
 }

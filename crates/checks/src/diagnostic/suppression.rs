@@ -3,6 +3,8 @@
 //! At the end of a line, the comment applies to that line; on its own line, it applies to the next one. It
 //! works at any label of a finding. The parsers find the comments and pass their spans. For `--ignore`, see the
 //! settings.
+//!
+//! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
 
 use reading::hash::HashMap;
 
@@ -32,6 +34,8 @@ pub(crate) struct Suppression {
     pub(crate) rules: Vec<Named>,
     /// It gives a reason.
     pub(crate) has_reason: bool,
+    /// The earlier revision does not have it.
+    is_new: bool,
 }
 
 /// An entry of a suppression: a code, a name or a prefix.
@@ -61,6 +65,21 @@ impl Suppressions {
         found
     }
 
+    /// Finds those that the `earlier` comments lack. A comment that only moves to another file is not new.
+    pub(crate) fn mark_new(&mut self, sources: &Sources, earlier: &[Span], old_sources: &Sources) {
+        // How many more there are now of each text: in one file, and without a file in all of them.
+        let mut added: HashMap<(Option<&str>, String), isize> = HashMap::default();
+        let old = Suppressions::read(earlier, old_sources, false);
+        for (all, sources, step) in [(&old.all, old_sources, -1), (&self.all, sources, 1)] {
+            for key in all.iter().flat_map(|one| one.keys(sources)) {
+                *added.entry(key).or_default() += step;
+            }
+        }
+        for one in &mut self.all {
+            one.is_new = one.keys(sources).iter().all(|key| added.get(key).is_some_and(|more| *more > 0));
+        }
+    }
+
     /// Does a comment at one of its labels suppress `finding`? Marks every comment that does as used.
     pub(crate) fn cover(&mut self, finding: &Diagnostic, sources: &Sources) -> bool {
         let mut covered = false;
@@ -70,7 +89,10 @@ impl Suppressions {
         for (label, _) in finding.labels() {
             let line = sources.file(label.span.file).line_of(label.span.start);
             for i in self.by_line.get(&(label.span.file, line)).into_iter().flatten() {
-                let suppression = self.all.get_mut(*i).filter(|s| s.has_reason || !self.require_reason);
+                let suppression = self.all.get_mut(*i).filter(|s| match finding.code.is_about_change() {
+                    true => s.has_reason && s.is_new,
+                    false => s.has_reason || !self.require_reason,
+                });
                 let rules = suppression.map_or(&mut [][..], |s| &mut s.rules);
                 for named in rules.iter_mut().filter(|named| named.rules.covers(finding)) {
                     named.is_used = true;
@@ -84,6 +106,14 @@ impl Suppressions {
     /// Every suppression, by place.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Suppression> {
         self.all.iter()
+    }
+}
+
+impl Suppression {
+    /// Its text, with the name of its file and without.
+    fn keys<'s>(&self, sources: &'s Sources) -> [(Option<&'s str>, String); 2] {
+        [Some(sources.name(self.comment.file)), None]
+            .map(|file| (file, sources.text(self.comment).trim().to_owned()))
     }
 }
 
@@ -104,7 +134,7 @@ fn suppression(text: &str, comment: Span) -> Option<Suppression> {
         rules.push(Named { span, rules: Pattern::new(name), is_used: false });
         at += part.len() + 1;
     }
-    Some(Suppression { comment, rules, has_reason: !behind.trim().is_empty() })
+    Some(Suppression { comment, rules, has_reason: !behind.trim().is_empty(), is_new: false })
 }
 
 /// The 0-based line that a comment at byte `start` applies to.

@@ -3,11 +3,14 @@
 //! The type of a check's function says what it sees, and [`search`] calls it accordingly.
 
 use super::Sink;
+use super::changes::view::OneChange;
 use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
+use super::revision::Revision;
 use crate::diagnostic::Diagnostic;
 use crate::diagnostic::code::Code;
 pub(super) use crate::diagnostic::code::Code::*;
 use crate::settings::Settings;
+use model::change::{Side, compare};
 use model::{Cluster, ClusterRef, Deployment, DeploymentRef, Loaded};
 use reading::parallel;
 
@@ -26,6 +29,7 @@ enum Sees {
     Cluster(fn(&OneCluster<'_>, &mut Sink)),
     Clients(fn(&OneCluster<'_>, &mut Sink)),
     Node(fn(&OneNode<'_>, &mut Sink)),
+    Change(fn(&OneChange<'_>, &mut Sink)),
 }
 
 /// Sees everything at once, for example to compare clusters.
@@ -61,7 +65,35 @@ pub(super) const fn node(check: fn(&OneNode<'_>, &mut Sink), rules: &'static [Co
     Check { sees: Sees::Node(check), rules }
 }
 
-/// Runs all checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
+/// Sees one cluster in two revisions, if there are two.
+pub(super) const fn change(check: fn(&OneChange<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Change(check), rules }
+}
+
+/// Runs the checks of changes.
+pub(super) fn search_changes(
+    checks: &[&[Check]],
+    before: &Revision,
+    loaded: &Loaded,
+    settings: &Settings,
+) -> Sink {
+    let cx = Context::new(loaded, settings);
+    let changes = compare(before.side(), Side { model: &loaded.model, clusters: &loaded.clusters });
+    parallel::in_parts(&changes, |part| {
+        let mut found = Sink::new();
+        for (change, one) in
+            part.iter().filter_map(|change| Some((change, OneChange::new(&cx, before, change)?)))
+        {
+            for check in checks.iter().copied().flatten() {
+                let Sees::Change(look) = check.sees else { continue };
+                check.run(&mut found, |out| look(&one, out), |finding| finding.cluster = change.after);
+            }
+        }
+        found
+    })
+}
+
+/// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
 pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Sink {
     let cx = Context::new(loaded, settings);
     let mut found = Sink::new();
@@ -73,7 +105,7 @@ pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
                     check.run(&mut found, |out| look(&file, out), |finding| file.about_it(finding));
                 }
             }
-            Sees::Deployment(_) | Sees::Cluster(_) | Sees::Clients(_) | Sees::Node(_) => {}
+            Sees::Deployment(_) | Sees::Cluster(_) | Sees::Clients(_) | Sees::Node(_) | Sees::Change(_) => {}
         }
     }
     let deployments: Vec<_> = loaded.model.deployments.entries().collect();
@@ -120,7 +152,7 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
                         check.run(found, |out| look(&node, out), |finding| cx.blame(node.node, finding));
                     }
                 }
-                Sees::Run(_) | Sees::File(_) | Sees::Deployment(_) => {}
+                Sees::Run(_) | Sees::File(_) | Sees::Deployment(_) | Sees::Change(_) => {}
             }
         }
     }

@@ -56,6 +56,11 @@ impl Health {
         self.refused.contains_key(program)
     }
 
+    /// Is it certain that it does not start?
+    pub fn fails(&self, program: &str) -> bool {
+        self.refused.get(program).is_some_and(|keys| !keys.is_empty())
+    }
+
     /// Is it certain that it does not start, because of this key or variable?
     pub fn fails_for(&self, program: &str, key: &str) -> bool {
         self.refused.get(program).is_some_and(|keys| keys.contains(key))

@@ -8,6 +8,7 @@ pub mod log;
 
 mod address;
 mod calls;
+mod changes;
 mod check;
 mod clients;
 mod consequences;
@@ -22,7 +23,6 @@ mod image;
 mod key_spelling;
 mod keys;
 mod links;
-mod mounts;
 mod neighbours;
 mod new_lines;
 mod numbers;
@@ -34,6 +34,7 @@ mod quorum;
 mod refusal;
 mod replication;
 mod report;
+mod revision;
 mod routes;
 mod samples;
 mod security;
@@ -45,11 +46,13 @@ mod syntax;
 mod tolerance;
 mod voter_lists;
 
+pub(crate) use changes::view::OneChange;
 pub(crate) use context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub use health::Health;
 pub use passed_secrets::{hide_secret_variables, hide_secrets_of};
 pub use refusal::refusal;
 pub(crate) use refusal::refusal_of_client;
+pub use revision::Revision;
 
 use crate::diagnostic::code::{self, Code};
 use crate::diagnostic::{self, Diagnostic, Severity, Suppressions};
@@ -63,7 +66,7 @@ use reading::source::Sources;
 pub(crate) type Sink = Vec<Diagnostic>;
 
 /// The table of checks, a part for each theme.
-const CHECKS: [&[Check]; 18] = [
+const CHECKS: [&[Check]; 19] = [
     syntax::CHECKS,
     files::CHECKS,
     quorum::CHECKS,
@@ -79,6 +82,7 @@ const CHECKS: [&[Check]; 18] = [
     containers::CHECKS,
     clients::CHECKS,
     neighbours::CHECKS,
+    changes::CHECKS,
     platform::docker::CHECKS,
     platform::kubernetes::CHECKS,
     platform::kubernetes::strimzi::CHECKS,
@@ -130,10 +134,17 @@ pub fn check(loaded: Loaded, settings: &Settings) -> (Report, Model) {
 
 /// The same with the fixes as the rules propose them.
 pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
+    let Revision { report, model, health, .. } = examine_since(None, loaded, settings);
+    (report, model, health)
+}
+
+/// The same, also with what the step from an earlier revision does to the clusters.
+pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Settings) -> Revision {
     let mut found = check::search(&CHECKS, &loaded, settings);
+    let of_change = before.map(|before| check::search_changes(&CHECKS, before, &loaded, settings));
     let clusters = report::clusters(&loaded, &found, settings.detail);
-    let Loaded { mut sources, notes, comments, model, .. } = loaded;
-    if !found.is_empty() || settings.detail >= Detail::Settings {
+    let Loaded { mut sources, notes, comments, model, clusters: groups } = loaded;
+    if !found.is_empty() || before.is_some() || settings.detail >= Detail::Settings {
         passed_secrets::hide(&model, &mut sources);
     }
     refusal::settle(&mut found, &model);
@@ -144,10 +155,15 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
     let health = health.with_causes(&found, &sources);
     existing_data::warn(&mut found);
     samples::explain(&mut found, &model);
+    // These say nothing about the files alone, and have their own advice about data.
+    found.extend(of_change.into_iter().flatten());
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
     found.retain(|d| !ignored_here(d, &sources, settings));
     let mut suppressions = Suppressions::read(&comments, &sources, settings.require_reason);
+    if let Some(before) = before {
+        suppressions.mark_new(&sources, &before.comments, &before.report.sources);
+    }
     let (mut suppressed, mut found): (Sink, Sink) =
         found.into_iter().partition(|d| suppressions.cover(d, &sources));
     suppression::check(&suppressions, &sources, settings, &mut found);
@@ -170,7 +186,7 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
         suppressed: Suppressed { by_comments: suppressed.len(), ..Suppressed::default() },
         files: notes,
     };
-    (report, model, health)
+    Revision { report, model, clusters: groups, health, comments }
 }
 
 /// Do the settings ignore this finding for one of its files or nodes?

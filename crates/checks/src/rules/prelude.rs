@@ -1,7 +1,8 @@
 //! What nearly every check needs.
 
 pub(super) use super::{
-    Context, OneCluster, OneDeployment, OneFile, OneNode, Sink, WholeRun, count, join_names, refusal,
+    Context, OneChange, OneCluster, OneDeployment, OneFile, OneNode, Sink, WholeRun, count, join_names,
+    refusal,
 };
 pub(super) use crate::diagnostic::{Code, Diagnostic, Edit, Effect, Fix, RefusedBy, Safety, Severity};
 pub(super) use knowledge::image::Family;

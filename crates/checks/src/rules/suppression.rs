@@ -35,12 +35,16 @@ pub(super) fn check(suppressions: &Suppressions, sources: &Sources, settings: &S
             add(unreasoned(suppression));
             continue;
         }
-        // A comment is only known to be unused if its rules ran.
+        // A comment is only known to be unused if its rules ran. One that has accepted a change may stay as a record.
         let is_idle = |i: usize| {
             suppression.rules.get(i).is_some_and(|n| {
                 let codes = n.rules.codes();
                 let ran = settings.policies.iter().any(|p| p.is_enabled && n.rules.names(&p.name));
-                !n.is_used && (ran || !codes.is_empty() && codes.iter().all(|c| settings.wants(*c)))
+                !n.is_used
+                    && (ran
+                        || !codes.is_empty()
+                            && codes.iter().all(|c| settings.wants(*c))
+                            && !codes.iter().all(|c| c.is_about_change()))
             })
         };
         let whole = (0..suppression.rules.len()).all(is_idle);

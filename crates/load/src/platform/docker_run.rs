@@ -268,7 +268,13 @@ pub(crate) fn project(
             if let MountSource::Volume(name) = &mount.source
                 && !project.volumes.iter().any(|v| v.name.as_str() == name.as_str())
             {
-                project.volumes.push(Volume { name: name.clone(), starts_empty: true, file_system: None });
+                project.volumes.push(Volume {
+                    name: name.clone(),
+                    starts_empty: true,
+                    file_system: None,
+                    device: None,
+                    fixed_name: Some(name.clone()),
+                });
             }
         }
     }

@@ -60,6 +60,10 @@ pub struct Volume {
     pub starts_empty: bool,
     /// `driver_opts.type`: the file system that is mounted, such as `nfs` or `ext4`.
     pub file_system: Option<Text>,
+    /// `driver_opts.device`: what is mounted.
+    pub device: Option<Text>,
+    /// Its name in the container engine, if that does not start with the name of the project.
+    pub fixed_name: Option<Text>,
 }
 
 /// One service, merged and interpolated, with its environment resolved. Unknown parts are holes.

@@ -15,7 +15,7 @@ fn volume(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Volume> {
     let key = state.values(raw.key.file, raw.key.scope);
     let name = key.tree().text(raw.key.node)?;
     let mut starts_empty = true;
-    let mut file_system = None;
+    let (mut file_system, mut device, mut fixed_name) = (None, None, None);
     for at in &raw.layers {
         let values = state.values(at.file, at.scope);
         let get = |key: &str| values.tree().get(at.node, key).map(|e| e.value);
@@ -25,8 +25,11 @@ fn volume(state: &mut Loading<'_, '_>, raw: &RawTop) -> Option<Volume> {
         let is_local = text("driver")
             .is_none_or(|t| t.is_some_and(|t| matches!(t.known(), Some("" | "local" | "default"))));
         starts_empty &= !is_external && is_local && get("driver_opts").is_none();
-        let kind = get("driver_opts").and_then(|options| values.tree().get(options, "type"));
-        file_system = kind.and_then(|kind| values.text(kind.value)).or(file_system);
+        let below = |key: &str, inner: &str| values.text(values.tree().get(get(key)?, inner)?.value);
+        file_system = below("driver_opts", "type").or(file_system);
+        device = below("driver_opts", "device").or(device);
+        let written = text("name").flatten().or_else(|| below("external", "name"));
+        fixed_name = written.or(fixed_name).or_else(|| is_external.then(|| name.clone()));
     }
-    Some(Volume { name, starts_empty, file_system })
+    Some(Volume { name, starts_empty, file_system, device, fixed_name })
 }

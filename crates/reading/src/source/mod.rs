@@ -7,6 +7,7 @@
 mod content;
 mod discovery;
 mod disk;
+mod elsewhere;
 mod excluded;
 mod git;
 mod glob;
@@ -29,6 +30,7 @@ pub use content::{Content, Utf16};
 pub use discovery::{
     Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
 };
+pub use elsewhere::Elsewhere;
 pub use excluded::Excluded;
 pub use git::GitFiles;
 pub use glob::Glob;

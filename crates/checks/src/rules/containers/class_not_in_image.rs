@@ -3,9 +3,9 @@
 //! Sources: confluentinc/kafka-images, whose cp-kafka lacks the plugins of cp-server; the Dockerfiles of the other images, which have
 //! Kafka's own classes only.
 
-use crate::rules::mounts::has_unknown_mount;
 use crate::rules::prelude::*;
 use knowledge::image::contents;
+use model::storage::mounts::has_unknown_mount;
 
 /// The settings whose classes a broker loads when it starts.
 const KEYS: [&str; 8] = [

@@ -3,8 +3,8 @@
 //! Source: `StorageTool` and `Formatter` in Kafka. A stopped container keeps its files, so the directory is formatted when it starts again.
 
 use crate::rules::prelude::*;
-use crate::rules::storage::dirs::dirs;
 use knowledge::script::{ClusterId, Format};
+use model::storage::dirs::dirs;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -2,8 +2,8 @@
 //!
 //! Source: confluentinc/kafka-images `configure` ("dub path /etc/kafka/ writable"); apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`.
 
-use crate::rules::mounts::is_at_or_below;
 use crate::rules::prelude::*;
+use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

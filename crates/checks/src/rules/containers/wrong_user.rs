@@ -2,9 +2,9 @@
 //!
 //! Sources: the Dockerfiles of the images (`knowledge::image::contents`); moby `daemon/oci_linux.go`.
 
-use crate::rules::mounts::is_at_or_below;
 use crate::rules::prelude::*;
 use knowledge::image::contents;
+use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

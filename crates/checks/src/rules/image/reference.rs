@@ -1,8 +1,8 @@
 //! KL606, KL607, KL613: the image that a node or a program beside it names.
 
 use crate::rules::prelude::*;
-use crate::rules::storage::keeper;
 use knowledge::image;
+use model::storage::keeper;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     // Each image of a project gets one finding per rule.

@@ -3,7 +3,7 @@
 //! Source: `StorageTool`, which formats the directories of its own `--config`; `KafkaRaftServer.initializeLogDirs`.
 
 use crate::rules::prelude::*;
-use crate::rules::storage::dirs::dirs;
+use model::storage::dirs::dirs;
 
 /// The log directory in the sample files `config/kraft/*.properties` of Kafka 3, and `config/server.properties` of Kafka 4.
 const SAMPLES: [&str; 3] =

@@ -1,10 +1,10 @@
 //! The advice on where to mount a volume, so that data survives a new container.
 
-use super::dirs::Dir;
-use super::keeper::image_volume;
-use crate::rules::mounts::is_at_or_below;
 use crate::rules::prelude::*;
 use knowledge::image::contents;
+use model::storage::dirs::Dir;
+use model::storage::keeper::image_volume;
+use model::storage::mounts::is_at_or_below;
 
 /// What to do so that the data in `dir` survives a new container; `mount` is the volume that it should have gone to.
 ///

@@ -1,10 +1,10 @@
 //! KL611: a cluster node whose data is not in a named volume.
 
 use super::advice::advice;
-use super::dirs::{Dir, dirs};
-use super::keeper::{Keeper, keeper};
-use crate::rules::mounts::has_unknown_mount;
 use crate::rules::prelude::*;
+use model::storage::dirs::{Dir, dirs};
+use model::storage::keeper::{Keeper, keeper};
+use model::storage::mounts::has_unknown_mount;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;

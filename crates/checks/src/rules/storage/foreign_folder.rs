@@ -2,11 +2,11 @@
 //!
 //! Source: `LogManager.loadLogs` and `UnifiedLog.parseTopicPartitionName` (3.0 … 4.4), which only brokers call.
 
-use super::dirs::{Dir, dirs};
-use crate::rules::mounts::{is_at_or_below, mount};
 use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::prelude::*;
 use model::PodVolume;
+use model::storage::dirs::{Dir, dirs};
+use model::storage::mounts::{is_at_or_below, mount};
 use reading::container::MountKind;
 
 const HELP: &str = "A broker takes every folder in log.dirs for a partition and stops at any other: \"is not in the form of topic-partition\".";

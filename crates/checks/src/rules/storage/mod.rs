@@ -2,11 +2,9 @@
 
 mod advice;
 mod anonymous_data_volume;
-pub(super) mod dirs;
 mod foreign_folder;
 mod harmful_value;
 mod incomplete_tiered_storage;
-pub(super) mod keeper;
 mod network_file_system;
 mod overruled_setting;
 mod retention_below_segment;

@@ -2,9 +2,9 @@
 //!
 //! Kafka renames and deletes files that are still open, and locks its directories. NFS and SMB handle both differently from a disk.
 
-use super::dirs::dirs;
-use crate::rules::mounts::{is_at_or_below, mount};
 use crate::rules::prelude::*;
+use model::storage::dirs::dirs;
+use model::storage::mounts::{is_at_or_below, mount};
 
 const HELP: &str = "Kafka deletes and renames files that are open, which fails here: the broker then gives up the whole directory. After a crash, \
                     the lock may also remain. Use a local disk; Kafka copies the data to other brokers itself.";

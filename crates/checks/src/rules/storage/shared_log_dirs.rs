@@ -5,11 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use super::dirs::{Dir, dirs};
-use super::keeper::{Keeper, keeper};
-use crate::rules::mounts::{has_unknown_mount, mount};
 use crate::rules::prelude::*;
 use model::NodeRef;
+use model::storage::dirs::{Dir, dirs};
+use model::storage::keeper::{Keeper, keeper};
+use model::storage::mounts::{has_unknown_mount, mount};
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);

@@ -1,8 +1,8 @@
 //! KL303: data in a temporary folder of the host.
 
-use super::dirs::dirs;
-use crate::rules::mounts::is_at_or_below;
 use crate::rules::prelude::*;
+use model::storage::dirs::dirs;
+use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;

@@ -1,11 +1,11 @@
 //! KL304: a data volume mounted where Kafka does not store its data.
 
 use super::advice::advice;
-use super::dirs::dirs;
-use super::keeper::{Keeper, image_volume, keeper};
-use crate::rules::mounts::{has_unknown_mount, is_at_or_below};
 use crate::rules::prelude::*;
 use knowledge::image::contents;
+use model::storage::dirs::dirs;
+use model::storage::keeper::{Keeper, image_volume, keeper};
+use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 use reading::container::MountKind;
 
 /// How many other nodes are asked for their volumes.

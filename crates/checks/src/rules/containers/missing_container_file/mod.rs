@@ -7,10 +7,10 @@ pub(crate) mod program;
 pub(crate) mod script;
 
 use super::jvm;
-use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
 use crate::rules::prelude::*;
 use knowledge::image::contents;
 use knowledge::spelling;
+use model::storage::mounts::{has_unknown_mount, is_at_or_below, mount};
 
 /// Folders in which the images have files of their own, or in which something may appear later.
 const FILLED: [&str; 9] = [

@@ -1,9 +1,9 @@
 //! KL303, KL629: volumes of pods that do not keep what is written to them.
 
-use crate::rules::mounts::mount;
 use crate::rules::prelude::*;
-use crate::rules::storage::dirs::dirs;
 use crate::rules::storage::temporary_log_dirs::severity;
+use model::storage::dirs::dirs;
+use model::storage::mounts::mount;
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {

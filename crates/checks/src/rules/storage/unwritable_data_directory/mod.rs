@@ -2,11 +2,11 @@
 
 pub(crate) mod mount;
 
-use super::dirs::{Dir, dirs, log_dirs_setting};
-use super::keeper::image_volume;
-use crate::rules::mounts::{has_unknown_mount, is_at_or_below, mount};
 use crate::rules::prelude::*;
 use knowledge::image::contents::{self, Contents};
+use model::storage::dirs::{Dir, dirs, log_dirs_setting};
+use model::storage::keeper::image_volume;
+use model::storage::mounts::{has_unknown_mount, is_at_or_below, mount};
 use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {

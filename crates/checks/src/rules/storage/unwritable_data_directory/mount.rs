@@ -6,12 +6,12 @@
 use std::fmt::Display;
 
 use crate::rules::containers::mounted_scripts::mounted_script;
-use crate::rules::mounts::is_at_or_below;
 use crate::rules::platform::kubernetes::disks::{is_local_folder, severity_on};
 use crate::rules::prelude::*;
-use crate::rules::storage::dirs::{Dir, dirs};
-use crate::rules::storage::keeper::image_volume;
 use knowledge::image::{self, contents};
+use model::storage::dirs::{Dir, dirs};
+use model::storage::keeper::image_volume;
+use model::storage::mounts::is_at_or_below;
 use model::{Pod, PodVolume};
 
 pub(crate) fn of_pods(cx: &WholeRun<'_>, out: &mut Sink) {

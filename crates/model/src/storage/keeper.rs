@@ -1,14 +1,15 @@
 //! What keeps a directory of a container: a volume, the image or the container itself.
 
 use super::dirs::{Dir, dirs};
-use crate::rules::mounts::{is_at_or_below, mount};
-use crate::rules::prelude::*;
-use knowledge::image::contents;
-use reading::container::MountKind;
+use super::mounts::{is_at_or_below, mount};
+use crate::deployment::Process;
+use crate::node::Node;
+use knowledge::image::{Family, contents};
+use reading::container::{MountKind, MountSource};
 
 /// What keeps a directory of a container.
 #[derive(Clone, Copy)]
-pub(super) enum Keeper {
+pub enum Keeper {
     /// A named volume, or a folder of the host.
     Named,
     /// An unnamed volume of this service.
@@ -22,7 +23,7 @@ pub(super) enum Keeper {
 }
 
 /// What keeps `path`.
-pub(super) fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
+pub fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
     let found = mount(process, path);
     // A volume that the image declares hides that part of a volume mounted at a parent folder.
     if let Some(own) = image_volume(node).filter(|own| is_at_or_below(path, own)) {
@@ -43,13 +44,13 @@ pub(super) fn keeper(node: &Node, process: &Process, path: &str) -> Keeper {
 }
 
 /// May a volume or a host folder have the node's data?
-pub(crate) fn may_keep_data(node: &Node, process: &Process) -> bool {
+pub fn may_keep_data(node: &Node, process: &Process) -> bool {
     let is_mounted = |dir: &Dir| mount(process, dir.path).is_some();
     !process.mounts.is_empty() && dirs(node).is_none_or(|dirs| dirs.iter().any(is_mounted))
 }
 
 /// The data volume that the image declares.
-pub(super) fn image_volume(node: &Node) -> Option<&'static str> {
+pub fn image_volume(node: &Node) -> Option<&'static str> {
     let family = node.image.family;
     let has_volume = !matches!(family, Family::Bitnami | Family::ApacheNative);
     contents::data(family).filter(|_| has_volume).map(|(folder, _)| folder)

@@ -1,18 +1,22 @@
 //! The directories in which a node stores its data.
 
-use crate::rules::prelude::*;
+use crate::node::{Lookup, Node};
+use knowledge::image::Family;
+use knowledge::kafka::setting::{Origin, Setting};
+use reading::source::Span;
 
 /// A directory that holds data.
-pub(crate) struct Dir<'n> {
-    pub(crate) path: &'n str,
+pub struct Dir<'n> {
+    /// Its absolute path, without a slash at the end.
+    pub path: &'n str,
     /// Where it is set, if it is.
-    pub(super) set: Option<Span>,
+    pub set: Option<Span>,
     /// The key or variable that sets it; `None` if that one lists several directories.
-    pub(super) setting: Option<&'n str>,
+    pub setting: Option<&'n str>,
 }
 
 /// The directories of a node, when all of them are known.
-pub(crate) fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
+pub fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
     let set = |key: &str| node.settings.get(key).filter(|s| !s.value.as_str().trim().is_empty());
     let name = |setting: &'n Setting| match setting.origin {
         Origin::Image => log_dirs_setting(node),
@@ -41,7 +45,7 @@ pub(crate) fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
 }
 
 /// The key or variable with which a user sets `log.dirs`.
-pub(super) fn log_dirs_setting(node: &Node) -> &'static str {
+pub fn log_dirs_setting(node: &Node) -> &'static str {
     match node.image.family {
         _ if node.entry.is_none() => "log.dirs",
         Family::Bitnami => "KAFKA_CFG_LOG_DIRS",

@@ -1,0 +1,170 @@
+//! The disks behind the directories of a node. They outlast its settings, so they say which node it is.
+
+use std::fmt;
+
+use super::dirs::dirs;
+use super::keeper::{Keeper, keeper};
+use super::mounts::{has_unknown_mount, is_at_or_below, mount};
+use crate::deployment::{Deployment, Platform};
+use crate::node::Node;
+use crate::tables::Model;
+use reading::container::{Mount, MountSource};
+use reading::source::{Span, path};
+use reading::text::{HOLE, Text};
+
+/// What keeps files. A name may have holes.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub enum Disk {
+    /// A volume of the container engine, by its real name.
+    Volume(String),
+    /// A claim of Kubernetes, by its real name. For a StatefulSet, that lacks the number of the pod.
+    Claim(String),
+    /// The file system of the machine.
+    Machine,
+    /// Nothing: the files go with their container, or are in `/tmp`.
+    Temporary,
+    /// The files do not say.
+    Unknown,
+}
+
+/// A directory of a node, and where it really is.
+#[derive(Debug, Clone)]
+pub struct DataDir<'m> {
+    /// Its path, as Kafka sees it.
+    pub path: &'m str,
+    /// What keeps it.
+    pub disk: Disk,
+    /// Its path on that disk; empty for the top of a volume.
+    pub inside: String,
+    /// The mount that leads there.
+    pub mount: Option<&'m Mount>,
+    /// Where the files set its path, if they do.
+    pub set: Option<Span>,
+    /// It is one of `log.dirs`.
+    pub has_partitions: bool,
+    /// The metadata log is there: it is `metadata.log.dir`, or else the first of `log.dirs`.
+    pub has_metadata: bool,
+}
+
+impl DataDir<'_> {
+    /// Do its files certainly outlast a restart?
+    pub fn lasts(&self) -> bool {
+        !matches!(self.disk, Disk::Temporary | Disk::Unknown)
+    }
+
+    /// Do both lead to the same files, on one machine? `None` if that is unknown.
+    pub fn is_same(&self, other: &DataDir<'_>) -> Option<bool> {
+        // A folder beside a compose file moves with it.
+        let beside = |dir: &DataDir<'_>| match &dir.mount?.source {
+            MountSource::Bind(written, _) => Some(path::join(written.as_str(), dir.below_mount())),
+            _ => None,
+        };
+        let is_open = |dir: &DataDir<'_>| dir.disk == Disk::Unknown || dir.to_string().contains(HOLE);
+        if self.lasts() && (&self.disk, &self.inside) == (&other.disk, &other.inside) {
+            return Some(true);
+        }
+        (!is_open(self) && !is_open(other))
+            .then(|| self.lasts() && beside(self).is_some_and(|own| Some(own) == beside(other)))
+    }
+
+    /// Its path below its mount.
+    pub fn below_mount(&self) -> &str {
+        let target = self.mount.map_or("", |mount| mount.target.as_str().trim_end_matches('/'));
+        self.path.strip_prefix(target).unwrap_or(self.path).trim_start_matches('/')
+    }
+}
+
+/// `the folder logs of the volume shop_data`
+impl fmt::Display for DataDir<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let (kind, name) = match &self.disk {
+            Disk::Volume(name) => ("volume", name),
+            Disk::Claim(name) => ("claim", name),
+            Disk::Machine if self.mount.is_some() => return write!(f, "{} on the host", self.inside),
+            Disk::Machine | Disk::Temporary | Disk::Unknown => return f.write_str(self.path),
+        };
+        match self.inside.as_str() {
+            "" => write!(f, "the {kind} {name}"),
+            inside => write!(f, "the folder {inside} of the {kind} {name}"),
+        }
+    }
+}
+
+impl Model {
+    /// The directories of a node, each once; none if they are unknown.
+    pub fn data_dirs<'m>(&'m self, node: &'m Node) -> Vec<DataDir<'m>> {
+        let mut all = dirs(node).unwrap_or_default();
+        let has_own =
+            node.settings.get("metadata.log.dir").is_some_and(|s| !s.value.as_str().trim().is_empty());
+        let own = has_own.then(|| all.pop()).flatten();
+        let metadata = own.as_ref().or(all.first()).map(|dir| dir.path).filter(|_| node.is_kraft());
+        let partitions = all.len();
+        all.extend(own.filter(|own| all.iter().all(|dir| dir.path != own.path)));
+        let located = all.into_iter().enumerate().map(|(at, dir)| {
+            let mut found = DataDir {
+                path: dir.path,
+                disk: Disk::Unknown,
+                inside: String::new(),
+                mount: self.process_of(node).and_then(|process| mount(process, dir.path)),
+                set: dir.set,
+                has_partitions: at < partitions,
+                has_metadata: metadata == Some(dir.path),
+            };
+            (found.disk, found.inside) = self.locate(node, &found);
+            found
+        });
+        located.collect()
+    }
+
+    /// Does a disk certainly keep data of this node?
+    pub fn keeps_data(&self, node: &Node) -> bool {
+        self.data_dirs(node).iter().any(DataDir::lasts)
+    }
+
+    fn locate(&self, node: &Node, dir: &DataDir<'_>) -> (Disk, String) {
+        let nowhere = |disk| (disk, String::new());
+        let Some((process, deployment)) = self.process_of(node).zip(self.deployment_of(node.process)) else {
+            return if node.run_volumes.is_empty() { on_machine(dir.path) } else { nowhere(Disk::Unknown) };
+        };
+        let inside = dir.below_mount();
+        match (keeper(node, process, dir.path), dir.mount.map(|mount| &mount.source)) {
+            _ if deployment.is_workflow() => nowhere(Disk::Temporary),
+            _ if has_unknown_mount(process) || matches!(deployment.platform, Platform::Dockerfile) => {
+                nowhere(Disk::Unknown)
+            }
+            // Kubernetes ignores the volumes that an image declares.
+            (_, Some(MountSource::Volume(name))) if deployment.is_kubernetes() => {
+                (Disk::Claim(format!("{name}-{process}")), inside.to_owned())
+            }
+            (_, Some(MountSource::Named(_))) => nowhere(Disk::Unknown),
+            (Keeper::Named, Some(MountSource::Volume(key))) => in_volume(deployment, key, inside),
+            (Keeper::Named, Some(MountSource::Bind(written, found))) => {
+                on_machine(&path::join(found.as_deref().unwrap_or(written.as_str()), inside))
+            }
+            _ => nowhere(Disk::Temporary),
+        }
+    }
+}
+
+fn on_machine(folder: &str) -> (Disk, String) {
+    (if is_at_or_below(folder, "/tmp") { Disk::Temporary } else { Disk::Machine }, path::normalise(folder))
+}
+
+/// The engine knows a volume by the name that the files fix, or else by its key behind the name of the project.
+fn in_volume(deployment: &Deployment, key: &Text, inside: &str) -> (Disk, String) {
+    let declared = deployment.volumes.iter().find(|volume| volume.name.as_str() == key.as_str());
+    if let Some(device) = declared.and_then(|volume| volume.device.as_ref()) {
+        let is_memory = device.as_str() == "tmpfs";
+        return if is_memory {
+            (Disk::Temporary, String::new())
+        } else {
+            on_machine(&path::join(device.as_str(), inside))
+        };
+    }
+    let name = match (declared.and_then(|volume| volume.fixed_name.as_ref()), &deployment.name) {
+        (Some(fixed), _) => fixed.to_string(),
+        (None, Some(project)) => format!("{project}_{key}"),
+        (None, None) => format!("{HOLE}_{key}"),
+    };
+    (Disk::Volume(name), inside.to_owned())
+}
