@@ -265,5 +265,20 @@ rules! {
     KL902 "unknown-rule" "a rule that does not exist, in a comment or in the settings" Error Hygiene (None) (None) "0.1.0" log [] hidden_by [];
     KL903 "partly-seen" "something that kraftlint could not see, so some checks were skipped" Info Hygiene (None) (None) "0.1.0" log [] hidden_by [];
     KL904 "policy-violation" "a setting that breaks a rule of your own" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
-    KL950 "node-id-changed" "a node that keeps its disk gets another id" Error RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log [] hidden_by [];
+    KL950 "node-id-changed" "a node that keeps its disk gets another id" Error RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log ["Stored node id … doesn't match previous node id …"] hidden_by [];
+    KL951 "cluster-id-changed" "a node is formatted at its start with another cluster id than its disk has" Error RefusesStart (Some(RefusedBy::Format)) (None) "0.1.0" log ["Invalid cluster.id in: …. Expected …, but read …"] hidden_by [];
+    KL952 "data-directory-changed" "a node no longer finds a directory in which it has data" Warning DataAtRisk (None) (None) "0.1.0" log ["marked stray and renamed to", "Duplicate log directories for … are found"] hidden_by [];
+    KL953 "metadata-log-moved" "Kafka looks for the metadata log in another directory than the one that has it" Warning RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log ["Found unexpected metadata location in data directory"] hidden_by [];
+    KL954 "new-directory-not-formatted" "a node gets one more log directory, which nothing formats" Warning RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log ["No `meta.properties` found in"] hidden_by [];
+    KL955 "image-family-changed" "an image of another family gets the volume, with another user or another folder" Warning RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log ["is not in the form of topic-partition"] hidden_by [];
+    KL956 "voters-changed" "the voters of a quorum that has data change" Error DataAtRisk (None) (None) "0.1.0" log ["Truncated to offset 0 from Fetch response from leader", "marked stray and renamed to", "Configured voter set: … is different from the voter set read from the state file"] hidden_by [];
+    KL957 "quorum-kind-changed" "a quorum that has data goes from static to dynamic in the files alone, or back" Error CannotJoin (None) (None) "0.1.0" log ["Shutting down because we were unable to register with the controller quorum"] hidden_by [];
+    KL958 "broker-removed" "a broker that has data leaves its cluster" Warning DataAtRisk (None) (None) "0.1.0" log ["Expiring … record(s) for"] hidden_by [];
+    KL959 "zookeeper-dropped" "a broker that has data goes from ZooKeeper to KRaft without the migration" Error DataAtRisk (None) (None) "0.1.0" log ["marked stray and renamed to"] hidden_by [];
+    KL960 "release-lowered" "a node that has data goes back to an earlier minor release" Warning RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log ["No MetadataVersion with feature level"] hidden_by [];
+    KL961 "listener-breaks-rolling-restart" "old and new nodes cannot connect to each other during a rolling restart" Warning CannotJoin (None) (None) "0.1.0" log ["Unexpected handshake request with client mechanism"] hidden_by [];
+    KL962 "retention-lowered" "the brokers keep less than they did" Warning DataAtRisk (None) (None) "0.1.0" log [] hidden_by [];
+    KL963 "writes-refused-after-change" "the brokers refuse writes that they took before" Warning Misbehaves (None) (None) "0.1.0" log ["is insufficient to satisfy the min.isr requirement"] hidden_by [];
+    KL964 "authorizer-turned-on" "a cluster that has users gets an authorizer before it has ACLs" Warning Misbehaves (None) (None) "0.1.0" log ["is Denied operation"] hidden_by [];
+    KL965 "change-has-no-effect" "a value that Kafka only reads when it creates the cluster or a topic" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
 }

@@ -81,8 +81,9 @@ pub(super) fn search_changes(
     let changes = compare(before.side(), Side { model: &loaded.model, clusters: &loaded.clusters });
     parallel::in_parts(&changes, |part| {
         let mut found = Sink::new();
-        for (change, one) in
-            part.iter().filter_map(|change| Some((change, OneChange::new(&cx, before, change)?)))
+        for (change, one) in part
+            .iter()
+            .filter_map(|change| Some((change, OneChange::new(&cx, before, &loaded.clusters, change)?)))
         {
             for check in checks.iter().copied().flatten() {
                 let Sees::Change(look) = check.sees else { continue };

@@ -1,8 +1,42 @@
 //! What the step from an earlier revision of the files does to a cluster that runs.
 
-mod node_id;
+mod advice;
+mod authorizer_turned_on;
+mod broker_removed;
+mod cluster_id_changed;
+mod data_directory_changed;
+mod image_family_changed;
+mod listener_changed;
+mod metadata_log_moved;
+mod new_directory;
+mod no_effect;
+mod node_id_changed;
+mod quorum_kind_changed;
+mod release_lowered;
+mod retention_lowered;
+mod values;
 pub(super) mod view;
+mod voters_changed;
+mod writes_refused;
+mod zookeeper_dropped;
 
 use super::check::*;
 
-pub(super) const CHECKS: &[Check] = &[change(node_id::check, &[KL950])];
+pub(super) const CHECKS: &[Check] = &[
+    change(node_id_changed::check, &[KL950]),
+    change(cluster_id_changed::check, &[KL951]),
+    change(data_directory_changed::check, &[KL952]),
+    change(metadata_log_moved::check, &[KL953]),
+    change(new_directory::check, &[KL954]),
+    change(image_family_changed::check, &[KL955]),
+    change(voters_changed::check, &[KL956]),
+    change(quorum_kind_changed::check, &[KL957]),
+    change(broker_removed::check, &[KL958]),
+    change(zookeeper_dropped::check, &[KL959]),
+    change(release_lowered::check, &[KL960]),
+    change(listener_changed::check, &[KL961]),
+    change(retention_lowered::check, &[KL962]),
+    change(writes_refused::check, &[KL963]),
+    change(authorizer_turned_on::check, &[KL964]),
+    change(no_effect::check, &[KL965]),
+];

@@ -1,9 +1,11 @@
 //! What a check of a change sees: one cluster in two revisions.
 
+use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use crate::rules::prelude::*;
 use crate::rules::revision::Revision;
+use model::Clusters;
 use model::change::{ClusterChange, NodeChange};
 use model::storage::disks::DataDir;
 
@@ -14,16 +16,28 @@ pub(crate) struct OneChange<'m> {
     pub(crate) before: &'m Revision,
     pub(crate) nodes: &'m [NodeChange<'m>],
     pub(crate) old_cluster: &'m Cluster,
+    pub(crate) cluster: &'m Cluster,
 }
 
 impl<'m> OneChange<'m> {
     pub(crate) fn new(
         context: &'m Context<'m>,
         before: &'m Revision,
+        clusters: &'m Clusters,
         change: &'m ClusterChange<'m>,
     ) -> Option<OneChange<'m>> {
-        let old_cluster = before.clusters.get(change.before.filter(|_| change.after.is_some())?)?;
-        Some(OneChange { context, before, nodes: &change.nodes, old_cluster })
+        let (old_cluster, cluster) = (before.clusters.get(change.before?)?, clusters.get(change.after?)?);
+        Some(OneChange { context, before, nodes: &change.nodes, old_cluster, cluster })
+    }
+
+    /// Its nodes in the earlier revision.
+    pub(crate) fn earlier(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        self.nodes.iter().filter_map(|node| node.before)
+    }
+
+    /// Its nodes now.
+    pub(crate) fn later(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+        self.nodes.iter().filter_map(|node| node.after)
     }
 
     /// The nodes that stay: the earlier one and the later one.
@@ -34,6 +48,76 @@ impl<'m> OneChange<'m> {
     /// Those of them that have data.
     pub(crate) fn pairs_with_data(&self) -> impl Iterator<Item = (&'m Node, &'m Node)> + Clone {
         self.pairs().filter(|(old, _)| self.has_data(old))
+    }
+
+    /// Judges each of them on its own.
+    pub(crate) fn each_with_data(
+        &self,
+        out: &mut Sink,
+        judge: impl Fn(&'m Node, &'m Node) -> Option<Diagnostic>,
+    ) {
+        out.extend(self.pairs_with_data().filter_map(|(old, new)| Some(judge(old, new)?.node(&new.name))));
+    }
+
+    /// The same for a change of the whole cluster, which is reported once.
+    pub(crate) fn once_with_data(
+        &self,
+        out: &mut Sink,
+        judge: impl Fn(&'m Node, &'m Node) -> Option<Diagnostic>,
+    ) {
+        let mut found = Sink::new();
+        self.each_with_data(&mut found, judge);
+        out.extend(OneChange::together(found));
+    }
+
+    /// The same for the settings of brokers.
+    pub(crate) fn once_for_brokers(
+        &self,
+        out: &mut Sink,
+        judge: impl Fn(&'m Node, &'m Node) -> Option<Diagnostic>,
+    ) {
+        let is_broker = |node: &Node| node.roles().is_some_and(|roles| roles.broker || !roles.controller);
+        self.once_with_data(out, |old, new| (is_broker(old) && is_broker(new)).then(|| judge(old, new))?);
+    }
+
+    /// One finding for all nodes that had the same value, with a label for each.
+    pub(crate) fn together(found: impl IntoIterator<Item = Diagnostic>) -> impl Iterator<Item = Diagnostic> {
+        let mut merged: BTreeMap<(Severity, String), Diagnostic> = BTreeMap::new();
+        for finding in found {
+            let key = (finding.severity, finding.primary.message.to_string());
+            let all = match merged.remove(&key) {
+                Some(first) => finding
+                    .nodes
+                    .iter()
+                    .fold(first.related(finding.primary.span, "here too"), |all, name| all.node(name)),
+                None => finding,
+            };
+            merged.insert(key, all);
+        }
+        merged.into_values()
+    }
+
+    /// The directories that the node certainly loses, and those that it certainly gains.
+    pub(crate) fn changed_dirs<'n>(
+        &self,
+        old: &'n Node,
+        new: &'n Node,
+    ) -> (Vec<DataDir<'n>>, Vec<DataDir<'n>>)
+    where
+        'm: 'n,
+    {
+        let (had, has) = (self.before.model.data_dirs(old), self.context.model.data_dirs(new));
+        let only = |own: &[DataDir<'n>], others: &[DataDir<'n>]| {
+            let differs = |a: &DataDir<'_>, b: &DataDir<'_>| {
+                a.is_same(b) == Some(false) && (a.lasts() || b.lasts() || a.path != b.path)
+            };
+            Vec::from_iter(
+                own.iter()
+                    .filter(|dir| !others.is_empty() && others.iter().all(|other| differs(dir, other)))
+                    .cloned(),
+            )
+        };
+        (only(&had, &has), only(&has, &had))
     }
 
     /// A directory that the node has before and after, as it is after.

@@ -1,26 +1,31 @@
 //! KL950: a node that keeps its disk gets another id.
 
+use super::advice::{numbered, reassign};
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    out.extend(cx.pairs_with_data().filter_map(|(old, new)| judge(cx, old, new)));
+    cx.each_with_data(out, |old, new| judge(cx, old, new));
 }
 
 fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
     let (was, id) = old.id().zip(new.id()).filter(|(was, id)| was != id && *was >= 0)?;
     let (setting, dir) = (new.id_setting()?, cx.kept_dir(old, new)?);
+    let other_way = match old.is_controller() {
+        true => "The quorum knows a controller by its id, so another id takes another voter: see `kraftlint explain KL956`.".to_owned(),
+        false => {
+            let add = format!("Add a broker with the id {id} and an empty disk.");
+            let plan = reassign(new, &format!("with {id} in place of {was}"));
+            format!("To get another one: {}", numbered([&add, &plan, "Remove the old broker."]))
+        }
+    };
     let message =
         format!("the id of {new} changes from {was} to {id}, but {dir} was formatted for node {was}");
     let finding = Diagnostic::at(Code::KL950, setting.place(), message)
         .label(format!("was {was}"))
         .related_if(dir.mount.map(|mount| &mount.target), "has the old id")
         .help(format!(
-            "Kafka does not start: `Stored node id {id} doesn't match previous node id {was}`. Keep the id {was}. To get another one:\n\
-             1. Add a node with the id {id} and an empty disk.\n\
-             2. Move the partitions there: `{}`.\n\
-             3. Remove the old node.",
-            "kafka-reassign-partitions.sh"
+            "Kafka does not start, because meta.properties has the old id. Keep the id {was}. {other_way}"
         ))
         .key(setting.key());
-    Some(finding.node(&new.name))
+    Some(finding)
 }

@@ -1,0 +1,28 @@
+//! KL960: a node goes back to an earlier minor release, which may not know the cluster's metadata.version.
+
+use super::advice::{admin, numbered};
+use crate::rules::prelude::*;
+
+pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    cx.once_with_data(out, |old, new| judge(cx, old, new));
+}
+
+fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
+    let ((old_major, old_minor, _), (major, minor, _)) =
+        (old.versions.oldest()?.parts(), new.versions.newest()?.parts());
+    cx.kept_dir(old, new)
+        .filter(|_| (major, minor) < (old_major, old_minor) && old.is_kraft() && new.is_kraft())?;
+    let (was, is) = (old.versions.describe(), new.versions.describe());
+    let place = new.evidence.iter().find_map(|evidence| evidence.span).unwrap_or(new.anchor);
+    let steps = numbered([
+        format!("Run `{} describe`.", admin(old, "features")),
+        format!(
+            "Go back only if the finalized metadata.version is {major}.{minor} or lower. It can rarely be lowered."
+        ),
+    ]);
+    let finding = Diagnostic::new(Code::KL960, place, format!("the release changes from Kafka {was} to the older {is}"))
+        .label(format!("was {was}"))
+        .help(format!("If the cluster was created with the newer release, or its metadata.version was raised since, the node does not start. {steps}"))
+        .key("metadata.version");
+    Some(finding)
+}
