@@ -11,12 +11,17 @@ pub(super) fn tool(node: &Node, name: &str) -> String {
 
 /// The same, with the option that leads it to the cluster.
 pub(super) fn admin(node: &Node, name: &str) -> String {
+    format!("{} --bootstrap-server {}", tool(node, name), server(node))
+}
+
+/// An address of this broker.
+pub(super) fn server(node: &Node) -> String {
     let listeners = node.advertised_listeners();
     let reachable = listeners.iter().find_map(|own| {
         let host = own.listener.host().filter(|host| !host.is_empty() && !address::is_wildcard(host))?;
         Some(format!("{host}:{}", own.listener.port()?))
     });
-    format!("{} --bootstrap-server {}", tool(node, name), reachable.as_deref().unwrap_or("BROKER:PORT"))
+    reachable.unwrap_or_else(|| "BROKER:PORT".to_owned())
 }
 
 /// The step that moves partitions. `plan` says where to.

@@ -1,6 +1,6 @@
 //! KL958: a broker that has data leaves its cluster.
 
-use super::advice::{admin, numbered, reassign};
+use super::advice::{numbered, reassign, server, tool};
 use crate::rules::prelude::*;
 use model::change::NodeChange;
 
@@ -53,8 +53,9 @@ fn judge(cx: &OneChange<'_>, node: NodeChange<'_>, other: &Node) -> Option<Diagn
         }
     };
     let unregister = format!(
-        "Run `{} unregister --id {}`.",
-        admin(other, "cluster"),
+        "Run `{} unregister --bootstrap-server {} --id {}`.",
+        tool(other, "cluster"),
+        server(other),
         old.id().map_or("ID".to_owned(), |id| id.to_string())
     );
     let plan = reassign(other, &format!("without {whom}"));

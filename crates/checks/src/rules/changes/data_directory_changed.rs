@@ -23,7 +23,8 @@ fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
     let Some(to) = heir.or_else(|| added.iter().find(|dir| dir.has_partitions)) else {
         return Some(dropped(new, from, dirs.first()?).key(key));
     };
-    let message = format!("the {what} directory of {new} changes from {from} to {to}");
+    let lasts = if to.lasts() { "" } else { ", which does not last" };
+    let message = format!("the {what} directory of {new} changes from {from} to {to}{lasts}");
     let finding = match to.mount.filter(|_| to.path == from.path) {
         Some(Mount { source: MountSource::Volume(name) | MountSource::Bind(name, _), .. }) => {
             Diagnostic::at(Code::KL952, name.slice(), message)
@@ -32,14 +33,12 @@ fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
     };
     let outcome = match &to.disk {
         Disk::Temporary => {
-            format!("The node starts without its {what}, and what it writes from then on does not last.")
+            format!("The node starts without its {what}.")
         }
         disk if *disk == from.disk && (to.inside.is_empty() || is_at_or_below(&from.inside, &to.inside)) => {
             "Kafka takes the old directory in there for a partition, and does not start.".to_owned()
         }
-        _ => format!(
-            "Nothing moves the files: the node starts without its {what} if it is formatted, and else not at all."
-        ),
+        _ => format!("Nothing moves the files, so the node starts without its {what}, or not at all."),
     };
     Some(finding.label(format!("was {from}")).help(format!("{outcome} {}", way(from, to))).key(key))
 }

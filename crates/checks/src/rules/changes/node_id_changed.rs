@@ -10,8 +10,19 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
     let (was, id) = old.id().zip(new.id()).filter(|(was, id)| was != id && *was >= 0)?;
     let (setting, dir) = (new.id_setting()?, cx.kept_dir(old, new)?);
+    if old.name != new.name && cx.earlier().any(|other| other.name == new.name) {
+        let message = format!("{} now gets {dir}, which was formatted for node {was}", new.title());
+        let finding = Diagnostic::new(Code::KL950, dir.mount.map_or(dir.set.unwrap_or(new.anchor), |mount| mount.target.span()), message)
+            .label(format!("was the disk of {old}"))
+            .related_value(setting.place(), "its id")
+            .help("Kafka does not start, because meta.properties has the other id. Give each node the disk that it had.");
+        return Some(finding.key(setting.key()));
+    }
     let other_way = match old.is_controller() {
-        true => "The quorum knows a controller by its id, so another id takes another voter: see `kraftlint explain KL956`.".to_owned(),
+        true => {
+            "A controller with another id is another voter; `kraftlint explain KL956` shows how to add one."
+                .to_owned()
+        }
         false => {
             let add = format!("Add a broker with the id {id} and an empty disk.");
             let plan = reassign(new, &format!("with {id} in place of {was}"));

@@ -8,10 +8,8 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
-    let ((old_major, old_minor, _), (major, minor, _)) =
-        (old.versions.oldest()?.parts(), new.versions.newest()?.parts());
-    cx.kept_dir(old, new)
-        .filter(|_| (major, minor) < (old_major, old_minor) && old.is_kraft() && new.is_kraft())?;
+    let (major, minor) = minor_release(new).filter(|is| Some(*is) < minor_release(old))?;
+    cx.kept_dir(old, new).filter(|_| old.is_kraft() && new.is_kraft())?;
     let (was, is) = (old.versions.describe(), new.versions.describe());
     let place = new.evidence.iter().find_map(|evidence| evidence.span).unwrap_or(new.anchor);
     let steps = numbered([
@@ -25,4 +23,10 @@ fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
         .help(format!("If the cluster was created with the newer release, or its metadata.version was raised since, the node does not start. {steps}"))
         .key("metadata.version");
     Some(finding)
+}
+
+/// `None` for a tag such as `latest`, which does not say what the cluster has run.
+fn minor_release(node: &Node) -> Option<(u32, u32)> {
+    let (major, minor, _) = node.versions.oldest()?.parts();
+    node.versions.within(VersionSet::minor(major, minor)).then_some((major, minor))
 }

@@ -56,9 +56,10 @@ fn of_static(cx: &OneChange<'_>) -> Option<Diagnostic> {
             "This works from Kafka 3.8 on if all voters have caught up and you restart one node at a time, but Kafka does not support it.".to_owned(),
         ),
     };
-    let mut steps = to_dynamic(node);
-    steps.extend((stay.len() < is.len()).then(|| add(node)));
-    steps.extend((stay.len() < was.len()).then(|| remove(node)));
+    let broker = cx.earlier().find(|old| old.is_broker()).unwrap_or(node);
+    let mut steps = to_dynamic(broker);
+    steps.extend((stay.len() < is.len()).then(|| add(broker)));
+    steps.extend((stay.len() < was.len()).then(|| remove(broker)));
     let (setting, _) = node.voters()?;
     let message = format!("the static voters change from {} to {}", ids(&was), ids(&is));
     let finding = Diagnostic::at(Code::KL956, setting.place(), message)
