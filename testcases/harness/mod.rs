@@ -25,6 +25,7 @@ mod pages;
 mod policies;
 mod projects;
 mod recorded;
+mod rollouts;
 mod run;
 mod schemas;
 mod secrets;
@@ -54,6 +55,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(pages::trials(&pages, &cases));
     trials.extend(clients::trials());
     trials.extend(clusters::trials());
+    trials.extend(rollouts::trials());
     trials.extend(seeded_faults::trials());
     trials.extend(servers::trials());
     trials.extend(verdicts::trials());

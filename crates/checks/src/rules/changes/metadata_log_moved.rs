@@ -23,7 +23,7 @@ fn judge(cx: &OneChange<'_>, old: &Node, new: &Node) -> Option<Diagnostic> {
     );
     let shift = format!("Move the folder __cluster_metadata-0 from {} to {}.", from.path, to.path);
     let steps = match is_new {
-        true => numbered(["Stop the node.", &format, &shift, "Start it."]),
+        true => numbered(["Stop the node.", &shift, &format, "Start it."]),
         false => numbered(["Stop the node.", &shift, "Apply this change, and start it."]),
     };
     let message = format!("the metadata log of {new} changes from {} to {}{why}", from.path, to.path);
