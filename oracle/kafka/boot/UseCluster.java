@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -21,6 +22,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -31,8 +33,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * <p>The first argument is the limit of each step in milliseconds. Each further one is a property file of a client; its name says
  * what the client does: {@code producer.properties} writes a record to the topic {@code orders}, {@code consumer.properties} reads
  * one as a member of a group, {@code admin.properties} lists the topics, and {@code everything.properties} creates the topic and
- * does all of it, and a transaction. Several clients run at the same time. Standard output has one line for each: its file, a tab, and
- * {@code works} or the error.
+ * does all of it, and a transaction. {@code history.properties} writes a record, and reads it and those of its earlier runs, whose
+ * number is the setting {@code written}. Several clients run at the same time. Standard output has one line for each: its file, a
+ * tab, and {@code works} or the error.
  */
 public final class UseCluster {
     private static final int PARTITIONS = 3;
@@ -40,6 +43,8 @@ public final class UseCluster {
     private final Properties settings;
     private final int limit;
     private final String topic;
+    /** Which replicas were not in sync in time, or null. */
+    private String lagging;
 
     private UseCluster(Properties settings, int limit) {
         this.settings = settings;
@@ -80,6 +85,8 @@ public final class UseCluster {
                 client.consume();
             } else if (name.startsWith("admin")) {
                 client.list();
+            } else if (name.startsWith("history")) {
+                client.history();
             } else {
                 client.everything();
             }
@@ -118,6 +125,8 @@ public final class UseCluster {
     private static void step(String name, Action action) throws Step {
         try {
             action.run();
+        } catch (Step known) {
+            throw known;
         } catch (Exception error) {
             throw new Step(name, error);
         }
@@ -129,6 +138,66 @@ public final class UseCluster {
         step("read as a group", this::consume);
         settings.put("transactional.id", "check");
         step("write in a transaction", this::produce);
+    }
+
+    /** The name of a step says what is wrong if it fails. Replicas that are out of sync come last, because clients still work. */
+    private void history() throws Step {
+        int written = Integer.parseInt(settings.getProperty("written"));
+        if (written == 0) {
+            step("writes failed", this::create);
+        } else {
+            step("partitions offline", this::awaitReplicas);
+        }
+        // Writing comes first: without enough replicas, a leader also hides messages that it still has.
+        step("writes failed", this::produce);
+        step("messages lost", () -> count(written + 1));
+        if (lagging != null) {
+            throw new Step("replicas out of sync", new IllegalStateException(lagging));
+        }
+    }
+
+    /** Waits until all replicas are in sync, as an operator does before the next restart. Fails unless each partition has a leader. */
+    private void awaitReplicas() throws Exception {
+        try (Admin admin = Admin.create(with(Map.of("default.api.timeout.ms", limit, "request.timeout.ms", limit / 2)))) {
+            if (!admin.listTopics().names().get().contains(topic)) {
+                throw new Step("topics lost", new IllegalStateException("the topic is not there"));
+            }
+            long end = System.currentTimeMillis() + limit;
+            long offline;
+            long behind;
+            do {
+                Thread.sleep(200);
+                var partitions = admin.describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
+                offline = partitions.stream().filter(each -> each.leader() == null || each.leader().isEmpty()).count();
+                behind = partitions.stream().filter(each -> each.isr().size() < each.replicas().size()).count();
+            } while (offline + behind > 0 && System.currentTimeMillis() < end);
+            if (offline > 0) {
+                throw new IllegalStateException(offline + " of " + PARTITIONS + " partitions have no leader");
+            }
+            lagging = behind > 0 ? behind + " of " + PARTITIONS + " partitions are under-replicated" : null;
+        }
+    }
+
+    /** Reads each partition from its beginning, and fails unless it has this number of records. */
+    private void count(int written) throws Exception {
+        Properties all = with(Map.of("default.api.timeout.ms", limit, "allow.auto.create.topics", false));
+        KafkaConsumer<byte[], byte[]> consumer = new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+        try {
+            consumer.assign(IntStream.range(0, PARTITIONS).mapToObj(number -> new TopicPartition(topic, number)).toList());
+            consumer.seekToBeginning(consumer.assignment());
+            int[] seen = new int[PARTITIONS];
+            int found = 0;
+            for (long end = System.currentTimeMillis() + limit; found < written * PARTITIONS;) {
+                if (System.currentTimeMillis() > end) {
+                    throw new IllegalStateException(found + " of " + written * PARTITIONS + " messages read");
+                }
+                for (var read : consumer.poll(Duration.ofMillis(200))) {
+                    found += ++seen[read.partition()] <= written ? 1 : 0;
+                }
+            }
+        } finally {
+            consumer.close(Duration.ofMillis(200));
+        }
     }
 
     private void create() throws Exception {

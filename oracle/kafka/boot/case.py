@@ -33,7 +33,7 @@ class Outcome:
 
 @dataclasses.dataclass(frozen=True)
 class Case:
-    """Files of machines (see cluster.py), and what kraftlint must find if the cluster does not work."""
+    """Files of machines (see machines.py), and what kraftlint must find if the cluster does not work."""
 
     name: str
     about: str

@@ -12,9 +12,14 @@ PASSWORD = "store-pass"
 # One certificate per name. The trust store has all of them but the one of `stranger`.
 CERTIFICATES = ["kafka-a", "kafka-b", "kafka-c", "app", "stranger"]
 PROGRAMS = {
+    "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
+    "kafka-configs.sh": "kafka.admin.ConfigCommand",
     "kafka-console-consumer.sh": "org.apache.kafka.tools.consumer.ConsoleConsumer",
     "kafka-console-producer.sh": "org.apache.kafka.tools.ConsoleProducer",
     "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
+    "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
+    "kafka-metadata-quorum.sh": "org.apache.kafka.tools.MetadataQuorumCommand",
+    "kafka-reassign-partitions.sh": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
     "kafka-storage.sh": "kafka.tools.StorageTool",
     "kafka-topics.sh": "org.apache.kafka.tools.TopicCommand",
 }
@@ -83,7 +88,7 @@ def java(release: str, hosts: pathlib.Path, megabytes: int = 320) -> list[str]:
 
 def write_programs(folder: pathlib.Path, release: str, hosts: pathlib.Path) -> None:
     """Writes Kafka's shell scripts as a machine has them, for the scripts of the cases."""
-    folder.mkdir(parents=True)
+    folder.mkdir(exist_ok=True)
     command = " ".join(f"'{word}'" for word in [*java(release, hosts, 200), "-cp", class_path(release)])
     for name, program in PROGRAMS.items():
         if name == "kafka-console-producer.sh" and release.startswith("3."):

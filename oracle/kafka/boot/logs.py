@@ -19,6 +19,12 @@ TELLING_INFO = re.compile(
     r"Unable to register|match the local key|INCONSISTENT_|INVALID_VOTER|Fencing broker|Failed authentication|Invalid receive"
     r"|SASL handshake|INVALID_REPLICATION_FACTOR|NotEnoughReplicas|Shrinking ISR"
 )
+# What a node logs when it drops its metadata, drops messages, or creates an empty one.
+LOSS = [
+    re.compile(r"Truncated to offset 0 from Fetch"),
+    re.compile(r"marked stray|Deleted log for partition|due to log retention"),
+    re.compile(r"Created log for partition"),
+]
 EXCEPTION = re.compile(r"(?:Caused by: |Exception in thread \S+ )?([\w.$]+(?:Exception|Error|Fault)\b.*)")
 
 
@@ -49,6 +55,12 @@ def telling(log: str) -> str:
                 causes.append(cause.group(1))
         found.setdefault("ERROR" if level == "FATAL" else level, f"{text} < {causes[-1]}" if causes else text)
     return found.get("ERROR") or found.get("INFO") or found.get("WARN") or ""
+
+
+def loss(log: str) -> str:
+    """The line that shows that data was given up, or that a partition started again from nothing."""
+    line = next((line for sign in LOSS for line in log.splitlines() if sign.search(line)), "")
+    return re.sub(r"^\[[^]]*] \w+ | \([\w.$]+\)$", "", line)
 
 
 def last_line(output: str) -> str:

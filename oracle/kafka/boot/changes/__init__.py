@@ -1,0 +1,1 @@
+"""The changes to clusters that have data, by theme."""

@@ -1,0 +1,127 @@
+"""Log directories and the metadata log."""
+
+from __future__ import annotations
+
+from change import Change, Files, Step
+
+from changes.states import DATA, NEW, OLD, formats, reassign, single
+
+OTHER = "/var/lib/kafka/other"
+METADATA = "/var/lib/kafka/metadata"
+LOG = "__cluster_metadata-0"
+
+
+def dirs(*log_dirs: str, metadata: str | None = None) -> Files:
+    return single({"log.dirs": ",".join(log_dirs), "metadata.log.dir": metadata})
+
+
+# Apache's image ignores the error about storage that is formatted already.
+TOLERANT = "|| true"
+
+CASES = [
+    Change("log-dirs-moved", "log.dirs names another directory.", NEW, dirs(DATA), [Step(dirs(OTHER), "all")]),
+    Change(
+        "log-dirs-moved-and-formatted",
+        "log.dirs names another directory, which the format step formats.",
+        NEW,
+        formats(dirs(DATA)),
+        [Step(formats(dirs(OTHER)), "all")],
+    ),
+    Change(
+        "log-dirs-moved-with-files",
+        "The node is stopped, its directory is moved, and log.dirs names the new place.",
+        NEW,
+        formats(dirs(DATA)),
+        [Step(formats(dirs(OTHER)), "all", (f"mv {DATA} {OTHER}",))],
+    ),
+    Change(
+        "log-dirs-reordered",
+        "Two log directories change places, and there is no metadata.log.dir.",
+        NEW,
+        dirs(DATA, OTHER),
+        [Step(dirs(OTHER, DATA), "all")],
+    ),
+    Change(
+        "log-dirs-reordered-with-metadata-log-dir",
+        "Two log directories change places, and metadata.log.dir names the one that was first.",
+        NEW,
+        dirs(DATA, OTHER),
+        [Step(dirs(OTHER, DATA, metadata=DATA), "all")],
+    ),
+    Change(
+        "log-dirs-set-to-parent",
+        "log.dirs names the parent of the old directory, as when Apache's image gets the volume of Bitnami's.",
+        OLD,
+        formats(dirs(DATA)),
+        [Step(formats(dirs("/var/lib/kafka")), "all")],
+    ),
+    Change(
+        "metadata-log-dir-set",
+        "metadata.log.dir is set to a new directory, which the format step formats.",
+        NEW,
+        formats(dirs(DATA)),
+        [Step(formats(dirs(DATA, metadata=METADATA)), "all")],
+    ),
+    Change(
+        "metadata-log-dir-set-with-files",
+        "The node is stopped, its metadata log is moved to a new directory, and the format step formats that.",
+        NEW,
+        formats(dirs(DATA)),
+        [
+            Step(
+                formats(dirs(DATA, metadata=METADATA)),
+                "all",
+                (f"mkdir {METADATA}", f"mv {DATA}/{LOG} {METADATA}/"),
+            )
+        ],
+    ),
+    Change(
+        "metadata-log-dir-moved",
+        "metadata.log.dir of the only controller names another directory, which the format step formats.",
+        NEW,
+        formats(dirs(DATA, metadata=METADATA)),
+        [Step(formats(dirs(DATA, metadata=OTHER)), "all")],
+    ),
+    Change(
+        "metadata-log-dir-moved-with-files",
+        "The node is stopped, its metadata directory is moved, and metadata.log.dir names the new place.",
+        NEW,
+        formats(dirs(DATA, metadata=METADATA)),
+        [Step(formats(dirs(DATA, metadata=OTHER)), "all", (f"mv {METADATA} {OTHER}",))],
+    ),
+    Change(
+        "log-dir-dropped",
+        "The second log directory is dropped while it has the only replica of a partition.",
+        NEW,
+        dirs(DATA, OTHER),
+        [Step(dirs(DATA), "all")],
+    ),
+    Change(
+        "log-dir-dropped-on-3",
+        "The second log directory is dropped while it has the only replica of a partition.",
+        OLD,
+        dirs(DATA, OTHER),
+        [Step(dirs(DATA), "all")],
+    ),
+    Change(
+        "log-dir-emptied-and-dropped",
+        "All partitions are reassigned to the first log directory before the second is dropped.",
+        NEW,
+        dirs(DATA, OTHER),
+        [Step(dirs(DATA, OTHER), "none", reassign([1], DATA)), Step(dirs(DATA), "all")],
+    ),
+    Change(
+        "log-dir-appended",
+        "A log directory is appended; the format step lacks --ignore-formatted, and its failure is ignored.",
+        NEW,
+        formats(dirs(DATA), TOLERANT),
+        [Step(formats(dirs(DATA, OTHER), TOLERANT), "all")],
+    ),
+    Change(
+        "log-dir-appended-and-formatted",
+        "A log directory is appended, and the format step has --ignore-formatted.",
+        NEW,
+        formats(dirs(DATA)),
+        [Step(formats(dirs(DATA, OTHER)), "all")],
+    ),
+]

@@ -1,0 +1,66 @@
+"""Other releases, and the end of ZooKeeper."""
+
+from case import properties
+from change import Change, Step
+from shapes import factors
+
+from changes.states import DATA, NEW, OLD, formats, single
+
+ZOOKEEPER = {
+    "zookeeper/zookeeper.properties": properties(
+        {
+            "dataDir": "/var/lib/kafka/zookeeper",
+            "clientPort": 2181,
+            "clientPortAddress": "zookeeper",
+            "admin.enableServer": "false",
+        }
+    ),
+    "kafka-a/server.properties": properties(
+        {
+            "broker.id": 1,
+            "zookeeper.connect": "zookeeper:2181",
+            "listeners": "PLAINTEXT://kafka-a:9092",
+            "log.dirs": DATA,
+            **factors(1),
+        }
+    ),
+}
+STORED_ID = f"\"$(sed -n 's/^cluster.id=//p' {DATA}/meta.properties)\""
+
+CASES = [
+    Change(
+        "release-raised-and-lowered",
+        "A node goes from 3.9 to 4.3 and back, and its metadata.version stays the same.",
+        OLD,
+        formats(single()),
+        [Step(formats(single()), "all", release=NEW), Step(formats(single()), "all", release=OLD)],
+    ),
+    Change(
+        "release-lowered",
+        "A node that was created on 4.3 goes back to 3.9.",
+        NEW,
+        single(),
+        [Step(single(), "all", release=OLD)],
+    ),
+    Change(
+        "zookeeper-to-kraft",
+        "A ZooKeeper-mode broker becomes a combined node on the same data, with a new cluster id.",
+        OLD,
+        ZOOKEEPER,
+        [Step(formats(single()), "all")],
+    ),
+    Change(
+        "zookeeper-to-kraft-with-stored-id",
+        "A ZooKeeper-mode broker becomes a combined node on the same data, with the cluster id that it had.",
+        OLD,
+        ZOOKEEPER,
+        [Step(formats(single(), cluster_id=STORED_ID), "all")],
+    ),
+    Change(
+        "zookeeper-to-kraft-formatted-again",
+        "A ZooKeeper-mode broker becomes a combined node on the same data, after its meta.properties was deleted.",
+        OLD,
+        ZOOKEEPER,
+        [Step(formats(single()), "all", (f"rm {DATA}/meta.properties",))],
+    ),
+]

@@ -1,0 +1,170 @@
+"""The set of voters, and static and dynamic quorums."""
+
+from change import Change, Files, Step
+from login import INITIAL
+
+from changes.states import BOOTSTRAP, DATA, NEW, OLD, cluster, dynamic, formats, reassign, single, triple
+
+QUORUM = f"kafka-metadata-quorum.sh {BOOTSTRAP}"
+UPGRADE = f"kafka-features.sh {BOOTSTRAP} upgrade --feature kraft.version=1"
+ADD = f"{QUORUM} --command-config server.properties add-controller"
+DIRECTORY = f"\"$(sed -n 's/^directory.id=//p' {DATA}/meta.properties)\""
+VOTERS = f"{QUORUM} describe --status | grep '^CurrentVoters' | grep -o '\"id\": [0-9]*' | cut -d' ' -f2 | sort"
+KRAFT_VERSION = (
+    f"kafka-features.sh {BOOTSTRAP} describe | grep '^Feature: kraft.version' | grep -o 'FinalizedVersionLevel: [0-9]*'"
+)
+STANDALONE = "--ignore-formatted --standalone"
+JOINING = "--ignore-formatted --no-initial-controllers"
+
+
+def only(machine: str, files: Files) -> Files:
+    return {path: text for path, text in files.items() if path.startswith(f"{machine}/")}
+
+
+def remove(number: int) -> str:
+    """The command that takes a voter out of a dynamic quorum, on its own machine."""
+    return f"{QUORUM} remove-controller --controller-id {number} --controller-directory-id {DIRECTORY}"
+
+
+def joined(both: tuple[int, ...] = (), controllers: tuple[int, ...] = (), brokers: tuple[int, ...] = ()) -> Files:
+    """Nodes of a dynamic quorum that exists already."""
+    return formats(cluster(dynamic(1, 2, 3), both=both, controllers=controllers, brokers=brokers), JOINING)
+
+
+THREE_DYNAMIC = formats(triple(dynamic(1, 2, 3)), f"--ignore-formatted {INITIAL.strip()}")
+ONE_LEFT = only("kafka-a", THREE_DYNAMIC)
+TWO_LEFT = ONE_LEFT | only("kafka-b", THREE_DYNAMIC)
+GROWN = joined(both=(1, 2, 3)) | formats(single(dynamic(1)), STANDALONE)
+SLOW = {"controller.quorum.election.timeout.ms": 10000}
+
+
+def promoted(name: str, release: str) -> Change:
+    with_brokers = cluster(both=(1,), brokers=(2, 3))
+    return Change(
+        name,
+        "Two brokers are added and catch up; then all nodes stop, and start as three static voters, the old one last.",
+        release,
+        single(),
+        [
+            Step(with_brokers, "none"),
+            Step(with_brokers, "none", (f"{QUORUM} describe --replication",)),
+            Step(cluster(both=(1, 2, 3)), "all", late=("kafka-a",), show=VOTERS),
+        ],
+    )
+
+
+CASES = [
+    Change(
+        "voters-one-to-three",
+        "One static voter becomes three; the old one has a long election timeout, so that an empty node always wins.",
+        OLD,
+        single(SLOW),
+        [Step(cluster(both=(1, 2, 3)) | only("kafka-a", cluster(SLOW, both=(1, 2, 3))), "all")],
+    ),
+    Change(
+        "voters-one-to-three-old-node-late",
+        "One static voter becomes three; the two empty nodes elect a leader before the old one is back.",
+        OLD,
+        single(),
+        [Step(cluster(both=(1, 2, 3)), "all", late=("kafka-a",))],
+    ),
+    promoted("voters-one-to-three-by-promotion", OLD),
+    promoted("voters-one-to-three-by-promotion-on-4", NEW),
+    Change(
+        "voters-three-to-five",
+        "Three static voters become five: the old ones restart one by one, then the new ones start.",
+        OLD,
+        triple(),
+        [Step(cluster(both=(1, 2, 3, 4, 5), copies=3), "rolling", show=VOTERS)],
+    ),
+    Change(
+        "voters-three-to-one",
+        "Of three combined nodes with static voters, one remains; the topic has three replicas.",
+        NEW,
+        triple(),
+        [Step(single(), "all")],
+    ),
+    Change(
+        "voters-three-to-one-by-removal",
+        "In a dynamic quorum, partitions move to one node, and the other two are removed one by one.",
+        NEW,
+        THREE_DYNAMIC,
+        [
+            Step(THREE_DYNAMIC, "none", (*reassign([1]), remove(3)), on="kafka-c"),
+            Step(TWO_LEFT, "none", (remove(2),), on="kafka-b"),
+            Step(ONE_LEFT, "all", show=VOTERS),
+        ],
+    ),
+    Change(
+        "controller-moved",
+        "The only combined node becomes a broker, and a new, empty node becomes the only static voter.",
+        NEW,
+        single(),
+        [Step(cluster(controllers=(2,), brokers=(1,)), "all")],
+    ),
+    Change(
+        "voters-to-bootstrap-servers",
+        "A quorum with kraft.version 0 gets bootstrap servers in place of its voters, and --standalone.",
+        NEW,
+        formats(single()),
+        [Step(formats(single(dynamic(1)), STANDALONE), "all")],
+    ),
+    Change(
+        "voters-to-dynamic-and-moved",
+        "kraft.version is raised and bootstrap servers replace the voters; two controllers join, and the first leaves.",
+        NEW,
+        formats(single()),
+        [
+            Step(formats(single()), "none", (UPGRADE,), show=KRAFT_VERSION),
+            Step(joined(both=(1,)), "rolling"),
+            Step(joined(both=(1,), controllers=(2, 3)), "none"),
+            Step(joined(both=(1,), controllers=(2, 3)), "none", (ADD,), on="kafka-b"),
+            Step(joined(both=(1,), controllers=(2, 3)), "none", (ADD,), on="kafka-c", show=VOTERS),
+            Step(joined(both=(1,), controllers=(2, 3)), "none", (remove(1),), show=VOTERS),
+            Step(joined(controllers=(2, 3), brokers=(1,)), "rolling"),
+        ],
+    ),
+    Change(
+        "voters-to-dynamic-after-upgrade",
+        "Three static voters are upgraded from 3.9 to 4.1; then kraft.version is raised, and bootstrap servers follow.",
+        OLD,
+        triple(),
+        [
+            Step(triple(), "all", release="4.1.2"),
+            Step(triple(), "none", (UPGRADE,), show=KRAFT_VERSION),
+            Step(triple(dynamic(1, 2, 3)), "rolling", show=VOTERS),
+        ],
+    ),
+    Change(
+        "dynamic-to-static",
+        "The three nodes of a dynamic quorum get the same nodes as static voters, in a rolling restart.",
+        NEW,
+        THREE_DYNAMIC,
+        [Step(formats(triple()), "rolling", show=KRAFT_VERSION)],
+    ),
+    Change(
+        "dynamic-one-to-static-three",
+        "A dynamic quorum of one node gets three static voters; the two empty nodes come up first.",
+        NEW,
+        formats(single(dynamic(1)), STANDALONE),
+        [Step(formats(cluster(both=(1, 2, 3))), "all", late=("kafka-a",), show=VOTERS)],
+    ),
+    Change(
+        "dynamic-one-to-three",
+        "A dynamic quorum of one node gets two more, which are formatted without voters and added one by one.",
+        OLD,
+        formats(single(dynamic(1)), STANDALONE),
+        [
+            Step(GROWN, "none"),
+            Step(GROWN, "none", (ADD,), on="kafka-b"),
+            Step(GROWN, "none", (ADD,), on="kafka-c", show=VOTERS),
+        ],
+    ),
+    Change(
+        "kraft-version-raised-on-3",
+        "kafka-features is asked to raise kraft.version on 3.9, and bootstrap servers replace the voters.",
+        OLD,
+        single(),
+        [Step(single(), "none", (UPGRADE,), show=KRAFT_VERSION), Step(single(dynamic(1)), "all")],
+    ),
+]
