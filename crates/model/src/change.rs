@@ -83,7 +83,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
 type Sign = fn(&Model, &Node) -> Vec<String>;
 
 /// The most telling first. A sign only counts if exactly one node has it on each side.
-const SIGNS: [Sign; 7] = [
+const SIGNS: [Sign; 8] = [
     // Each host may have a volume of the same name.
     |model, node| disks(model, node).into_iter().map(|disk| format!("{disk} {node}")).collect(),
     disks,
@@ -102,6 +102,12 @@ const SIGNS: [Sign; 7] = [
             .filter(|dir| dir.lasts())
             .map(|dir| format!("{} {dir}", node.folder))
             .collect()
+    },
+    // In Kubernetes, claims and addresses are named after the object, so all of them change with its name.
+    |model, node| {
+        let is_object = model.is_pod(node) || model.strimzi_cluster(node).is_some();
+        let kind = (model.is_pod(node), node.is_broker(), node.is_controller());
+        Vec::from_iter(is_object.then(|| format!("{} {kind:?}", node.folder)))
     },
 ];
 

@@ -51,6 +51,7 @@ pub use entry::Entry;
 pub use in_doubt::Deployed;
 pub use instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 pub use jaas_file::JaasFile;
+pub use kubernetes::fixed::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
 pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
 pub use kubernetes::resources::Resources;
@@ -59,7 +60,7 @@ pub use kubernetes::strimzi::{
     Pool, Resource, Strimzi, StrimziClient, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror,
     StrimziWorker, TopicOrUser,
 };
-pub use kubernetes::volume::{PodVolume, VolumeClaim};
+pub use kubernetes::volume::{Backing, PodVolume, VolumeClaim};
 pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
 pub use naming::Naming;
 pub use neighbour::{Link, Neighbour};

@@ -281,4 +281,8 @@ rules! {
     KL963 "writes-refused-after-change" "the brokers refuse writes that they took before" Warning Misbehaves (None) (None) "0.1.0" log ["is insufficient to satisfy the min.isr requirement"] hidden_by [];
     KL964 "authorizer-turned-on" "a cluster that has users gets an authorizer before it has ACLs" Warning Misbehaves (None) (None) "0.1.0" log ["is Denied operation"] hidden_by [];
     KL965 "change-has-no-effect" "a value that Kafka only reads when it creates the cluster or a topic" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
+    KL966 "statefulset-update-refused" "a change to a part of a StatefulSet that Kubernetes does not update" Error Misbehaves (None) (None) "0.1.0" log ["Forbidden: updates to statefulset spec for fields other than", "spec.volumeClaimTemplates: Invalid value: … field is immutable"] hidden_by [];
+    KL967 "strimzi-storage-change-ignored" "a change to the storage of a node pool that Strimzi ignores" Warning Misbehaves (None) (None) "0.1.0" log ["contains changes which are not allowed. As a result, all storage changes will be ignored."] hidden_by [];
+    KL968 "strimzi-volume-removed" "a cluster of Strimzi loses volumes that have data" Warning DataAtRisk (None) (None) "0.1.0" log ["Deleting PVC data-"] hidden_by [];
+    KL969 "strimzi-scale-down" "a cluster of Strimzi loses brokers, or gets other controllers" Warning Misbehaves (None) (None) "0.1.0" log ["Reverting scale-down of KafkaNodePool", "Reverting role change of KafkaNodePool"] hidden_by [];
 }

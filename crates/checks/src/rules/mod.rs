@@ -66,7 +66,7 @@ use reading::source::Sources;
 pub(crate) type Sink = Vec<Diagnostic>;
 
 /// The table of checks, a part for each theme.
-const CHECKS: [&[Check]; 19] = [
+const CHECKS: [&[Check]; 20] = [
     syntax::CHECKS,
     files::CHECKS,
     quorum::CHECKS,
@@ -85,6 +85,7 @@ const CHECKS: [&[Check]; 19] = [
     changes::CHECKS,
     platform::docker::CHECKS,
     platform::kubernetes::CHECKS,
+    platform::kubernetes::changes::CHECKS,
     platform::kubernetes::strimzi::CHECKS,
 ];
 
@@ -156,7 +157,10 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     existing_data::warn(&mut found);
     samples::explain(&mut found, &model);
     // These say nothing about the files alone, and have their own advice about data.
-    found.extend(of_change.into_iter().flatten());
+    if let Some(mut of_change) = of_change {
+        consequences::silence(&mut of_change, &sources);
+        found.append(&mut of_change);
+    }
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
     found.retain(|d| !ignored_here(d, &sources, settings));

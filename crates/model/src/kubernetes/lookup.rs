@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
+use super::pools;
 use super::resources::{Index, Resources};
 use super::service::Service;
 use super::strimzi::{Strimzi, StrimziCluster};
@@ -15,7 +16,7 @@ use reading::source::path;
 
 impl Model {
     fn make_index(&self) -> Index {
-        let mut index = Index::default();
+        let mut index = Index { pools: pools::assign(self), ..Index::default() };
         for (at, deployment) in self.deployments.entries() {
             let Some(resources) = deployment.resources() else { continue };
             for service in &resources.services {
@@ -43,7 +44,7 @@ impl Deployment {
 }
 
 impl Model {
-    fn index(&self) -> &Index {
+    pub(super) fn index(&self) -> &Index {
         self.kubernetes.get_or_init(|| self.make_index())
     }
 

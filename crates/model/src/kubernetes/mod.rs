@@ -1,8 +1,10 @@
 //! What only Kubernetes has.
 
+pub(crate) mod fixed;
 pub(crate) mod lookup;
 pub(crate) mod network_policy;
 pub(crate) mod pod;
+mod pools;
 pub(crate) mod resources;
 pub(crate) mod service;
 pub(crate) mod strimzi;

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::fixed::FixedSpec;
 use super::service::{Service, ServiceLink, ServicePort};
 use super::volume::PodVolume;
 use crate::node::Node;
@@ -46,6 +47,8 @@ pub struct Pod {
     pub commands: Vec<PodCommand>,
     /// The set that numbers it, if its names are known.
     pub set: Option<StatefulSet>,
+    /// What no update can change, if it belongs to a StatefulSet.
+    pub fixed: Option<FixedSpec>,
     /// The references to variables that Kubernetes does not replace, with their places.
     pub shell_variables: Vec<(Span, String)>,
     /// The variables that hold its name.
@@ -66,6 +69,8 @@ pub struct Pod {
     pub missing_keys: Vec<MissingKey>,
     /// What is mounted in the node's container.
     pub volumes: Vec<PodVolume>,
+    /// A template or a patch may give it other volumes.
+    pub may_get_volumes: bool,
 }
 
 impl Pod {

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
+use super::pools::Owned;
 use super::service::Service;
 use super::strimzi::Strimzi;
 use crate::table::{DeploymentRef, NodeRef};
@@ -37,4 +38,6 @@ pub(crate) struct Index {
     pub(super) policies: HashMap<String, Vec<DeploymentRef>>,
     /// The deployment of each node that stands for a cluster of Strimzi.
     pub(super) clusters: HashMap<NodeRef, DeploymentRef>,
+    /// The pools of each of these clusters.
+    pub(super) pools: Owned,
 }

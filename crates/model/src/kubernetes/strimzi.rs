@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::fixed::{ObjectName, PoolStorage};
 use crate::table::NodeRef;
 use reading::text::Text;
 
@@ -33,6 +34,14 @@ pub struct StrimziCluster {
     pub folder: String,
     /// Its namespace, if the manifest names one.
     pub namespace: Option<String>,
+    /// What Kubernetes knows it by, after Kustomize.
+    pub object: ObjectName,
+    /// Without node pools, Strimzi makes one called `kafka` of `spec.kafka`.
+    pub implied_pool: Option<Pool>,
+    /// Cruise Control moves the partitions off a broker before Strimzi removes it.
+    pub drains_brokers: bool,
+    /// An annotation lets Strimzi remove brokers that still have partitions.
+    pub skips_scale_down_check: bool,
     /// `spec.kafka.config`.
     pub config: Vec<(Text, Text)>,
     /// Has it the annotations with which releases up to 0.45 use KRaft and node pools?
@@ -104,6 +113,14 @@ pub struct Pool {
     pub cluster: Text,
     /// The folder of its manifest.
     pub folder: String,
+    /// What Kubernetes knows it by, after Kustomize.
+    pub object: ObjectName,
+    /// `spec.storage`, if its type and the ids of its volumes are known.
+    pub storage: Option<PoolStorage>,
+    /// Its manifest has a volume of the type `persistent-claim`.
+    pub has_claims: bool,
+    /// A template, a patch or a command may decide its replicas or its roles.
+    pub has_open_size: bool,
     /// `spec.replicas`.
     pub replicas: Option<Text>,
     /// `spec.roles`.
@@ -114,6 +131,24 @@ pub struct Pool {
     pub second_disk: Option<Text>,
     /// A patch may change it.
     pub is_patched: bool,
+}
+
+impl Pool {
+    /// Its entry of `roles` with this name.
+    pub fn role(&self, name: &str) -> Option<&Text> {
+        self.roles.iter().find(|role| role.as_str() == name)
+    }
+
+    /// How many of its nodes have this role, if that is certain.
+    pub fn nodes_with(&self, role: &str) -> Option<u32> {
+        let replicas = self.replicas.as_ref().filter(|_| !self.has_open_size)?.number()?;
+        Some(if self.role(role).is_some() { replicas } else { 0 })
+    }
+
+    /// Do claims certainly keep the data of its nodes?
+    pub fn keeps_data(&self) -> bool {
+        self.has_claims && self.nodes_with("broker").zip(self.nodes_with("controller")) != Some((0, 0))
+    }
 }
 
 /// A resource `KafkaTopic` or `KafkaUser`.

@@ -7,6 +7,10 @@ use reading::text::Text;
 pub struct PodVolume {
     /// Where it is mounted.
     pub target: Text,
+    /// What keeps its files.
+    pub backing: Backing,
+    /// The folder of the volume that is mounted; empty for all of it.
+    pub folder: String,
     /// `subPath`: only a folder of the volume is mounted.
     pub is_part: bool,
     /// The claim for a disk behind it, which survives the pod.
@@ -15,6 +19,19 @@ pub struct PodVolume {
     pub new_folder: Option<Text>,
     /// It is a ConfigMap or a Secret, which is always read-only.
     pub is_config: bool,
+}
+
+/// What keeps the files of a volume. A name may have holes.
+#[derive(Debug)]
+pub enum Backing {
+    /// A claim, as `name` or `namespace/name`. For a claim template, it is that of the first pod.
+    Claim(String),
+    /// `hostPath`: this folder of the machine.
+    Machine(String),
+    /// The pod itself, as with an `emptyDir`.
+    Pod,
+    /// Something else, such as a file server.
+    Other,
 }
 
 impl PodVolume {

@@ -6,6 +6,8 @@ use super::dirs::dirs;
 use super::keeper::{Keeper, keeper};
 use super::mounts::{has_unknown_mount, is_at_or_below, mount};
 use crate::deployment::{Deployment, Platform};
+use crate::kubernetes::pod::Pod;
+use crate::kubernetes::volume::Backing;
 use crate::node::Node;
 use crate::tables::Model;
 use reading::container::{Mount, MountSource};
@@ -17,7 +19,7 @@ use reading::text::{HOLE, Text};
 pub enum Disk {
     /// A volume of the container engine, by its real name.
     Volume(String),
-    /// A claim of Kubernetes, by its real name. For a StatefulSet, that lacks the number of the pod.
+    /// A claim of Kubernetes, as `name` or `namespace/name`. For a StatefulSet, it is that of the first pod.
     Claim(String),
     /// The file system of the machine.
     Machine,
@@ -25,6 +27,14 @@ pub enum Disk {
     Temporary,
     /// The files do not say.
     Unknown,
+}
+
+impl Disk {
+    /// A claim without a namespace is in whichever one it is applied to.
+    fn may_be(&self, other: &Disk) -> bool {
+        let (Disk::Claim(one), Disk::Claim(other)) = (self, other) else { return false };
+        path::file_name(one) == other || path::file_name(other) == one
+    }
 }
 
 /// A directory of a node, and where it really is.
@@ -62,6 +72,9 @@ impl DataDir<'_> {
         let is_open = |dir: &DataDir<'_>| dir.disk == Disk::Unknown || dir.to_string().contains(HOLE);
         if self.lasts() && (&self.disk, &self.inside) == (&other.disk, &other.inside) {
             return Some(true);
+        }
+        if self.inside == other.inside && self.disk.may_be(&other.disk) {
+            return None;
         }
         (!is_open(self) && !is_open(other))
             .then(|| self.lasts() && beside(self).is_some_and(|own| Some(own) == beside(other)))
@@ -118,7 +131,11 @@ impl Model {
 
     /// Does a disk certainly keep data of this node?
     pub fn keeps_data(&self, node: &Node) -> bool {
-        self.data_dirs(node).iter().any(DataDir::lasts)
+        match self.strimzi_cluster(node) {
+            // It stands for many nodes, so it has no directories of its own.
+            Some(cluster) => self.pools_of(cluster).into_iter().flatten().any(|pool| pool.keeps_data()),
+            None => self.data_dirs(node).iter().any(DataDir::lasts),
+        }
     }
 
     fn locate(&self, node: &Node, dir: &DataDir<'_>) -> (Disk, String) {
@@ -133,8 +150,8 @@ impl Model {
                 nowhere(Disk::Unknown)
             }
             // Kubernetes ignores the volumes that an image declares.
-            (_, Some(MountSource::Volume(name))) if deployment.is_kubernetes() => {
-                (Disk::Claim(format!("{name}-{process}")), inside.to_owned())
+            _ if deployment.is_kubernetes() => {
+                self.pod(node).map_or(nowhere(Disk::Unknown), |pod| in_pod(pod, dir))
             }
             (_, Some(MountSource::Named(_))) => nowhere(Disk::Unknown),
             (Keeper::Named, Some(MountSource::Volume(key))) => in_volume(deployment, key, inside),
@@ -148,6 +165,20 @@ impl Model {
 
 fn on_machine(folder: &str) -> (Disk, String) {
     (if is_at_or_below(folder, "/tmp") { Disk::Temporary } else { Disk::Machine }, path::normalise(folder))
+}
+
+fn in_pod(pod: &Pod, dir: &DataDir<'_>) -> (Disk, String) {
+    let target = dir.mount.map(|mount| mount.target.as_str());
+    let volume = pod.volumes.iter().find(|volume| Some(volume.target.as_str()) == target);
+    let parts = [volume.map_or("", |volume| &volume.folder), dir.below_mount()];
+    let parts = parts.iter().flat_map(|part| part.split('/')).filter(|part| !["", "."].contains(part));
+    let inside = Vec::from_iter(parts).join("/");
+    match volume.map(|volume| &volume.backing) {
+        Some(Backing::Claim(name)) => (Disk::Claim(name.clone()), inside),
+        Some(Backing::Machine(folder)) => on_machine(&path::join(folder, &inside)),
+        Some(Backing::Pod) | None if !pod.may_get_volumes => (Disk::Temporary, String::new()),
+        _ => (Disk::Unknown, String::new()),
+    }
 }
 
 /// The engine knows a volume by the name that the files fix, or else by its key behind the name of the project.

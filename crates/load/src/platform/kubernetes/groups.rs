@@ -71,6 +71,13 @@ impl<'m> Everywhere<'m> {
         self.overlays.of([object.file()]).iter().any(|overlay| overlay.may_edit(object))
             || self.commands.have(&["patch"], object)
     }
+
+    /// May a patch or a command set this key of the object? Anything may follow a syntax error.
+    pub(super) fn may_set(&self, object: &Object, key: &str) -> bool {
+        object.is_broken
+            || self.overlays.of([object.file()]).iter().any(|overlay| overlay.may_set(object, key))
+            || self.commands.have(&["patch"], object)
+    }
 }
 
 /// Objects of one folder that are applied together.

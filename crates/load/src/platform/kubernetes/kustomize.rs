@@ -65,6 +65,8 @@ struct Target {
     kind: String,
     name: String,
     sets_replicas: bool,
+    /// The keys that it names; `None` if it may set any.
+    keys: Option<HashSet<String>>,
 }
 
 impl Target {
@@ -72,7 +74,15 @@ impl Target {
         // A regular expression may match any.
         let plain =
             |text: &str| if text.contains(['*', '|', '[', '(', '+', '^']) { "" } else { text }.to_owned();
-        Target { kind: plain(kind), name: plain(name), sets_replicas }
+        Target { kind: plain(kind), name: plain(name), sets_replicas, keys: None }
+    }
+
+    /// The same, if it only sets what `body` names: as a key, or in the path of a JSON patch.
+    fn limited_to(self, body: &Value) -> Target {
+        let paths = body.list().iter().flat_map(|step| step.str("path").split('/'));
+        let keys = body.walk().map(|(key, _)| key).chain(paths).map(str::to_owned);
+        let is_read = !body.entries().is_empty() || !body.list().is_empty();
+        Target { keys: is_read.then(|| keys.collect()), ..self }
     }
 
     fn fits(&self, object: &Object) -> bool {
@@ -93,7 +103,9 @@ impl Overlay {
         let mut may_change_kafka = changes()
             .any(|(_, value)| value.says_kafka() || value.list().iter().any(|one| one.has("behavior")));
         let named = |key: &str, kind: &'static str| {
-            keys.items(key).iter().map(move |one| Target::new(kind, one.str("name"), one.has("count")))
+            keys.items(key)
+                .iter()
+                .map(move |one| Target::new(kind, one.str("name"), one.has("count")).limited_to(one))
         };
         let mut targets: Vec<Target> = named("replicas", "")
             .chain(named("configMapGenerator", "ConfigMap"))
@@ -107,10 +119,11 @@ impl Overlay {
                 may_change_kafka |= body.says_kafka();
                 let sets_replicas = body.has("spec.replicas")
                     || body.list().iter().any(|step| step.str("path") == "/spec/replicas");
-                targets.push(match patch.at("target") {
+                let target = match patch.at("target") {
                     Value::Missing => Target::new(body.str("kind"), body.str("metadata.name"), sets_replicas),
                     target => Target::new(target.str("kind"), target.str("name"), sets_replicas),
-                });
+                };
+                targets.push(target.limited_to(&body));
             }
         }
         targets.extend(
@@ -145,6 +158,12 @@ impl Overlay {
     /// May one of its patches or generators be for this object?
     pub(super) fn may_edit(&self, object: &Object) -> bool {
         self.targets.iter().any(|target| target.fits(object))
+    }
+
+    /// May one of its patches set this key of the object, at any depth?
+    pub(super) fn may_set(&self, object: &Object, key: &str) -> bool {
+        let names = |target: &Target| target.keys.as_ref().is_none_or(|keys| keys.contains(key));
+        self.targets.iter().any(|target| target.fits(object) && names(target))
     }
 
     pub(super) fn may_scale(&self, workload: &Object) -> bool {

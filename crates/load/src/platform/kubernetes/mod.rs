@@ -3,6 +3,7 @@
 
 pub(crate) mod commands;
 mod deployment;
+mod fixed;
 mod groups;
 mod kustomize;
 mod network_policies;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::services::Services;
 use super::workload::{self, Workload};
-use super::{service_links, variables, volumes};
+use super::{fixed, service_links, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::{Action, Pod, PodCommand, Probe, StatefulSet};
@@ -45,6 +45,7 @@ pub(super) fn read<'m>(
             .filter_map(|one| command(workload, one))
             .collect(),
         set: stateful_set(workload),
+        fixed: fixed::of_stateful_set(workload),
         shell_variables: variables::unreplaced(container),
         name_variables: variables::with_pod_name(container),
         is_prepared: sets_owner(spec) || sets_owner(container) || spec.has("initContainers"),
@@ -66,6 +67,10 @@ pub(super) fn read<'m>(
             Vec::new()
         },
         volumes: volumes::of(workload, container).map(volumes::Mounted::volume).collect(),
+        may_get_volumes: object.is_template
+            || ["volumes", "volumeMounts", "volumeClaimTemplates"]
+                .iter()
+                .any(|key| group.all.may_set(object, key)),
     }
 }
 

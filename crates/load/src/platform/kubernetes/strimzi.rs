@@ -1,5 +1,6 @@
 //! The resources of the operator Strimzi.
 
+use super::fixed;
 use super::groups::Group;
 use super::objects::Object;
 use crate::shared::prelude::*;
@@ -78,6 +79,16 @@ impl Resource<'_> {
             node: model.add(self.node(&name, &config)),
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
+            object: fixed::name_of(self.group, self.object),
+            implied_pool: self.implied_pool(&name),
+            drains_brokers: self
+                .root
+                .items("spec.cruiseControl.autoRebalance")
+                .iter()
+                .any(|one| one.str("mode") == "remove-brokers"),
+            skips_scale_down_check: self
+                .annotation("strimzi.io/skip-broker-scaledown-check")
+                .is_some_and(|value| value.as_str() == "true"),
             config,
             is_annotated: ["strimzi.io/kraft", "strimzi.io/node-pools"]
                 .iter()
@@ -124,16 +135,40 @@ impl Resource<'_> {
 
     fn pool(&self) -> Option<Pool> {
         let spec = Some(self.root.at("spec")).filter(|spec| spec.has("roles"))?;
-        Some(Pool {
-            name: self.root.text("metadata.name")?,
-            cluster: self.owner()?,
+        Some(self.pool_in(spec, self.root.text("metadata.name")?, self.owner()?, spec.texts("roles")))
+    }
+
+    /// The brokers of a cluster with ZooKeeper that does not use node pools.
+    fn implied_pool(&self, cluster: &Text) -> Option<Pool> {
+        let has_pools =
+            self.annotation("strimzi.io/node-pools").is_some_and(|value| value.as_str() != "disabled");
+        let word = |word| Text::decoded(word, cluster.span());
+        (self.root.has("spec.zookeeper") && !has_pools).then(|| {
+            self.pool_in(self.root.at("spec.kafka"), word("kafka"), cluster.clone(), vec![word("broker")])
+        })
+    }
+
+    fn pool_in(&self, spec: &Value, name: Text, cluster: Text, roles: Vec<Text>) -> Pool {
+        let (all, object) = (self.group.all, self.object);
+        Pool {
+            name,
+            cluster,
             folder: self.group.folder.to_owned(),
+            object: fixed::name_of(self.group, object),
+            storage: fixed::of_pool(spec.at("storage")).filter(|_| !all.may_set(object, "storage")),
+            has_claims: spec.at("storage").texts_with("persistent-claim").next().is_some(),
+            has_open_size: roles.is_empty()
+                || fixed::uniform(spec.at("roles"), &object.kind).known().is_none()
+                || all.may_set(object, "roles")
+                || all.overlays.of([object.file()]).iter().any(|overlay| overlay.may_scale(object))
+                || all.may_set(object, "replicas")
+                || all.commands.have(&["scale"], object),
             replicas: spec.text("replicas"),
-            roles: spec.texts("roles"),
+            roles,
             ephemeral: spec.text("storage.type").filter(|kind| kind.as_str() == "ephemeral"),
             second_disk: spec.items("storage.volumes").get(1).and_then(|disk| disk.text("id")),
             is_patched: self.is_patched,
-        })
+        }
     }
 
     fn topic_or_user(&self) -> Option<TopicOrUser> {

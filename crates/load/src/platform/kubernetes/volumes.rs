@@ -1,9 +1,10 @@
 //! What is mounted in a container.
 
+use super::fixed;
 use super::workload::Workload;
 use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
-use model::{PodVolume, VolumeClaim};
+use model::{Backing, PodVolume, VolumeClaim};
 use reading::container::MountKind;
 use reading::jinja;
 
@@ -17,6 +18,8 @@ pub(super) struct Mounted<'m> {
     volume: &'m Value,
     /// The claim behind it, which is missing if it is not in the files.
     claim: Option<&'m Value>,
+    /// That claim is an entry of `volumeClaimTemplates`.
+    is_template: bool,
 }
 
 pub(super) fn of<'m>(workload: &'m Workload<'m>, container: &'m Value) -> impl Iterator<Item = Mounted<'m>> {
@@ -29,9 +32,9 @@ pub(super) fn of<'m>(workload: &'m Workload<'m>, container: &'m Value) -> impl I
                 workload.group.get("PersistentVolumeClaim", volume.str("persistentVolumeClaim.claimName"));
             object.map_or(&MISSING, |object| &object.root)
         });
-        let claim =
-            named(workload.object.root.items("spec.volumeClaimTemplates"), "metadata.name").or(claimed);
-        Some(Mounted { workload, target: mount.text("mountPath")?, name, mount, volume, claim })
+        let template = named(workload.object.root.items("spec.volumeClaimTemplates"), "metadata.name");
+        let (claim, is_template) = (template.or(claimed), template.is_some());
+        Some(Mounted { workload, target: mount.text("mountPath")?, name, mount, volume, claim, is_template })
     })
 }
 
@@ -95,6 +98,8 @@ impl<'m> Mounted<'m> {
         let is_by_hand =
             definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner");
         PodVolume {
+            backing: self.backing(),
+            folder: self.text(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
             is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
             claim: (self.claim.is_some() && bound.is_none())
                 .then(|| VolumeClaim { class: class.cloned(), is_by_hand }),
@@ -105,6 +110,28 @@ impl<'m> Mounted<'m> {
             is_config: self.config().is_some(),
             target: self.target,
         }
+    }
+
+    fn backing(&self) -> Backing {
+        let Workload { group, object, .. } = self.workload;
+        let owner = match () {
+            () if self.claim.is_some() => fixed::name_of(group, object),
+            () if self.volume.has("hostPath") => {
+                return Backing::Machine(self.text(self.volume.at("hostPath.path")));
+            }
+            () if self.volume.has("emptyDir") || self.volume.has("ephemeral") => return Backing::Pod,
+            () => return Backing::Other,
+        };
+        let name = match self.is_template {
+            true => format!("{}-{}", self.text(self.mount.at("name")), fixed::first_pod(&owner, object)),
+            false => self.text(self.volume.at("persistentVolumeClaim.claimName")),
+        };
+        Backing::Claim(path::child(owner.namespace.as_ref().map_or("", Text::as_str), &name))
+    }
+
+    /// A value, or a hole if a template fills it in.
+    fn text(&self, value: &Value) -> String {
+        fixed::uniform(value, &self.name).as_str().to_owned()
     }
 
     /// The `spec` of a PersistentVolume of this class that is a folder of the machine.

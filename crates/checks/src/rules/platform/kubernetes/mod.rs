@@ -1,6 +1,7 @@
 //! Pods, and the Services, ConfigMaps and policies around them.
 
 mod blocked_by_network_policy;
+pub(crate) mod changes;
 pub(crate) mod disks;
 mod missing_key;
 mod never_ready;

@@ -1,0 +1,64 @@
+//! A cluster of Strimzi and its node pools in two revisions.
+
+use super::differences::Difference;
+use crate::rules::prelude::*;
+use model::{Pool, StrimziCluster};
+
+pub(super) struct Pools<'m> {
+    /// The node that stands for the cluster.
+    pub(super) node: &'m Node,
+    pub(super) old_cluster: &'m StrimziCluster,
+    pub(super) cluster: &'m StrimziCluster,
+    /// The pools that stay: the earlier one and the later one.
+    pub(super) kept: Vec<(&'m Pool, &'m Pool)>,
+    pub(super) removed: Vec<&'m Pool>,
+    pub(super) added: Vec<&'m Pool>,
+    /// Claims have data of the earlier cluster.
+    pub(super) has_data: bool,
+}
+
+/// The clusters of Strimzi that stay. One has no pools here if those of a revision are unknown, or if it is replaced.
+pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
+    let (before, after) = (&cx.before.model, cx.model);
+    cx.pairs().filter_map(move |(old_node, node)| {
+        let (old_cluster, cluster) = (before.strimzi_cluster(old_node)?, after.strimzi_cluster(node)?);
+        let both = before.pools_of(old_cluster).zip(after.pools_of(cluster));
+        let (old, new) = both.filter(|_| replacement(old_cluster, cluster).is_none()).unwrap_or_default();
+        let by_name = |pools: &[&'m Pool]| -> HashMap<&'m str, &'m Pool> {
+            pools.iter().map(|pool| (pool.name.as_str(), *pool)).collect()
+        };
+        let (had, has) = (by_name(&old), by_name(&new));
+        Some(Pools {
+            node,
+            old_cluster,
+            cluster,
+            kept: new.iter().filter_map(|pool| Some((*had.get(pool.name.as_str())?, *pool))).collect(),
+            removed: old.into_iter().filter(|pool| !has.contains_key(pool.name.as_str())).collect(),
+            added: new.into_iter().filter(|pool| !had.contains_key(pool.name.as_str())).collect(),
+            has_data: cx.has_data(old_node),
+        })
+    })
+}
+
+/// The new name or namespace that makes it another cluster.
+pub(super) fn replacement<'m>(old: &StrimziCluster, new: &'m StrimziCluster) -> Option<Difference<'m>> {
+    let (old, new) = (&old.object, &new.object);
+    Difference::of("name", "", &old.name, &new.name)
+        .or_else(|| Difference::of("namespace", "", old.namespace.as_ref()?, new.namespace.as_ref()?))
+}
+
+impl Pools<'_> {
+    /// How many controllers the earlier cluster has, if that is certain.
+    pub(super) fn old_controllers(&self) -> Option<u32> {
+        controllers(self.kept.iter().map(|(old, _)| *old).chain(self.removed.iter().copied()))
+    }
+}
+
+/// How many controllers these pools have, if that is certain.
+pub(super) fn controllers<'m>(mut pools: impl Iterator<Item = &'m Pool>) -> Option<u32> {
+    pools.try_fold(0, |sum: u32, pool| sum.checked_add(pool.nodes_with("controller")?))
+}
+
+/// How to move all partitions off some brokers.
+pub(super) const EMPTY_BROKERS: &str =
+    "with a KafkaRebalance in the mode remove-brokers, or with `kafka-reassign-partitions.sh`";

@@ -1,0 +1,117 @@
+//! KL969: a cluster of Strimzi loses brokers, or gets other controllers.
+//!
+//! Source: strimzi-kafka-operator `KafkaClusterCreator.java`, and "Limitations with static controller quorums" in its documentation.
+
+use super::differences::{Difference, kubectl, report};
+use super::pools::{self, EMPTY_BROKERS, Pools, controllers};
+use crate::rules::prelude::*;
+use model::Pool;
+
+pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    for pools in pools::of(cx).filter(|pools| pools.has_data) {
+        // A pool whose controllers change has to stay as it is, so its brokers need no advice of their own.
+        let others = pools.kept.iter().filter(|(old, new)| in_role("controller", old, new).is_none());
+        let brokers = others.filter_map(|(old, new)| fewer_brokers(&pools, old, new));
+        out.extend(
+            other_controllers(&pools)
+                .into_iter()
+                .chain(brokers)
+                .map(|finding| finding.node(&pools.node.name)),
+        );
+    }
+}
+
+/// Why a pool has another number of nodes with this role.
+fn in_role<'m>(role: &str, old: &Pool, new: &'m Pool) -> Option<Difference<'m>> {
+    old.nodes_with(role).zip(new.nodes_with(role)).filter(|(was, is)| was != is)?;
+    let (place, verb, label) = match (old.role(role), new.role(role)) {
+        (None, Some(entry)) => (entry, "gets", "new".to_owned()),
+        (Some(_), None) => (new.roles.first()?, "loses", format!("also had the role {role}")),
+        _ => {
+            let owner = format!(" of the node pool {}", new.name);
+            return Difference::of("replicas", &owner, old.replicas.as_ref()?, new.replicas.as_ref()?);
+        }
+    };
+    Some(Difference {
+        key: "roles",
+        place,
+        text: format!("the node pool {} {verb} the role {role}", new.name),
+        label,
+    })
+}
+
+fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Diagnostic> {
+    let gone = old.nodes_with("broker")?.checked_sub(new.nodes_with("broker")?)?;
+    let difference = in_role("broker", old, new)?;
+    let cluster = pools.cluster;
+    if cluster.drains_brokers && !cluster.skips_scale_down_check && difference.key == "replicas" {
+        return None;
+    }
+    let (outcome, effect) = match cluster.skips_scale_down_check {
+        true => (
+            "Strimzi's check for partitions is switched off, so those on these brokers lose their replicas there",
+            Effect::DataAtRisk,
+        ),
+        false => (
+            "Strimzi does not move partitions, and undoes the change while these brokers have any",
+            Effect::Misbehaves,
+        ),
+    };
+    let which = if difference.key == "replicas" { " By default, the highest go." } else { "" };
+    let help = format!(
+        "{outcome}. Empty them first:\n\
+         1. Look up the ids in `{} get pods`: the pods are called {}-{}-ID.{which}\n\
+         2. Move their partitions to other brokers, {EMPTY_BROKERS}.\n\
+         3. Apply this change.",
+        kubectl(&cluster.object),
+        cluster.name,
+        new.name
+    );
+    let outcome = format!("{} loses {}", cluster.name, count(usize::try_from(gone).ok()?, "broker"));
+    Some(report(Code::KL969, &outcome, &[difference])?.effect(effect, None).help(help))
+}
+
+/// A migration from ZooKeeper adds the first controllers, and KL968 reports a pool that is removed with its data.
+fn other_controllers(pools: &Pools<'_>) -> Option<Diagnostic> {
+    let is_reported = pools.removed.iter().any(|pool| pool.role("controller").is_some() && pool.keeps_data());
+    if pools.old_cluster.has_zookeeper || is_reported {
+        return None;
+    }
+    let was = pools.old_controllers()?;
+    let is = controllers(pools.kept.iter().map(|(_, new)| *new).chain(pools.added.iter().copied()))?;
+    let staying = pools
+        .kept
+        .iter()
+        .filter_map(|(old, new)| old.nodes_with("controller").min(new.nodes_with("controller")));
+    let staying: u32 = staying.sum();
+    let mut all: Vec<_> =
+        pools.kept.iter().filter_map(|(old, new)| in_role("controller", old, new)).collect();
+    all.extend(pools.added.iter().filter(|pool| pool.nodes_with("controller") != Some(0)).map(|pool| {
+        Difference {
+            key: "roles",
+            place: &pool.name,
+            text: format!("the node pool {} is added", pool.name),
+            label: "has controllers".to_owned(),
+        }
+    }));
+    let (severity, risk) = match () {
+        () if was == 0 => return None,
+        () if is - staying > staying => (
+            Severity::Error,
+            "The new, empty controllers are a majority: they can elect a leader without the metadata, and all topics are lost",
+        ),
+        () if was - staying >= staying => (
+            Severity::Error,
+            "The remaining controllers are not a majority of the old ones, so they may not elect a leader, or lack the latest metadata",
+        ),
+        () => {
+            (Severity::Warning, "While the pods restart, they disagree on who votes, and brokers may crash")
+        }
+    };
+    let outcome = format!("Strimzi cannot change the controllers of {}", pools.cluster.name);
+    let finding = report(Code::KL969, &outcome, &all)?.severity(severity).effect(Effect::DataAtRisk, None);
+    Some(finding.help(format!(
+        "Its quorum is static, but it does not stop the change. {risk}. Keep the controllers as they are, and scale brokers in a pool of their own. \
+         For another quorum, create a new cluster and copy the topics with MirrorMaker 2."
+    )))
+}

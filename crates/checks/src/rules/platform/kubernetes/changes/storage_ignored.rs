@@ -1,0 +1,54 @@
+//! KL967: a change to the storage of a node pool that Strimzi ignores.
+//!
+//! Source: strimzi-kafka-operator `StorageDiff.java` and `KafkaPool.java`.
+
+use std::cmp::Ordering;
+
+use super::differences::{Difference, growth, in_fields, report};
+use super::pools::{self, EMPTY_BROKERS};
+use crate::rules::prelude::*;
+use model::{Pool, PoolStorage};
+
+pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    for pools in pools::of(cx) {
+        let found = pools.kept.iter().filter_map(|(old, new)| judge(old, new));
+        out.extend(found.map(|finding| finding.node(&pools.node.name)));
+    }
+}
+
+/// The changes that are not allowed. With one of them, Strimzi ignores all others, too.
+pub(super) fn forbidden<'m>(old: &PoolStorage, new: &'m PoolStorage) -> Vec<Difference<'m>> {
+    if let Some(kind) = Difference::of("type", "", &old.kind, &new.kind) {
+        return vec![kind];
+    }
+    let mut all = Vec::new();
+    for (was, is) in new.volumes.iter().filter_map(|is| Some((old.volume(is.id)?, is))) {
+        let owner = is.id.map(|id| format!(" of volume {id}")).unwrap_or_default();
+        all.extend(in_fields(&owner, &was.fields, &is.fields));
+        if growth(&was.size, &is.size) == Some(Ordering::Less) {
+            all.extend(Difference::of("size", &owner, &was.size, &is.size));
+        }
+    }
+    all
+}
+
+fn judge(old: &Pool, new: &Pool) -> Option<Diagnostic> {
+    let (was, is) = (old.storage.as_ref()?, new.storage.as_ref()?);
+    let outcome = format!("Strimzi ignores the new storage of the node pool {}", new.name);
+    let finding = report(Code::KL967, &outcome, &forbidden(was, is))?;
+    let way = if old.role("controller").is_none() {
+        format!(
+            "To get other disks:\n\
+             1. Add a node pool with the new storage.\n\
+             2. Move the partitions there, {EMPTY_BROKERS}.\n\
+             3. Set replicas of the old pool to 0, and remove it when its pods are gone."
+        )
+    } else {
+        "Strimzi cannot replace a pool of controllers. For other disks, create a new cluster and copy the topics with MirrorMaker 2; \
+         storage of the type jbod can also get a new volume with another id."
+            .to_owned()
+    };
+    Some(finding.help(format!(
+        "The pods keep their old storage, and every other change to it is ignored, too. Go back to the old value. {way}"
+    )))
+}

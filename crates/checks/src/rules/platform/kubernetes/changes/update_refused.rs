@@ -1,0 +1,159 @@
+//! KL966: a change to a part of a StatefulSet that Kubernetes does not update.
+//!
+//! Source: kubernetes `pkg/apis/apps/validation/validation.go`, `ValidateStatefulSetUpdate`.
+
+use std::cmp::Ordering;
+
+use super::differences::{Difference, growth, in_fields, kubectl, report};
+use crate::rules::prelude::*;
+use model::storage::disks::Disk;
+use model::{ClaimTemplate, FixedSpec};
+
+const TEMPLATES: &str = "volumeClaimTemplates";
+
+/// The key of a finding about a claim with data that goes away. By it, the finding hides the one about the data directory.
+const DATA: &str = "log.dirs";
+
+pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    out.extend(cx.pairs().filter_map(|(old, new)| judge(cx, old, new)));
+}
+
+fn judge(cx: &OneChange<'_>, old_node: &Node, node: &Node) -> Option<Diagnostic> {
+    let (old, new) = (cx.before.model.pod(old_node)?.fixed.as_ref()?, cx.model.pod(node)?.fixed.as_ref()?);
+    if old.object.name.as_str() != new.object.name.as_str() || old.object.is_apart_from(&new.object) {
+        return None;
+    }
+    let dirs = cx.before.model.data_dirs(old_node);
+    let kept = cx.model.data_dirs(node);
+    // The pod may go on with the same claim through `claimName`.
+    let is_left = |template: &ClaimTemplate| {
+        let claim = claim_of(template, old);
+        let is_it = |disk: &Disk| matches!(disk, Disk::Claim(name) if path::file_name(name) == claim);
+        dirs.iter().any(|dir| is_it(&dir.disk)) && !kept.iter().any(|dir| is_it(&dir.disk))
+    };
+    let mut all = in_fields("", &old.fields, &new.fields);
+    let mut grown = Vec::new();
+    if let (Some(before), Some(after)) = (&old.templates, &new.templates) {
+        all.extend(in_names(before, after, &new.object.name, is_left));
+        for (was, is) in before.iter().filter_map(|was| Some((was, named(after, was)?))) {
+            let owner = format!(" of the claim template {}", is.name);
+            let size = growth(&was.size, &is.size).filter(|growth| growth.is_ne());
+            all.extend(size.and_then(|_| Difference::of("size", &owner, &was.size, &is.size)));
+            all.extend(in_fields(&owner, &was.fields, &is.fields).into_iter().map(of_claims));
+            grown.extend((size == Some(Ordering::Greater)).then_some(is));
+        }
+    }
+    all.sort_by_key(|one| one.key != DATA);
+    let outcome = format!("Kubernetes refuses to update the StatefulSet {}", new.object.name);
+    let finding = report(Code::KL966, &outcome, &all)?.node(&node.name);
+    let sizes = all.iter().filter(|one| one.key == "size").count();
+    Some(if all.iter().any(|one| one.key == DATA) {
+        finding.effect(Effect::DataAtRisk, None).help(format!(
+            "Do not delete the StatefulSet to get around that: its pods would start with empty disks, and the data would stay behind in the old claims. \
+             Keep the claim template and its name. {MOVE}"
+        ))
+    } else if sizes > grown.len() || all.iter().any(|one| one.key == "claim") {
+        finding.help(format!(
+            "An existing claim can only grow, so creating the StatefulSet again would not change the disks of its pods. Keep the old value. {MOVE}"
+        ))
+    } else {
+        finding.help(replacement(new, &all, &grown, cx.before.model.keeps_data(old_node)))
+    })
+}
+
+const MOVE: &str = "To move to other disks:\n\
+    1. Add a second StatefulSet with the new claim template and new node ids.\n\
+    2. Move the partitions there with `kafka-reassign-partitions.sh`. Replace controllers one at a time, which needs a dynamic quorum.\n\
+    3. Remove the old StatefulSet.";
+
+/// Marks the changes that an existing claim cannot follow.
+fn of_claims(one: Difference<'_>) -> Difference<'_> {
+    Difference { key: if ["labels", "annotations"].contains(&one.key) { one.key } else { "claim" }, ..one }
+}
+
+fn claim_of(template: &ClaimTemplate, set: &FixedSpec) -> String {
+    format!("{}-{}", template.name.as_str(), set.first_pod)
+}
+
+fn named<'m>(all: &'m [ClaimTemplate], like: &ClaimTemplate) -> Option<&'m ClaimTemplate> {
+    all.iter().find(|one| one.name.as_str() == like.name.as_str())
+}
+
+/// The templates that are renamed, removed, added or in another order. `is_left`: its claims have data that the pods no longer use.
+fn in_names<'m>(
+    old: &[ClaimTemplate],
+    new: &'m [ClaimTemplate],
+    set: &'m Text,
+    is_left: impl Fn(&ClaimTemplate) -> bool,
+) -> Vec<Difference<'m>> {
+    let mut added = new.iter().filter(|is| named(old, is).is_none());
+    let mut all = Vec::new();
+    for was in old.iter().filter(|was| named(new, was).is_none()) {
+        let (key, name) = (if is_left(was) { DATA } else { TEMPLATES }, &was.name);
+        let (place, text, label) = match added.next() {
+            Some(is) => (&is.name, format!("is renamed to {}", is.name), format!("was {name}")),
+            None => (set, "is removed".to_owned(), format!("had the claim template {name}")),
+        };
+        all.push(Difference { key, place, text: format!("the claim template {name} {text}"), label });
+    }
+    all.extend(added.map(|is| Difference {
+        key: TEMPLATES,
+        place: &is.name,
+        text: format!("the claim template {} is added", is.name),
+        label: "new".to_owned(),
+    }));
+    if all.is_empty() {
+        let moved = old.iter().zip(new).find(|(was, is)| was.name.as_str() != is.name.as_str());
+        all.extend(moved.map(|(was, is)| Difference {
+            key: "order",
+            place: &is.name,
+            text: format!("the claim template {} now comes before {}", is.name, was.name),
+            label: "the order counts".to_owned(),
+        }));
+    }
+    all
+}
+
+/// How to put a new StatefulSet over the pods and claims of the old one.
+fn replacement(
+    set: &FixedSpec,
+    all: &[Difference<'_>],
+    grown: &[&ClaimTemplate],
+    keeps_data: bool,
+) -> String {
+    let has = |key: &str| all.iter().any(|one| one.key == key);
+    let (kubectl, name, pod) = (kubectl(&set.object), &set.object.name, &set.first_pod);
+    let grow = |template: &&ClaimTemplate| {
+        format!(
+            "Grow the claim of each pod, if its storage class has allowVolumeExpansion: \
+             `{kubectl} patch pvc {} -p '{{\"spec\":{{\"resources\":{{\"requests\":{{\"storage\":\"{}\"}}}}}}}}'`.",
+            claim_of(template, set),
+            template.size
+        )
+    };
+    let mut steps: Vec<String> = grown.iter().map(grow).collect();
+    steps.push(format!(
+        "Delete only the StatefulSet: `{kubectl} delete statefulset {name} --cascade=orphan`."
+    ));
+    if has("selector") {
+        steps.push(format!(
+            "Give each pod the labels of the new selector: `{kubectl} label pod {pod} --overwrite KEY=VALUE`."
+        ));
+    }
+    steps.push("Apply the new manifest.".to_owned());
+    if has("serviceName") {
+        steps.push("Delete all of its pods at once, so that they get their new DNS names. Kafka is down until they are back.".to_owned());
+    } else if has(TEMPLATES) {
+        steps.push(
+            "Delete one pod at a time, so that it gets its new volumes. Wait until it is ready again."
+                .to_owned(),
+        );
+    }
+    let start = match keeps_data {
+        true => "Undo the change, or replace the StatefulSet and keep its pods and claims:",
+        false => {
+            "Undo the change, or replace the StatefulSet. Data that is not in a claim is lost with its pod, so copy what you need first:"
+        }
+    };
+    (1..).zip(steps).fold(start.to_owned(), |help, (number, step)| format!("{help}\n{number}. {step}"))
+}

@@ -1,0 +1,129 @@
+//! KL968: a cluster of Strimzi loses volumes that have data: alone, with their pool, or with the name of the cluster.
+//!
+//! Source: strimzi-kafka-operator `PvcReconciler.java`, `PersistentVolumeClaimUtils.java` and `kafka_run.sh`.
+
+use super::differences::{kubectl, report};
+use super::pools::{self, EMPTY_BROKERS, Pools};
+use super::storage_ignored::forbidden;
+use crate::rules::prelude::*;
+use model::{Pool, PoolStorage, PoolVolume};
+
+pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    for pools in pools::of(cx).filter(|pools| pools.has_data) {
+        let mut found = Vec::from_iter(replaced_cluster(cx, &pools));
+        found.extend(pools.removed.iter().filter_map(|pool| removed_pool(&pools, pool)));
+        for (old, new) in pools.kept.iter().filter(|(old, _)| old.keeps_data()) {
+            let both = old.storage.as_ref().zip(new.storage.as_ref());
+            let Some((was, is)) = both.filter(|(was, is)| forbidden(was, is).is_empty()) else { continue };
+            if let Some(finding) = lost_metadata(&pools, old, was, is) {
+                found.push(finding);
+                continue;
+            }
+            let gone = was.claims().filter(|volume| is.volume(volume.id).is_none());
+            found.extend(gone.filter_map(|volume| removed_volume(old, volume, is)));
+        }
+        out.extend(found.into_iter().map(|finding| finding.node(&pools.node.name)));
+    }
+}
+
+fn deletes_claims(pool: &Pool) -> bool {
+    pool.storage.iter().flat_map(PoolStorage::claims).any(|volume| volume.deletes_claim)
+}
+
+fn fate(is_deleted: bool) -> &'static str {
+    match is_deleted {
+        true => "deleteClaim is true, so the claims are deleted with their data",
+        false => "the data stays behind in claims that nothing uses",
+    }
+}
+
+fn severity(is_certain: bool) -> Severity {
+    if is_certain { Severity::Error } else { Severity::Warning }
+}
+
+fn replaced_cluster(cx: &OneChange<'_>, pools: &Pools<'_>) -> Option<Diagnostic> {
+    let difference = pools::replacement(pools.old_cluster, pools.cluster)?;
+    let is_deleted = cx.before.model.pools_of(pools.old_cluster)?.into_iter().any(deletes_claims);
+    let help = format!(
+        "The claims are named after the cluster, and belong to its namespace. When the old resources are deleted, {}. Keep the {}. To get another one:\n\
+         1. Add the new cluster beside the old one.\n\
+         2. Copy the topics with MirrorMaker 2, and move the clients.\n\
+         3. Remove the old cluster.",
+        fate(is_deleted),
+        difference.key
+    );
+    let outcome = format!("Strimzi creates an empty cluster in place of {}", pools.old_cluster.name);
+    Some(report(Code::KL968, &outcome, &[difference])?.severity(Severity::Error).help(help))
+}
+
+fn removed_pool(pools: &Pools<'_>, pool: &Pool) -> Option<Diagnostic> {
+    let (name, cluster) = (&pool.name, &pools.cluster.name);
+    let is_controller = pool.role("controller").is_some();
+    let has_same_roles = |new: &&&Pool| {
+        ["broker", "controller"].iter().all(|role| new.role(role).is_some() == pool.role(role).is_some())
+    };
+    let finding = match pools.added.iter().find(has_same_roles) {
+        _ if !pool.keeps_data() => return None,
+        Some(new) => {
+            let message = format!(
+                "the node pool {name} of {cluster} is replaced by {}, which starts with empty disks",
+                new.name
+            );
+            Diagnostic::at(Code::KL968, new.name.slice(), message).label(format!("was {name}"))
+        }
+        None => {
+            let message = format!("the node pool {name} of {cluster} is removed with its disks");
+            Diagnostic::at(Code::KL968, cluster.slice(), message).label(format!("had the pool {name}"))
+        }
+    };
+    let way = if is_controller {
+        "Its controllers have the cluster's metadata, and Strimzi cannot replace them. Keep the pool and its name.".to_owned()
+    } else {
+        format!(
+            "Empty the pool first:\n\
+             1. Keep {name} in the files, beside any new pool.\n\
+             2. Move its partitions to other brokers, {EMPTY_BROKERS}. Its ids are in `{} get kafkanodepool {name}`.\n\
+             3. Set its replicas to 0, and remove it when its pods are gone.",
+            kubectl(&pools.cluster.object)
+        )
+    };
+    let help = format!("Its pods go with it, and {}. {way}", fate(deletes_claims(pool)));
+    Some(finding.severity(severity(is_controller || deletes_claims(pool))).help(help).key(name.as_str()))
+}
+
+/// A controller that gets another volume for the metadata log fetches that log from the other controllers.
+fn lost_metadata(pools: &Pools<'_>, pool: &Pool, old: &PoolStorage, new: &PoolStorage) -> Option<Diagnostic> {
+    (pools.old_controllers()? == 1 && pool.nodes_with("controller")? == 1).then_some(())?;
+    let (from, to) = (old.metadata_volume().filter(|volume| volume.is_persistent)?, new.metadata_volume()?);
+    let (was, id) = from.id.zip(to.id).filter(|(was, id)| was != id)?;
+    let message = format!(
+        "the metadata log of the only controller of {} changes from volume {was} to volume {id}",
+        pools.cluster.name
+    );
+    let finding = Diagnostic::at(Code::KL968, to.metadata.as_ref().unwrap_or(&to.anchor).slice(), message)
+        .label("starts without metadata")
+        .severity(Severity::Error)
+        .help(format!(
+            "Strimzi does not copy the log, and no other controller has it, so all topics are lost. \
+             Keep volume {was}, and write `kraftMetadata: shared` only there."
+        ));
+    Some(finding.key("kraftMetadata"))
+}
+
+/// A node that is only a controller has no partitions.
+fn removed_volume(pool: &Pool, volume: &PoolVolume, storage: &PoolStorage) -> Option<Diagnostic> {
+    let id = volume.id.filter(|_| pool.role("broker").is_some())?;
+    let message = format!("volume {id} of the node pool {} is removed, with the partitions on it", pool.name);
+    let finding = Diagnostic::at(Code::KL968, storage.kind.slice(), message)
+        .label(format!("had volume {id}"))
+        .severity(severity(volume.deletes_claim))
+        .help(format!(
+            "Strimzi does not move them, and {}. Empty the volume first:\n\
+             1. Keep it in the files, beside any new volume.\n\
+             2. Move its partitions, with a KafkaRebalance in the mode remove-disks, or with `kafka-reassign-partitions.sh`.\n\
+             3. Check with `kafka-log-dirs.sh --describe` that /var/lib/kafka/data-{id} has none on any broker.\n\
+             4. Remove the volume.",
+            fate(volume.deletes_claim)
+        ));
+    Some(finding.key(format!("{} volume {id}", pool.name)))
+}

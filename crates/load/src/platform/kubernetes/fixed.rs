@@ -1,0 +1,138 @@
+//! What cannot change once an object exists, in a form that two revisions can be compared in.
+
+use super::groups::Group;
+use super::objects::Object;
+use super::workload::Workload;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use model::{ClaimTemplate, FixedSpec, ObjectName, PoolStorage, PoolVolume};
+use reading::jinja;
+use reading::text::HOLE;
+
+pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {
+    let overlays = group.all.overlays.of([object.file()]);
+    let mut name = uniform(object.root.at("metadata.name"), &object.kind);
+    if overlays.iter().any(|overlay| overlay.renames.is_some()) {
+        name.push_hole(name.span());
+    }
+    // The kustomization beside an object overrides its namespace. Any other is only one way to apply it.
+    let own = object.root.text("metadata.namespace");
+    let mut moving = overlays.iter().filter_map(|overlay| Some((overlay, overlay.namespace.as_ref()?)));
+    let namespace = match (moving.next(), moving.next()) {
+        (None, _) => own,
+        (Some((overlay, space)), None) if overlay.folder.as_deref() == Some(group.folder) => {
+            Some(Text::decoded(space, name.span()))
+        }
+        _ => None,
+    };
+    ObjectName {
+        name,
+        namespace: namespace.filter(|space| is_plain(space.as_str()) && !space.as_str().is_empty()),
+    }
+}
+
+/// The name of the first pod of a StatefulSet.
+pub(super) fn first_pod(set: &ObjectName, object: &Object) -> String {
+    let start = or_default(uniform(object.root.at("spec.ordinals.start"), &set.name), "0");
+    format!("{}-{}", set.name.as_str(), start.as_str())
+}
+
+/// `None` unless Kubernetes can create a StatefulSet of the object. A patch has no selector.
+pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) -> Option<FixedSpec> {
+    let spec =
+        Some(object.root.at("spec")).filter(|spec| object.is("StatefulSet") && spec.has("selector"))?;
+    let gets_labels = group.all.overlays.of([object.file()]).iter().any(|overlay| overlay.adds_labels);
+    let labels = spec.labels("template.metadata.labels");
+    if !gets_labels && !spec.labels("selector.matchLabels").iter().all(|label| labels.contains(label)) {
+        return None;
+    }
+    let name = name_of(group, object);
+    let field = |key: &'static str, default: &str| {
+        let value = or_default(uniform(spec.at(key), &name.name), default);
+        let is_open = group.all.may_set(object, key) || key == "selector" && gets_labels;
+        (key, if is_open { Text::hole(value.span()) } else { value })
+    };
+    let fields =
+        vec![field("selector", ""), field("serviceName", ""), field("podManagementPolicy", "OrderedReady")];
+    let templates = Some(spec.at("volumeClaimTemplates"))
+        .filter(|all| matches!(all, Value::List(..) | Value::Missing))
+        .filter(|_| !group.all.may_set(object, "volumeClaimTemplates"))
+        .and_then(|all| all.list().iter().map(|template| claim_template(template, gets_labels)).collect());
+    Some(FixedSpec { first_pod: first_pod(&name, object), object: name, fields, templates })
+}
+
+fn claim_template(template: &Value, gets_labels: bool) -> Option<ClaimTemplate> {
+    let name = template.text("metadata.name").filter(|name| is_plain(name.as_str()))?;
+    let at = |path: &str| uniform(template.at(path), &name);
+    // An empty class means none, and a missing one means the default.
+    let class = match template.text("spec.storageClassName") {
+        Some(class) if class.as_str().is_empty() => Text::decoded("\"\"", class.place()),
+        _ => at("spec.storageClassName"),
+    };
+    let fields = vec![
+        ("storageClassName", class),
+        ("accessModes", at("spec.accessModes")),
+        ("volumeMode", or_default(at("spec.volumeMode"), "Filesystem")),
+        ("selector", at("spec.selector")),
+        ("labels", if gets_labels { Text::hole(name.span()) } else { at("metadata.labels") }),
+        ("annotations", at("metadata.annotations")),
+    ];
+    Some(ClaimTemplate { size: at("spec.resources.requests.storage"), fields, name })
+}
+
+/// `storage` of a node pool.
+pub(super) fn of_pool(storage: &Value) -> Option<PoolStorage> {
+    let kind = storage.text("type").filter(|kind| is_plain(kind.as_str()))?;
+    let volume = |volume: &Value, id: Option<u32>, anchor: Text| PoolVolume {
+        id,
+        size: uniform(volume.at("size"), &anchor),
+        fields: ["type", "class", "selector"].map(|key| (key, uniform(volume.at(key), &anchor))).into(),
+        is_persistent: volume.str("type") == "persistent-claim",
+        deletes_claim: volume.is_true("deleteClaim"),
+        metadata: volume.text("kraftMetadata"),
+        anchor,
+    };
+    let numbered = |one: &Value| one.text("id").and_then(|id| Some(volume(one, Some(id.number()?), id)));
+    let volumes = match kind.as_str() {
+        "jbod" => storage.items("volumes").iter().map(numbered).collect::<Option<_>>()?,
+        _ => vec![volume(storage, None, kind.clone())],
+    };
+    Some(PoolStorage { kind, volumes }).filter(|storage| !storage.volumes.is_empty())
+}
+
+/// Does neither Helm, Flux nor `envsubst` fill in a part of it?
+pub(super) fn is_plain(text: &str) -> bool {
+    !jinja::has_tags(text) && !text.contains(['$', HOLE])
+}
+
+/// A value as one line. If it is missing, it has the place of its `owner`.
+pub(super) fn uniform(value: &Value, owner: &Text) -> Text {
+    let span = value.scalar().map(Text::span).or(value.place()).unwrap_or(owner.span());
+    line(value).map_or_else(|| Text::hole(span), |line| Text::decoded(line, span))
+}
+
+/// As Kubernetes compares: order counts in a list but not in a mapping, and an empty one is as good as none.
+fn line(value: &Value) -> Option<String> {
+    let (open, parts, close) = match value {
+        Value::Missing => return Some(String::new()),
+        Value::Unknown(_) => return None,
+        Value::Scalar(text) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
+        Value::List(items, _) => ('[', items.iter().map(line).collect::<Option<Vec<_>>>()?, ']'),
+        Value::Map(entries, _) => {
+            let mut parts = Vec::new();
+            for (key, value) in entries {
+                let text = line(value)?;
+                if !text.is_empty() || value.scalar().is_some() {
+                    parts.push(format!("{key}: {text}"));
+                }
+            }
+            parts.sort_unstable();
+            ('{', parts, '}')
+        }
+    };
+    Some(if parts.is_empty() { String::new() } else { format!("{open}{}{close}", parts.join(", ")) })
+}
+
+fn or_default(value: Text, default: &str) -> Text {
+    if value.as_str().is_empty() { Text::decoded(default, value.span()) } else { value }
+}

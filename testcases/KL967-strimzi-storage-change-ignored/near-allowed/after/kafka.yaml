@@ -1,0 +1,33 @@
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata:
+  name: orders
+spec:
+  kafka:
+    version: 4.1.0
+    listeners:
+      - {name: plain, port: 9092, type: internal, tls: false}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata:
+  name: controllers
+  labels: {strimzi.io/cluster: orders}
+spec:
+  replicas: 3
+  roles: [controller]
+  storage: {type: persistent-claim, size: 1Ti}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata:
+  name: brokers
+  labels: {strimzi.io/cluster: orders}
+spec:
+  replicas: 3
+  roles: [broker]
+  storage:
+    type: jbod
+    volumes:
+      - {id: 1, type: persistent-claim, size: 1Ti}
+      - {id: 0, type: persistent-claim, size: 1Ti, deleteClaim: true}

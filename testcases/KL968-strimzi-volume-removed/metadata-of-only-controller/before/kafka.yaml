@@ -1,0 +1,22 @@
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata:
+  name: orders
+spec:
+  kafka:
+    version: 4.1.0
+    listeners:
+      - {name: plain, port: 9092, type: internal, tls: false}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata:
+  name: all
+  labels: {strimzi.io/cluster: orders}
+spec:
+  replicas: 1
+  roles: [controller, broker]
+  storage:
+    type: jbod
+    volumes:
+      - {id: 0, type: persistent-claim, size: 100Gi}

@@ -1,0 +1,2 @@
+namespace: kafka
+resources: [kafka.yaml]
