@@ -16,8 +16,10 @@ mod input;
 mod key_names;
 mod library;
 mod lsp;
+mod members;
 pub mod output;
 pub mod pages;
+mod plan;
 pub mod upgrade;
 
 pub use engine::{diagnostic, image, script};

@@ -266,21 +266,7 @@ fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
     for node in &before.nodes {
         let wanted = nodes.iter().any(|n| n.name == node.name && !n.is_newer);
         let Some(then) = then.get(node.name.as_str()).filter(|_| wanted) else { continue };
-        let tiered = node.lookup(TIERED_SWITCH).known().is_some_and(|on| on.eq_ignore_ascii_case("true"));
-        let only_controls = node.roles().is_some_and(|r| r.controller && !r.broker);
-        for key in catalog::keys(Scope::Server) {
-            let left_out = key.starts_with(TIERED) && !tiered
-                || only_controls && OF_BROKERS.iter().any(|prefix| key.starts_with(prefix));
-            if left_out || !is_public(key, node.versions) || !is_public(key, then.versions) {
-                continue;
-            }
-            let (Some(was), Some(is)) = (default(node, key), default(then, key)) else { continue };
-            let why: Vec<&KeyChange> = why(key, node.versions, then.versions).collect();
-            if was == is || why.last().is_some_and(|change| change.is_same()) {
-                continue;
-            }
-            let why = why.iter().map(|change| change.why).collect();
-            let new = NewDefault { key, was, is, why, nodes: Vec::new() };
+        for new in new_defaults(node, then) {
             let same = |d: &&mut NewDefault| d.key == new.key && d.was == new.was && d.is == new.is;
             match changed.iter_mut().find(same) {
                 Some(known) => known.nodes.push(node.name.clone()),
@@ -290,6 +276,31 @@ fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
     }
     changed.sort_by(|a, b| a.key.cmp(b.key));
     changed
+}
+
+/// The defaults that differ between the releases of `node` and `then`, for the keys that it reads and neither sets.
+pub(crate) fn new_defaults(node: &cluster::Node, then: &cluster::Node) -> impl Iterator<Item = NewDefault> {
+    let tiered = node.lookup(TIERED_SWITCH).known().is_some_and(|on| on.eq_ignore_ascii_case("true"));
+    let only_controls = node.roles().is_some_and(|r| r.controller && !r.broker);
+    catalog::keys(Scope::Server).filter_map(move |key| {
+        let left_out = key.starts_with(TIERED) && !tiered
+            || only_controls && OF_BROKERS.iter().any(|prefix| key.starts_with(prefix));
+        if left_out || !is_public(key, node.versions) || !is_public(key, then.versions) {
+            return None;
+        }
+        let (was, is) = default(node, key).zip(default(then, key))?;
+        let why: Vec<&KeyChange> = why(key, node.versions, then.versions).collect();
+        if was == is || why.last().is_some_and(|change| change.is_same()) {
+            return None;
+        }
+        Some(NewDefault {
+            key,
+            was,
+            is,
+            why: why.iter().map(|change| change.why).collect(),
+            nodes: Vec::new(),
+        })
+    })
 }
 
 /// Do all of these releases document the key, agree on whether it has a default, and not deprecate it?

@@ -18,6 +18,9 @@ pub(super) fn run(report: Report, input: &Input, reason: &str) -> Result<Report,
     if input.settings.require_reason && reason.is_empty() {
         return Err(Failure("the settings require a reason: --add-ignore=REASON".to_owned()));
     }
+    if reason.is_empty() && report.diagnostics.iter().any(|d| d.code.is_about_change()) {
+        return Err(Failure("to accept a change, say what you have done: --add-ignore=REASON".to_owned()));
+    }
     if reason.contains(char::is_control) {
         return Err(Failure("--add-ignore: the reason must be one line".to_owned()));
     }

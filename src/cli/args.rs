@@ -32,6 +32,8 @@ pub(super) struct Args {
 pub(super) enum Command {
     /// Check files and folders (the default)
     Check(Box<Check>),
+    /// Show what a change of the files does to the running clusters, and how to roll it out
+    Changes(Box<Changes>),
     /// Show the clusters: their nodes, settings and connections, and how many nodes may fail
     Show(Box<Show>),
     /// Draw the clusters and their clients, with the findings marked
@@ -124,6 +126,37 @@ pub(super) struct Check {
     /// List every file that was looked at and what it was used for
     #[arg(long, help_heading = "Output")]
     pub(super) show_files: bool,
+    /// Exit with 0 if there is no Kafka configuration
+    #[arg(long, help_heading = "Output")]
+    pub(super) allow_empty: bool,
+}
+
+#[derive(Debug, ClapArgs)]
+pub(super) struct Changes {
+    /// Compare with this git revision [default: HEAD]
+    #[arg(long, value_name = "REV", overrides_with = "since")]
+    pub(super) since: Option<String>,
+    /// Compare with this copy of the earlier files, without git
+    #[arg(long, value_name = "DIR", conflicts_with = "since")]
+    pub(super) before: Option<String>,
+    #[command(flatten)]
+    pub(super) reading: Reading,
+    #[command(flatten)]
+    pub(super) rules: RuleArgs,
+
+    /// Leave out the findings recorded in FILE; see `kraftlint baseline`
+    #[arg(long, value_name = "FILE", help_heading = "Known findings")]
+    pub(super) baseline: Option<String>,
+
+    /// Output format; markdown is for a pull request
+    #[arg(long, value_enum, default_value_t = ChangesFormat::Text, help_heading = "Output")]
+    pub(super) format: ChangesFormat,
+    /// When to use colours
+    #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
+    pub(super) color: Color,
+    /// Show new hints too, not only errors and warnings
+    #[arg(long, help_heading = "Output")]
+    pub(super) hints: bool,
     /// Exit with 0 if there is no Kafka configuration
     #[arg(long, help_heading = "Output")]
     pub(super) allow_empty: bool,
@@ -379,6 +412,13 @@ impl FormatName {
             FormatName::Html => Format::Html,
         }
     }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub(super) enum ChangesFormat {
+    Text,
+    Json,
+    Markdown,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

@@ -29,19 +29,12 @@ fn detail(format: FormatName) -> Detail {
 }
 
 pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
-    let mut input = read::input(&args.reading, &args.rules)?;
-    if let Some(path) = args.baseline.as_ref().or(input.baseline_file.as_ref()) {
-        input.known.baseline = Some(read::baseline(path)?);
-    }
+    let mut input = read::compared(&args.reading, &args.rules, args.since.is_some())?;
+    read::use_baseline(&mut input, args.baseline.as_deref())?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
     let progress = Progress::start(&input.reads, args.quiet);
-    if let Some(revision) = &args.since {
-        input.since(revision).map_err(|why| Failure(format!("--since: {why}")))?;
-    }
-    if let Some(folder) = &args.before {
-        input.before(folder).map_err(|why| Failure(format!("--before: {why}")))?;
-    }
+    read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
     let (mut report, model) = input.lint();
     drop(progress);
     let (mut fixed, mut notes) = (0, Vec::new());
@@ -95,11 +88,17 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     if nothing {
         return Ok(nothing_found(&input, &report));
     }
+    let outcome = outcome(&input, &report);
+    // The process ends here, so freeing the memory would only take time.
+    std::mem::forget((report, model, input));
+    Ok(outcome)
+}
+
+/// Is a finding severe enough for the exit code?
+pub(super) fn outcome(input: &Input, report: &Report) -> Outcome {
     let fails =
         input.settings.fail_on.is_some_and(|least| report.diagnostics.iter().any(|d| d.severity >= least));
-    // The process ends here, so freeing the memory would only take time.
-    std::mem::forget((report, model));
-    Ok(if fails { Outcome::Findings } else { Outcome::Clean })
+    if fails { Outcome::Findings } else { Outcome::Clean }
 }
 
 /// Are hints shown to people? Where they decide the exit code, and to who asks for them or for single rules.
@@ -160,6 +159,8 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         return Outcome::NothingFound;
     }
     let why = match report.files.as_slice() {
+        _ if place == "changes" => "that is a PATH here; for the command, write `kraftlint changes --since HEAD`".to_owned(),
+        [] if !input.known.deleted_roots.is_empty() => "it was deleted; `kraftlint changes` shows what was there".to_owned(),
         [] => "no file there has the name of a compose file, a property file or a script (files that an ignore file or \
                `exclude` leaves out are not read); `kraftlint example` writes an example to try"
             .to_owned(),

@@ -6,6 +6,7 @@
 pub(crate) mod add_ignore;
 mod args;
 mod baseline;
+mod changes;
 mod check;
 mod completions;
 mod config;
@@ -117,6 +118,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
             check::run(&args.check)
         }
         Some(Command::Check(check)) => check::run(&check),
+        Some(Command::Changes(args)) => changes::run(&args),
         Some(Command::Show(show)) => show::run(&show),
         Some(Command::Graph(args)) => graph::run(&args),
         Some(Command::Baseline(command)) => baseline::run(&command),

@@ -25,10 +25,17 @@ pub(super) fn repository(input: &Input) -> Option<PathBase> {
 
 /// The input for `args` and the settings file, without known findings.
 pub(super) fn input(args: &Reading, rules: &RuleArgs) -> Result<Input, Failure> {
+    compared(args, rules, false)
+}
+
+/// The same for a run that may compare with a revision `of_git`, since which a PATH may have been deleted.
+pub(super) fn compared(args: &Reading, rules: &RuleArgs, of_git: bool) -> Result<Input, Failure> {
     let mut roots = if args.paths.is_empty() { vec![".".to_owned()] } else { slashes(&args.paths) };
     let stdin = stdin::read(args, &mut roots)?;
     for root in roots.iter().filter(|root| stdin.as_ref().is_none_or(|stdin| stdin.name != **root)) {
-        openable(root)?;
+        if !of_git || Path::new(root).try_exists().unwrap_or(true) {
+            openable(root)?;
+        }
     }
     let config = match (&args.config, args.isolated) {
         (_, true) => Config::default(),
@@ -118,6 +125,24 @@ fn written_like(root: &str, named: &str) -> Option<String> {
     let real =
         |name: &str| Some(fs::canonicalize(Path::new(".").join(name)).ok()?.to_string_lossy().into_owned());
     Some(path::join(root, &path::relative(&real(named)?, &real(root)?)))
+}
+
+/// Reads the files that the run compares with, if there are any.
+pub(super) fn earlier(input: &mut Input, since: Option<&str>, before: Option<&str>) -> Result<(), Failure> {
+    match (since, before) {
+        (_, Some(folder)) => {
+            let folder = slashes(&[folder.to_owned()]).concat();
+            input.before(&folder).map_err(|why| Failure(format!("--before: {why}")))
+        }
+        (Some(revision), None) => input.since(revision).map_err(Failure),
+        (None, None) => Ok(()),
+    }
+}
+
+/// Leaves out the findings of the baseline that the user has `named`, or else of that in the settings.
+pub(super) fn use_baseline(input: &mut Input, named: Option<&str>) -> Result<(), Failure> {
+    input.known.baseline = named.or(input.baseline_file.as_deref()).map(baseline).transpose()?;
+    Ok(())
 }
 
 /// Reads a baseline.

@@ -12,10 +12,13 @@ use crate::output::plain;
 use engine::diagnostic::code::nearest;
 
 /// Commands that the first release did not have. There these words were paths, so a path of that name still wins.
-const LATER: [&str; 5] = ["example", "graph", "help", "lsp", "version"];
+const LATER: [&str; 6] = ["changes", "example", "graph", "help", "lsp", "version"];
 
 /// Editors start the server in any folder, so with this option `lsp` is always the command.
 const ONLY_COMMAND: &str = "--stdio";
+
+/// Hooks run in any repository too, so with one of these after it, a first word `changes` is always the command.
+const COMPARING: [&str; 2] = ["--since", "--before"];
 
 /// Names that other tools have for a command or option.
 const SYNONYMS: [(&str, &str); 5] =
@@ -34,7 +37,11 @@ pub(super) fn arrange(
         && let Some(inner) = command.find_subcommand(&word)
     {
         let is_first = at == 1;
-        let may_be_path = !words.iter().any(|word| word == ONLY_COMMAND);
+        let has = |option: &str| {
+            words.iter().any(|word| word.to_str().and_then(|w| w.split('=').next()) == Some(option))
+        };
+        let compares = is_first && word == "changes" && COMPARING.into_iter().any(has);
+        let may_be_path = !has(ONLY_COMMAND) && !compares;
         let is_newer = LATER.iter().any(|later| word == *later);
         if sorted == 1 && may_be_path && (!is_first || is_newer) && exists(&word) {
             if is_first {

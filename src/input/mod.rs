@@ -1,8 +1,9 @@
 //! What a run reads, and with which settings. The command line and the language server both check through it.
 
+mod earlier;
+mod moved;
 mod stdin;
 
-use std::path::Path;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
@@ -11,7 +12,7 @@ use engine::diagnostic::Baseline;
 use engine::report::Report;
 use engine::rules::{Health, Revision};
 use engine::settings::Settings;
-use reading::source::{DiskFiles, Elsewhere, Excluded, Files, GitFiles, path};
+use reading::source::{DiskFiles, Excluded, Files};
 
 pub(crate) use stdin::{Given, Stdin};
 
@@ -42,6 +43,8 @@ pub(crate) struct Known {
     pub(crate) old: Baseline,
     /// That revision.
     pub(crate) before: Option<Revision>,
+    /// The roots that only exist there.
+    pub(crate) deleted_roots: Vec<String>,
 }
 
 impl Input {
@@ -64,13 +67,14 @@ impl Input {
 
     /// The same, with all that it takes to compare it with the earlier revision.
     pub(crate) fn revision(&self, files: &dyn Files) -> Revision {
-        let Known { baseline, old, before } = &self.known;
+        let Known { baseline, old, before, .. } = &self.known;
         let mut now = engine::lint_since(before.as_ref(), files, &self.roots, &self.settings);
+        let moved = before.as_ref().map(|before| moved::findings(before, &now)).unwrap_or_default();
         let report = &mut now.report;
         let left_out = &mut report.suppressed;
         report.diagnostics.retain(|d| {
             let in_baseline = baseline.as_ref().is_some_and(|b| b.knows(d));
-            let is_old = !in_baseline && old.knows(d);
+            let is_old = !in_baseline && (old.knows(d) || moved.contains(&d.fingerprint));
             left_out.by_baseline += usize::from(in_baseline);
             left_out.not_new += usize::from(is_old);
             !in_baseline && !is_old
@@ -80,44 +84,10 @@ impl Input {
 
     /// What this run may read: the disk, and standard input in place of one file.
     pub(crate) fn disk(&self) -> Given {
-        Given { disk: self.only_disk(), stdin: self.stdin.clone() }
+        Given { disk: self.only_disk(), stdin: self.stdin.clone(), deleted: self.known.deleted_roots.clone() }
     }
 
     fn only_disk(&self) -> DiskFiles {
         DiskFiles::below(&self.allowed).counted(&self.reads).excluding(&self.excluded)
-    }
-
-    /// From now on, leaves out findings that already existed at `revision`.
-    pub(crate) fn since(&mut self, revision: &str) -> Result<(), String> {
-        let root = self.roots.first().map_or(".", String::as_str);
-        let folder = if Path::new(root).is_dir() { root } else { path::parent(root) };
-        let files = GitFiles::at(revision, folder, self.only_disk())?;
-        self.compare_with(&files);
-        if files.missing() > 0 {
-            let why = "this clone lacks files of that revision, so new findings cannot be told from old ones; fetch the files first";
-            return Err(why.to_owned());
-        }
-        Ok(())
-    }
-
-    /// The same for a copy of the earlier files in `folder`.
-    pub(crate) fn before(&mut self, folder: &str) -> Result<(), String> {
-        let [root] = self.roots.as_slice() else {
-            return Err("it stands for one PATH, but there are several".to_owned());
-        };
-        let disk = DiskFiles::below(&[folder]).counted(&self.reads).excluding(&self.excluded);
-        if disk.kind(folder) != self.only_disk().kind(root) {
-            let kind = if Path::new(root).is_dir() { "folder" } else { "file" };
-            return Err(format!("there is no {kind} {folder} to compare {root} with"));
-        }
-        self.compare_with(&Elsewhere::new(&disk, folder, root));
-        Ok(())
-    }
-
-    fn compare_with(&mut self, files: &dyn Files) {
-        let before = engine::earlier(files, &self.roots, &self.settings);
-        self.known.old =
-            Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);
-        self.known.before = Some(before);
     }
 }

@@ -21,6 +21,8 @@ impl Stdin {
 pub(crate) struct Given {
     pub(super) disk: DiskFiles,
     pub(super) stdin: Option<Stdin>,
+    /// Roots that only an earlier revision has. They count as empty folders.
+    pub(super) deleted: Vec<String>,
 }
 
 impl Given {
@@ -46,7 +48,11 @@ impl Files for Given {
     }
 
     fn discover(&self, root: &str) -> (Vec<Candidate>, Vec<(String, ReadError)>) {
-        self.disk.discover(root)
+        if self.deleted.iter().any(|deleted| deleted == root) {
+            Default::default()
+        } else {
+            self.disk.discover(root)
+        }
     }
 
     fn lacks(&self, folder: &str, names: &[&str]) -> bool {

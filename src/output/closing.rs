@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::full::NARROWEST;
 use super::full::sections::{Fault, alike, sections};
+use super::steps::how_to_accept;
 use super::summary::{files, left_out, list, noun};
 use super::wrap::{width, wrap};
 use super::{Options, Views, count, plain};
@@ -64,6 +65,9 @@ pub fn closing(report: &Report, options: &Options, fixed: Option<usize>) -> Stri
         rows.push(("--hints".to_owned(), "shows the hints".to_owned()));
     }
     end.rows(&rows);
+    if let Some(how) = how_to_accept(shown.iter().map(|fault| fault.first)) {
+        end.line(&how);
+    }
     end.checked(report);
     let unknown = unknown(report, options.hints);
     if !unknown.is_empty() {

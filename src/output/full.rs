@@ -6,7 +6,8 @@ mod snippet;
 use std::fmt::Display;
 use std::io;
 
-use super::wrap::{width, wrap};
+use super::steps::Help;
+use super::wrap::{numbered, width, wrap};
 use super::{BOLD, Options, RESET, Views, count, paint, plain};
 use engine::diagnostic::{Code, Diagnostic};
 use engine::report::Report;
@@ -26,8 +27,7 @@ pub(super) const NARROWEST: usize = 40;
 
 pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
-    let width = options.width.max(NARROWEST);
-    let page = Page { views: &views, pen: Pen::new(&views, options, width), width, color: options.color };
+    let page = Page::new(&views, options);
     let sections = sections(report, options.hints);
     let mut shown: HashMap<(Code, FileId), usize> = HashMap::default();
     let mut is_first = true;
@@ -70,23 +70,30 @@ fn heading(section: &Section<'_>, report: &Report) -> String {
 }
 
 /// What all findings of an output share.
-struct Page<'v, 'r> {
+pub(super) struct Page<'v, 'r> {
     views: &'v Views<'r>,
     pen: Pen<'v, 'r>,
     width: usize,
     color: bool,
 }
 
-impl Page<'_, '_> {
+impl<'v, 'r> Page<'v, 'r> {
+    pub(super) fn new(views: &'v Views<'r>, options: &Options) -> Page<'v, 'r> {
+        let width = options.width.max(NARROWEST);
+        Page { views, pen: Pen::new(views, options, width), width, color: options.color }
+    }
+
     fn bold(&self) -> (&'static str, &'static str) {
         if self.color { (BOLD, RESET) } else { ("", "") }
     }
 
-    fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    pub(super) fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         self.header(fault.first, out)?;
         out.write_all(self.pen.draw(fault.first).as_bytes())?;
         self.others(fault, out)?;
-        self.beside("help", wrap(&plain(&fault.first.help), self.width - 8), out)
+        let Help { text, steps } = Help::of(fault.first);
+        let steps = steps.iter().zip(1..).flat_map(|(step, number)| numbered(number, step, self.width - 8));
+        self.beside("help", wrap(&text, self.width - 8).map(String::from).chain(steps), out)
     }
 
     fn header(&self, d: &Diagnostic, out: &mut dyn io::Write) -> io::Result<()> {

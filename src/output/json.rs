@@ -24,12 +24,12 @@ pub(super) fn url(meta: &Meta) -> String {
 }
 
 #[derive(Serialize)]
-struct Tool {
+pub(super) struct Tool {
     name: &'static str,
     version: &'static str,
 }
 
-const TOOL: Tool = Tool { name: "kraftlint", version: env!("CARGO_PKG_VERSION") };
+pub(super) const TOOL: Tool = Tool { name: "kraftlint", version: env!("CARGO_PKG_VERSION") };
 
 #[derive(Serialize)]
 struct Check<'a> {
@@ -194,7 +194,7 @@ struct Place<'a> {
 }
 
 #[derive(Serialize)]
-struct JsonDiagnostic<'a> {
+pub(super) struct JsonDiagnostic<'a> {
     code: &'static str,
     name: &'a str,
     severity: &'static str,
@@ -510,7 +510,7 @@ fn setting<'a>(setting: &'a Setting, report: &'a Report, views: &Views<'_>) -> J
     }
 }
 
-fn diagnostic<'a>(d: &'a Diagnostic, report: &'a Report, views: &Views<'_>) -> JsonDiagnostic<'a> {
+pub(super) fn diagnostic<'a>(d: &'a Diagnostic, report: &'a Report, views: &Views<'_>) -> JsonDiagnostic<'a> {
     let meta = d.code.meta();
     JsonDiagnostic {
         code: meta.id,

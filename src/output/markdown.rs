@@ -6,6 +6,7 @@
 use std::io;
 
 use super::json::url;
+use super::steps::{Help, how_to_accept};
 use super::summary::{noun, summary};
 use super::{Views, count, plain};
 use engine::diagnostic::{Diagnostic, Severity};
@@ -13,7 +14,7 @@ use engine::report::Report;
 
 /// Characters that a comment on GitHub may have ("Body is too long (maximum is 65536 characters)"). Bytes are counted, of
 /// which there are never fewer; the rest is for the line that says how many are left out.
-const LONGEST: usize = 65_536 - 200;
+pub(super) const LONGEST: usize = 65_536 - 200;
 
 /// Longer summaries are cut: the names in them come from the input.
 const LONGEST_SUMMARY: usize = 2_000;
@@ -27,6 +28,8 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
     if counts.is_empty() {
         return writeln!(out, "**kraftlint**: {tail}");
     }
+    let accept = how_to_accept(&report.diagnostics).map(|how| format!("{}\n\n", inline(&how)));
+    let tail = accept.unwrap_or_default() + &tail;
     let mut text = format!("### kraftlint: {}\n", counts.join(", "));
     let mut left_out = 0;
     for (severity, n) in sections {
@@ -60,7 +63,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
 }
 
 /// One finding as a list item. It has no blank line, which would space out all items.
-fn item(d: &Diagnostic, views: &Views<'_>) -> String {
+pub(super) fn item(d: &Diagnostic, views: &Views<'_>) -> String {
     let meta = d.code.meta();
     let message = plain(&d.message);
     let mut out = format!("- **[{}]({})** {}: {}\n", meta.id, url(meta), d.rule_name(), inline(&message));
@@ -71,7 +74,9 @@ fn item(d: &Diagnostic, views: &Views<'_>) -> String {
     }
     if !d.help.is_empty() {
         // A line that begins with this element is not read as Markdown (CommonMark, "HTML blocks", kind 6).
-        let help = html(&plain(&d.help));
+        let Help { text, steps } = Help::of(d);
+        let steps: String = steps.iter().map(|step| format!("<li>{}</li>", html(step))).collect();
+        let help = if steps.is_empty() { html(&text) } else { format!("{}<ol>{steps}</ol>", html(&text)) };
         out.push_str(&format!("  <details><summary>What to do</summary>{help}</details>\n"));
     }
     out
@@ -147,7 +152,7 @@ fn is_markup(word: &str) -> bool {
 }
 
 /// `text` as code, in which nothing is a link: between more backticks than it has in a row (CommonMark, "Code spans").
-fn code(text: &str) -> String {
+pub(super) fn code(text: &str) -> String {
     let longest = text.split(|c| c != '`').map(str::len).max().unwrap_or(0);
     let fence = "`".repeat(longest + 1);
     let pad = if longest > 0 { " " } else { "" };

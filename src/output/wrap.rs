@@ -28,6 +28,14 @@ pub(super) fn wrap(text: &str, room: usize) -> impl Iterator<Item = Cow<'_, str>
     textwrap::wrap(text.trim_end(), options).into_iter().filter(|line| !line.is_empty())
 }
 
+/// The lines of an item in a numbered list.
+pub(super) fn numbered(number: usize, text: &str, room: usize) -> impl Iterator<Item = String> {
+    let mut mark = format!("{number}. ");
+    let indent = mark.len();
+    wrap(text, room.saturating_sub(indent))
+        .map(move |line| format!("{:indent$}{line}", std::mem::take(&mut mark)))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

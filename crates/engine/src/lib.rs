@@ -42,5 +42,8 @@ pub fn lint_since(
 
 /// Reads a revision that is only there to be compared with. Its fixes are not tried.
 pub fn earlier(files: &dyn Files, roots: &[String], settings: &Settings) -> Revision {
-    rules::examine_since(None, cluster::load(files, roots, settings), settings)
+    let mut then = rules::examine_since(None, cluster::load(files, roots, settings), settings);
+    // A run without findings does not mark them, but old values are printed.
+    rules::hide_passed_secrets(&then.model, &mut then.report.sources);
+    then
 }

@@ -4,6 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use crate::members::Members;
 use engine::cluster::ClusterRef;
 use engine::diagnostic::{Diagnostic, Safety, Severity};
 use engine::report::Report;
@@ -78,42 +79,21 @@ pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'
 
 /// `findings` in their order, those that differ only in the node and the place as one, whatever their clusters.
 pub(in crate::output) fn alike<'r>(report: &'r Report, findings: Vec<&'r Diagnostic>) -> Vec<Fault<'r>> {
-    let members = Members::new(report);
+    alike_among(&Members::new(report), report, findings)
+}
+
+/// The same for one of many lists of a report.
+pub(in crate::output) fn alike_among<'r>(
+    members: &Members<'_>,
+    report: &Report,
+    findings: impl IntoIterator<Item = &'r Diagnostic>,
+) -> Vec<Fault<'r>> {
     let mut faults = Faults::default();
     findings.into_iter().for_each(|d| faults.push(d, &members.kind(d, report)));
     faults.list
 }
 
-/// Who belongs to which cluster.
-struct Members<'r> {
-    /// The names of nodes and clients.
-    names: HashMap<&'r str, ClusterRef>,
-    /// Files; `None` for one that several clusters share.
-    files: HashMap<&'r str, Option<ClusterRef>>,
-}
-
-impl<'r> Members<'r> {
-    fn new(report: &'r Report) -> Members<'r> {
-        let mut members = Members { names: HashMap::default(), files: HashMap::default() };
-        for (at, cluster) in report.clusters.entries() {
-            let nodes = cluster.nodes.iter().map(|n| (&n.name, &n.files));
-            for (name, files) in nodes.chain(cluster.clients.iter().map(|c| (&c.name, &c.files))) {
-                members.names.insert(name, at);
-                for file in files {
-                    let owner = members.files.entry(file).or_insert(Some(at));
-                    *owner = owner.filter(|other| *other == at);
-                }
-            }
-        }
-        members
-    }
-
-    fn cluster(&self, d: &Diagnostic, report: &Report) -> Option<ClusterRef> {
-        let by_name = || d.nodes.first().and_then(|name| self.names.get(name.as_str())).copied();
-        let by_file = || self.files.get(report.sources.name(d.primary.span.file)).copied().flatten();
-        d.cluster.or_else(by_name).or_else(by_file)
-    }
-
+impl Members<'_> {
     /// What two findings have in common that are one fault: all but nodes and places.
     fn kind(&self, d: &Diagnostic, report: &Report) -> String {
         let mut out = format!("{} {} {}", d.code.id(), d.severity.name(), d.effect.name());

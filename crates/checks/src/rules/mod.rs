@@ -49,7 +49,7 @@ mod voter_lists;
 pub(crate) use changes::view::OneChange;
 pub(crate) use context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 pub use health::Health;
-pub use passed_secrets::{hide_secret_variables, hide_secrets_of};
+pub use passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
 pub use refusal::refusal;
 pub(crate) use refusal::refusal_of_client;
 pub use revision::Revision;
@@ -146,7 +146,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     let clusters = report::clusters(&loaded, &found, settings.detail);
     let Loaded { mut sources, notes, comments, model, clusters: groups } = loaded;
     if !found.is_empty() || before.is_some() || settings.detail >= Detail::Settings {
-        passed_secrets::hide(&model, &mut sources);
+        hide_passed_secrets(&model, &mut sources);
     }
     refusal::settle(&mut found, &model);
     found.retain(|d| !d.quiet);
@@ -190,7 +190,8 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         suppressed: Suppressed { by_comments: suppressed.len(), ..Suppressed::default() },
         files: notes,
     };
-    Revision { report, model, clusters: groups, health, comments }
+    let accepted = suppressed.into_iter().filter(|d| d.code.is_about_change()).collect();
+    Revision { report, model, clusters: groups, health, accepted, comments }
 }
 
 /// Do the settings ignore this finding for one of its files or nodes?

@@ -5,7 +5,8 @@ use crate::diagnostic::mask;
 use reading::compose::Project;
 use reading::source::Sources;
 
-pub(super) fn hide(model: &Model, sources: &mut Sources) {
+/// Marks the places from which all secret settings and variables get their values.
+pub fn hide_passed_secrets(model: &Model, sources: &mut Sources) {
     let of_clients = model.clients.iter().flat_map(|client| {
         [&client.settings, &client.login].into_iter().chain(client.parts.iter().map(|(_, part)| part))
     });

@@ -1,6 +1,7 @@
 //! One state of the files, with everything that is known about it.
 
 use super::health::Health;
+use crate::diagnostic::Diagnostic;
 use crate::report::Report;
 use model::change::Side;
 use model::{Clusters, Model};
@@ -17,6 +18,8 @@ pub struct Revision {
     pub clusters: Clusters,
     /// What is wrong, whether it is reported or not.
     pub health: Health,
+    /// The findings about the change that a comment accepts.
+    pub accepted: Vec<Diagnostic>,
     /// The comments that may have instructions for kraftlint.
     pub(super) comments: Vec<Span>,
 }

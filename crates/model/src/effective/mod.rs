@@ -108,12 +108,26 @@ enum Read<'m> {
     Unknown,
 }
 
+/// The entries of two programs for one key.
+type Both<'p> = (Option<&'p Entry<'p>>, Option<&'p Entry<'p>>);
+
 impl Program<'_> {
-    /// The values that `after` has differently, by key.
-    pub fn changes(&self, after: &Program<'_>) -> Vec<Change> {
-        let mut both: BTreeMap<&str, (Option<&Entry<'_>>, Option<&Entry<'_>>)> = BTreeMap::new();
+    /// Each key that one of the two sets, with its value in both.
+    pub fn beside<'p>(&'p self, after: &'p Program<'_>) -> BTreeMap<&'p str, (Value, Value)> {
+        let both = self.entries_beside(after).into_iter();
+        both.map(|(key, (old, new))| (key, (self.value(key, old), after.value(key, new)))).collect()
+    }
+
+    fn entries_beside<'p>(&'p self, after: &'p Program<'_>) -> BTreeMap<&'p str, Both<'p>> {
+        let mut both: BTreeMap<&str, Both<'_>> = BTreeMap::new();
         self.entries.iter().for_each(|entry| both.entry(entry.key).or_default().0 = Some(entry));
         after.entries.iter().for_each(|entry| both.entry(entry.key).or_default().1 = Some(entry));
+        both
+    }
+
+    /// The values that `after` has differently, by key.
+    pub fn changes(&self, after: &Program<'_>) -> Vec<Change> {
+        let both = self.entries_beside(after);
         // Nothing is lost with a key that Kafka does not know. A plugin may read one that stays or comes.
         let read =
             both.into_iter().filter(|(key, (_, new))| new.is_some() || self.defs(key).next().is_some());

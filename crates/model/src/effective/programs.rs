@@ -19,7 +19,7 @@ use reading::text::{Part, Text};
 /// The model has settings as they were meant, without invisible characters. These are the ones that Kafka sees, by the name of the setting.
 type Invisible<'m, Owner> = HashMap<(Owner, &'m str), Vec<(Part, char)>>;
 
-/// Every program of `model`.
+/// Every program of `model`. The nodes come first, in their order.
 pub fn programs<'m>(model: &'m Model, sources: &'m Sources) -> Vec<Program<'m>> {
     let mut in_files: Invisible<'_, FileId> = HashMap::default();
     for problem in model.documents.iter().flat_map(|document| &document.properties.problems) {

@@ -8,12 +8,14 @@ pub struct Excluded {
     /// The working directory, absolute.
     working_directory: String,
     patterns: Vec<(String, Glob)>,
+    /// Single folders, absolute.
+    folders: Vec<String>,
 }
 
 impl Excluded {
     /// Nothing yet. `working_directory` is absolute.
     pub fn new(working_directory: &str) -> Excluded {
-        Excluded { working_directory: working_directory.to_owned(), patterns: Vec::new() }
+        Excluded { working_directory: working_directory.to_owned(), ..Excluded::default() }
     }
 
     /// Adds patterns that are relative to `folder`, which is absolute.
@@ -21,8 +23,16 @@ impl Excluded {
         self.patterns.extend(patterns.into_iter().map(|glob| (folder.to_owned(), glob)));
     }
 
+    /// Adds one folder.
+    pub fn add_folder(&mut self, folder: &str) {
+        self.folders.push(path::join(&self.working_directory, folder));
+    }
+
     /// Does a pattern match this very file or folder, found below `root`? Outside of its folder, a pattern is relative to `root`.
     pub(super) fn matches(&self, root: &str, name: &str, is_dir: bool) -> bool {
+        if is_dir && self.folders.iter().any(|folder| *folder == path::join(&self.working_directory, name)) {
+            return true;
+        }
         self.patterns.iter().any(|(folder, glob)| {
             let seen = path::relative(&path::join(&self.working_directory, name), folder);
             if seen.starts_with("..") || seen.starts_with('/') {

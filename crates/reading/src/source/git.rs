@@ -9,9 +9,9 @@ use std::fmt;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::path::Path;
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 
-use super::discovery::{self, Candidate, Role};
+use super::discovery::{self, Candidate};
 use super::{DiskFiles, Files, Kind, ReadError, SIZE_LIMIT, path, walk};
 
 /// The number of links to follow before treating them as a cycle.
@@ -27,6 +27,10 @@ pub struct GitFiles {
     tree: BTreeMap<String, Object>,
     /// The files that git tracks now.
     tracked: HashSet<String>,
+    /// The files and folders that git ignores now. Few runs ask for them.
+    ignored: OnceLock<HashSet<String>>,
+    /// The files of the commit that discovery would list, but that are no longer on the disk.
+    deleted: Mutex<Vec<String>>,
     reader: Mutex<CatFile>,
 }
 
@@ -71,6 +75,7 @@ enum Found<'t> {
 
 impl GitFiles {
     /// The files at `revision` in the work tree that contains `folder`. `disk` has the files that git ignores.
+    /// Before the first commit, `HEAD` has no files.
     ///
     /// # Errors
     /// The reason in one line: git is missing, there is no work tree, or this clone does not have the revision.
@@ -80,23 +85,21 @@ impl GitFiles {
         let top = git(folder, &["rev-parse", "--show-toplevel"])
             .map_err(|e| format!("{}: {e}", if folder.is_empty() { "." } else { folder }))?;
         let top = slashes(&std::fs::canonicalize(line(&top)).map_err(|e| e.to_string())?);
-        let wanted = format!("{revision}^{{commit}}");
-        let Ok(commit) = git(&top, &["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]) else {
-            let shallow = git(&top, &["rev-parse", "--is-shallow-repository"]);
-            let hint = match shallow {
-                Ok(answer) if line(&answer) == "true" => {
-                    "; this clone is shallow, so fetch it first: for example, `git fetch --depth=1 origin main`, then `--since FETCH_HEAD`"
-                }
-                _ => "",
-            };
-            return Err(format!("this clone has no revision `{revision}`{hint}"));
+        let list = match commit(&top, revision)? {
+            Some(commit) => git(&top, &["ls-tree", "-r", "-z", "--full-tree", &commit])?,
+            None => Vec::new(),
         };
-        let commit = line(&commit);
-        let list = git(&top, &["ls-tree", "-r", "-z", "--full-tree", &commit])?;
         let tracked = git(&top, &["ls-files", "-z"])?;
-        let tracked = records(&tracked).map(str::to_owned).collect();
-        let tree = records(&list).filter_map(entry).collect();
-        Ok(GitFiles { disk, here, tree, tracked, reader: Mutex::new(reader(&top)?), top })
+        Ok(GitFiles {
+            disk,
+            here,
+            tree: records(&list).filter_map(entry).collect(),
+            tracked: records(&tracked).map(str::to_owned).collect(),
+            ignored: OnceLock::new(),
+            deleted: Mutex::default(),
+            reader: Mutex::new(reader(&top)?),
+            top,
+        })
     }
 
     /// How many requested contents this clone does not have, as in a partial clone. If there are any, the
@@ -155,7 +158,15 @@ impl GitFiles {
         !self.tree.contains_key(&path)
             && !self.tracked.contains(&path)
             && self.disk.kind(name) == Kind::File
-            && git(&self.top, &["check-ignore", "--quiet", "--", &path]).is_ok()
+            && prefixes(&path).any(|(prefix, _)| self.ignored().contains(prefix))
+    }
+
+    fn ignored(&self) -> &HashSet<String> {
+        self.ignored.get_or_init(|| {
+            let arguments = ["ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory"];
+            let list = git(&self.top, &arguments).unwrap_or_default();
+            records(&list).map(|path| path.trim_end_matches('/').to_owned()).collect()
+        })
     }
 
     fn content(&self, id: &str) -> Result<Vec<u8>, ReadError> {
@@ -231,9 +242,15 @@ impl Files for GitFiles {
         self.disk.is_ignored(path)
     }
 
-    /// The current list: reading a file that did not exist then returns an error.
+    /// The current list without the new files, and with the deleted ones.
     fn listed(&self, wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
-        self.disk.listed(wanted)
+        let mut found = self.disk.listed(wanted);
+        found.retain(|name| self.kind(name) != Kind::Missing);
+        let deleted = self.deleted.lock().unwrap_or_else(PoisonError::into_inner);
+        found.extend(deleted.iter().filter(|name| wanted(path::file_name(name))).cloned());
+        found.sort();
+        found.dedup();
+        found
     }
 
     /// Skips what discovery skips now, because ignore files have no history either.
@@ -250,13 +267,17 @@ impl Files for GitFiles {
         for tree_path in self.tree.range(below.clone()..).map(|(path, _)| path) {
             let Some(rest) = tree_path.strip_prefix(&below) else { break };
             let name = path::join(&root, rest);
-            let is_foreign = path::parent(rest).split('/').any(walk::is_foreign);
-            let Some(candidate) = discovery::candidate(&name, false).filter(|_| !is_foreign) else {
+            if path::parent(rest).split('/').any(walk::is_foreign)
+                || self.disk.excluded().covers(&root, &name)
+            {
                 continue;
-            };
-            let left_out = !now.contains(name.as_str()) && self.disk.kind(&name) == Kind::File
-                || self.disk.excluded().covers(&root, &name);
-            if left_out || candidate.role == Role::Dotenv {
+            }
+            let skipped_now = (!now.contains(name.as_str())).then(|| self.disk.kind(&name));
+            if skipped_now == Some(Kind::Missing) {
+                self.deleted.lock().unwrap_or_else(PoisonError::into_inner).push(name.clone());
+            }
+            let Some(candidate) = discovery::candidate(&name, false) else { continue };
+            if skipped_now == Some(Kind::File) {
                 continue;
             }
             match self.kind(&name) {
@@ -269,6 +290,29 @@ impl Files for GitFiles {
         found.sort();
         (found, failed)
     }
+}
+
+/// The id of the commit that `revision` names; `None` for `HEAD` before the first commit.
+fn commit(top: &str, revision: &str) -> Result<Option<String>, String> {
+    let wanted = format!("{revision}^{{commit}}");
+    if let Ok(commit) = git(top, &["rev-parse", "--verify", "--quiet", "--end-of-options", &wanted]) {
+        return Ok(Some(line(&commit)));
+    }
+    let is_unborn = git(top, &["rev-parse", "--verify", "--quiet", "HEAD"]).is_err();
+    let is_shallow =
+        || git(top, &["rev-parse", "--is-shallow-repository"]).is_ok_and(|is| line(&is) == "true");
+    let hint = match revision {
+        "HEAD" if is_unborn => return Ok(None),
+        _ if is_unborn => "it has no commit yet",
+        _ if revision.contains("..") => {
+            "name one revision, not a range: the other side is the files as they are now"
+        }
+        _ if is_shallow() => {
+            "this clone is shallow, so fetch it first: for example, `git fetch --depth=1 origin main`, then `--since FETCH_HEAD`"
+        }
+        _ => "name a commit, a branch or a tag, such as HEAD~1 or origin/main",
+    };
+    Err(format!("this clone has no revision `{revision}`; {hint}"))
 }
 
 /// For `a/b/c`: `a`, `a/b` and `a/b/c`, each with the rest.

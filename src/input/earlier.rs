@@ -1,0 +1,73 @@
+//! The earlier files that a run compares with: a revision of git, or a copy.
+
+use std::path::Path;
+
+use super::Input;
+use engine::diagnostic::Baseline;
+use reading::source::{DiskFiles, Elsewhere, Files, GitFiles, Kind, ReadError, path};
+
+impl Input {
+    /// From now on, compares with the files at `revision`, and leaves out the findings that they had.
+    pub(crate) fn since(&mut self, revision: &str) -> Result<(), String> {
+        let root = path::normalise(self.roots.first().map_or(".", String::as_str));
+        let folder = path::upwards(&root).find(|folder| Path::new(folder).is_dir()).unwrap_or(".");
+        let files = GitFiles::at(revision, folder, self.only_disk()).map_err(|why| {
+            let other_way = if why.contains("not a git repository") || why.starts_with("cannot run git") {
+                "; without git, use --before DIR"
+            } else {
+                ""
+            };
+            format!("--since: {why}{other_way}")
+        })?;
+        let now = self.disk();
+        let is_missing = |root: &String| !Path::new(root).exists() && now.kind(root) == Kind::Missing;
+        self.known.deleted_roots = self.roots.iter().filter(|root| is_missing(root)).cloned().collect();
+        if let Some(root) = self.known.deleted_roots.iter().find(|root| files.kind(root) == Kind::Missing) {
+            return Err(format!("{root}: {}", ReadError::Missing));
+        }
+        self.compare_with(&files);
+        if files.missing() > 0 {
+            let why = "--since: this clone lacks files of that revision, so new findings cannot be told from old ones; fetch the files first";
+            return Err(why.to_owned());
+        }
+        Ok(())
+    }
+
+    /// The same for a `copy` of the root as it was.
+    pub(crate) fn before(&mut self, copy: &str) -> Result<(), String> {
+        let [root] = self.roots.as_slice() else {
+            return Err("it stands for one PATH, but there are several".to_owned());
+        };
+        let is_folder = Path::new(root).is_dir();
+        if !if is_folder { Path::new(copy).is_dir() } else { Path::new(copy).is_file() } {
+            let kind = if is_folder { "folder" } else { "file" };
+            return Err(format!("there is no {kind} {copy} to compare {root} with"));
+        }
+        if inside(copy, root).is_some() {
+            return Err(format!("{copy} contains {root}; name a copy of that folder alone"));
+        }
+        let allowed: Vec<&str> = self.allowed.iter().map(String::as_str).chain([copy]).collect();
+        let (disk, excluded) = (DiskFiles::below(&allowed).counted(&self.reads), self.excluded.clone());
+        let files = Elsewhere::new(&disk, copy, root, &excluded);
+        if let Some(folder) = inside(root, copy) {
+            self.excluded.add_folder(&folder);
+        }
+        self.compare_with(&files);
+        Ok(())
+    }
+
+    fn compare_with(&mut self, files: &dyn Files) {
+        let before = engine::earlier(files, &self.roots, &self.settings);
+        self.known.old =
+            Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);
+        self.known.before = Some(before);
+    }
+}
+
+/// The name that `inner` has below `outer`, if it really is there.
+fn inside(outer: &str, inner: &str) -> Option<String> {
+    let real = |name: &str| Path::new(name).canonicalize().ok();
+    let below =
+        real(inner)?.strip_prefix(real(outer)?).ok()?.to_str()?.replace(std::path::MAIN_SEPARATOR, "/");
+    (!below.is_empty()).then(|| path::join(outer, &below))
+}

@@ -1,0 +1,148 @@
+//! A plan as JSON, version 1: fields may be added, but not changed or removed. `dist/changes.schema.json` describes it.
+
+use std::io;
+
+use serde::Serialize;
+
+use super::action;
+use crate::output::json::{JsonDiagnostic, TOOL, Tool, diagnostic};
+use crate::output::{Views, text};
+use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
+use engine::cluster::Node;
+use engine::diagnostic::Diagnostic;
+use reading::text::HOLE;
+
+#[derive(Serialize)]
+struct JsonPlan<'a> {
+    version: u32,
+    tool: Tool,
+    verdict: &'static str,
+    certain: bool,
+    clusters: Vec<JsonCluster<'a>>,
+    diagnostics: Vec<JsonDiagnostic<'a>>,
+    unknown: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct JsonCluster<'a> {
+    name: &'a str,
+    verdict: &'static str,
+    certain: bool,
+    steps: Vec<JsonStep<'a>>,
+    notes: &'a [String],
+    added: Vec<&'a str>,
+    removed: Vec<&'a str>,
+    restarts: Vec<&'a str>,
+    changes: Vec<JsonChange<'a>>,
+    diagnostics: Vec<JsonDiagnostic<'a>>,
+    accepted: Vec<JsonDiagnostic<'a>>,
+    unknown: Vec<String>,
+}
+
+#[derive(Serialize)]
+struct JsonStep<'a> {
+    action: &'static str,
+    nodes: Vec<&'a str>,
+}
+
+#[derive(Serialize)]
+struct JsonChange<'a> {
+    kind: &'static str,
+    key: String,
+    before: JsonValue,
+    after: JsonValue,
+    why: &'a [&'static str],
+    nodes: &'a [&'a str],
+}
+
+#[derive(Serialize)]
+struct JsonValue {
+    state: &'static str,
+    value: Option<String>,
+}
+
+pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let views = Views::new(&plan.report.sources);
+    let json = JsonPlan {
+        version: 1,
+        tool: TOOL,
+        verdict: verdict(plan.verdict()),
+        certain: plan.is_certain(),
+        clusters: plan.clusters.iter().map(|one| cluster(one, plan, &views)).collect(),
+        diagnostics: findings(&plan.findings, plan, &views),
+        unknown: plan.unknown.iter().map(|gap| with_holes(gap)).collect(),
+    };
+    text::json(&json, false, out)
+}
+
+fn cluster<'a>(cluster: &'a Cluster<'_>, plan: &'a Plan<'_>, views: &Views<'_>) -> JsonCluster<'a> {
+    let steps = cluster.rollout.steps.iter();
+    JsonCluster {
+        name: cluster.name,
+        verdict: verdict(cluster.rollout.verdict),
+        certain: cluster.unknown.is_empty(),
+        steps: steps
+            .map(|step| JsonStep { action: action(step.action), nodes: names(&step.nodes) })
+            .collect(),
+        notes: &cluster.rollout.notes,
+        added: names(&cluster.added),
+        removed: names(&cluster.removed),
+        restarts: names(&cluster.restarts),
+        changes: cluster.differences.iter().map(|(difference, nodes)| change(difference, nodes)).collect(),
+        diagnostics: findings(&cluster.findings, plan, views),
+        accepted: findings(&cluster.accepted, plan, views),
+        unknown: cluster.unknown.iter().map(|gap| with_holes(gap)).collect(),
+    }
+}
+
+fn change<'a>(difference: &'a Difference, nodes: &'a [&'a str]) -> JsonChange<'a> {
+    let (before, after) = difference.values.as_ref().map(|(old, new)| (old, new)).unzip();
+    let kind = match difference.kind {
+        Kind::Count => "count",
+        Kind::Runtime => "runtime",
+        Kind::Setting => "setting",
+        Kind::Variable => "variable",
+        Kind::Default => "default",
+    };
+    JsonChange {
+        kind,
+        key: with_holes(&difference.key),
+        before: value(before),
+        after: value(after),
+        why: &difference.why,
+        nodes,
+    }
+}
+
+fn value(value: Option<&Shown>) -> JsonValue {
+    let (state, text) = match value {
+        Some(Shown::Set(text)) => ("set", Some(text.as_str())),
+        Some(Shown::Default(text)) => ("default", Some(*text)),
+        Some(Shown::Unset) => ("unset", None),
+        Some(Shown::Unknown) => ("unknown", None),
+        None => ("hidden", None),
+    };
+    JsonValue { state, value: text.map(with_holes) }
+}
+
+fn verdict(verdict: Verdict) -> &'static str {
+    match verdict {
+        Verdict::Nothing => "nothing",
+        Verdict::NoRestart => "no-restart",
+        Verdict::RollingRestart => "rolling-restart",
+        Verdict::StopAll => "stop-all",
+        Verdict::ManualSteps => "manual-steps",
+    }
+}
+
+fn findings<'a>(all: &[&'a Diagnostic], plan: &'a Plan<'_>, views: &Views<'_>) -> Vec<JsonDiagnostic<'a>> {
+    all.iter().map(|d| diagnostic(d, plan.report, views)).collect()
+}
+
+fn names<'a>(nodes: &[&'a Node]) -> Vec<&'a str> {
+    nodes.iter().map(|node| node.name.as_str()).collect()
+}
+
+fn with_holes(text: &str) -> String {
+    text.replace(HOLE, "${…}")
+}

@@ -1,0 +1,80 @@
+//! A plan as a comment under a pull request. Verdicts come first, because the end of a long comment is cut off.
+
+use std::io;
+
+use super::{SECTIONS, heading, node_lists, on, quiet, step, value, verdict};
+use crate::output::markdown::{LONGEST, code, inline, item};
+use crate::output::steps::how_to_accept;
+use crate::output::text::{Audience, tame};
+use crate::output::{Views, plain};
+use crate::plan::{Cluster, Difference, Plan};
+
+pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let views = Views::new(&plan.report.sources);
+    let mut text = format!("### kraftlint: {}\n", verdict(plan.verdict(), plan.is_certain()));
+    let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
+    shown.sort_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
+    shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
+    list("Findings in other files", plan.findings.iter().map(|d| item(d, &views)), &mut text);
+    list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);
+    for line in quiet(plan).into_iter().chain(how_to_accept(plan.all_findings())) {
+        text.push_str(&format!("\n{}\n", inline(&line)));
+    }
+    let mut text = tame(&text, Audience::People).into_owned();
+    if text.len() > LONGEST {
+        text.truncate(text.bytes().take(LONGEST).rposition(|byte| byte == b'\n').unwrap_or(0));
+        text.push_str(
+            "\n\n**The rest is left out here**: a comment has no room for it. Run `kraftlint changes`.\n",
+        );
+    }
+    out.write_all(text.as_bytes())
+}
+
+fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
+    let (heading, rollout) = (safe(&heading(cluster)), &cluster.rollout);
+    out.push_str(&format!(
+        "\n#### {heading}\n\n**Verdict: {}**\n",
+        verdict(rollout.verdict, cluster.unknown.is_empty())
+    ));
+    let steps: String =
+        rollout.steps.iter().zip(1..).map(|(one, n)| format!("{n}. {}\n", safe(&step(one)))).collect();
+    for block in [steps, rollout.notes.join(" ")].iter().filter(|block| !block.is_empty()) {
+        out.push_str(&format!("\n{}\n", block.trim_end()));
+    }
+    list("Findings", cluster.findings.iter().map(|d| item(d, views)), out);
+    list(
+        "Accepted by a comment",
+        cluster.accepted.iter().map(|d| bullet(&format!("{}: {}", d.code.id(), d.message))),
+        out,
+    );
+    list("Nodes", node_lists(cluster).map(|(title, nodes)| bullet(&format!("{title}: {nodes}"))), out);
+    for (title, kinds) in SECTIONS {
+        let all = cluster.differences.iter().filter(|(difference, _)| kinds.contains(&difference.kind));
+        list(title, all.map(|(one, nodes)| difference(one, &on(nodes, cluster))), out);
+    }
+    list("Unknown", cluster.unknown.iter().map(|gap| bullet(gap)), out);
+}
+
+fn difference(Difference { kind, key, values, why }: &Difference, on: &str) -> String {
+    let shown = |one| code(&value(key, one, *kind));
+    let values =
+        values.as_ref().map_or("changed".to_owned(), |(old, new)| format!("{} → {}", shown(old), shown(new)));
+    let why: String = why.iter().map(|why| format!("  {}", bullet(why))).collect();
+    format!("- {}{}: {values}\n{why}", code(&plain(key)), safe(on))
+}
+
+fn list(title: &str, items: impl Iterator<Item = String>, out: &mut String) {
+    let items: String = items.collect();
+    if !items.is_empty() {
+        out.push_str(&format!("\n**{title}**\n\n{items}"));
+    }
+}
+
+fn bullet(text: &str) -> String {
+    format!("- {}\n", safe(text))
+}
+
+/// Text with names from the files, of which none becomes markup.
+fn safe(text: &str) -> String {
+    inline(&plain(text))
+}

@@ -1,0 +1,101 @@
+//! The output of `kraftlint changes`, one format a file. Here are the words that the two formats for people share.
+
+mod json;
+mod markdown;
+mod text;
+
+use super::key::shown;
+use super::{capital, count};
+use crate::plan::{Action, Cluster, Kind, Plan, Shown, Step, Verdict};
+use engine::cluster::Node;
+use engine::rules::join_names;
+
+pub(crate) use json::write as json;
+pub(crate) use markdown::write as markdown;
+pub(crate) use text::write as text;
+
+/// The lists of differences, in their order.
+const SECTIONS: [(&str, &[Kind]); 4] = [
+    ("What runs", &[Kind::Count, Kind::Runtime]),
+    ("Settings", &[Kind::Setting]),
+    ("Variables", &[Kind::Variable]),
+    ("New defaults", &[Kind::Default]),
+];
+
+fn verdict(verdict: Verdict, is_certain: bool) -> String {
+    let words = match verdict {
+        Verdict::Nothing => "nothing to do",
+        Verdict::NoRestart => "no restart, only nodes that come or go",
+        Verdict::RollingRestart => "rolling restart",
+        Verdict::StopAll => "stop all nodes",
+        Verdict::ManualSteps => "manual steps first",
+    };
+    if is_certain { words.to_owned() } else { format!("{words}, but not everything is known") }
+}
+
+/// `Cluster shop: 1 node, 3 after the change`
+fn heading(cluster: &Cluster<'_>) -> String {
+    let (before, after) =
+        (cluster.kept.len() + cluster.removed.len(), cluster.kept.len() + cluster.added.len());
+    let size = match (before, after) {
+        (0, _) => "new".to_owned(),
+        (_, 0) => "no longer in the files".to_owned(),
+        _ if before == after => count(after, "node"),
+        _ => format!("from {before} to {}", count(after, "node")),
+    };
+    match cluster.name {
+        "cluster" => format!("Cluster: {size}"),
+        name => format!("Cluster {name}: {size}"),
+    }
+}
+
+/// The nodes that are added, are removed and must restart, each list with its title.
+fn node_lists(cluster: &Cluster<'_>) -> impl Iterator<Item = (&'static str, String)> {
+    let all = [("Added", &cluster.added), ("Removed", &cluster.removed), ("Must restart", &cluster.restarts)];
+    all.into_iter().filter(|(_, nodes)| !nodes.is_empty()).map(|(title, nodes)| (title, titles(nodes)))
+}
+
+fn titles(nodes: &[&Node]) -> String {
+    Vec::from_iter(nodes.iter().map(|node| node.title())).join(", ")
+}
+
+/// ` on kafka-1`; nothing for all nodes.
+fn on(nodes: &[&str], cluster: &Cluster<'_>) -> String {
+    if nodes.len() == cluster.kept.len() { String::new() } else { format!(" on {}", join_names(nodes)) }
+}
+
+fn value(key: &str, value: &Shown, kind: Kind) -> String {
+    match value {
+        Shown::Default(text) if kind != Kind::Default => format!("the default {}", shown(key, text)),
+        Shown::Default(text) => shown(key, text),
+        Shown::Set(text) => shown(key, text),
+        Shown::Unset => "not set".to_owned(),
+        Shown::Unknown => "unknown".to_owned(),
+    }
+}
+
+fn action(action: Action) -> &'static str {
+    match action {
+        Action::Stop => "stop",
+        Action::Restart => "restart",
+        Action::Start => "start",
+        Action::Scale => "scale",
+    }
+}
+
+fn step(step: &Step<'_>) -> String {
+    format!("{} {}.", capital(action(step.action)), titles(&step.nodes))
+}
+
+/// What is said in place of the clusters that stay as they are.
+fn quiet(plan: &Plan<'_>) -> Option<String> {
+    match plan.clusters.iter().filter(|cluster| cluster.is_quiet()).count() {
+        0 if plan.clusters.is_empty() => Some("Neither revision has a Kafka node.".to_owned()),
+        0 => None,
+        n if n < plan.clusters.len() => Some(format!("No change in {}.", count(n, "other cluster"))),
+        n => {
+            let nodes = plan.clusters.iter().map(|cluster| cluster.kept.len()).sum();
+            Some(format!("No change in {} with {}.", count(n, "cluster"), count(nodes, "node")))
+        }
+    }
+}

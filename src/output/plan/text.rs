@@ -1,0 +1,133 @@
+//! A plan for the terminal. The verdict comes last, where the reader's eyes are.
+
+use std::io;
+
+use super::{SECTIONS, heading, node_lists, on, quiet, step, value, verdict};
+use crate::members::Members;
+use crate::output::full::sections::{Fault, alike_among};
+use crate::output::full::{NARROWEST, Page};
+use crate::output::steps::how_to_accept;
+use crate::output::text::{Audience, tamed};
+use crate::output::wrap::{numbered, width, wrap};
+use crate::output::{BOLD, Options, RESET, Views, paint, plain};
+use crate::plan::{Cluster, Difference, Plan, Verdict};
+use engine::diagnostic::{Diagnostic, Severity};
+use engine::report::Report;
+
+pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    let views = Views::new(&plan.report.sources);
+    tamed(Audience::People, out, |out| {
+        let (page, members) = (Page::new(&views, options), Members::new(plan.report));
+        let (width, color) = (options.width.max(NARROWEST), options.color);
+        Screen { out, page, members, report: plan.report, width, color, is_empty: true }.plan(plan)
+    })
+}
+
+struct Screen<'s, 'r> {
+    out: &'s mut dyn io::Write,
+    page: Page<'s, 'r>,
+    members: Members<'r>,
+    report: &'r Report,
+    width: usize,
+    color: bool,
+    is_empty: bool,
+}
+
+impl<'r> Screen<'_, 'r> {
+    fn plan(&mut self, plan: &Plan<'r>) -> io::Result<()> {
+        let shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
+        shown.iter().try_for_each(|cluster| self.cluster(cluster))?;
+        if !plan.findings.is_empty() {
+            self.title(BOLD, "Other files")?;
+            self.findings(&plan.findings)?;
+        }
+        self.list("Not compared", &plan.unknown)?;
+        if let Some(text) = quiet(plan) {
+            self.gap()?;
+            self.lines(0, &text)?;
+        }
+        if shown.len() != 1 || !plan.findings.is_empty() || !plan.unknown.is_empty() {
+            let title = if shown.is_empty() { "Verdict" } else { "Overall verdict" };
+            self.verdict(title, plan.verdict(), plan.is_certain())?;
+        }
+        how_to_accept(plan.all_findings()).map_or(Ok(()), |how| self.gap().and_then(|()| self.lines(0, &how)))
+    }
+
+    fn cluster(&mut self, cluster: &Cluster<'r>) -> io::Result<()> {
+        self.title(BOLD, &heading(cluster))?;
+        node_lists(cluster).try_for_each(|(title, nodes)| self.lines(2, &format!("{title}: {nodes}")))?;
+        for (title, kinds) in SECTIONS {
+            let all = cluster.differences.iter().filter(|(difference, _)| kinds.contains(&difference.kind));
+            for (i, (difference, nodes)) in all.enumerate() {
+                if i == 0 {
+                    self.title("", title)?;
+                }
+                self.difference(difference, &on(nodes, cluster))?;
+            }
+        }
+        self.findings(&cluster.findings)?;
+        let accepted = cluster.accepted.iter().map(|d| format!("{}: {}", d.code.id(), d.message));
+        self.list("Accepted by a comment", &Vec::from_iter(accepted))?;
+        self.list("Unknown", &cluster.unknown)?;
+        self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
+        for (one, number) in cluster.rollout.steps.iter().zip(1..) {
+            numbered(number, &plain(&step(one)), self.width - 2)
+                .try_for_each(|line| writeln!(self.out, "  {line}"))?;
+        }
+        wrap(&cluster.rollout.notes.join(" "), self.width - 2)
+            .try_for_each(|line| writeln!(self.out, "  {line}"))
+    }
+
+    fn difference(&mut self, difference: &Difference, on: &str) -> io::Result<()> {
+        let Difference { kind, key, values, why } = difference;
+        let Some((old, new)) = values else { return self.lines(2, &format!("{key}{on}: changed")) };
+        let (old, new) = (value(key, old, *kind), value(key, new, *kind));
+        let line = format!("{key}{on}: {old} -> {new}");
+        if width(&line) + 4 <= self.width {
+            self.lines(2, &line)?;
+        } else {
+            self.lines(2, &format!("{key}{on}:"))?;
+            writeln!(self.out, "       {old}\n    -> {new}")?;
+        }
+        why.iter().try_for_each(|why| self.lines(6, why))
+    }
+
+    fn findings(&mut self, findings: &[&'r Diagnostic]) -> io::Result<()> {
+        let faults: Vec<Fault<'_>> = alike_among(&self.members, self.report, findings.iter().copied());
+        faults.iter().try_for_each(|fault| self.gap().and_then(|()| self.page.fault(fault, self.out)))
+    }
+
+    fn verdict(&mut self, title: &str, which: Verdict, is_certain: bool) -> io::Result<()> {
+        let color = match which {
+            Verdict::ManualSteps => paint(Severity::Error),
+            Verdict::StopAll => paint(Severity::Warning),
+            _ => BOLD,
+        };
+        self.title(color, &format!("{title}: {}", verdict(which, is_certain)))
+    }
+
+    fn list(&mut self, title: &str, items: &[String]) -> io::Result<()> {
+        if !items.is_empty() {
+            self.title("", title)?;
+        }
+        items.iter().try_for_each(|item| self.lines(2, item))
+    }
+
+    fn title(&mut self, color: &str, text: &str) -> io::Result<()> {
+        self.gap()?;
+        let (on, off) = if self.color && !color.is_empty() { (color, RESET) } else { ("", "") };
+        wrap(&plain(text), self.width).try_for_each(|line| writeln!(self.out, "{on}{line}{off}"))
+    }
+
+    /// All lines but the first are indented further.
+    fn lines(&mut self, indent: usize, text: &str) -> io::Result<()> {
+        for (i, line) in wrap(&plain(text), self.width - indent - 2).enumerate() {
+            writeln!(self.out, "{:1$}{line}", "", if i == 0 { indent } else { indent + 2 })?;
+        }
+        Ok(())
+    }
+
+    fn gap(&mut self) -> io::Result<()> {
+        if std::mem::take(&mut self.is_empty) { Ok(()) } else { writeln!(self.out) }
+    }
+}
