@@ -17,6 +17,9 @@ inputs:
   fail-on:
     description: "Lowest severity that makes the step fail: error, warning, info or never (default: the one in kraftlint.toml, or warning)"
     default: ""
+  since:
+    description: "Branch or commit to compare with, such as that of github.base_ref. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page"
+    default: ""
   upload-sarif:
     description: "true: show the findings under code scanning too; the job needs the permission security-events: write, and in a private repository actions: read"
     default: "false"
@@ -42,6 +45,7 @@ runs:
         KRAFTLINT_ARGS: ${{ inputs.args }}
         KRAFTLINT_FORMAT: ${{ inputs.format }}
         KRAFTLINT_FAIL_ON: ${{ inputs.fail-on }}
+        KRAFTLINT_SINCE: ${{ inputs.since }}
         KRAFTLINT_SARIF: ${{ inputs.upload-sarif == 'true' && format('{0}/kraftlint.sarif', runner.temp) || '' }}
       run: '"$GITHUB_ACTION_PATH/dist/action/run"'
     - name: Upload the findings

@@ -14,6 +14,8 @@
 //! A second table shows how the cost grows if many nodes have something in common (`growth.rs`). `cargo bench
 //! --bench speed -- growth` prints only this table; a number after it sets the initial number of nodes.
 //!
+//! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions.
+//!
 //! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
 //! NEW is the build of this checkout.
 //!
@@ -72,7 +74,10 @@ fn main() -> Outcome<()> {
             let (new, folders) = rest.split_first().unwrap_or((&env!("CARGO_BIN_EXE_kraftlint"), &[]));
             against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
-        arguments if arguments.contains(&"--bench") => compare().and_then(|()| grow(FEW_NODES)),
+        ["changes", "--bench"] => changes(),
+        arguments if arguments.contains(&"--bench") => {
+            compare().and_then(|()| changes()).and_then(|()| grow(FEW_NODES))
+        }
         _ => Ok(()),
     }
 }
@@ -215,6 +220,35 @@ fn row(name: &str, folder: &Path, yamllint: Option<&Path>) -> Outcome<()> {
         ms(ours.cpu) * 1000.0 / f64::from(files),
         ours.memory as f64 / f64::from(1 << 20),
     );
+    Ok(())
+}
+
+/// Prints the cost of comparing with the last commit, as a multiple of a plain check. Each cluster has a change.
+fn changes() -> Outcome<()> {
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let ways = ["--format concise", "--format concise --since HEAD", "changes"];
+    let ways = ways.map(|way| Vec::from_iter(way.split(' ').map(OsStr::new)));
+    println!("\nuser + system time in ms, with that of git, median of {RUNS} runs in turns\n");
+    println!("{:<24} {:>9} {:>8} {:>8}", "input", "check", "--since", "changes");
+    for (name, clusters) in [("one cluster", 1), ("300 files", 100), ("3,000 files", 1_000)] {
+        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/changes");
+        inputs::write(&folder, clusters, false)?;
+        for command in
+            ["init", "add .", "-c user.name=bench -c user.email=bench@example.com commit -m before", "gc"]
+        {
+            measure(Path::new("git"), &Vec::from_iter(command.split(' ').map(OsStr::new)), &folder)?;
+        }
+        each_yaml(&folder, &mut |path| fs::write(path, fs::read_to_string(path)?.replace(": 168", ": 336")))?;
+        let mut taken: [Vec<Usage>; 3] = Default::default();
+        for at in (0..3 * RUNS).map(|turn| (turn + turn / 3) % 3) {
+            taken[at].push(measure(kraftlint, &ways[at], &folder)?);
+        }
+        let [plain, others @ ..] = taken;
+        let [since, plan] =
+            others.map(|own| middle(own.iter().zip(&plain).map(|(own, plain)| ms(own.cpu) / ms(plain.cpu))));
+        println!("{name:<24} {:>9.1} {since:>8.2} {plan:>8.2}", ms(median(plain).cpu));
+    }
+    println!("\nTarget: at most 2.5 times a plain check.");
     Ok(())
 }
 

@@ -20,3 +20,23 @@ kraftlint:
     when: always
     reports:
       codequality: gl-code-quality-report.json
+
+# In a merge request: what the change does to the running clusters. The plan is in the log, and linked from the merge request.
+# To turn it on:
+#
+#   kraftlint-changes:
+#     extends: .kraftlint-changes
+.kraftlint-changes:
+  extends: kraftlint
+  rules:
+    - if: $CI_MERGE_REQUEST_DIFF_BASE_SHA
+  script:
+    - apk add --quiet --no-cache git
+    - pip install --quiet --no-cache-dir "kraftlint==$KRAFTLINT_VERSION"
+    - git fetch --quiet --depth=1 origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+    - kraftlint changes --since FETCH_HEAD --format markdown $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS > kraftlint-plan.md || true
+    - kraftlint changes --since FETCH_HEAD $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS
+  artifacts:
+    expose_as: kraftlint plan
+    paths: [kraftlint-plan.md]
+    reports: null

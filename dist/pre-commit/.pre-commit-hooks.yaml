@@ -13,3 +13,12 @@
     )$
   pass_filenames: false
   require_serial: true
+# pre-commit does not count a deleted file as a change, so this one always runs.
+- id: kraftlint-changes
+  name: kraftlint changes
+  description: Check what this commit does to the running Apache Kafka clusters
+  entry: kraftlint changes --since HEAD --allow-empty
+  language: python
+  always_run: true
+  pass_filenames: false
+  require_serial: true

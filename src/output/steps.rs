@@ -42,7 +42,7 @@ fn split(help: &str) -> Help {
 pub(super) fn how_to_accept<'d>(findings: impl IntoIterator<Item = &'d Diagnostic>) -> Option<String> {
     let first = findings.into_iter().find(|d| d.code.is_about_change() && d.severity > Severity::Info)?;
     Some(format!(
-        "To accept a change that you have made safe, write `# kraftlint: ignore[{}] REASON` above its line.",
+        "Once a change is safe, write `# kraftlint: ignore[{}] REASON` above its line.",
         first.code.id()
     ))
 }

@@ -89,7 +89,7 @@ impl<'s, 'r> Pair<'s, 'r> {
             self.open.insert(self.name(key));
         }
         if old.text() != new.text() && old.text().map(&usual) != new.text().map(&usual) {
-            self.add(kind, key, self.old.shown(key, old).zip(self.new.shown(key, new)));
+            self.add(kind, key, self.old.shown(kind, key, old).zip(self.new.shown(kind, key, new)));
         } else if is_open && self.old.written(old) != self.new.written(new) {
             // Another variable fills the hole.
             self.add(kind, key, None);
@@ -126,8 +126,8 @@ impl<'r> Side<'_, 'r> {
         self.state.model.process_of(self.node)
     }
 
-    /// A plan lists values unasked, so it only shows what is known to be harmless.
-    fn shown(self, key: &str, value: &Value) -> Option<Shown> {
+    /// A plan lists values unasked, so it only shows what is known to be harmless. The parts of a container are names.
+    fn shown(self, kind: Kind, key: &str, value: &Value) -> Option<Shown> {
         let own = catalog::strip_listener_prefix(key).map_or(key, |(_, own)| own);
         if mask::is_secret_key(key)
             || catalog::defs(Scope::Server, own).iter().any(|def| def.ty == Type::Password)
@@ -137,7 +137,7 @@ impl<'r> Side<'_, 'r> {
         Some(match value {
             Value::Set(text, span) => {
                 let is_harmless = self.state.secrets.value(key, text, &self.parts(key, *span)) == **text
-                    && mask::only_harmless(key, text) == **text;
+                    && (kind == Kind::Runtime || mask::only_harmless(key, text) == **text);
                 Shown::Set(is_harmless.then(|| text.clone())?)
             }
             Value::Default(text) => Shown::Default(text),

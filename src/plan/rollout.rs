@@ -2,7 +2,7 @@
 
 use super::{Cluster, Kind};
 use engine::cluster::Node;
-use engine::diagnostic::{Diagnostic, Severity};
+use engine::diagnostic::{Code, Diagnostic, Severity};
 
 /// What a change takes, the least first.
 #[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -59,8 +59,10 @@ impl<'r> Rollout<'r> {
     }
 }
 
+/// That does not help a dynamic quorum, whose log has the old addresses.
 fn needs_full_stop(finding: &Diagnostic) -> bool {
-    finding.code.id() == "KL961"
+    finding.code == Code::KL961
+        && !finding.keys.iter().any(|key| key == "controller.quorum.bootstrap.servers")
 }
 
 /// Is one of them an error in the files themselves?

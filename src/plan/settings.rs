@@ -43,7 +43,7 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
         let kind = if is_variable { Kind::Variable } else { Kind::Setting };
         pair.compare(kind, key, (was, is), |text| usual(key, text));
     }
-    if let Some((was, is)) = release(old).zip(release(new)).filter(|(was, is)| was != is) {
+    if let Some((was, is)) = release(old).zip(release(new)).filter(|(was, is)| was.and(*is).is_empty()) {
         pair.add(
             Kind::Runtime,
             "Kafka release",

@@ -380,7 +380,7 @@ pub(super) fn copy(name: &str, from: &str) -> PathBuf {
 
 fn shown(c: &mut Complaints) {
     let mut commands = 0;
-    for page in guides() {
+    for page in guides().into_iter().chain([read(&case::root().join("README.md"))]) {
         let mut lines: Vec<String> =
             fs::read_to_string(&page.path).unwrap().lines().map(str::to_owned).collect();
         let mut results = Vec::new();

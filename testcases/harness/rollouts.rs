@@ -38,6 +38,10 @@ fn replay(complaints: &mut Complaints) {
             };
             complaints.check(is_right, || line.clone());
             writeln!(table, "{line}").unwrap();
+            // What follows is done to a broken cluster.
+            if outcome["works"] != true {
+                break;
+            }
             before = now;
         }
     }

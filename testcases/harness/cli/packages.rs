@@ -68,14 +68,13 @@ fn packages(c: &mut Complaints) {
     }
 }
 
-/// Both ways to use pre-commit have the same hook and version.
+/// Both ways to use pre-commit have the same hooks and version.
 fn hooks(c: &mut Complaints) {
     let read = |path: &str| fs::read_to_string(case::root().join(path)).unwrap();
     let hook = |path: &str| {
-        let hooks: serde_yaml::Value = serde_yaml::from_str(&read(path)).unwrap();
-        let mut hook = hooks.get(0).cloned().unwrap();
-        let language = hook.as_mapping_mut().unwrap().remove("language");
-        (hook, language)
+        let mut hooks: Vec<serde_yaml::Mapping> = serde_yaml::from_str(&read(path)).unwrap();
+        let languages = Vec::from_iter(hooks.iter_mut().map(|hook| hook.remove("language")));
+        (hooks, languages)
     };
     let (built, wheel) = (hook(".pre-commit-hooks.yaml"), hook("dist/pre-commit/.pre-commit-hooks.yaml"));
     c.check(built.0 == wheel.0, || format!("{:?} is not {:?}", built.0, wheel.0));

@@ -143,6 +143,13 @@ CASES = [
         [Step(of_controllers(CONTROLLER._replace(name="QUORUM")), "rolling")],
     ),
     Change(
+        "controller-name-dynamic",
+        "The controller listener of three dynamic voters gets another name in one rolling restart.",
+        NEW,
+        of_dynamic_controllers(CONTROLLER),
+        [Step(of_dynamic_controllers(CONTROLLER._replace(name="QUORUM")), "rolling")],
+    ),
+    Change(
         "controller-port-single",
         "The controller listener of the only node gets another port.",
         NEW,

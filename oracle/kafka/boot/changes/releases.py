@@ -25,7 +25,11 @@ ZOOKEEPER = {
         }
     ),
 }
-STORED_ID = f"\"$(sed -n 's/^cluster.id=//p' {DATA}/meta.properties)\""
+# The id may start with a dash, so it is one word with its option.
+FORMAT_WITH_STORED_ID = f"""#!/bin/sh
+id="$(sed -n 's/^cluster.id=//p' {DATA}/meta.properties)"
+kafka-storage.sh format --cluster-id="$id" -c server.properties --ignore-formatted
+"""
 
 CASES = [
     Change(
@@ -54,7 +58,7 @@ CASES = [
         "A ZooKeeper-mode broker becomes a combined node on the same data, with the cluster id that it had.",
         OLD,
         ZOOKEEPER,
-        [Step(formats(single(), cluster_id=STORED_ID), "all")],
+        [Step(single() | {"kafka-a/format.sh": FORMAT_WITH_STORED_ID}, "all")],
     ),
     Change(
         "zookeeper-to-kraft-formatted-again",

@@ -51,8 +51,19 @@ fn way(from: &DataDir<'_>, to: &DataDir<'_>) -> String {
         (Disk::Volume(old), Disk::Volume(new)) if from.inside == to.inside => {
             let copy =
                 format!("Run `docker run --rm -v {old}:/from:ro -v {new}:/to alpine cp -a /from/. /to`.");
+            let key = |dir: &DataDir<'_>| match &dir.mount?.source {
+                MountSource::Volume(key) if dir.to_string().ends_with(&format!("_{key}")) => {
+                    Some(key.to_string())
+                }
+                _ => None,
+            };
+            let project = if key(from).is_some() && key(from) == key(to) {
+                "A Compose project without a name has that of its folder: if that is the new name where it runs, nothing changes. "
+            } else {
+                ""
+            };
             format!(
-                "Keep the old volume; `name: {old}` in its declaration does that. Or copy it: {}",
+                "{project}Keep the old volume; `name: {old}` in its declaration does that. Or copy it: {}",
                 steps(&copy)
             )
         }

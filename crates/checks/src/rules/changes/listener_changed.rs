@@ -1,6 +1,7 @@
 //! KL961: old and new nodes cannot connect to each other, so the cluster fails while they are restarted one by one.
 
-use super::advice::numbered;
+use super::advice::{admin, numbered};
+use super::quorum_kind_changed::{SERVERS, bootstrap_servers};
 use crate::rules::calls::{Call, Side};
 use crate::rules::prelude::*;
 use model::storage::disks::Disk;
@@ -27,9 +28,15 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
                     all.len() > 1 && (side == Side::Controllers || old.is_controller())
                 })
             });
+        // A dynamic quorum has the addresses of its voters in its log.
+        let controllers = cx.earlier().filter(|old| old.is_controller());
+        let is_stored = side == Side::Controllers
+            && controllers.clone().all(|old| bootstrap_servers(old).is_some())
+            && controllers.map(|old| cx.before.model.copies(old).unwrap_or(1)).fold(0, u32::saturating_add)
+                > 1;
         let found = callers
             .filter(|(old, _)| has_others && is_lasting(old))
-            .filter_map(|(old, new)| Some(judge(side, old, new)?.node(&new.name)));
+            .filter_map(|(old, new)| Some(judge(side, is_stored, old, new)?.node(&new.name)));
         out.extend(OneChange::together(found));
     }
 }
@@ -43,11 +50,15 @@ struct Way<'n> {
     mechanism: Option<&'n str>,
 }
 
-fn judge(side: Side, old: &Node, new: &Node) -> Option<Diagnostic> {
+fn judge(side: Side, is_stored: bool, old: &Node, new: &Node) -> Option<Diagnostic> {
     let (before, after) =
         (Call::of(side, old).filter(Call::is_answered)?, Call::of(side, new).filter(Call::is_answered)?);
     let (was, is) = (way(&before)?, way(&after)?);
-    if was == is || answers(&before, &is)? && answers(&after, &was)? {
+    let is_prepared = answers(&before, &is)? && answers(&after, &was)?;
+    if is_stored && (&before.listener, &was.listener) != (&after.listener, &is.listener) {
+        return moved_voter(&before, &after, (&was, &is), is_prepared && before.listeners()?.len() > 1);
+    }
+    if was == is || is_prepared {
         return None;
     }
     let (what, outcome, steps) = match side {
@@ -87,6 +98,42 @@ fn judge(side: Side, old: &Node, new: &Node) -> Option<Diagnostic> {
             numbered(steps)
         ))
         .key(if side == Side::Brokers { "inter.broker.listener.name" } else { "controller.listener.names" });
+    Some(finding)
+}
+
+/// Voters of a dynamic quorum only learn a new address from each other, so stopping all of them does not help.
+fn moved_voter(
+    before: &Call<'_>,
+    after: &Call<'_>,
+    (was, is): (&Way<'_>, &Way<'_>),
+    is_prepared: bool,
+) -> Option<Diagnostic> {
+    let node = after.node;
+    let cannot_learn = node.versions.within(VersionSet::before((4, 0, 0)));
+    if is_prepared && !cannot_learn {
+        return None;
+    }
+    let steps = [
+        cannot_learn.then(|| "Upgrade to Kafka 4.3 or later: 3.9 does not record a second listener.".to_owned()),
+        Some("Add the new listener to the controllers, with a name and a port of its own, at the end of controller.listener.names, and restart one node at a time.".to_owned()),
+        Some(format!("Only go on if `{} describe --status` shows it for each voter.", admin(node, "metadata-quorum"))),
+        Some(format!("Make it the first name, put its port into {SERVERS}, and restart one node at a time.")),
+        Some("Remove the old one in the same way.".to_owned()),
+    ];
+    let (was, is) = (
+        format!("{} on {}", before.listener, was.listener),
+        format!("{} on {}", after.listener, is.listener),
+    );
+    let message = format!(
+        "the controller listener changes from {was} to {is}, but the log of the dynamic quorum has the old one"
+    );
+    let finding = Diagnostic::at(Code::KL961, node.listeners()?.1.named(&after.listener)?.entry, message)
+        .label(format!("was {was}"))
+        .help(format!(
+            "The voters no longer find each other, and stopping all of them does not help. {}",
+            numbered(steps.iter().flatten())
+        ))
+        .key(SERVERS);
     Some(finding)
 }
 

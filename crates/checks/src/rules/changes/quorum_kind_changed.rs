@@ -4,7 +4,7 @@ use super::advice::{numbered, to_dynamic};
 use crate::rules::prelude::*;
 
 const VOTERS: &str = "controller.quorum.voters";
-const SERVERS: &str = "controller.quorum.bootstrap.servers";
+pub(super) const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     cx.once_with_data(out, |old, new| {
@@ -18,13 +18,13 @@ fn is_static(node: &Node) -> bool {
 }
 
 /// Its bootstrap servers, if it certainly has no voter list.
-fn servers(node: &Node) -> Option<&Setting> {
+pub(super) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
     let voters = node.lookup(VOTERS);
     node.settings.get(SERVERS).filter(|_| voters.is_unset() || voters.known() == Some(""))
 }
 
 fn to_servers(old: &Node, new: &Node) -> Option<Diagnostic> {
-    let setting = servers(new).filter(|_| is_static(old))?;
+    let setting = bootstrap_servers(new).filter(|_| is_static(old))?;
     // Since 4.1, a command that no file shows can have made the quorum dynamic.
     let was_dynamic = old
         .formats
@@ -45,7 +45,7 @@ fn to_servers(old: &Node, new: &Node) -> Option<Diagnostic> {
 }
 
 fn to_voters(old: &Node, new: &Node) -> Option<Diagnostic> {
-    let (setting, _) = new.voters().filter(|_| is_static(new) && servers(old).is_some())?;
+    let (setting, _) = new.voters().filter(|_| is_static(new) && bootstrap_servers(old).is_some())?;
     let message = "a static voter list replaces the bootstrap servers, but the disks have a dynamic quorum (kraft.version 1)";
     let finding = Diagnostic::at(Code::KL957, setting.place(), message)
         .label(format!("was {SERVERS}"))

@@ -31,7 +31,7 @@ impl<'m> OneChange<'m> {
     }
 
     /// Its nodes in the earlier revision.
-    pub(crate) fn earlier(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
+    pub(crate) fn earlier(&self) -> impl Iterator<Item = &'m Node> + Clone + use<'m> {
         self.nodes.iter().filter_map(|node| node.before)
     }
 
