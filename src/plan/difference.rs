@@ -85,7 +85,10 @@ impl<'s, 'r> Pair<'s, 'r> {
         usual: impl Fn(&str) -> String,
     ) {
         let is_open = [old, new].into_iter().filter_map(Value::text).any(|text| text.contains(HOLE));
-        if is_open {
+        // What a config provider fills in may change while the reference stays.
+        let is_provided =
+            [self.old, self.new].iter().flat_map(|side| &side.node.provided).any(|own| own.key() == key);
+        if is_open || is_provided {
             self.open.insert(self.name(key));
         }
         if old.text() != new.text() && old.text().map(&usual) != new.text().map(&usual) {

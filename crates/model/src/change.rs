@@ -149,11 +149,11 @@ fn owners<'m>(model: &Model, nodes: &[&'m Node], sign: Sign) -> BTreeMap<String,
 fn disks(model: &Model, node: &Node) -> Vec<String> {
     let machine = || addresses(node).next().map(|own| address::host_of(&own).to_owned());
     let lasting = model.data_dirs(node).into_iter().filter(|dir| dir.lasts());
-    let named = lasting.filter_map(|dir| match dir.disk {
+    let named = lasting.map(|dir| match dir.disk {
         Disk::Machine if node.process.is_none() => {
-            Some(format!("{dir} on {}", machine().unwrap_or_else(|| node.folder.clone())))
+            format!("{dir} on {}", machine().unwrap_or_else(|| node.folder.clone()))
         }
-        _ => Some(dir.to_string()),
+        _ => dir.to_string(),
     });
     named.collect()
 }

@@ -37,7 +37,7 @@ fn node(id: u32) -> String {
 
 fn files(name: &str) -> PathBuf {
     let folder = empty(&format!("changes-{name}"));
-    (1..=4).for_each(|id| run::write(&folder, &format!("prod/k{id}.properties"), node(id)));
+    (1..=4).for_each(|id| run::write(&folder, format!("prod/k{id}.properties"), node(id)));
     git(&folder, &["init", "--quiet"]);
     folder
 }
@@ -80,14 +80,14 @@ fn rolling(c: &mut Complaints) {
     let plan = plan(&folder, &[]);
     c.equal("verdict", &json!(["rolling-restart", true]), &json!([plan["verdict"], plan["certain"]]));
     let cluster = &plan["clusters"][0];
-    let steps = [2, 3, 4, 1].map(|id| json!({"action": "restart", "nodes": [format!("k{id}")]}));
+    let steps = [2, 3, 4, 1].map(|id| json!({"action": "restart", "nodes": [format!("prod/k{id}")]}));
     c.equal("steps", &json!(steps), &cluster["steps"]);
     let change = &cluster["changes"][0];
     let values = json!([change["key"], change["before"]["value"], change["after"]["value"]]);
     c.equal("change", &json!(["log.retention.hours", "48", "72"]), &values);
     c.has(
         &run::run(&folder, &["changes", "--format", "markdown"]).out,
-        &["`48` → `72`", "4. Restart k1 (id 1)."],
+        &["`48` → `72`", "4. Restart prod/k1 (id 1)."],
     );
 }
 
@@ -97,7 +97,7 @@ fn come_and_go(c: &mut Complaints) {
     let added = plan(&folder, &[]);
     c.equal(
         "added",
-        &json!(["no-restart", ["k5"]]),
+        &json!(["no-restart", ["prod/k5"]]),
         &json!([added["verdict"], added["clusters"][0]["added"]]),
     );
     commit(&folder);
@@ -152,7 +152,8 @@ fn secrets(c: &mut Complaints) {
 
 fn unknown(c: &mut Complaints) {
     let folder = repository("unknown");
-    edit_all(&folder, "log.dirs", "num.io.threads=${env:THREADS}\nconfig.providers=env\nlog.dirs");
+    let provider = "config.providers=env\nconfig.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider";
+    edit_all(&folder, "log.dirs", &format!("num.io.threads=${{env:THREADS}}\n{provider}\nlog.dirs"));
     c.equal("certain", &json!(false), &plan(&folder, &[])["certain"]);
     c.has(&run::run(&folder, &["changes"]).out, &["but not everything is known", "num.io.threads"]);
 }
@@ -160,7 +161,7 @@ fn unknown(c: &mut Complaints) {
 fn first_commit(c: &mut Complaints) {
     let ran = run::run(&files("first"), &["changes"]);
     c.equal("exit code", &0, &ran.code);
-    c.has(&ran.out, &[": new", "Added: k1 (id 1)"]);
+    c.has(&ran.out, &[": new", "Added: prod/k1 (id 1)"]);
 }
 
 fn mistakes(c: &mut Complaints) {

@@ -27,7 +27,7 @@ pub(super) fn number<'m>(node: &'m Node, key: &'static str) -> Option<(i64, Opti
     let (winner, its_unit) = set.or(group.last().filter(|_| node.is_complete()))?;
     let found = node.lookup(winner);
     let value: i64 = found.known()?.parse().ok()?;
-    Some((value.saturating_mul(i64::try_from(*its_unit / unit).ok()?), found.set()))
+    Some((value.saturating_mul(its_unit / unit), found.set()))
 }
 
 impl Changed<'_> {

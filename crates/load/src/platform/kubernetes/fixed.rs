@@ -116,6 +116,7 @@ fn line(value: &Value) -> Option<String> {
     let (open, parts, close) = match value {
         Value::Missing => return Some(String::new()),
         Value::Unknown(_) => return None,
+        Value::Scalar(text) if ["null", "~"].contains(&text.as_str()) => return Some(String::new()),
         Value::Scalar(text) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
         Value::List(items, _) => ('[', items.iter().map(line).collect::<Option<Vec<_>>>()?, ']'),
         Value::Map(entries, _) => {

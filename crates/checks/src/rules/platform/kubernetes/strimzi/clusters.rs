@@ -60,7 +60,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .chain(workers.filter_map(|worker| copies_of_worker(cluster, pools, worker)))
             .chain(acls_without_authorization(cluster, &created))
             .chain(several_disks(cluster, pools, versions).filter(|_| !is_patched))
-            .chain(without_role(cluster, pools))
+            .chain(without_role(cluster, cx.model.pools_of(cluster).as_deref().unwrap_or(pools)))
             .chain(stray_pool(cx, cluster, pools))
             .chain(unknown_mode(cluster))
             .chain(without_annotations(cluster, pools, versions))
