@@ -66,6 +66,8 @@ pub struct Deployment {
     pub folder: String,
     /// The folder where it is started, if that is a different one. Several folders may start the same files.
     pub home: Option<String>,
+    /// A chart or an overlay made it. Then its folder may not exist, and only names it: `chart/values-dev`.
+    pub is_made: bool,
     /// The files that define it, in the order in which they are read.
     pub files: Vec<FileId>,
     /// The files with the variables that were filled into them.
@@ -186,6 +188,16 @@ impl Deployment {
     /// Does Kubernetes run it?
     pub fn is_kubernetes(&self) -> bool {
         matches!(self.platform, Platform::Kubernetes(_))
+    }
+
+    /// The name of the chart's release or of the overlay that made it.
+    pub fn maker(&self) -> Option<&str> {
+        self.is_made.then_some(&self.folder)
+    }
+
+    /// Did different releases or overlays make these two? Then neither sees the other.
+    pub fn is_apart_from(&self, other: &Deployment) -> bool {
+        self.maker().zip(other.maker()).is_some_and(|(own, theirs)| own != theirs)
     }
 
     /// Does a job of a CI workflow run it?

@@ -55,7 +55,11 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
 /// The first file of a deployment, below the root. Several hosts may start the same files, so it counts as being in the folder of its host.
 fn place(reader: &Reader<'_>, deployment: &Deployment) -> String {
     let file = deployment.files.first().map_or("", |file| reader.sources.name(*file));
-    let at_home = deployment.home.as_ref().map(|home| path::child(home, path::file_name(file)));
+    let at_home = deployment
+        .home
+        .as_deref()
+        .or(deployment.maker())
+        .map(|home| path::child(home, path::file_name(file)));
     reader.names.below_root(at_home.as_deref().unwrap_or(file)).to_owned()
 }
 

@@ -46,7 +46,7 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
     let mut grouper = Grouper::new(&model.nodes, &views);
     let samples = samples(&model.nodes, &free);
     let (apart, own): (Vec<NodeRef>, Vec<NodeRef>) = free.iter().copied().partition(|n| samples.contains(n));
-    for stage in stages(&model.nodes, own).chain([apart]) {
+    for stage in stages(model, own).chain([apart]) {
         grouper.run(&stage);
         let mut found = grouper.finish(&stage);
         strays::bring_home(&mut found, model, sources);
@@ -92,8 +92,10 @@ fn samples(nodes: &Table<NodeRef, Node>, free: &[NodeRef]) -> HashSet<NodeRef> {
     files().filter(is_sample).map(|node| node.at).collect()
 }
 
-/// The nodes of each step of a migration, if several hosts have a folder for it: `host1/step-2` and `host2/step-2`. All other nodes come first.
-fn stages(nodes: &Table<NodeRef, Node>, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef>> {
+/// The nodes of each release or overlay, and those of each step of a migration, if several hosts have a folder for it: `host1/step-2` and
+/// `host2/step-2`. All other nodes come first.
+fn stages(model: &Model, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef>> {
+    let nodes = &model.nodes;
     let is_stage = |name: &str| {
         let mut rests = ["step", "phase", "stage"].into_iter().filter_map(|word| name.strip_prefix(word));
         rests.any(|rest| rest.trim_start_matches(['-', '_']).starts_with(|c: char| c.is_ascii_digit()))
@@ -103,11 +105,12 @@ fn stages(nodes: &Table<NodeRef, Node>, free: Vec<NodeRef>) -> impl Iterator<Ite
     for folder in free.iter().filter_map(|n| folder(*n)) {
         copies.entry(path::file_name(folder)).or_default().insert(folder);
     }
-    let mut stages: BTreeMap<Option<&str>, Vec<NodeRef>> = BTreeMap::new();
+    let mut stages: BTreeMap<(Option<&str>, Option<&str>), Vec<NodeRef>> = BTreeMap::new();
     for n in free {
         let stage =
             folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
-        stages.entry(stage).or_default().push(n);
+        let maker = nodes.get(n).and_then(|node| model.deployment_of(node.process)?.maker());
+        stages.entry((maker, stage)).or_default().push(n);
     }
     stages.into_values()
 }

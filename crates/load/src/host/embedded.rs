@@ -28,7 +28,9 @@ pub(crate) fn find(
 ) {
     let used = model.files_of_deployments();
     let mut read = None;
-    for (candidate, file) in candidates.iter().filter(|(_, file)| !used.contains(file)) {
+    for (candidate, file) in
+        candidates.iter().filter(|(_, file)| !used.contains(file) && !objects.is_input(*file))
+    {
         if !reader.says(*file, &SIGNS) {
             continue;
         }

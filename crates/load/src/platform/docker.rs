@@ -12,6 +12,7 @@ pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
         project;
     let processes = services.into_iter().map(process).collect();
     Deployment {
+        is_made: false,
         platform,
         name,
         folder,

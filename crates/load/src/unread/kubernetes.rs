@@ -47,7 +47,7 @@ pub(super) fn find(
         .errors
         .iter()
         .filter_map(broken)
-        .chain(objects.all.iter().filter(is_unread).map(resource))
+        .chain(objects.applied(&reader.sources).map(|(_, object)| object).filter(is_unread).map(resource))
         .collect()
 }
 

@@ -83,6 +83,9 @@ pub(crate) fn find(
     found.retain(|one| !charts.explain(reader.sources.name(one.span.file)));
     found.splice(0..0, kubernetes::overlays(reader, model, manifests, &found));
     found.extend(charts.unread);
+    found.retain(|one| {
+        !manifests.objects.is_input(one.span.file) || matches!(one.form, Form::Pod | Form::Resource(_))
+    });
     // The first sign in a file is the most telling one.
     let told =
         |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };

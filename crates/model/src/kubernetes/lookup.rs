@@ -113,8 +113,11 @@ impl Model {
     pub fn network_policies<'m>(&'m self, node: &'m Node) -> impl Iterator<Item = &'m NetworkPolicy> {
         let setups = path::upwards(&node.folder).filter(|folder| !folder.is_empty()).chain([""]);
         let deployments = setups.filter_map(|setup| self.index().policies.get(setup)).flatten();
+        let own = self.deployment_of(node.process);
         deployments
-            .filter_map(|at| self.deployments.get(*at)?.resources())
+            .filter_map(|at| self.deployments.get(*at))
+            .filter(move |other| own.is_none_or(|own| !own.is_apart_from(other)))
+            .filter_map(Deployment::resources)
             .flat_map(|resources| &resources.network_policies)
     }
 

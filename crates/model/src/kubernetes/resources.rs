@@ -9,6 +9,7 @@ use super::service::Service;
 use super::strimzi::Strimzi;
 use crate::table::{DeploymentRef, NodeRef};
 use reading::hash::{HashMap, HashSet};
+use reading::source::Span;
 
 /// What a deployment has in Kubernetes, beyond its processes.
 #[derive(Debug)]
@@ -23,6 +24,8 @@ pub struct Resources {
     pub strimzi: Strimzi,
     /// The ports that it opens on the machines, with `nodePort` or `hostPort`.
     pub machine_ports: Vec<u16>,
+    /// The places of the values that a chart draws at random each time that it is applied.
+    pub redrawn: Vec<Span>,
     /// It is for a cluster on a developer's machine, such as minikube or kind.
     pub is_local: bool,
 }

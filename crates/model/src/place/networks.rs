@@ -11,7 +11,7 @@ impl Model {
     pub(super) fn in_other_deployment(&self, at: ProcessRef, name: &str) -> Option<Resolved<'_, 'static>> {
         let names = self.places.deployments.get(at.deployment)?;
         let folder = |(deployment, _): &(DeploymentRef, _)| folder_of(&self.deployments, *deployment);
-        let instance = &self.process(at)?.instance;
+        let (own, instance) = (self.deployment_of(at)?, &self.process(at)?.instance);
         let shared = instance.networks.iter().filter_map(|key| names.shared(key)).map(Some);
         shared.chain(instance.is_on_flat_network().then_some(None)).find_map(|network| {
             let called = self.places.networks.get(&network)?.get(name)?;
@@ -20,7 +20,10 @@ impl Model {
                 let mut below = called
                     .iter()
                     .skip(first)
-                    .take_while(|other| path::upwards(folder(other)).any(|f| f == above));
+                    .take_while(|other| path::upwards(folder(other)).any(|f| f == above))
+                    .filter(|(other, _)| {
+                        self.deployments.get(*other).is_some_and(|other| !other.is_apart_from(own))
+                    });
                 Some(match (below.next()?, below.next()) {
                     ((deployment, process), None) => self.behind(*deployment, *process),
                     _ => Resolved::Unknown,

@@ -31,10 +31,15 @@ pub(super) fn read<'m>(group: &'m Group<'m>, model: &mut Model) -> Deployment {
         network_policies: network_policies::of(group),
         strimzi: strimzi::read(group, model),
         machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
+        redrawn: group.made.map(|made| made.redrawn.clone()).unwrap_or_default(),
         is_local: group.all.commands.is_local(group.folder),
     };
-    let mut deployment =
-        Deployment { folder: group.folder.to_owned(), fragment: true, ..Deployment::default() };
+    let mut deployment = Deployment {
+        folder: group.folder.to_owned(),
+        is_made: group.made.is_some(),
+        fragment: true,
+        ..Deployment::default()
+    };
     for workload in &workloads {
         let processes = processes::of(workload, &services, scaled.contains(workload.name.as_str()));
         let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);

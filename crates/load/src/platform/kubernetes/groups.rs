@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::commands::Commands;
 use super::kustomize::{Overlay, Overlays};
-use super::objects::{Object, Objects};
+use super::objects::{Made, Object, Objects};
 use crate::shared::prelude::*;
 
 /// Objects by kind and name.
@@ -21,7 +21,7 @@ pub(super) struct Everywhere<'m> {
     pub(super) reader: &'m Reader<'m>,
     pub(super) commands: &'m Commands,
     pub(super) overlays: &'m Overlays,
-    /// Without those in samples, which are not applied as they are.
+    /// Without those in samples, which are not applied as they are, and without those that were made.
     named: Named<'m>,
     /// The Secrets that an operator fills.
     filled: HashSet<&'m str>,
@@ -40,21 +40,17 @@ impl<'m> Everywhere<'m> {
             let name = path::file_name(reader.sources.name(object.file()));
             ["example.", "sample.", "template."].iter().any(|word| name.contains(word))
         };
-        let external = objects.all.iter().filter(|object| object.is("ExternalSecret"));
+        let applied = objects.applied(&reader.sources).map(|(_, object)| object);
+        let external = applied.clone().filter(|object| object.is("ExternalSecret"));
         Everywhere {
             reader,
             commands,
             overlays,
-            named: by_name(objects.all.iter().filter(|object| !is_sample(object))),
+            named: by_name(objects.plain().filter(|object| !is_sample(object))),
             filled: external
                 .flat_map(|object| [object.name(), object.root.str("spec.target.name")])
                 .collect(),
-            labels: objects
-                .all
-                .iter()
-                .filter_map(Object::pod)
-                .flat_map(|pod| pod.labels("metadata.labels"))
-                .collect(),
+            labels: applied.filter_map(Object::pod).flat_map(|pod| pod.labels("metadata.labels")).collect(),
         }
     }
 
@@ -84,6 +80,8 @@ impl<'m> Everywhere<'m> {
 pub(super) struct Group<'m> {
     pub(super) all: &'m Everywhere<'m>,
     pub(super) folder: &'m str,
+    /// The set that they are in, if a chart or an overlay made them.
+    pub(super) made: Option<&'m Made>,
     /// Some object of the folder speaks of Kafka.
     pub(super) is_for_kafka: bool,
     pub(super) own: Vec<&'m Object>,
@@ -96,14 +94,19 @@ pub(super) struct Group<'m> {
     spaces: HashSet<&'m str>,
 }
 
-/// The groups of all folders.
+/// The groups of all folders, then those of all sets that were made.
 pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group<'m>> {
     let mut groups = Vec::new();
-    for (folder, objects) in
-        split(&Vec::from_iter(&objects.all), |object| path::parent(all.reader.sources.name(object.file())))
-    {
+    let folders = split(&Vec::from_iter(objects.plain()), |object| {
+        path::parent(all.reader.sources.name(object.file()))
+    });
+    let written = folders.into_iter().map(|(folder, objects)| (folder, objects, None));
+    let made =
+        objects.made.iter().map(|made| (made.folder.as_str(), Vec::from_iter(&made.objects), Some(made)));
+    for (folder, objects, made) in written.chain(made) {
         let is_for_kafka = objects.iter().any(|object| object.root.says_kafka());
-        for (own, beside) in alternatives(&objects) {
+        for (own, beside) in if made.is_some() { vec![(objects, Vec::new())] } else { alternatives(&objects) }
+        {
             // Objects without a namespace belong to the only one that the others name.
             let has_several =
                 split(&own, Object::namespace).keys().filter(|space| !space.is_empty()).count() > 1;
@@ -112,7 +115,7 @@ pub(super) fn of<'m>(all: &'m Everywhere<'m>, objects: &'m Objects) -> Vec<Group
                 let fits = |object: &&&Object| space.is_empty() || ["", *space].contains(&object.namespace());
                 let open = spaces.get("").into_iter().flatten().filter(|_| !space.is_empty());
                 let shared = open.chain(beside.iter().filter(fits)).copied();
-                groups.push(Group::new(all, (folder, is_for_kafka), own.clone(), shared));
+                groups.push(Group { made, is_for_kafka, ..Group::new(all, folder, own.clone(), shared) });
             }
         }
     }
@@ -141,7 +144,7 @@ fn alternatives<'m>(objects: &[&'m Object]) -> Vec<(Vec<&'m Object>, Vec<&'m Obj
 impl<'m> Group<'m> {
     fn new(
         all: &'m Everywhere<'m>,
-        (folder, is_for_kafka): (&'m str, bool),
+        folder: &'m str,
         own: Vec<&'m Object>,
         shared: impl Iterator<Item = &'m Object>,
     ) -> Group<'m> {
@@ -154,13 +157,22 @@ impl<'m> Group<'m> {
         Group {
             all,
             folder,
-            is_for_kafka,
+            made: None,
+            is_for_kafka: false,
             overlays: all.overlays.of(own.iter().map(|object| object.file())),
             named: by_name(visible.iter().copied()),
             spaces: spaces.filter(|space| !space.is_empty()).collect(),
             own,
             visible,
         }
+    }
+
+    /// The name of a node that `object` defines.
+    pub(super) fn node_name(&self, object: &Object, name: &str) -> String {
+        let reader = self.all.reader;
+        let made = self.made.map(|_| path::child(self.folder, name));
+        let place = made.as_deref().unwrap_or(reader.sources.name(object.file()));
+        path::join(path::parent(reader.names.below_root(place)), name)
     }
 
     pub(super) fn of_kind(&self, kind: &str) -> impl Iterator<Item = &'m Object> {

@@ -23,6 +23,12 @@ pub(crate) struct Object {
 }
 
 impl Object {
+    /// An object that kraftlint puts together itself. `None` without a `kind`.
+    #[allow(dead_code)]
+    pub(super) fn of(root: Value) -> Option<Object> {
+        Some(Object::new(root.text("kind")?, root, false))
+    }
+
     fn new(kind: Text, root: Value, is_broken: bool) -> Object {
         let is_open =
             |(_, value): (_, &Value)| matches!(value, Value::Unknown(_)) || value.as_str().contains("{{");
@@ -74,10 +80,27 @@ pub(crate) struct SyntaxError {
     pub(crate) inside: Option<Span>,
 }
 
-/// The objects of all manifests, in the order of their paths.
+/// The objects that a chart makes of its values, or an overlay of its bases. They are applied together, and never meet another such set.
+pub(crate) struct Made {
+    /// They count as the manifests of this folder, which need not exist: `overlays/prod`, `chart/values-dev`. It names their nodes.
+    pub(crate) folder: String,
+    pub(crate) objects: Vec<Object>,
+    /// The files that they are made of, and that are not applied as they are.
+    pub(crate) inputs: Vec<FileId>,
+    /// The places of the holes whose value is random, and another one each time that the set is applied.
+    pub(crate) redrawn: Vec<Span>,
+}
+
+/// The objects of all manifests, and those that were made of other files.
 #[derive(Default)]
 pub(crate) struct Objects {
+    /// Those that are written in the files, in the order of their paths.
     pub(crate) all: Vec<Object>,
+    pub(crate) made: Vec<Made>,
+    /// The inputs of all that was made.
+    inputs: HashSet<FileId>,
+    /// How many sets have asked for each folder.
+    folders: HashMap<String, usize>,
     /// The first of each manifest that has any.
     pub(crate) errors: Vec<SyntaxError>,
     by_file: HashMap<FileId, Range<usize>>,
@@ -117,6 +140,40 @@ impl Objects {
                 .for_each(|name| found.by_config_map.entry(path::child(folder, name)).or_default().push(at));
         }
         found
+    }
+
+    /// Adds a set. If another one has its folder, it gets a number.
+    #[allow(dead_code)]
+    pub(super) fn add(&mut self, mut made: Made) {
+        let count = self.folders.entry(made.folder.clone()).or_default();
+        *count += 1;
+        if *count > 1 {
+            made.folder = format!("{}#{count}", made.folder);
+        }
+        self.inputs.extend(&made.inputs);
+        self.made.push(made);
+    }
+
+    /// Was a set made of this file? Then the file is neither read on its own nor unread.
+    pub(crate) fn is_input(&self, file: FileId) -> bool {
+        self.inputs.contains(&file)
+    }
+
+    /// The objects that are applied as they are written.
+    pub(crate) fn plain(&self) -> impl Iterator<Item = &Object> + Clone {
+        self.all.iter().filter(|object| !self.is_input(object.file()))
+    }
+
+    /// These, and those that were made, each with its folder.
+    pub(crate) fn applied<'o>(
+        &'o self,
+        sources: &'o Sources,
+    ) -> impl Iterator<Item = (&'o str, &'o Object)> + Clone {
+        let made = self
+            .made
+            .iter()
+            .flat_map(|made| made.objects.iter().map(|object| (made.folder.as_str(), object)));
+        self.plain().map(|object| (path::parent(sources.name(object.file())), object)).chain(made)
     }
 
     pub(crate) fn of(&self, file: FileId) -> &[Object] {

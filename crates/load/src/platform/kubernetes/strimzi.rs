@@ -118,10 +118,7 @@ impl Resource<'_> {
             .kafka_version
             .or(release.filter(|versions| !versions.is_empty()))
             .unwrap_or_else(VersionSet::all);
-        let shown = path::join(
-            path::parent(reader.names.below_root(reader.sources.name(name.file()))),
-            name.as_str(),
-        );
+        let shown = self.group.node_name(self.object, name.as_str());
         let mut node =
             standalone::node(name.file(), &shown, self.group.folder, &Properties::default(), versions, false);
         for (key, value) in config.iter().filter(|(key, _)| !is_dropped(key.as_str(), versions)).cloned() {
