@@ -95,6 +95,7 @@ fn table(package: &Path) -> String {
                     ("format", "Format"),
                     ("broker", "Broker"),
                     ("client", "Client"),
+                    ("kubernetes", "Kubernetes"),
                 ];
                 format!("Some(RefusedBy::{})", choose("refused-by", who, &choices))
             }

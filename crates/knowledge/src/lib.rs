@@ -6,6 +6,7 @@ pub mod java;
 pub mod kafka;
 pub mod kubernetes;
 pub mod neighbour;
+pub mod schema;
 pub mod script;
 pub mod secret;
 pub mod spelling;

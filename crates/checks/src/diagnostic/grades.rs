@@ -65,6 +65,8 @@ pub enum RefusedBy {
     Broker,
     /// A client's constructor.
     Client,
+    /// kubectl, Kustomize or the API server of Kubernetes.
+    Kubernetes,
 }
 
 impl RefusedBy {
@@ -77,6 +79,7 @@ impl RefusedBy {
             RefusedBy::Format => "format",
             RefusedBy::Broker => "broker",
             RefusedBy::Client => "client",
+            RefusedBy::Kubernetes => "kubernetes",
         }
     }
 }

@@ -92,7 +92,7 @@ impl<'m> Context<'m> {
         finding
     }
 
-    pub(super) fn blame(&self, node: &Node, finding: &mut Diagnostic) {
+    pub(crate) fn blame(&self, node: &Node, finding: &mut Diagnostic) {
         finding.add_node(&node.name);
         finding.cluster = self.cluster_of(node);
     }

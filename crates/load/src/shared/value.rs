@@ -1,9 +1,10 @@
 //! A YAML or JSON value that owns its parts. Each scalar knows its own place, so the parts may come from different files.
 
+use knowledge::schema::{self, Type};
 use reading::container::Words;
 use reading::source::Span;
 use reading::text::Text;
-use reading::yaml::{Kind, NodeId, Tree};
+use reading::yaml::{Kind, NodeId, Plain, Style, Tree};
 
 /// Anything that is nested deeper is unknown.
 const MAX_DEPTH: usize = 64;
@@ -14,7 +15,8 @@ pub(crate) enum Value {
     Missing,
     /// Such as `{{ .Values.port }}` without quotes.
     Unknown(Span),
-    Scalar(Text),
+    /// Without a type, it is null.
+    Scalar(Text, Option<Type>),
     List(Vec<Value>, Span),
     Map(Vec<(Text, Value)>, Span),
 }
@@ -38,7 +40,7 @@ impl Value {
                     tree.entries(node).into_iter().map(|e| Some((tree.text(e.key)?, below(e.value))));
                 entries.collect::<Option<_>>().map(|entries| Value::Map(entries, span))
             }
-            _ => tree.text(node).map(Value::Scalar),
+            _ => tree.text(node).map(|text| Value::Scalar(text, type_of(tree, node))),
         };
         value.unwrap_or(Value::Unknown(span))
     }
@@ -76,7 +78,7 @@ impl Value {
 
     /// kubectl reads YAML 1.1, which has several words for it.
     pub(crate) fn is_true(&self, path: &str) -> bool {
-        ["true", "yes", "on"].iter().any(|word| self.str(path).eq_ignore_ascii_case(word))
+        schema::boolean(self.str(path)) == Some(true)
     }
 
     pub(crate) fn items(&self, path: &str) -> &[Value] {
@@ -107,13 +109,23 @@ impl Value {
     pub(crate) fn place(&self) -> Option<Span> {
         match self {
             Value::Missing => None,
-            Value::Scalar(text) => Some(text.place()),
+            Value::Scalar(text, _) => Some(text.place()),
             Value::Unknown(span) | Value::List(_, span) | Value::Map(_, span) => Some(*span),
         }
     }
 
+    /// `None` if it is missing, null or unknown.
+    pub(crate) fn kind(&self) -> Option<Type> {
+        match self {
+            Value::Missing | Value::Unknown(_) => None,
+            Value::Scalar(_, kind) => *kind,
+            Value::List(..) => Some(Type::List),
+            Value::Map(..) => Some(Type::Mapping),
+        }
+    }
+
     pub(crate) fn scalar(&self) -> Option<&Text> {
-        if let Value::Scalar(text) = self { Some(text) } else { None }
+        if let Value::Scalar(text, _) = self { Some(text) } else { None }
     }
 
     pub(crate) fn as_str(&self) -> &str {
@@ -148,5 +160,19 @@ impl Value {
     pub(crate) fn says_kafka(&self) -> bool {
         let says = |text: &str| text.as_bytes().windows(5).any(|part| part.eq_ignore_ascii_case(b"kafka"));
         self.walk().any(|(key, value)| says(key) || says(value.as_str()))
+    }
+}
+
+/// The type of a scalar for kubectl and Helm.
+fn type_of(tree: &Tree, node: NodeId) -> Option<Type> {
+    let is_bare = || {
+        tree.style(node) == Some(Style::Plain) && tree.resolve(node).and_then(|own| tree.tag(own)).is_none()
+    };
+    match tree.plain(node)? {
+        Plain::Null => None,
+        Plain::Bool => Some(Type::Boolean),
+        Plain::Integer | Plain::Float => Some(Type::Number),
+        _ if tree.str(node).and_then(schema::boolean).is_some() && is_bare() => Some(Type::Boolean),
+        _ => Some(Type::Text),
     }
 }

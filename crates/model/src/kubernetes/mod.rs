@@ -1,6 +1,7 @@
 //! What only Kubernetes has.
 
 pub(crate) mod fixed;
+pub(crate) mod invalid;
 pub(crate) mod lookup;
 pub(crate) mod network_policy;
 pub(crate) mod pod;

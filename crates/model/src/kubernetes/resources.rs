@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::invalid::InvalidObject;
 use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
 use super::pools::Owned;
@@ -20,6 +21,8 @@ pub struct Resources {
     pub services: Vec<Arc<Service>>,
     /// Its NetworkPolicies.
     pub network_policies: Vec<NetworkPolicy>,
+    /// Its objects that Kubernetes refuses.
+    pub invalid: Vec<InvalidObject>,
     /// Its resources for Strimzi.
     pub strimzi: Strimzi,
     /// The ports that it opens on the machines, with `nodePort` or `hostPort`.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::groups::Group;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
-use super::{network_policies, pods, processes, strimzi};
+use super::{network_policies, pods, processes, strimzi, validation};
 use crate::shared::prelude::*;
 use knowledge::neighbour;
 use model::{Aspect, Doubt, Phase, Platform, Resources};
@@ -29,6 +29,7 @@ pub(super) fn read<'m>(group: &'m Group<'m>, model: &mut Model) -> Deployment {
         pods: Vec::new(),
         services: services.iter().map(|(_, service)| Arc::clone(service)).collect(),
         network_policies: network_policies::of(group),
+        invalid: validation::invalid_objects(group),
         strimzi: strimzi::read(group, model),
         machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
         redrawn: group.made.map(|made| made.redrawn.clone()).unwrap_or_default(),

@@ -114,10 +114,9 @@ pub(super) fn uniform(value: &Value, owner: &Text) -> Text {
 /// As Kubernetes compares: order counts in a list but not in a mapping, and an empty one is as good as none.
 fn line(value: &Value) -> Option<String> {
     let (open, parts, close) = match value {
-        Value::Missing => return Some(String::new()),
+        Value::Missing | Value::Scalar(_, None) => return Some(String::new()),
         Value::Unknown(_) => return None,
-        Value::Scalar(text) if ["null", "~"].contains(&text.as_str()) => return Some(String::new()),
-        Value::Scalar(text) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
+        Value::Scalar(text, _) => return is_plain(text.as_str()).then(|| text.as_str().to_owned()),
         Value::List(items, _) => ('[', items.iter().map(line).collect::<Option<Vec<_>>>()?, ']'),
         Value::Map(entries, _) => {
             let mut parts = Vec::new();

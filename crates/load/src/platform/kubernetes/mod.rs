@@ -14,6 +14,7 @@ mod service_links;
 mod services;
 mod strimzi;
 mod strimzi_clients;
+mod validation;
 mod variables;
 mod volumes;
 mod workload;

@@ -20,6 +20,8 @@ pub(crate) struct Object {
     pub(super) is_template: bool,
     /// It has a syntax error, behind which anything may follow.
     pub(super) is_broken: bool,
+    /// Each key that a mapping has twice, after the place of the first one.
+    pub(super) repeated: Vec<(Span, Text)>,
 }
 
 impl Object {
@@ -33,7 +35,7 @@ impl Object {
         let is_open =
             |(_, value): (_, &Value)| matches!(value, Value::Unknown(_)) || value.as_str().contains("{{");
         let is_template = root.walk().any(is_open);
-        Object { kind, root, is_template, is_broken }
+        Object { kind, root, is_template, is_broken, repeated: Vec::new() }
     }
 
     pub(crate) fn file(&self) -> FileId {
@@ -242,6 +244,16 @@ fn objects(tree: &Tree, name: &str) -> Vec<Object> {
         documents.into_iter().zip(1..).filter(|(document, _)| document.has("apiVersion"))
     {
         unpack(document, None, broken.binary_search(&number).is_ok(), &mut found);
+    }
+    // A template may choose between the two.
+    for problem in tree.problems().iter().filter(|_| !tree.has_braces()) {
+        let Problem::DuplicateKey { first, second } = problem else { continue };
+        let is_before =
+            |object: &Object| object.root.place().is_some_and(|own| own.end <= tree.span(*second).start);
+        let at = found.partition_point(is_before);
+        if let Some((object, key)) = found.get_mut(at).zip(tree.text(*second)) {
+            object.repeated.push((tree.span(*first), key));
+        }
     }
     if !broken.is_empty() {
         let lost = lost_kinds(tree, &found);

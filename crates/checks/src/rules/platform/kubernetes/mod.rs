@@ -3,6 +3,7 @@
 mod blocked_by_network_policy;
 pub(crate) mod changes;
 pub(crate) mod disks;
+mod invalid_manifest;
 mod missing_key;
 mod never_ready;
 mod pod_name_as_id;
@@ -20,6 +21,7 @@ mod voters;
 use crate::rules::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
+    deployment(invalid_manifest::check, &[KL003, KL675]),
     deployment(missing_key::check, &[KL009]),
     run(shell_variable::check, &[KL019]),
     node(pod_name_as_id::check, &[KL505]),

@@ -1,0 +1,105 @@
+//! KL675: an object that Kubernetes refuses. KL003 for a key that its manifest has twice.
+
+use std::mem::discriminant;
+
+use crate::rules::join_all;
+use crate::rules::prelude::*;
+use knowledge::schema::Type;
+use model::{Flaw, InvalidField, InvalidObject};
+
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    for object in cx.deployment.resources().into_iter().flat_map(|resources| &resources.invalid) {
+        // One finding for all fields that need the same correction.
+        let mut found: Vec<(&Flaw, Diagnostic)> = Vec::new();
+        for field in &object.fields {
+            match found.iter().position(|(flaw, _)| is_alike(flaw, &field.flaw)) {
+                Some(at) => {
+                    let (flaw, first) = found.remove(at);
+                    found.push((flaw, first.related(field.place, "here too")));
+                }
+                None => found.push((&field.flaw, finding(object, field))),
+            }
+        }
+        for (_, mut finding) in found {
+            let own = cx.model.nodes_of(cx.at).filter(|node| object.span.contains(node.anchor));
+            own.for_each(|node| cx.blame(node, &mut finding));
+            out.push(finding);
+        }
+    }
+}
+
+fn is_alike(one: &Flaw, other: &Flaw) -> bool {
+    let is_scalar =
+        |flaw: &Flaw| matches!(flaw, Flaw::Type { found: Type::Number | Type::Boolean, wanted: Type::Text });
+    one == other
+        || is_scalar(one) && is_scalar(other)
+        || matches!(one, Flaw::Repeated(_)) && discriminant(one) == discriminant(other)
+}
+
+fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidField) -> Diagnostic {
+    let title = format!("the {} {}", object.kind, object.name);
+    let (what, label, advice) = match flaw {
+        Flaw::Repeated(first) => return repeated(object, path, *place).related(*first, "first time"),
+        Flaw::Type { found, wanted } => (
+            format!("{path} is {}, not {}", found.describe(), wanted.describe()),
+            format!("must be {}", wanted.describe()),
+            retype(*found, *wanted).to_owned(),
+        ),
+        Flaw::Lacks(keys) => {
+            let keys = join_all(keys);
+            (format!("{path} lacks {keys}"), format!("needs {keys}"), format!("Add {keys}."))
+        }
+        Flaw::NotOneOf(value, words) => {
+            // Strimzi's API v1 leaves these to the type custom.
+            let advice = match ["oauth", "keycloak", "opa"].contains(&value.as_str()) {
+                true => format!("Use the type custom, and give it the settings for {value}."),
+                false => format!("Write one of these: {}.", words.join(", ")),
+            };
+            (format!("{path} cannot be {value}"), "not in this version of the API".to_owned(), advice)
+        }
+        Flaw::Removed(advice) => {
+            (format!("the API v1 has no {path}"), "unknown field".to_owned(), (*advice).to_owned())
+        }
+        Flaw::SelectsOthers(label) => (
+            format!("its selector asks for {label}, which its pods do not have"),
+            "does not match the template".to_owned(),
+            format!("Write {label} in spec.template.metadata.labels."),
+        ),
+    };
+    Diagnostic::new(Code::KL675, *place, format!("Kubernetes refuses {title}: {what}"))
+        .label(label)
+        .help(format!("The object is neither created nor changed. {advice}"))
+        .key(format!("{} {path}", object.name))
+}
+
+fn retype(found: Type, wanted: Type) -> &'static str {
+    match (found, wanted) {
+        (Type::Mapping, Type::Text) => {
+            "Put it in quotes: YAML reads a colon and a space as the end of a key."
+        }
+        (_, Type::Text) => "Put the value in quotes.",
+        (Type::Text, Type::Number | Type::Boolean) => "Remove the quotes.",
+        (_, Type::Number) => "Write a number.",
+        (_, Type::Boolean) => "Write true or false.",
+        (_, Type::List) => "Write a list, with a dash before each item.",
+        (_, Type::Mapping) => "Write keys with values, such as `name: …`.",
+    }
+}
+
+fn repeated(object: &InvalidObject, key: &str, place: Span) -> Diagnostic {
+    let advice = match key {
+        "apiVersion" | "kind" => "Put a line with `---` between two objects.",
+        _ => "Keep one of the two, or merge them.",
+    };
+    let message = format!("the key `{key}` appears twice in the same mapping");
+    let finding = Diagnostic::new(Code::KL003, place, message).label("second time").key(key);
+    if object.is_kustomized {
+        return finding
+            .effect(Effect::RefusesStart, Some(RefusedBy::Kubernetes))
+            .help(format!("Kustomize refuses the file. {advice}"));
+    }
+    finding
+        .severity(Severity::Warning)
+        .effect(Effect::Misbehaves, None)
+        .help(format!("kubectl silently drops the first one, and Kustomize refuses the file. {advice}"))
+}

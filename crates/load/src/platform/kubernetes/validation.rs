@@ -1,0 +1,134 @@
+//! Compares the objects that concern Kafka with what Kubernetes demands of them.
+
+use super::fixed::is_plain;
+use super::groups::Group;
+use super::objects::Object;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use knowledge::schema::{self, Demand, Field, Type};
+use model::{Flaw, InvalidField, InvalidObject};
+
+pub(super) fn invalid_objects(group: &Group<'_>) -> Vec<InvalidObject> {
+    let whole = group.own.iter().filter(|object| group.is_for_kafka && object.is_whole());
+    whole.filter_map(|object| validate(group, object)).collect()
+}
+
+fn validate(group: &Group<'_>, object: &Object) -> Option<InvalidObject> {
+    let root = &object.root;
+    let own = schema::fields(root.str("apiVersion"), object.kind.as_str())?;
+    let mut found = Vec::new();
+    let mut check = |value: &Value, path: &str, fields: &[Field]| {
+        for (pattern, demand) in fields {
+            visit(value, pattern, &mut vec![Step::Key(path)], &mut |steps, value| {
+                found.extend(judge(*demand, value).and_then(|flaw| field(steps, value, flaw)));
+            });
+        }
+    };
+    [schema::METADATA].into_iter().chain(own).for_each(|fields| check(root, "", fields));
+    if let Some(pod) = object.pod() {
+        check(pod, "", schema::POD);
+        check(pod, "template", if object.is("Pod") { &[] } else { schema::METADATA });
+        let containers = pod.items("spec.initContainers").iter().chain(pod.items("spec.containers"));
+        containers.for_each(|container| check(container, "", schema::CONTAINER));
+    }
+    found.extend(stray_selector(root));
+    let overlays = group.all.overlays.of([object.file()]);
+    // A patch only has what it changes, and may correct anything else.
+    let is_patched = group.all.is_patched(object);
+    let gets_labels = overlays.iter().any(|overlay| overlay.adds_labels);
+    found.retain(|field| match field.flaw {
+        Flaw::Type { .. } => true,
+        Flaw::SelectsOthers(_) => !is_patched && !gets_labels,
+        _ => !is_patched,
+    });
+    found.extend(object.repeated.iter().map(|(first, key)| InvalidField {
+        path: key.as_str().to_owned(),
+        place: key.place(),
+        flaw: Flaw::Repeated(*first),
+    }));
+    (!found.is_empty() && root.says_kafka()).then(|| InvalidObject {
+        kind: object.kind.clone(),
+        name: object.title(),
+        span: root.place().unwrap_or(object.kind.span()),
+        is_kustomized: !overlays.is_empty(),
+        fields: found,
+    })
+}
+
+/// One step on the way to a field.
+enum Step<'v> {
+    Key(&'v str),
+    Entry(&'v Text),
+    Item(usize, &'v Value),
+}
+
+/// Shows `see` each value at `pattern`, with the way to it.
+fn visit<'v>(
+    value: &'v Value,
+    pattern: &str,
+    steps: &mut Vec<Step<'v>>,
+    see: &mut impl FnMut(&[Step<'v>], &'v Value),
+) {
+    if pattern.is_empty() {
+        return see(steps, value);
+    }
+    let (first, rest) = pattern.split_once('.').unwrap_or((pattern, ""));
+    let items = value.list().iter().enumerate().filter(|_| first == "*");
+    let entries = value.entries().iter().filter(|(key, _)| first == "*" || key.as_str() == first);
+    let below = items.map(|(at, item)| (Step::Item(at, item), item));
+    for (step, value) in below.chain(entries.map(|(key, value)| (Step::Entry(key), value))) {
+        steps.push(step);
+        visit(value, rest, steps, see);
+        steps.pop();
+    }
+}
+
+fn field(steps: &[Step<'_>], value: &Value, flaw: Flaw) -> Option<InvalidField> {
+    let spell = |step: &Step<'_>| match step {
+        Step::Key(key) => (*key).to_owned(),
+        Step::Entry(key) => format!(".{key}"),
+        Step::Item(at, item) if item.str("name").is_empty() => format!("[{at}]"),
+        Step::Item(_, item) => format!("[{}]", item.str("name")),
+    };
+    // A list or a mapping has many lines, so a key stands for it.
+    let key = match steps.last() {
+        Some(Step::Entry(key)) => Some(*key),
+        _ => value.entries().first().map(|(key, _)| key),
+    };
+    let is_about_value = value.scalar().is_some() && !matches!(flaw, Flaw::Removed(_));
+    let place = key.filter(|_| !is_about_value).map(Text::place).or(value.place())?;
+    let path = String::from_iter(steps.iter().map(spell));
+    Some(InvalidField { path: path.trim_start_matches('.').to_owned(), place, flaw })
+}
+
+fn judge(demand: Demand, value: &Value) -> Option<Flaw> {
+    let (found, text) = (value.kind()?, value.as_str());
+    match demand {
+        // Any other text may be a placeholder that a script fills in.
+        Demand::Is(Type::Number) if found == Type::Text && text.parse::<i64>().is_err() => None,
+        Demand::Is(Type::Boolean) if found == Type::Text && schema::boolean(text).is_none() => None,
+        Demand::Is(wanted) => (found != wanted && is_plain(text)).then_some(Flaw::Type { found, wanted }),
+        Demand::Has(keys) => {
+            let missing = Vec::from_iter(keys.iter().copied().filter(|key| !value.has(key)));
+            (found == Type::Mapping && !missing.is_empty()).then_some(Flaw::Lacks(missing))
+        }
+        Demand::OneOf(words) => {
+            let is_word = text.contains(char::is_lowercase)
+                && text.chars().all(|c| c.is_alphanumeric() || "-, ".contains(c));
+            (is_word && !words.contains(&text)).then(|| Flaw::NotOneOf(text.to_owned(), words))
+        }
+        Demand::Removed(advice) => Some(Flaw::Removed(advice)),
+    }
+}
+
+/// A workload must select its own pods.
+fn stray_selector(root: &Value) -> Option<InvalidField> {
+    let labels = Some(root.at("spec.template.metadata.labels")).filter(|all| !all.entries().is_empty())?;
+    let mut wanted = root.at("spec.selector.matchLabels").entries().iter();
+    let (key, value) = wanted.find(|(key, value)| {
+        let (wanted, own) = (value.as_str(), labels.get(key.as_str()).as_str());
+        wanted != own && [key.as_str(), wanted, own].into_iter().all(is_plain)
+    })?;
+    let flaw = Flaw::SelectsOthers(format!("{key}: {}", value.as_str()));
+    Some(InvalidField { path: "spec.selector".to_owned(), place: value.place()?, flaw })
+}
