@@ -20,6 +20,9 @@ inputs:
   since:
     description: "Branch or commit to compare with, such as that of github.base_ref. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page"
     default: ""
+  render:
+    description: "true: run the helm and kustomize of the runner on the charts and overlays that deploy Kafka"
+    default: "false"
   upload-sarif:
     description: "true: show the findings under code scanning too; the job needs the permission security-events: write, and in a private repository actions: read"
     default: "false"
@@ -46,6 +49,7 @@ runs:
         KRAFTLINT_FORMAT: ${{ inputs.format }}
         KRAFTLINT_FAIL_ON: ${{ inputs.fail-on }}
         KRAFTLINT_SINCE: ${{ inputs.since }}
+        KRAFTLINT_WITH_RENDER: ${{ inputs.render }}
         KRAFTLINT_SARIF: ${{ inputs.upload-sarif == 'true' && format('{0}/kraftlint.sarif', runner.temp) || '' }}
       run: '"$GITHUB_ACTION_PATH/dist/action/run"'
     - name: Upload the findings

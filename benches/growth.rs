@@ -13,7 +13,7 @@ use std::path::{Path, PathBuf};
 type Write = fn(&mut Folder, usize) -> io::Result<()>;
 
 /// What the nodes have in common, and the function that writes them.
-pub(crate) const ALL: [(&str, Write); 26] = [
+pub(crate) const ALL: [(&str, Write); 27] = [
     ("sites of 3 hosts, same addresses", same_addresses),
     ("same host name, voter alone", same_name),
     ("same host name, voters missing", same_name_open),
@@ -35,6 +35,7 @@ pub(crate) const ALL: [(&str, Write); 26] = [
     ("a pod and a Service for each node", pods),
     ("pods and Services in one folder", pods_together),
     ("pods in one file, own namespaces", pods_in_one_file),
+    ("StatefulSets of 3 pods", stateful_sets),
     ("variables of one pod", variables_of_a_pod),
     ("topics and clients of Strimzi", strimzi),
     ("a Spring application for each node", springs),
@@ -233,6 +234,19 @@ fn pods(folder: &mut Folder, nodes: usize) -> io::Result<()> {
                 spec: {containers: [{name: kafka, image: 'apache/kafka:3.9.1'}]}\n---\n\
                 apiVersion: v1\nkind: Service\nmetadata: {name: kafka}\nspec: {selector: {app: kafka}, ports: [{port: 9092}]}\n";
     (0..nodes).try_for_each(|n| folder.write(&format!("{n}/kafka.yaml"), text))
+}
+
+fn stateful_sets(folder: &mut Folder, nodes: usize) -> io::Result<()> {
+    let voters = "0@kafka-0.kafka:9093,1@kafka-1.kafka:9093,2@kafka-2.kafka:9093";
+    let text = include_str!("../examples/helm-chart/templates/kafka.yaml")
+        .replace("{{ .Release.Name }}", "kafka")
+        .replace("{{ .Values.replicas }}", "3")
+        .replace("{{ .Values.image }}", "apache/kafka:4.1.0")
+        .replace("{{ .Values.clusterId }}", "qYt2K7hPRk6sXw9uVb3LNg")
+        .replace("{{ include \"kafka.voters\" . }}", voters)
+        .replace("{{ .Values.replicationFactor | quote }}", "'3'")
+        .replace("{{ .Values.maxMessageBytes | quote }}", "'2097152'");
+    (0..nodes / 3).try_for_each(|n| folder.write(&format!("{n}/kafka.yaml"), &text))
 }
 
 fn pods_together(folder: &mut Folder, nodes: usize) -> io::Result<()> {

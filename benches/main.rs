@@ -15,6 +15,7 @@
 //! --bench speed -- growth` prints only this table; a number after it sets the initial number of nodes.
 //!
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions.
+//! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
 //!
 //! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
 //! NEW is the build of this checkout.
@@ -70,13 +71,14 @@ fn main() -> Outcome<()> {
         ["growth", nodes @ .., "--bench"] => {
             grow(nodes.first().and_then(|n| n.parse().ok()).unwrap_or(FEW_NODES))
         }
+        ["render", "--bench"] => render(),
         ["against", old, rest @ .., "--bench"] => {
             let (new, folders) = rest.split_first().unwrap_or((&env!("CARGO_BIN_EXE_kraftlint"), &[]));
             against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
         ["changes", "--bench"] => changes(),
         arguments if arguments.contains(&"--bench") => {
-            compare().and_then(|()| changes()).and_then(|()| grow(FEW_NODES))
+            compare().and_then(|()| changes()).and_then(|()| grow(FEW_NODES)).and_then(|()| render())
         }
         _ => Ok(()),
     }
@@ -295,6 +297,37 @@ fn grow(nodes: usize) -> Outcome<()> {
         println!("{name:<36} {few:>9.1} {many:>9.1} {:>7.1}", many / few);
     }
     println!("\nTarget: a factor of at most 13 from 2,000 to 20,000 nodes.");
+    Ok(())
+}
+
+/// Prints what `--render` adds to the time of Helm itself. The time of kraftlint includes that of the programs that it has run.
+fn render() -> Outcome<()> {
+    let Some(helm) = on_path("helm") else {
+        println!("\n--render is not measured: helm is not in PATH.");
+        return Ok(());
+    };
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let chart = Path::new(env!("CARGO_MANIFEST_DIR")).join("examples/helm-chart");
+    let turn = |_| -> Outcome<(f64, f64)> {
+        let mut tools = 0.0;
+        for values in ["values.yaml", "values-dev.yaml", "values-prod.yaml"] {
+            tools +=
+                ms(measure(&helm, &["template", "kafka", ".", "--values", values].map(OsStr::new), &chart)?
+                    .cpu);
+        }
+        Ok((tools, ms(measure(kraftlint, &["--render", "--format", "concise"].map(OsStr::new), &chart)?.cpu)))
+    };
+    let turns = (0..RUNS).map(turn).collect::<Outcome<Vec<_>>>()?;
+    let of = |part: fn(&(f64, f64)) -> f64| middle(turns.iter().map(part));
+    println!("\n{:<36} {:>9} {:>9} {:>7}", "user + system time in ms", "helm", "--render", "ratio");
+    println!(
+        "{:<36} {:>9.1} {:>9.1} {:>7.2}",
+        "a chart with three values files",
+        of(|t| t.0),
+        of(|t| t.1),
+        of(|t| t.1 / t.0)
+    );
+    println!("\nTarget: a ratio of at most 1.2.");
     Ok(())
 }
 

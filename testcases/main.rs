@@ -44,6 +44,9 @@ fn main() -> ExitCode {
             result.num_passed + result.num_failed,
             start.elapsed().as_secs_f32()
         );
+        if group == "render" && result.num_ignored > 0 {
+            println!("{:<16} {:>5} skipped: they need helm and kustomize in PATH", "", result.num_ignored);
+        }
         (passed, failed, ignored) =
             (passed + result.num_passed, failed + result.num_failed, ignored + result.num_ignored);
     }

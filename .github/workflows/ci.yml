@@ -19,6 +19,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
+      # It installs Helm and Kustomize with the conda of the runner.
       - run: .ci/run
 
   # What surrounds the program: scripts, workflows, the action on a release made here.
@@ -30,7 +31,7 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - run: shellcheck .ci/run oracle/check dist/release dist/try-* dist/action/*
+      - run: shellcheck .ci/run .ci/tools oracle/check dist/release dist/try-* dist/action/*
       - run: pipx run zizmor==1.32.0 --offline .
       - run: sudo apt-get install --yes musl-tools && rustup target add x86_64-unknown-linux-musl
       - run: dist/try-action

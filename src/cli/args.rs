@@ -286,6 +286,9 @@ pub(super) struct Lsp {
     /// Talk to the editor through standard input and output, which is the only way
     #[arg(long)]
     pub(super) stdio: bool,
+    /// Run helm and kustomize on the charts and overlays that deploy Kafka
+    #[arg(long)]
+    pub(super) render: bool,
 }
 
 #[derive(Debug, ClapArgs)]
@@ -343,6 +346,9 @@ pub(super) struct Reading {
     /// Set a variable, overriding every .env (may be repeated)
     #[arg(long, value_name = "K=V", value_parser = variable, help_heading = "Input")]
     pub(super) env: Vec<(String, String)>,
+    /// Run helm and kustomize on the charts and overlays that deploy Kafka; KRAFTLINT_RENDER=1 does the same
+    #[arg(long, help_heading = "Input")]
+    pub(super) render: bool,
     /// Kafka release of the nodes, whatever their image tags say: 3.9, 4.0.1, 3.7..4.1
     #[arg(long, value_name = "V|V1..V2", help_heading = "Input")]
     pub(super) kafka_version: Option<String>,

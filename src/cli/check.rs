@@ -165,7 +165,7 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
                `exclude` leaves out are not read); `kraftlint example` writes an example to try"
             .to_owned(),
         files if files.iter().any(|file| file.path.ends_with("Chart.yaml")) => {
-            "Helm charts are not read; write the manifests to a file with `helm template`, and check that file".to_owned()
+            "no Helm chart there seems to deploy Kafka; if one does, name it under [[release]] in kraftlint.toml, and add --render".to_owned()
         }
         [one] => format!("{} was looked at ({}) and configures no Kafka server or client", one.path, one.what),
         [first, ..] => format!(

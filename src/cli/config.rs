@@ -20,7 +20,7 @@ use engine::diagnostic::code::nearest;
 use engine::image::Family;
 use engine::kafka::version::VersionSet;
 use engine::policy::Policy;
-use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, SettingsFile};
+use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
 use reading::compose::ProjectFiles;
 use reading::source::{Glob, path};
 
@@ -35,6 +35,7 @@ pub(super) struct Config {
     pub(super) production: bool,
     pub(super) projects: Vec<ProjectFiles>,
     pub(super) clusters: Vec<ClusterGroup>,
+    pub(super) releases: Vec<Release>,
     pub(super) images: Vec<(String, Family)>,
     pub(super) policies: Vec<Policy>,
     pub(super) choice: Choice,
@@ -104,6 +105,8 @@ struct Written {
     images: BTreeMap<Word, Word>,
     /// The files that one `docker compose` call reads.
     project: Vec<WrittenProject>,
+    /// A chart with the values that it is installed with. Only used with --render.
+    release: Vec<WrittenRelease>,
     /// Nodes that form one complete cluster.
     cluster: Vec<WrittenCluster>,
     /// Your own rules: what a setting of the nodes must be.
@@ -135,6 +138,23 @@ struct WrittenCluster {
     /// The files or folders with its nodes.
     #[cfg_attr(test, schemars(with = "Vec<String>"))]
     paths: Vec<Word>,
+}
+
+#[derive(Deserialize)]
+#[cfg_attr(test, derive(schemars::JsonSchema))]
+#[serde(deny_unknown_fields)]
+struct WrittenRelease {
+    /// The folder with Chart.yaml.
+    #[cfg_attr(test, schemars(with = "String"))]
+    chart: Word,
+    /// The files on top of the chart's own values; later ones override.
+    #[serde(default)]
+    #[cfg_attr(test, schemars(with = "Vec<String>"))]
+    values: Vec<Word>,
+    /// The name of the release; that of the chart if it is left out.
+    name: Option<String>,
+    /// Its namespace.
+    namespace: Option<String>,
 }
 
 /// The settings file for `roots`: the nearest one in the folder of a root or above it, up to the top of its git work tree, or else up to
@@ -248,6 +268,12 @@ fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config
     for project in written.project {
         let (files, env_files) = (files(&project.files)?, files(&project.env_files)?);
         config.projects.push(ProjectFiles { files, env_files, profiles: project.profiles });
+    }
+    for WrittenRelease { chart, values, name, namespace } in written.release {
+        if !exists(&path::child(&path_of(&chart), "Chart.yaml")) {
+            return Err(document.wrong(&chart, &format!("there is no Chart.yaml in {}", chart.get_ref())));
+        }
+        config.releases.push(Release { chart: path_of(&chart), values: files(&values)?, name, namespace });
     }
     for cluster in written.cluster {
         config.clusters.push(ClusterGroup { name: cluster.name, paths: files(&cluster.paths)? });

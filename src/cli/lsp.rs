@@ -9,14 +9,14 @@ use crate::input::Input;
 use crate::lsp::{self, Opener};
 use engine::settings::Detail;
 
-pub(super) fn run() -> Result<Outcome, Failure> {
+pub(super) fn run(render: bool) -> Result<Outcome, Failure> {
     let report = std::panic::take_hook();
     std::panic::set_hook(Box::new(move |info| {
         // Standard error is often not shown.
         _ = lsp::crash(&mut io::stdout(), &info.to_string().replace('\n', " "));
         report(info);
     }));
-    match lsp::serve(BufReader::new(io::stdin()), &mut io::stdout(), &Disk) {
+    match lsp::serve(BufReader::new(io::stdin()), &mut io::stdout(), &Disk { render }) {
         Ok(true) => Ok(Outcome::Clean),
         Ok(false) => Err(Failure("the editor has ended the session without `shutdown`".to_owned())),
         Err(e) => Err(Failure(format!("cannot write to standard output: {e}"))),
@@ -24,7 +24,9 @@ pub(super) fn run() -> Result<Outcome, Failure> {
 }
 
 /// The folders on disk, read with their settings files as by `kraftlint check`.
-struct Disk;
+struct Disk {
+    render: bool,
+}
 
 impl Opener for Disk {
     fn enter(&self, folder: &str) {
@@ -33,7 +35,7 @@ impl Opener for Disk {
     }
 
     fn open(&self, root: &str) -> Result<Input, String> {
-        let reading = Reading { paths: vec![root.to_owned()], ..Reading::default() };
+        let reading = Reading { paths: vec![root.to_owned()], render: self.render, ..Reading::default() };
         let open = || -> Result<Input, Failure> {
             let mut input = read::input(&reading, &RuleArgs::default())?;
             if let Some(path) = &input.baseline_file {

@@ -22,6 +22,7 @@ pub(crate) mod read;
 mod releases;
 mod show;
 mod stdin;
+mod tools;
 mod upgrade;
 mod words;
 mod write;
@@ -125,7 +126,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
         Some(Command::Init(args)) => init::run(&args),
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Upgrade(args)) => upgrade::run(&args),
-        Some(Command::Lsp(_)) => lsp::run(),
+        Some(Command::Lsp(args)) => lsp::run(args.render),
         Some(Command::Rules(list)) => print(|out| rules::table(list.color.wanted(), out)),
         Some(Command::Completions(args)) => {
             write::stdout(&completions::run(&args))?;

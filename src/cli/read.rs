@@ -8,6 +8,7 @@ use super::args::{Deployment, FailOn, Reading, RuleArgs};
 use super::config::{self, Config};
 use super::paths::slashes;
 use super::releases::versions;
+use super::tools::{self, Tools};
 use super::{Failure, nearest_rule, paths, stdin};
 use crate::input::{Input, Known};
 use engine::diagnostic::{Baseline, Severity};
@@ -78,6 +79,8 @@ pub(super) fn compared(args: &Reading, rules: &RuleArgs, of_git: bool) -> Result
             working_directory: path_base.working_directory.clone(),
         },
         clusters: config.clusters,
+        renderer: (args.render || tools::is_switched_on()).then(|| Arc::new(Tools::default()) as _),
+        releases: config.releases,
         images: config.images,
         policies: config.policies,
         severity: config.severity,
@@ -102,7 +105,9 @@ pub(super) fn compared(args: &Reading, rules: &RuleArgs, of_git: bool) -> Result
     }
     let of_projects =
         settings.compose.projects.iter_mut().flat_map(|p| p.files.iter_mut().chain(&mut p.env_files));
-    for named in settings.clusters.iter_mut().flat_map(|c| &mut c.paths).chain(of_projects) {
+    let of_releases = settings.releases.iter_mut().flat_map(|r| r.values.iter_mut().chain([&mut r.chart]));
+    for named in settings.clusters.iter_mut().flat_map(|c| &mut c.paths).chain(of_projects).chain(of_releases)
+    {
         if let Some(same) = roots.iter().find_map(|root| written_like(root, named)) {
             *named = same;
         }

@@ -86,6 +86,7 @@ impl Editor {
     }
 
     pub(super) fn location(&self, sources: &Sources, span: Span) -> Location {
+        let span = sources.origin(span);
         Location { uri: self.uri(sources.name(span.file)), range: self.encoding.range(sources, span) }
     }
 

@@ -83,6 +83,7 @@ fn code(text: &str) -> String {
 }
 
 fn place(cursor: &Cursor<'_>, span: Span) -> String {
+    let span = cursor.sources().origin(span);
     let file = cursor.sources().file(span.file);
     format!("{}:{}", plain(file.name()), file.position(span.start).0)
 }

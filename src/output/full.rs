@@ -90,6 +90,10 @@ impl<'v, 'r> Page<'v, 'r> {
     pub(super) fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         self.header(fault.first, out)?;
         out.write_all(self.pen.draw(fault.first).as_bytes())?;
+        let without_line =
+            fault.first.labels().filter(|(label, _)| self.views.sources.is_whole_file(label.span));
+        let seen: Vec<String> = without_line.map(|(label, _)| self.views.seen(label)).collect();
+        self.beside("file", seen.iter().flat_map(|line| wrap(line, self.width - 8)), out)?;
         self.others(fault, out)?;
         let Help { text, steps } = Help::of(fault.first);
         let steps = steps.iter().zip(1..).flat_map(|(step, number)| numbered(number, step, self.width - 8));

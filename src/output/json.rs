@@ -295,9 +295,9 @@ pub fn show(report: &Report, all: bool, out: &mut dyn io::Write) -> io::Result<(
             about: doubt.about.name(),
             subject: doubt.subject.as_deref(),
             workload: doubt.workload.as_deref(),
-            file: report.sources.name(doubt.span.file),
-            start: doubt.span.start,
-            end: doubt.span.end,
+            file: report.sources.name(report.sources.origin(doubt.span).file),
+            start: report.sources.origin(doubt.span).start,
+            end: report.sources.origin(doubt.span).end,
         })
     });
     print(&Show { version: 1, tool: TOOL, clusters, doubts: doubts.collect() }, out)
@@ -416,9 +416,9 @@ fn node<'a>(node: &'a Node, report: &'a Report, settings: Option<(bool, &Views<'
     let evidence = |e: &'a Evidence| JsonEvidence {
         kind: e.kind,
         text: &e.text,
-        file: e.span.map(|s| report.sources.name(s.file)),
-        start: e.span.map(|s| s.start),
-        end: e.span.map(|s| s.end),
+        file: e.span.map(|s| report.sources.name(report.sources.origin(s).file)),
+        start: e.span.map(|s| report.sources.origin(s).start),
+        end: e.span.map(|s| report.sources.origin(s).end),
         versions: names(e.versions),
     };
     let wanted = |(all, views): (bool, &Views<'_>)| {
@@ -465,9 +465,9 @@ fn tolerance(tolerance: &Tolerance) -> JsonTolerance<'_> {
 fn connections<'a>(all: &'a [Connection], report: &'a Report) -> Vec<JsonConnection<'a>> {
     let connection = |c: &'a Connection| JsonConnection {
         asked: &c.asked,
-        file: report.sources.name(c.span.file),
-        start: c.span.start,
-        end: c.span.end,
+        file: report.sources.name(report.sources.origin(c.span).file),
+        start: report.sources.origin(c.span).start,
+        end: report.sources.origin(c.span).end,
         node: c.answer.as_ref().map(|(node, _)| node.as_str()),
         listener: c.answer.as_ref().map(|(_, listener)| listener.as_str()),
         protocol: c.protocol.as_deref(),
@@ -498,15 +498,15 @@ fn client<'a>(client: &'a Client, report: &'a Report, with_connections: bool) ->
 }
 
 fn setting<'a>(setting: &'a Setting, report: &'a Report, views: &Views<'_>) -> JsonSetting<'a> {
-    let place = |s: &Span| Place { file: report.sources.name(s.file), start: s.start, end: s.end };
+    let place = |s: Span| Place { file: report.sources.name(s.file), start: s.start, end: s.end };
     JsonSetting {
         key: &setting.key,
         value: views.value(&setting.key, &setting.value, setting.span),
         origin: setting.origin,
-        file: setting.span.map(|s| report.sources.name(s.file)),
-        start: setting.span.map(|s| s.start),
-        end: setting.span.map(|s| s.end),
-        overrides: setting.overrides.iter().map(place).collect(),
+        file: setting.span.map(|s| report.sources.name(report.sources.origin(s).file)),
+        start: setting.span.map(|s| report.sources.origin(s).start),
+        end: setting.span.map(|s| report.sources.origin(s).end),
+        overrides: setting.overrides.iter().map(|span| place(report.sources.origin(*span))).collect(),
     }
 }
 

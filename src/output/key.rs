@@ -507,10 +507,7 @@ pub(crate) fn here(key: &str, report: &Report, model: &Model) -> Here {
 
 fn place(span: Option<Span>, origin: &str, views: &Views<'_>) -> String {
     match span {
-        Some(span) => {
-            let (line, _) = views.position(span);
-            format!("{}:{line}", views.name(span))
-        }
+        Some(span) => views.line(span),
         None => format!("set by the {}", origin.replace('_', " ")),
     }
 }

@@ -187,17 +187,28 @@ impl<'r> Views<'r> {
     }
 
     fn name(&self, span: Span) -> Cow<'r, str> {
-        plain(self.sources.name(span.file))
+        plain(self.sources.name(self.sources.origin(span).file))
     }
 
     fn position(&self, span: Span) -> (usize, usize) {
+        let span = self.sources.origin(span);
         self.get(span.file).map_or((1, 1), |v| v.position(span.start))
+    }
+
+    /// `path:line`, or only the path if the line is unknown.
+    fn line(&self, span: Span) -> String {
+        match self.sources.is_whole_file(self.sources.origin(span)) {
+            true => self.name(span).into_owned(),
+            false => format!("{}:{}", self.name(span), self.position(span).0),
+        }
     }
 
     /// `path:line:column`
     fn place(&self, span: Span) -> String {
-        let (line, column) = self.position(span);
-        format!("{}:{line}:{column}", self.name(span))
+        match self.sources.is_whole_file(span) {
+            true => self.line(span),
+            false => format!("{}:{}", self.line(span), self.position(span).1),
+        }
     }
 
     /// ` (also a:1:2, b:3:4)`: the other places of a finding; nothing when there are none.

@@ -20,7 +20,7 @@ const UNKNOWN: &str = "${…}";
 /// If writing to `out` fails.
 pub fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
-    let place = |span: Span| format!(" ({}:{})", views.name(span), views.position(span).0);
+    let place = |span: Span| format!(" ({})", views.line(span));
     let mut text = format!("# The settings of {}\n", plain(&node.name));
     let gap = model.nodes.iter().find(|n| n.name == node.name).and_then(|n| n.incomplete.as_ref());
     if let Some(gap) = gap {

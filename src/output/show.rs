@@ -28,7 +28,7 @@ fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wri
     let connections = |all: &[Connection], out: &mut dyn io::Write| {
         all.iter().try_for_each(|connection| {
             let (route, at) = (route(connection), place(&views, connection.span));
-            let codes = faults.at(connection.span).join(", ");
+            let codes = faults.at(report.sources.origin(connection.span)).join(", ");
             let see = if codes.is_empty() { codes } else { format!("; {bold}see {codes}{off}") };
             writeln!(out, "    {}{see}   {dim}{at}{off}", plain(&route))
         })
@@ -183,8 +183,7 @@ pub(super) fn about(node: &Node) -> String {
 }
 
 pub(super) fn place(views: &Views<'_>, span: Span) -> String {
-    let (line, _) = views.position(span);
-    format!("{}:{line}", views.name(span))
+    views.line(span)
 }
 
 /// What points to the release.

@@ -34,7 +34,7 @@ pub(super) fn trials() -> Vec<Trial> {
             only(&["fs::write", "fs::rename", "OpenOptions"], &["cli/"], c)
         }),
         trial("invariants::nothing reads the environment of the process", |c| {
-            only(&["env::var"], &["cli/check.rs"], c);
+            only(&["env::var"], &["cli/check.rs", "cli/tools.rs"], c);
         }),
         trial("invariants::only checks of syntax see the bytes of files", bytes_in_checks),
         trial("invariants::only checks of platforms ask which one it is", platforms_in_checks),
@@ -187,11 +187,13 @@ fn one_place_for_a_rule(complaints: &mut Complaints) {
     complaints.check(homes.len() > 100, || format!("only {} checks were found", homes.len()));
 }
 
-/// Test cases are left out: some are broken on purpose.
+/// Test cases are left out: some are broken on purpose. So are the templates of charts, which Helm parses in `render::`.
 fn shipped_yaml(complaints: &mut Complaints) {
     let mut walk = ignore::WalkBuilder::new(case::root());
     walk.hidden(false).parents(false).require_git(false).git_global(false);
-    walk.filter_entry(|e| e.file_name() != ".git" && e.file_name() != "testcases");
+    walk.filter_entry(|e| {
+        e.file_name() != ".git" && e.file_name() != "testcases" && e.file_name() != "templates"
+    });
     let mut files: Vec<_> = walk.build().map(|entry| entry.unwrap().into_path()).collect();
     files.retain(|file| file.extension().is_some_and(|end| end == "yml" || end == "yaml"));
     complaints.check(files.iter().any(|file| file.ends_with("action.yml")), || {

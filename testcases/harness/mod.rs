@@ -25,6 +25,7 @@ mod pages;
 mod policies;
 mod projects;
 mod recorded;
+mod render;
 mod rollouts;
 mod run;
 mod schemas;
@@ -80,6 +81,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(library::trials());
     trials.extend(policies::trials());
     trials.extend(unread::trials());
+    trials.extend(render::trials());
     trials.extend(lsp::trials());
     trials.extend(compose::trials());
     trials.extend(adoption::trials(&cases));

@@ -18,9 +18,17 @@ pub(super) struct Ran {
 pub(super) fn command(folder: &Path) -> assert_cmd::Command {
     let mut command = assert_cmd::Command::new(env!("CARGO_BIN_EXE_kraftlint"));
     command.current_dir(folder).timeout(Duration::from_secs(60));
-    for variable in
-        ["COLUMNS", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE", "TERM", "LC_ALL", "LC_CTYPE", "LANG"]
-    {
+    for variable in [
+        "COLUMNS",
+        "NO_COLOR",
+        "CLICOLOR",
+        "CLICOLOR_FORCE",
+        "TERM",
+        "LC_ALL",
+        "LC_CTYPE",
+        "LANG",
+        "KRAFTLINT_RENDER",
+    ] {
         command.env_remove(variable);
     }
     // Ignores the user's global ignore file.

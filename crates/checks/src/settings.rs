@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 use std::ops::Range;
+use std::sync::Arc;
 
 use crate::diagnostic::code::META;
 use crate::diagnostic::{Code, Diagnostic, Severity};
@@ -15,6 +16,7 @@ use reading::compose;
 use reading::source::Glob;
 
 pub use model::ClusterGroup;
+pub use reading::source::render::{Call, Job, Release, Renderer};
 
 /// Everything that changes which findings are made or reported.
 #[derive(Debug, Clone, Default)]
@@ -29,6 +31,10 @@ pub struct Settings {
     pub compose: compose::Options,
     /// `[[cluster]]`.
     pub clusters: Vec<ClusterGroup>,
+    /// `--render`: runs Helm and Kustomize. No file that is checked can set this.
+    pub renderer: Option<Arc<dyn Renderer>>,
+    /// `[[release]]`.
+    pub releases: Vec<Release>,
     /// `[images]`: repositories with images of a known family, whatever their names.
     pub images: Vec<(String, Family)>,
     /// Which rules are enabled.

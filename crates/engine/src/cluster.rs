@@ -25,6 +25,8 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
         compose: &settings.compose,
         clusters: &settings.clusters,
         one_cluster: settings.one_cluster,
+        renderer: settings.renderer.as_deref(),
+        releases: &settings.releases,
     };
     ::load::load(files, roots, &options)
 }

@@ -4,6 +4,7 @@ use knowledge::image::Family;
 use knowledge::kafka::version::VersionSet;
 use model::ClusterGroup;
 use reading::compose;
+use reading::source::render::{Release, Renderer};
 
 /// The settings that change the model.
 #[derive(Debug, Clone, Copy)]
@@ -18,6 +19,10 @@ pub struct Options<'s> {
     pub clusters: &'s [ClusterGroup],
     /// All nodes belong to one cluster, and no node is missing.
     pub one_cluster: bool,
+    /// Runs Helm and Kustomize, if the user has asked for that.
+    pub renderer: Option<&'s dyn Renderer>,
+    /// The releases that the user has declared.
+    pub releases: &'s [Release],
 }
 
 impl Options<'_> {

@@ -12,8 +12,12 @@ use reading::source::Files;
 pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loaded {
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let mut reader = Reader::new(files, *options, Names::new(&normalised));
-    let found = discover::files(&mut reader, roots);
-    let Platforms { mut model, manifests, other_files } = platform::read(&mut reader, &found.files);
+    let mut found = discover::files(&mut reader, roots);
+    let Platforms { mut model, manifests, mut other_files } = platform::read(&mut reader, &found.files);
+    // A property file or a script that was rendered into a manifest is not also run on a host.
+    for files in [&mut found.files, &mut other_files] {
+        files.retain(|(_, file)| !manifests.rendered.inputs.contains(file));
+    }
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
     let containers = container::read(&mut reader, &mut model, 0);
@@ -52,6 +56,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // Doubts come last, so that they decide nothing else.
     doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);
 
+    reader.log.comments.retain(|comment| reader.sources.file(comment.file).rendering().is_none());
     model.problems = reader.log.problems;
     Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters }
 }

@@ -1,6 +1,6 @@
 //! What looks like a Kafka deployment, but was not read.
 
-use reading::source::Span;
+use reading::source::{FileId, Span};
 
 /// Something that was not read.
 #[derive(Debug, Clone)]
@@ -22,6 +22,15 @@ pub enum Form {
     Values,
     /// A kustomization that changes Kafka's manifests, or fetches them.
     Overlay,
+    /// Something that Helm or Kustomize should have rendered.
+    NotRendered {
+        /// A chart, a values file or an overlay.
+        what: &'static str,
+        /// Why it was refused, or the message of the tool.
+        reason: String,
+        /// The files that the tool may quote.
+        inputs: Vec<FileId>,
+    },
     /// A resource of this kind for an operator.
     Resource(String),
     /// A pod that runs Kafka in an unknown image or with unknown settings.

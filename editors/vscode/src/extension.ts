@@ -4,7 +4,7 @@ import { LanguageClient } from "vscode-languageclient/node";
 
 /** What may configure Kafka. The server finds out what each file really is. */
 const FILES = [
-  ...["yaml", "dockercompose", "properties", "java-properties", "dotenv", "shellscript"].map((language) => ({
+  ...["yaml", "helm", "dockercompose", "properties", "java-properties", "dotenv", "shellscript"].map((language) => ({
     scheme: "file",
     language,
   })),
@@ -17,7 +17,7 @@ export async function activate(context: vscode.ExtensionContext): Promise<void> 
   context.subscriptions.push(
     vscode.commands.registerCommand("kraftlint.restart", restart),
     vscode.workspace.onDidChangeConfiguration(async (change) => {
-      if (change.affectsConfiguration("kraftlint.path")) {
+      if (change.affectsConfiguration("kraftlint")) {
         await restart();
       }
     }),
@@ -39,7 +39,9 @@ async function restart(): Promise<void> {
 
 async function start(): Promise<void> {
   const command = vscode.workspace.getConfiguration("kraftlint").get<string>("path") || "kraftlint";
-  client = new LanguageClient("kraftlint", { command, args: ["lsp", "--stdio"] }, { documentSelector: FILES });
+  const render = vscode.workspace.getConfiguration("kraftlint").get<boolean>("render") === true;
+  const args = ["lsp", "--stdio", ...(render ? ["--render"] : [])];
+  client = new LanguageClient("kraftlint", { command, args }, { documentSelector: FILES });
   try {
     await client.start();
   } catch (error) {

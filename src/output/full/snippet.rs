@@ -51,6 +51,9 @@ impl<'v, 'r> Pen<'v, 'r> {
     pub(super) fn draw(&self, d: &Diagnostic) -> String {
         let mut drawn = String::new();
         let snippet = Snippet::new(d, self.views, self.width, self.gap);
+        if snippet.labels.is_empty() {
+            return drawn;
+        }
         match self.handler.render_report(&mut drawn, &snippet) {
             // The first line is for a message, which is written elsewhere.
             Ok(()) => drawn.split_once('\n').map_or("", |(_, rest)| rest).to_owned(),
@@ -114,7 +117,9 @@ impl Snippet {
     fn new(d: &Diagnostic, views: &Views<'_>, width: usize, gap: &str) -> Snippet {
         // The primary label's file first, then the others as the labels name them.
         let mut files: Vec<(FileId, BTreeMap<usize, Vec<Mark>>)> = Vec::new();
-        for (label, primary) in d.labels().take(MOST_LABELS) {
+        for (label, primary) in
+            d.labels().take(MOST_LABELS).filter(|(label, _)| !views.sources.is_whole_file(label.span))
+        {
             let Some(view) = views.get(label.span.file) else { continue };
             let (line, column) = view.position(label.span.start);
             let shown = view.line_range(line - 1);

@@ -209,7 +209,7 @@ fn voter_id(voter: &str) -> Option<i64> {
 
 /// The severity of the worst finding at the address that is asked.
 fn worst(report: &Report, connection: &Connection) -> Option<Severity> {
-    let asked = connection.span;
+    let asked = report.sources.origin(connection.span);
     let is_there = |d: &&engine::diagnostic::Diagnostic| {
         d.labels()
             .any(|(l, _)| l.span.file == asked.file && l.span.start < asked.end && asked.start < l.span.end)

@@ -8,6 +8,7 @@ pub(crate) mod grades;
 pub mod mask;
 mod secrets;
 mod suppression;
+pub(crate) mod trace;
 
 use std::borrow::Cow;
 

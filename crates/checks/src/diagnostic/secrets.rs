@@ -64,6 +64,23 @@ impl<'s> Secrets<'s> {
         texts.fold(mask::value(key, value), |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
     }
 
+    /// The `message` of another program, which may quote any part of these files.
+    pub(crate) fn clean_quotes(&self, message: &str, files: &[FileId]) -> String {
+        let mut quoted = Vec::new();
+        for file in files {
+            for secret in self.touching(*file, 0..usize::MAX) {
+                let text = self.sources.file(*file).text(secret.clone());
+                // A program may cut a value at any of these signs.
+                let pieces = text.split(|c: char| c.is_whitespace() || "=:,;\"'".contains(c));
+                quoted.extend(
+                    pieces.filter(|piece| piece.len() > 2 && message.contains(piece)).map(str::to_owned),
+                );
+            }
+        }
+        quoted.sort_by_key(|secret| std::cmp::Reverse(secret.len()));
+        quoted.iter().fold(message.to_owned(), |message, secret| message.replace(secret, mask::HIDDEN))
+    }
+
     /// The secrets that a text about these places may quote.
     pub fn near(&self, places: impl IntoIterator<Item = Span>) -> Near {
         let mut near = Near::default();

@@ -87,7 +87,13 @@ impl Suppressions {
             return covered;
         }
         for (label, _) in finding.labels() {
-            let line = sources.file(label.span.file).line_of(label.span.start);
+            let file = sources.file(label.span.file);
+            // For a whole file, the comment is at its top.
+            let line = if sources.is_whole_file(label.span) {
+                spoken_of(file, 0)
+            } else {
+                file.line_of(label.span.start)
+            };
             for i in self.by_line.get(&(label.span.file, line)).into_iter().flatten() {
                 let suppression = self.all.get_mut(*i).filter(|s| match finding.code.is_about_change() {
                     true => s.has_reason && s.is_new,

@@ -55,11 +55,12 @@ pub(crate) use refusal::refusal_of_client;
 pub use revision::Revision;
 
 use crate::diagnostic::code::{self, Code};
-use crate::diagnostic::{self, Diagnostic, Severity, Suppressions};
+use crate::diagnostic::{self, Diagnostic, Severity, Suppressions, trace};
 use crate::report::{Report, Suppressed};
 use crate::settings::{Detail, Settings};
 use check::Check;
 use model::{Loaded, Model};
+use reading::hash::HashSet;
 use reading::source::Sources;
 
 /// Where rules put their findings.
@@ -161,6 +162,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         consequences::silence(&mut of_change, &sources);
         found.append(&mut of_change);
     }
+    trace::to_origins(&mut found, &sources);
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
     found.retain(|d| !ignored_here(d, &sources, settings));
@@ -179,7 +181,11 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     for d in &mut found {
         d.severity = severity(d, settings);
     }
+    let is_rendered = |node: &&model::Node| sources.file(node.anchor.file).rendering().is_some();
+    let rendered: HashSet<&str> =
+        model.nodes.iter().filter(is_rendered).map(|node| node.name.as_str()).collect();
     for all in [&mut suppressed, &mut found] {
+        trace::merge(all, |node| rendered.contains(node));
         diagnostic::finish(all, &sources, &settings.path_base);
     }
     let report = Report {

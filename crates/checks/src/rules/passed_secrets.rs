@@ -1,7 +1,7 @@
 //! Secrets that get to their key from another place: `set_password hush`, `sed s/@PW@/hush/`. Their own line does not show what they are.
 
 use super::prelude::*;
-use crate::diagnostic::mask;
+use crate::diagnostic::{mask, trace};
 use reading::compose::Project;
 use reading::source::Sources;
 
@@ -14,6 +14,7 @@ pub fn hide_passed_secrets(model: &Model, sources: &mut Sources) {
     let settings = settings.chain(model.neighbours.iter().map(|neighbour| &neighbour.settings));
     hide_values(settings.flat_map(|all| all.iter()).map(|setting| (setting.key(), &setting.value)), sources);
     hide_secret_variables(model, sources);
+    trace::hide_sources_of_secrets(sources);
 }
 
 /// Marks the places from which the secret variables of all processes get their values.

@@ -70,7 +70,7 @@ fn trial(
     let before = effective::programs(model, sources);
     let needed: HashSet<&FileId> = before.iter().filter(|p| is_edited(p)).flat_map(|p| &p.files).collect();
     let nearby = Nearby::new(run.files, needed.into_iter().map(|file| sources.name(*file)));
-    let settings = Settings { detail: Detail::Names, ..run.settings.clone() };
+    let settings = Settings { detail: Detail::Names, renderer: None, ..run.settings.clone() };
     let loaded = cluster::load(&Overlay::new(&nearby, plan.texts(sources)), run.roots, &settings);
     let (new_report, new_model, new_health) = rules::examine(loaded, &settings);
     let after = effective::programs(&new_model, &new_report.sources);

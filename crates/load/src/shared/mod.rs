@@ -16,6 +16,7 @@ pub(crate) mod program;
 pub(crate) mod reader;
 pub(crate) mod references;
 pub(crate) mod settings_files;
+pub(crate) mod signs;
 pub(crate) mod standalone;
 pub(crate) mod template;
 pub(crate) mod tool_settings;

@@ -1,11 +1,12 @@
 //! Charts that deploy Kafka, their releases and their values.
 
-use std::collections::BTreeMap;
 use std::ops::Range;
 
-use super::signs::{self, names_server};
+use crate::platform::kubernetes::Manifests;
+use crate::platform::kubernetes::charts::{Chart, Charts};
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
+use crate::shared::signs::{self, names_server};
 use crate::shared::yaml_fields::at;
 use model::{Form, Unread};
 use reading::yaml::NodeId;
@@ -38,76 +39,29 @@ const COMMON_VALUES: [&[&str]; 6] = [
     &["overrideConfiguration"],
 ];
 
-/// The folders with a `Chart.yaml`.
-pub(super) struct Charts<'c> {
-    /// For each, whether it deploys Kafka.
-    folders: BTreeMap<&'c str, bool>,
-    pub(super) unread: Vec<Unread>,
+/// The charts for Kafka that were not given to Helm.
+pub(super) fn charts(reader: &Reader<'_>, manifests: &Manifests) -> Vec<Unread> {
+    let unread = |chart: &Chart| {
+        let values = chart.parts.iter().map(|part| reader.sources.name(*part)).filter(|name| is_values(name));
+        let form = Form::Chart(values.map(|name| path::relative(name, &chart.folder)).collect());
+        Some(Unread { span: chart.sign?, form })
+    };
+    manifests
+        .charts
+        .iter()
+        .filter(|chart| !manifests.rendered.tried.contains(&chart.file))
+        .filter_map(unread)
+        .collect()
 }
 
-impl<'c> Charts<'c> {
-    pub(super) fn find(reader: &Reader<'_>, candidates: &'c [(Candidate, FileId)]) -> Charts<'c> {
-        let charts = || candidates.iter().filter(|(c, _)| path::file_name(&c.path) == "Chart.yaml");
-        let mut parts: BTreeMap<&str, Vec<FileId>> =
-            charts().map(|(c, _)| (path::parent(&c.path), Vec::new())).collect();
-        for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
-            if let Some(folder) =
-                path::folders_above(&candidate.path).find(|folder| parts.contains_key(folder))
-            {
-                parts.entry(folder).or_default().push(*file);
-            }
-        }
-        let mut found = Charts { folders: BTreeMap::new(), unread: Vec::new() };
-        for (candidate, file) in charts() {
-            let folder = path::parent(&candidate.path);
-            let unread = chart(reader, *file, parts.get(folder).map_or(&[], Vec::as_slice));
-            found.folders.insert(folder, unread.is_some());
-            found.unread.extend(unread);
-        }
-        found
-    }
-
-    /// Is the file a part of a chart?
-    pub(super) fn have(&self, file: &str) -> bool {
-        path::folders_above(file).any(|folder| self.folders.contains_key(folder))
-    }
-
-    /// Is the file a template or the values of a chart that is reported as a whole?
-    pub(super) fn explain(&self, file: &str) -> bool {
-        let is_part =
-            |folder: &str| is_values(file) || path::is_below(file, &path::child(folder, "templates"));
-        path::folders_above(file).any(|folder| self.folders.get(folder) == Some(&true) && is_part(folder))
-    }
+/// Is the file a template or the values of a chart that is reported as a whole?
+pub(super) fn is_explained(charts: &Charts, file: &str) -> bool {
+    let is_part = |folder: &str| is_values(file) || path::is_below(file, &path::child(folder, "templates"));
+    path::folders_above(file).any(|folder| charts.is_for_kafka(folder) && is_part(folder))
 }
 
 fn is_values(file: &str) -> bool {
     path::file_name(file).contains("values")
-}
-
-/// A chart deploys Kafka if its name, that of a dependency, or one of its `parts` says so.
-fn chart(reader: &Reader<'_>, file: FileId, parts: &[FileId]) -> Option<Unread> {
-    let text = |file: FileId| reader.sources.file(file).bytes();
-    let names = |file| {
-        signs::lines(text(file)).filter_map(|line| Some((line, line.pair().filter(|p| p.0 == "name")?.1)))
-    };
-    // Jobs use the same image for its tools.
-    let has_set = parts.iter().any(|part| reader.says(*part, &["StatefulSet"]));
-    let deploys = |part: &FileId| {
-        let is_server = |(key, value): (&str, &str)| match key {
-            "kind" => signs::OPERATOR_KINDS.contains(&value),
-            "image" | "repository" => has_set && names_server(value),
-            "name" => reader.sources.name(*part).ends_with("requirements.yaml") && names_server(value),
-            _ => false,
-        };
-        signs::server_settings(text(*part)).is_some()
-            || signs::lines(text(*part)).filter_map(|l| l.pair()).any(is_server)
-    };
-    let by_name = names(file).find(|(_, name)| names_server(name));
-    let (line, name) = by_name.or_else(|| names(file).next().filter(|_| parts.iter().any(deploys)))?;
-    let folder = path::parent(reader.sources.name(file));
-    let values = parts.iter().map(|part| reader.sources.name(*part)).filter(|name| is_values(name));
-    let form = Form::Chart(values.map(|name| path::relative(name, folder)).collect());
-    Some(Unread { span: Span::new(file, line.place(name)), form })
 }
 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.

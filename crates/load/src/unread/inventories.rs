@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use super::signs::{self, says_kafka};
 use super::{extension, open_where};
 use crate::shared::prelude::*;
+use crate::shared::signs::{self, says_kafka};
 use model::{Form, Unread};
 
 /// An inventory counts if it says Kafka, or if one of `files` near it is a Jinja template with the settings of a server.

@@ -1,20 +1,15 @@
 //! Manifests that do not parse, resources for operators, and overlays.
 
-use super::helm::Charts;
-use super::signs::{self, names_server, says_kafka};
 use crate::platform::kubernetes::Manifests;
+use crate::platform::kubernetes::charts::Charts;
 use crate::platform::kubernetes::objects::{Object, Objects, SyntaxError, is_kustomization};
 use crate::shared::prelude::*;
+use crate::shared::signs::{self, names_server, says_kafka};
 use crate::shared::value::Value;
 use model::{Form, Unread};
 use reading::source::File;
 
-pub(super) fn find(
-    reader: &Reader<'_>,
-    model: &Model,
-    objects: &Objects,
-    charts: &Charts<'_>,
-) -> Vec<Unread> {
+pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts: &Charts) -> Vec<Unread> {
     let clusters = || model.strimzi().flat_map(|strimzi| &strimzi.clusters).map(|cluster| &cluster.name);
     let names: HashSet<&str> = clusters().map(|name| name.as_str()).collect();
     let pools = model

@@ -6,14 +6,13 @@ mod env_files;
 mod helm;
 mod inventories;
 mod kubernetes;
-mod signs;
 
 use std::cell::LazyCell;
 
 use crate::platform::kubernetes::Manifests;
-use crate::shared::code_files;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
+use crate::shared::{code_files, signs};
 use model::file_note::FileNote;
 use model::{Form, Unread};
 use reading::compose::Problem;
@@ -59,10 +58,11 @@ pub(crate) fn find(
             && (signs::server_settings(text).is_some() || helm::release(text).is_some())
     }));
 
-    let charts = helm::Charts::find(reader, candidates);
-    let mut found = kubernetes::find(reader, model, &manifests.objects, &charts);
+    let Manifests { objects, charts, rendered, .. } = manifests;
+    let mut found = kubernetes::find(reader, model, objects, charts);
     found.append(&mut reader.log.unread);
-    found.extend(helm::releases_and_values(reader, candidates, &others));
+    let installers = others.iter().chain(&rendered.outputs).filter(|file| !rendered.tried.contains(file));
+    found.extend(helm::releases_and_values(reader, candidates, &Vec::from_iter(installers.copied())));
     found.extend(inventories::find(reader, candidates, &others));
     for file in others.iter().filter(|file| !reader.in_containers.contains(file)) {
         let source = reader.sources.file(*file);
@@ -80,12 +80,16 @@ pub(crate) fn find(
         let env_files = env_files::find(reader, model, &found, |name| !is_used(name));
         found.extend(env_files.into_iter().filter(|one| !of_nodes.contains(&one.span.file)));
     }
-    found.retain(|one| !charts.explain(reader.sources.name(one.span.file)));
+    found.retain(|one| {
+        let file = reader.sources.file(one.span.file);
+        file.rendering().is_some() || !helm::is_explained(charts, file.name())
+    });
     found.splice(0..0, kubernetes::overlays(reader, model, manifests, &found));
-    found.extend(charts.unread);
+    found.extend(helm::charts(reader, manifests));
     found.retain(|one| {
         !manifests.objects.is_input(one.span.file) || matches!(one.form, Form::Pod | Form::Resource(_))
     });
+    found.splice(0..0, rendered.failures.iter().cloned());
     // The first sign in a file is the most telling one.
     let told =
         |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };

@@ -16,6 +16,7 @@ mod memory;
 mod names;
 mod overlay;
 pub mod path;
+pub mod render;
 mod roots;
 mod search;
 mod walk;
@@ -198,11 +199,25 @@ pub struct File {
     content: Content,
     lines: OnceLock<Vec<u32>>,
     hidden: Vec<Range<usize>>,
+    rendering: Option<Box<render::Rendering>>,
+    is_rendered_from: bool,
 }
 
 impl File {
     fn new(name: Arc<str>, content: Content) -> File {
-        File { name, content, lines: OnceLock::new(), hidden: Vec::new() }
+        File {
+            name,
+            content,
+            lines: OnceLock::new(),
+            hidden: Vec::new(),
+            rendering: None,
+            is_rendered_from: false,
+        }
+    }
+
+    /// What it was made of, if Helm or Kustomize has printed it. [`Sources::origin`] leads from there to the user's files.
+    pub fn rendering(&self) -> Option<&render::Rendering> {
+        self.rendering.as_deref()
     }
 
     /// The parts that [`Sources::hide`] has marked.

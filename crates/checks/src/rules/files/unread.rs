@@ -1,17 +1,20 @@
 //! KL903 for whatever looks like a deployment and was not read, and KL002 for a manifest that does not parse.
 
+use crate::diagnostic::Secrets;
 use crate::rules::prelude::*;
 use model::{Form, Unread};
 
-const RENDER_CHART: &str = "Check what Helm makes of it: `helm template CHART -f VALUES | kraftlint -`.";
+const RENDER_CHART: &str = "Add --render to check what your own `helm template` makes of it.";
+const FETCH_CHART: &str = "If the chart is among these files, name it with its values under [[release]] in kraftlint.toml, and add --render. \
+                           Otherwise, use `helm template CHART -f VALUES | kraftlint -`.";
 const RENDER_FILES: &str =
     "Write the finished file of each host into a folder of its own, and check these folders together.";
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    out.extend(cx.model.unread.iter().map(finding));
+    out.extend(cx.model.unread.iter().map(|unread| finding(cx, unread)));
 }
 
-fn finding(Unread { span, form }: &Unread) -> Diagnostic {
+fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Diagnostic {
     let unread = |key: &str, message: &str, help: &'static str| {
         Diagnostic::new(Code::KL903, *span, message).label("not checked").help(help).key(key)
     };
@@ -32,16 +35,27 @@ fn finding(Unread { span, form }: &Unread) -> Diagnostic {
             RENDER_CHART,
         ),
         Form::Release => {
-            unread("chart", "the Helm chart that is installed here was not rendered", RENDER_CHART)
+            unread("chart", "the Helm chart that is installed here was not rendered", FETCH_CHART)
         }
-        Form::Values => {
-            unread("values", "these values for a Helm chart of Kafka were not read", RENDER_CHART)
-        }
+        Form::Values => unread("values", "these values for a Helm chart of Kafka were not read", FETCH_CHART),
         Form::Overlay => unread(
             "overlay",
             "this Kustomize overlay was not applied",
-            "Check what Kustomize makes of it: `kustomize build FOLDER | kraftlint -`.",
+            "Add --render to check what your own `kustomize build` makes of it.",
         ),
+        Form::NotRendered { what, reason, inputs } => {
+            let (key, help) = match *what {
+                "overlay" => {
+                    ("overlay", "Fix that, or build it yourself: `kustomize build FOLDER | kraftlint -`.")
+                }
+                _ => (
+                    "chart",
+                    "Fix that, or render it yourself: `helm template CHART -f VALUES | kraftlint -`.",
+                ),
+            };
+            let reason = Secrets::new(cx.sources).clean_quotes(reason, inputs);
+            unread(key, &format!("this {what} was not rendered: {reason}"), help)
+        }
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(
             "kind",
             "this KafkaNodePool was not checked, because its cluster is not here",

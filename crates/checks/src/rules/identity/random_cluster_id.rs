@@ -1,10 +1,11 @@
-//! KL133: format commands that each generate a new cluster id.
+//! KL133: format commands that each generate a new cluster id, and charts that do.
 
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
+    out.extend(cx.nodes(cluster).find_map(|node| drawn_by_chart(cx, node)));
     let is_random = |id: &&ClusterId| matches!(id.value, IdValue::Random);
     let mut random: Vec<(Option<&Node>, Span)> = Vec::new();
     for node in cx.nodes(cluster) {
@@ -60,6 +61,26 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     .key("cluster.id")
     .effect(Effect::RefusesStart, Some(RefusedBy::Format));
     out.extend(refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding));
+}
+
+/// All pods get the same id, but another one after each upgrade.
+fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
+    let redrawn = &cx.model.resources_of(node)?.redrawn;
+    let id = node
+        .cluster_ids
+        .iter()
+        .find(|id| redrawn.iter().any(|place| id.span.contains(*place) || place.contains(id.span)))?;
+    let message =
+        format!("the cluster id of {node} is random, and another one each time the chart is rendered");
+    let finding = Diagnostic::new(Code::KL133, id.span, message)
+        .label("a new id at each upgrade or sync")
+        .severity(Severity::Warning)
+        .help(
+            "After the next upgrade or sync, the id no longer matches the one on the disks, and nodes fail to start or to join. Set a \
+             fixed cluster id in the values. If the cluster has data, take the id from meta.properties of a node; otherwise generate \
+             one with kafka-storage random-uuid.",
+        );
+    cx.model.keeps_data(node).then(|| finding.key("cluster.id").node(&node.name))
 }
 
 /// Whether the node keeps its data on a mount that outlives the container.

@@ -9,7 +9,7 @@ use reading::source::Content;
 use reading::yaml;
 
 /// The keys of a kustomization that leave the containers as they are.
-const HARMLESS: [&str; 9] = [
+pub(super) const HARMLESS: [&str; 9] = [
     "apiVersion",
     "kind",
     "metadata",
@@ -256,6 +256,20 @@ impl Overlays {
             }
             found.all.push(overlay);
         }
+        // Flux and Argo CD may still change what Kustomize has built.
+        for file in objects.made.iter().flat_map(|made| &made.objects).map(Object::file) {
+            let Some(rendering) = reader.sources.file(file).rendering() else { continue };
+            let is_outer = |at: &usize| found.all.get(*at).is_some_and(|overlay| overlay.folder.is_none());
+            let outer = found
+                .by_file
+                .get(&rendering.template)
+                .into_iter()
+                .flatten()
+                .copied()
+                .filter(is_outer)
+                .collect();
+            found.by_file.insert(file, outer);
+        }
         found
     }
 
@@ -271,7 +285,7 @@ impl Overlays {
 }
 
 /// The files and folders that a kustomization names. Patches look like manifests, so they count, too.
-fn entries(folder: &str, root: &Value) -> Vec<String> {
+pub(super) fn entries(folder: &str, root: &Value) -> Vec<String> {
     let is_entry = |(key, value): &(&str, &Value)| {
         value.scalar().is_some()
             && ["resources", "bases", "components", "path", "patchesStrategicMerge"].contains(key)

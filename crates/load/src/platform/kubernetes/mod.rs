@@ -1,6 +1,8 @@
-//! Kubernetes. Manifests are decoded into one list of objects (`objects`). Those that are applied together (`groups`) become a
+//! Kubernetes. Manifests are decoded into one list of objects (`objects`), also those of charts and overlays (`render`).
+//! Those that are applied together (`groups`) become a
 //! deployment with typed resources (`deployment`), with one file for each kind of them.
 
+pub(crate) mod charts;
 pub(crate) mod commands;
 mod deployment;
 mod fixed;
@@ -10,6 +12,7 @@ mod network_policies;
 pub(crate) mod objects;
 mod pods;
 mod processes;
+mod render;
 mod service_links;
 mod services;
 mod strimzi;
@@ -20,16 +23,20 @@ mod volumes;
 mod workload;
 
 use crate::shared::prelude::*;
+use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
 use kustomize::Overlays;
-use model::Platform;
+use model::{Aspect, Doubt, Platform};
 use objects::Objects;
+use render::Rendered;
 
 /// What later stages need of the manifests.
 pub(crate) struct Manifests {
     pub(crate) objects: Objects,
     pub(crate) overlays: Overlays,
+    pub(crate) charts: Charts,
+    pub(crate) rendered: Rendered,
 }
 
 /// Adds the deployments in the manifests among the `candidates`, and a node for each cluster of Strimzi.
@@ -38,7 +45,9 @@ pub(crate) fn read(
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
-    let objects = Objects::decode(reader, candidates);
+    let (mut objects, charts) = (Objects::decode(reader, candidates), Charts::find(reader, candidates));
+    let rendered = render::all(reader, &mut objects, &charts, candidates);
+    let candidates = &rendered.instead_of_inputs(&reader.sources, candidates);
     let (overlays, commands) =
         (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
     let all = Everywhere::new(reader, &objects, &overlays, &commands);
@@ -49,8 +58,12 @@ pub(crate) fn read(
         _ => &mut [],
     });
     strimzi_clients::add(reader, &objects, candidates, clusters.collect());
-    deployments.into_iter().for_each(|deployment| _ = model.deployments.push(deployment));
-    Manifests { objects, overlays }
+    for mut deployment in deployments {
+        let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
+        deployment.doubts.extend(other_name.map(|span| [Doubt::new(Aspect::Names, *span)].into()));
+        model.deployments.push(deployment);
+    }
+    Manifests { objects, overlays, charts, rendered }
 }
 
 /// Notes the files that gave a node or a known program.

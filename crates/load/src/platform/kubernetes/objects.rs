@@ -61,6 +61,16 @@ impl Object {
         self.root.str("metadata.namespace")
     }
 
+    /// Takes out a namespace that was only assumed.
+    pub(super) fn forget_namespace(&mut self) {
+        let Value::Map(entries, _) = &mut self.root else { return };
+        if let Some((_, Value::Map(metadata, _))) =
+            entries.iter_mut().find(|(key, _)| key.as_str() == "metadata")
+        {
+            metadata.retain(|(key, _)| key.as_str() != "namespace");
+        }
+    }
+
     /// Is all of it written out?
     pub(super) fn is_whole(&self) -> bool {
         !self.is_template && !self.is_broken
@@ -145,7 +155,6 @@ impl Objects {
     }
 
     /// Adds a set. If another one has its folder, it gets a number.
-    #[allow(dead_code)]
     pub(super) fn add(&mut self, mut made: Made) {
         let count = self.folders.entry(made.folder.clone()).or_default();
         *count += 1;
@@ -216,6 +225,12 @@ fn config_maps(object: &Object) -> impl Iterator<Item = &str> {
 
 pub(crate) fn is_kustomization(file: &str) -> bool {
     path::file_name(file).starts_with("kustomization.")
+}
+
+/// The objects in a file that a tool has printed. Braces in them are meant for another program.
+pub(super) fn in_file(sources: &Sources, file: FileId) -> Vec<Object> {
+    let objects = objects(&parse(file, sources.file(file)), "").into_iter();
+    objects.map(|object| Object { is_template: object.is_broken, ..object }).collect()
 }
 
 fn parse(file: FileId, source: &File) -> Tree {

@@ -18,31 +18,31 @@ const KEYS: [&str; 8] = [
 ];
 
 /// The resources from which operators make nodes: Strimzi, Confluent for Kubernetes, KubeDB, Koperator and Stackable.
-pub(super) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftController", "KafkaCluster"];
+pub(crate) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftController", "KafkaCluster"];
 
 /// A line without its indentation and its comment.
 #[derive(Clone, Copy)]
-pub(super) struct Line<'t> {
-    pub(super) text: &'t str,
+pub(crate) struct Line<'t> {
+    pub(crate) text: &'t str,
     start: usize,
 }
 
 impl<'t> Line<'t> {
     /// The bytes of the first `word` in it.
-    pub(super) fn place(&self, word: &str) -> Range<usize> {
+    pub(crate) fn place(&self, word: &str) -> Range<usize> {
         let start = self.start + self.text.find(word).unwrap_or(0);
         start..start + word.len()
     }
 
     /// The two sides of `key: value` or `key = value`, without quotes.
-    pub(super) fn pair(&self) -> Option<(&'t str, &'t str)> {
+    pub(crate) fn pair(&self) -> Option<(&'t str, &'t str)> {
         let (key, value) = self.text.trim_start_matches(['-', ' ']).split_once([':', '='])?;
         let bare = |text: &'t str| text.trim_matches([' ', '\t', '"', '\'', ',']);
         Some((bare(key), bare(value)))
     }
 
     /// The settings of a server that it names, as keys or as variables.
-    pub(super) fn server_keys(self) -> impl Iterator<Item = (&'static str, Range<usize>)> {
+    pub(crate) fn server_keys(self) -> impl Iterator<Item = (&'static str, Range<usize>)> {
         let text = self.text.to_ascii_lowercase().replace('_', ".");
         let start = self.start;
         KEYS.into_iter()
@@ -51,7 +51,7 @@ impl<'t> Line<'t> {
 }
 
 /// The lines that are neither empty nor comments.
-pub(super) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
+pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
     let mut next = 0;
     text.split(|byte| *byte == b'\n').filter_map(move |bytes| {
         let start = next;
@@ -65,7 +65,7 @@ pub(super) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
 }
 
 /// The first setting of a server, if the text names two different ones.
-pub(super) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
+pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     // Other programs have a node id and log directories, too.
     let is_kafkas = |key: &str| !matches!(key, "node.id" | "log.dirs");
     let plain: Vec<u8> =
@@ -78,12 +78,12 @@ pub(super) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
 }
 
 /// Does it say Kafka or KRaft?
-pub(super) fn says_kafka(text: &str) -> bool {
+pub(crate) fn says_kafka(text: &str) -> bool {
     mention::says_kafka(text) || text.to_ascii_lowercase().contains("kraft")
 }
 
 /// Is this a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, and not `kafka-ui`?
-pub(super) fn names_server(reference: &str) -> bool {
+pub(crate) fn names_server(reference: &str) -> bool {
     const WORDS: [&str; 15] = [
         "kafka",
         "kraft",

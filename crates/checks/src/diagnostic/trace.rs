@@ -1,0 +1,100 @@
+//! Moves findings from the manifests that Helm and Kustomize have printed to the files that the user can edit.
+
+use super::{Diagnostic, Label, Secrets, mask, secrets};
+use reading::hash::HashMap;
+use reading::source::{Sources, Span, path};
+use reading::text::HOLE;
+
+/// A label quotes this many characters of a rendered value.
+const LONGEST: usize = 100;
+
+/// The label of the values file or the overlay.
+const VARIANT: &str = "rendered with this file";
+
+/// Marks the values that become secrets. Their own keys may not show that.
+pub(crate) fn hide_sources_of_secrets(sources: &mut Sources) {
+    let mut hidden = Vec::new();
+    for file in sources.ids().map(|id| sources.file(id)) {
+        let Some(rendering) = file.rendering() else { continue };
+        let secrets = mask::of_file(file);
+        for origin in &rendering.origins {
+            let own = origin.rendered.range();
+            let is_secret = mask::touching(&secrets, own.clone())
+                .iter()
+                .any(|secret| secret.start <= own.start && own.end <= secret.end);
+            hidden.extend(
+                (is_secret && sources.text(origin.source) == sources.text(origin.rendered))
+                    .then_some(origin.source),
+            );
+        }
+    }
+    hidden.into_iter().for_each(|span| sources.hide(span));
+}
+
+/// Gives each label its origin and its rendered value. No fix edits a rendered place, which other releases may share.
+pub(crate) fn to_origins(found: &mut [Diagnostic], sources: &Sources) {
+    let secrets = Secrets::new(sources);
+    let rendering = |span: Span| sources.file(span.file).rendering();
+    for d in found.iter_mut().filter(|d| d.labels().any(|(label, _)| rendering(label.span).is_some())) {
+        d.fixes.clear();
+        secrets::clean(d, &secrets);
+        let primary = rendering(d.primary.span);
+        let through = primary.and_then(|own| own.at(d.primary.span)?.through);
+        let variant = d.labels().find_map(|(label, _)| rendering(label.span)?.variant);
+        d.primary = traced(&d.primary, sources, &secrets);
+        for label in std::mem::take(&mut d.related) {
+            let Label { span, message } = traced(&label, sources, &secrets);
+            // Different places may be somewhere in the same file.
+            if sources.is_whole_file(span) {
+                d.related.push(Label { span, message });
+            } else {
+                d.push_related(span, message);
+            }
+        }
+        through.into_iter().for_each(|span| d.push_related(span, "used here"));
+        if let Some(file) = variant.filter(|file| d.labels().all(|(label, _)| label.span.file != *file)) {
+            d.push_related(Span::new(file, 0..0), VARIANT);
+        }
+    }
+}
+
+fn traced(label: &Label, sources: &Sources, secrets: &Secrets<'_>) -> Label {
+    let span = sources.origin(label.span);
+    let text = sources.text(label.span);
+    let value = text.lines().next().unwrap_or("").trim_matches([' ', '"', '\'']);
+    let is_shown = value.is_empty() || sources.text(span).trim_matches(['"', '\'']).starts_with(value);
+    if is_shown || value.contains(HOLE) || !secrets.touching(label.span.file, label.span.range()).is_empty() {
+        return Label { span, message: label.message.clone() };
+    }
+    let mut value: String =
+        value.chars().take(LONGEST).chain((value.chars().count() > LONGEST).then_some('…')).collect();
+    value = format!("rendered as `{value}`");
+    Label {
+        span,
+        message: if label.message.is_empty() { value } else { format!("{}; {value}", label.message) }.into(),
+    }
+}
+
+/// Makes one finding of those that several releases or overlays have at the same place.
+pub(crate) fn merge(found: &mut Vec<Diagnostic>, is_rendered: impl Fn(&str) -> bool) {
+    let mut firsts: HashMap<_, usize> = HashMap::default();
+    let mut merged: Vec<Diagnostic> = Vec::new();
+    for d in found.drain(..) {
+        let Some(node) = d.nodes.first().filter(|node| is_rendered(node)) else {
+            merged.push(d);
+            continue;
+        };
+        let message = d.message.replace(&path::child(path::parent(node), ""), "");
+        let at =
+            *firsts.entry((d.rule().to_owned(), d.severity, d.primary.span, message)).or_insert(merged.len());
+        match merged.get_mut(at) {
+            Some(first) => {
+                d.nodes.iter().for_each(|node| first.add_node(node));
+                // Their nodes say which ones have it.
+                first.related.retain(|label| label.message != VARIANT || d.related.contains(label));
+            }
+            None => merged.push(d),
+        }
+    }
+    *found = merged;
+}

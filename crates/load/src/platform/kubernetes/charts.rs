@@ -1,0 +1,108 @@
+//! The Helm charts among the files, and which of them deploy Kafka.
+
+use std::collections::BTreeMap;
+
+use crate::shared::prelude::*;
+use crate::shared::signs::{self, names_server};
+use reading::source::render::Release;
+
+/// A folder with a `Chart.yaml`.
+pub(crate) struct Chart {
+    pub(crate) folder: String,
+    /// That file.
+    pub(crate) file: FileId,
+    /// Its YAML files, without those of the charts in it.
+    pub(crate) parts: Vec<FileId>,
+    /// A name in `Chart.yaml`, if it deploys Kafka.
+    pub(crate) sign: Option<Span>,
+}
+
+/// All charts, by their folders.
+pub(crate) struct Charts(BTreeMap<String, Chart>);
+
+impl Charts {
+    pub(super) fn find(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Charts {
+        let mut all = BTreeMap::new();
+        for (candidate, file) in candidates.iter().filter(|(c, _)| path::file_name(&c.path) == "Chart.yaml") {
+            let folder = path::parent(&candidate.path).to_owned();
+            all.insert(folder.clone(), Chart { folder, file: *file, parts: Vec::new(), sign: None });
+        }
+        for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {
+            let folder = path::folders_above(&candidate.path).find(|folder| all.contains_key(*folder));
+            folder
+                .and_then(|folder| all.get_mut(folder))
+                .into_iter()
+                .for_each(|chart| chart.parts.push(*file));
+        }
+        all.values_mut().for_each(|chart| chart.sign = sign(reader, chart));
+        Charts(all)
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Chart> {
+        self.0.values()
+    }
+
+    /// Is the file a part of a chart?
+    pub(crate) fn have(&self, file: &str) -> bool {
+        path::folders_above(file).any(|folder| self.0.contains_key(folder))
+    }
+
+    pub(crate) fn is_for_kafka(&self, folder: &str) -> bool {
+        self.0.get(folder).is_some_and(|chart| chart.sign.is_some())
+    }
+
+    /// The dependencies that a chart has unpacked.
+    pub(super) fn inside(&self, chart: &Chart) -> impl Iterator<Item = &Chart> {
+        let start = path::child(&chart.folder, "charts/");
+        self.0
+            .range(start.clone()..)
+            .map(|(_, inner)| inner)
+            .take_while(move |inner| inner.folder.starts_with(&start))
+    }
+
+    /// The chart that has this one among its dependencies in `charts`.
+    fn parent(&self, chart: &Chart) -> Option<&Chart> {
+        let above = path::parent(&chart.folder);
+        self.0.get(path::parent(above)).filter(|_| path::file_name(above) == "charts")
+    }
+
+    /// The outermost charts around those for Kafka, and those that the user has `declared`. Each has the place that stands for it.
+    pub(super) fn to_install(&self, declared: &[Release]) -> impl Iterator<Item = (&Chart, Span)> {
+        let mut found = BTreeMap::new();
+        for chart in self.iter().filter(|chart| chart.sign.is_some()) {
+            found.extend(
+                std::iter::successors(Some(chart), |inner| self.parent(inner))
+                    .last()
+                    .map(|top| (&top.folder, top)),
+            );
+        }
+        found.extend(declared.iter().filter_map(|one| self.0.get_key_value(&path::normalise(&one.chart))));
+        found.into_values().map(|chart| (chart, chart.sign.unwrap_or(Span::new(chart.file, 0..0))))
+    }
+}
+
+/// A chart deploys Kafka if its name, that of a dependency, or one of its parts says so.
+fn sign(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
+    let lines = || signs::lines(reader.sources.file(chart.file).bytes());
+    let names = || lines().filter_map(|line| Some((line, line.pair().filter(|pair| pair.0 == "name")?.1)));
+    let by_name = names().find(|(_, name)| names_server(name));
+    let (line, name) = by_name.or_else(|| names().next().filter(|_| deploy_kafka(reader, &chart.parts)))?;
+    Some(Span::new(chart.file, line.place(name)))
+}
+
+/// Do these templates or manifests have a server of Kafka, or a resource from which an operator makes some?
+pub(super) fn deploy_kafka(reader: &Reader<'_>, files: &[FileId]) -> bool {
+    // Jobs use the same image for its tools.
+    let has_set = files.iter().any(|file| reader.says(*file, &["StatefulSet"]));
+    files.iter().any(|file| {
+        let is_server = |(key, value): (&str, &str)| match key {
+            "kind" => signs::OPERATOR_KINDS.contains(&value),
+            "image" | "repository" => has_set && names_server(value),
+            "name" => reader.sources.name(*file).ends_with("requirements.yaml") && names_server(value),
+            _ => false,
+        };
+        let text = reader.sources.file(*file).bytes();
+        signs::server_settings(text).is_some()
+            || signs::lines(text).filter_map(|line| line.pair()).any(is_server)
+    })
+}

@@ -1,0 +1,107 @@
+//! Has the user's own Helm and Kustomize render the charts and overlays that deploy Kafka.
+//!
+//! Each manifest that they print becomes a file of the run, which is read like any other. Its origins lead back to the user's files:
+//! `trace_chart` and `trace_overlay` find them.
+
+mod chart;
+mod copy;
+mod overlay;
+mod random;
+mod releases;
+mod template;
+mod trace_chart;
+mod trace_overlay;
+mod values;
+
+use super::charts::Charts;
+use super::objects::{Made, Objects};
+use crate::shared::prelude::*;
+use model::{Form, Unread};
+use reading::source::MARK;
+
+/// What rendering leaves for the list of unread input.
+#[derive(Default)]
+pub(crate) struct Rendered {
+    /// The files that a tool has read, and that nothing else applies.
+    pub(crate) inputs: HashSet<FileId>,
+    /// The manifests that the tools have printed.
+    pub(crate) outputs: Vec<FileId>,
+    /// The `Chart.yaml` of each chart that was given to Helm, and the scripts that install it.
+    pub(crate) tried: HashSet<FileId>,
+    /// For the folder of a set, a pod in its values that suggests another name for the release.
+    pub(super) other_names: HashMap<String, Span>,
+    pub(crate) failures: Vec<Unread>,
+}
+
+/// Adds a set to the `objects` for each overlay and each release, if the user has asked for that.
+pub(super) fn all(
+    reader: &mut Reader<'_>,
+    objects: &mut Objects,
+    charts: &Charts,
+    candidates: &[(Candidate, FileId)],
+) -> Rendered {
+    let mut rendered = Rendered::default();
+    let Some(renderer) = reader.options.renderer else { return rendered };
+    let overlays = overlay::render(reader, renderer, objects, &mut rendered);
+    let releases = chart::render(reader, renderer, charts, candidates, &mut rendered);
+    for made in overlays.into_iter().chain(releases) {
+        for input in made.inputs.iter().filter(|input| rendered.inputs.insert(**input)) {
+            reader.log.note(reader.sources.name(*input), true, "rendered");
+            reader.log.comments.extend(directives(&reader.sources, *input));
+        }
+        rendered.outputs.extend(made.objects.iter().map(|object| object.file()));
+        objects.add(made);
+    }
+    rendered.outputs.dedup();
+    rendered
+}
+
+impl Rendered {
+    /// The `candidates`, with what the tools have printed in place of what they have read.
+    pub(crate) fn instead_of_inputs(
+        &self,
+        sources: &Sources,
+        candidates: &[(Candidate, FileId)],
+    ) -> Vec<(Candidate, FileId)> {
+        let output = |file: &FileId| {
+            (Candidate { path: sources.name(*file).to_owned(), role: Role::Yaml, named: false }, *file)
+        };
+        candidates
+            .iter()
+            .filter(|(_, file)| !self.inputs.contains(file))
+            .cloned()
+            .chain(self.outputs.iter().map(output))
+            .collect()
+    }
+
+    /// `inputs` are the files that the `reason` may quote.
+    fn fail(&mut self, span: Span, what: &'static str, reason: String, inputs: &[FileId]) {
+        self.failures
+            .push(Unread { span, form: Form::NotRendered { what, reason, inputs: inputs.to_vec() } });
+    }
+}
+
+/// An empty set.
+fn set(folder: String, inputs: Vec<FileId>) -> Made {
+    Made { folder, objects: Vec::new(), inputs, redrawn: Vec::new() }
+}
+
+/// The documents that a tool has printed. Inside of them, every line `---` is indented.
+fn documents(output: &str) -> impl Iterator<Item = &str> {
+    output
+        .strip_prefix("---\n")
+        .unwrap_or(output)
+        .split_inclusive("\n---\n")
+        .map(|one| one.strip_suffix("---\n").unwrap_or(one))
+}
+
+/// The comments for kraftlint in a file. A template is not YAML, so no parser finds them.
+fn directives(sources: &Sources, file: FileId) -> Vec<Span> {
+    let bytes = sources.file(file).bytes();
+    let comment = |mark: usize| {
+        let start = bytes.get(..mark)?.trim_ascii_end().strip_suffix(b"#")?.len();
+        let length = bytes.get(start..)?.iter().take_while(|byte| !matches!(byte, b'\r' | b'\n')).count();
+        Some(Span::new(file, start..start + length))
+    };
+    memchr::memmem::find_iter(bytes, MARK).filter_map(comment).collect()
+}

@@ -1,0 +1,125 @@
+//! The values of a release, and which of them a rendered word is.
+
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use knowledge::schema::Type;
+
+/// With more equal values than this, none is looked for.
+const MOST_EQUAL: usize = 256;
+
+pub(super) fn read(reader: &Reader<'_>, file: FileId) -> Value {
+    Value::documents(&reader.yaml(file)).into_iter().next().unwrap_or(Value::Missing)
+}
+
+/// As Helm merges: mappings key by key, and anything else as a whole.
+pub(super) fn merge(base: Value, over: Value) -> Value {
+    match (base, over) {
+        (base, Value::Missing) => base,
+        (Value::Map(base, _), Value::Map(over, span)) => {
+            let mut below: HashMap<String, (Text, Value)> =
+                base.into_iter().map(|entry| (entry.0.to_string(), entry)).collect();
+            let mut merged = |(key, value): (Text, Value)| {
+                let base = below.remove(key.as_str()).map_or(Value::Missing, |entry| entry.1);
+                (key, merge(base, value))
+            };
+            let mut entries: Vec<_> = over.into_iter().map(&mut merged).collect();
+            entries.extend(below.into_values());
+            Value::Map(entries, span)
+        }
+        (_, over) => over,
+    }
+}
+
+/// A scalar in the values.
+pub(super) struct Leaf<'v> {
+    /// Its keys, with dots between them.
+    path: String,
+    /// `None` in a list.
+    pub(super) key: Option<&'v Text>,
+    pub(super) text: &'v Text,
+    /// The `name` of the item of a list that it is in.
+    pub(super) item: Option<&'v str>,
+    pub(super) is_in_list: bool,
+}
+
+impl Leaf<'_> {
+    pub(super) fn is_at(&self, path: &str) -> bool {
+        self.path == path && self.key.is_some()
+    }
+
+    pub(super) fn is_below(&self, path: &str) -> bool {
+        self.path.strip_prefix(path).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    }
+}
+
+/// The values of one chart, by what a template prints for them.
+pub(super) struct Values<'v> {
+    pub(super) root: &'v Value,
+    leaves: HashMap<String, Vec<Leaf<'v>>>,
+}
+
+impl<'v> Values<'v> {
+    pub(super) fn new(root: &'v Value) -> Values<'v> {
+        let mut leaves: HashMap<String, Vec<Leaf<'v>>> = HashMap::default();
+        let mut open = vec![(String::new(), None, root, None, false)];
+        while let Some((path, key, value, item, is_in_list)) = open.pop() {
+            for one in value.list() {
+                open.push((
+                    path.clone(),
+                    None,
+                    one,
+                    one.get("name").scalar().map(Text::as_str).or(item),
+                    true,
+                ));
+            }
+            for (key, one) in value.entries() {
+                let below = if path.is_empty() { key.to_string() } else { format!("{path}.{key}") };
+                open.push((below, Some(key), one, item, is_in_list));
+            }
+            if let Some(text) = value.scalar() {
+                leaves.entry(printed(text.as_str())).or_default().push(Leaf {
+                    path,
+                    key,
+                    text,
+                    item,
+                    is_in_list,
+                });
+            }
+        }
+        Values { root, leaves }
+    }
+
+    pub(super) fn equal_to(&self, word: &str) -> &[Leaf<'v>] {
+        self.leaves
+            .get(&printed(word))
+            .filter(|all| all.len() <= MOST_EQUAL && !word.is_empty())
+            .map_or(&[], Vec::as_slice)
+    }
+
+    /// The scalars below a path, if they have several lines.
+    pub(super) fn texts(&self, path: &str) -> impl Iterator<Item = &'v Text> {
+        self.root.at(path).texts_with("\n")
+    }
+
+    /// Does `if` take the value at a path for true? `None` if that is not sure.
+    pub(super) fn truth(&self, path: &str) -> Option<bool> {
+        match self.root.at(path) {
+            Value::Missing => Some(false),
+            Value::Unknown(_) => None,
+            Value::List(items, _) => Some(!items.is_empty()),
+            Value::Map(entries, _) => Some(!entries.is_empty()),
+            Value::Scalar(_, None) => Some(false),
+            Value::Scalar(text, Some(Type::Text)) => Some(!text.as_str().is_empty()),
+            Value::Scalar(text, _) => Some(
+                !["false", "no", "off", "n", "0", "0.0"]
+                    .contains(&text.as_str().to_ascii_lowercase().as_str()),
+            ),
+        }
+    }
+}
+
+/// The same for `8388608` and `8.388608e+06`.
+fn printed(text: &str) -> String {
+    let number = text.parse::<f64>().ok().filter(|_| text.contains("e+"));
+    number.map_or_else(|| text.trim().to_owned(), |number| number.to_string())
+}

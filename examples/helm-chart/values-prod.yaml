@@ -1,0 +1,2 @@
+# Room for large events.
+maxMessageBytes: 8388608

@@ -1,0 +1,214 @@
+//! Runs Helm and Kustomize for `--render`, each time in a new temporary folder. docs/src/render.md promises how.
+
+use std::ffi::OsString;
+use std::io::{self, Read};
+use std::num::NonZero;
+use std::path::{Component, Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::sync::{Mutex, PoisonError, mpsc};
+use std::time::{Duration, Instant};
+use std::{env, fs, thread};
+
+use engine::settings::{Call, Job, Renderer};
+use reading::hash::HashMap;
+use reading::source::SIZE_LIMIT;
+
+/// The variable that stands for `--render`.
+const SWITCH: &str = "KRAFTLINT_RENDER";
+
+const TIME_LIMIT: Duration = Duration::from_secs(30);
+
+/// This many tools run at once, at most.
+const MOST_AT_ONCE: usize = 8;
+
+/// This many results are kept. An editor checks after each change, and nearly all charts are as they were.
+const MOST_KEPT: usize = 256;
+
+/// A message is cut after this many characters.
+const LONGEST_MESSAGE: usize = 400;
+
+type Outcome = Result<String, String>;
+
+/// The programs in the user's PATH.
+#[derive(Debug, Default)]
+pub(super) struct Tools {
+    kept: Mutex<HashMap<Job, Outcome>>,
+}
+
+/// Does the environment ask for `--render`?
+pub(super) fn is_switched_on() -> bool {
+    env::var(SWITCH).is_ok_and(|value| matches!(value.as_str(), "1" | "true"))
+}
+
+impl Renderer for Tools {
+    fn render(&self, jobs: &[Job]) -> Vec<Outcome> {
+        let mut kept = self.kept.lock().unwrap_or_else(PoisonError::into_inner);
+        if kept.len() > MOST_KEPT {
+            kept.clear();
+        }
+        let (open, done) =
+            (Mutex::new(jobs.iter().filter(|job| !kept.contains_key(job))), Mutex::new(Vec::new()));
+        let next = || open.lock().unwrap_or_else(PoisonError::into_inner).next();
+        thread::scope(|scope| {
+            for _ in
+                0..thread::available_parallelism().map_or(1, NonZero::get).min(MOST_AT_ONCE).min(jobs.len())
+            {
+                scope.spawn(|| {
+                    while let Some(job) = next() {
+                        let outcome = run(job);
+                        done.lock().unwrap_or_else(PoisonError::into_inner).push((job.clone(), outcome));
+                    }
+                });
+            }
+        });
+        kept.extend(done.into_inner().unwrap_or_else(PoisonError::into_inner));
+        jobs.iter()
+            .map(|job| kept.get(job).cloned().unwrap_or_else(|| Err("the tool did not run".to_owned())))
+            .collect()
+    }
+}
+
+fn run(job: &Job) -> Outcome {
+    let (tool, mut command) = command(&job.call)?;
+    let no_copy = |e: io::Error| format!("its files cannot be copied for {tool}: {e}");
+    let folder = tempfile::Builder::new().prefix("kraftlint-").tempdir().map_err(no_copy)?;
+    let (copy, home) = (folder.path().join("copy"), folder.path().join("home"));
+    fs::create_dir(&home).and_then(|()| write(job, &copy)).map_err(no_copy)?;
+    // Without the user's home there is no plugin and no kubeconfig, and without PATH no git.
+    command.current_dir(&copy).env_clear().env("HOME", &home).env("USERPROFILE", &home);
+    command.envs(env::var_os("SYSTEMROOT").map(|root| ("SYSTEMROOT", root)));
+    let real = fs::canonicalize(&copy).unwrap_or(copy);
+    output(tool, &mut command, TIME_LIMIT).map_err(|message| {
+        shortened(
+            &message
+                .replace(&*real.join("files").to_string_lossy(), ".")
+                .replace(&*real.to_string_lossy(), "."),
+        )
+    })
+}
+
+/// The name of the tool, and its command line. A value never starts a word, so it cannot be an option.
+fn command(call: &Call) -> Result<(&'static str, Command), String> {
+    let start = |tool: &'static str, first: &str| {
+        let mut command = Command::new(find(tool, env::var_os("PATH")?)?);
+        command.arg(first);
+        Some((tool, command))
+    };
+    match call {
+        Call::Helm { chart, name, namespace, values, skips_schemas } => {
+            let (tool, mut command) = start("helm", "template").ok_or("helm is not in PATH")?;
+            command.arg("--skip-tests").args(skips_schemas.then_some("--skip-schema-validation"));
+            command
+                .arg(format!("--namespace={namespace}"))
+                .args(values.iter().map(|file| format!("--values={file}")));
+            command.args(["--", name, &format!("./{chart}")]);
+            Ok((tool, command))
+        }
+        Call::Kustomize { folder } => {
+            let found = start("kustomize", "build").or_else(|| start("kubectl", "kustomize"));
+            let (tool, mut command) = found.ok_or("neither kustomize nor kubectl is in PATH")?;
+            command.args(["--", folder]);
+            Ok((tool, command))
+        }
+    }
+}
+
+/// A relative entry of PATH does not count: it would find a program among the files that are checked.
+fn find(tool: &str, path: OsString) -> Option<PathBuf> {
+    let folders = env::split_paths(&path).filter(|folder| folder.is_absolute());
+    folders
+        .map(|folder| folder.join(format!("{tool}{}", env::consts::EXE_SUFFIX)))
+        .find(|program| program.is_file())
+}
+
+fn write(job: &Job, copy: &Path) -> io::Result<()> {
+    for (name, bytes) in &job.files {
+        if !Path::new(name).components().all(|part| matches!(part, Component::Normal(_))) {
+            return Err(io::ErrorKind::InvalidFilename.into());
+        }
+        let file = copy.join(name);
+        fs::create_dir_all(file.parent().unwrap_or(copy))?;
+        fs::write(file, bytes)?;
+    }
+    Ok(())
+}
+
+/// What the command prints, if it succeeds within the limits.
+fn output(tool: &str, command: &mut Command, limit: Duration) -> Outcome {
+    let deadline = Instant::now() + limit;
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = command.spawn().map_err(|e| format!("{tool} cannot be started: {e}"))?;
+    let (printed, said) = (listen(child.stdout.take()), listen(child.stderr.take()));
+    let wait = |stream: mpsc::Receiver<Vec<u8>>| match stream
+        .recv_timeout(deadline.saturating_duration_since(Instant::now()))
+    {
+        Ok(bytes) if bytes.len() as u64 > SIZE_LIMIT => {
+            Err(format!("{tool} has printed more than {} MiB", SIZE_LIMIT >> 20))
+        }
+        Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).replace("\r\n", "\n")),
+        Err(_) => Err(format!("{tool} has not finished in {} seconds", limit.as_secs())),
+    };
+    let both = wait(printed).and_then(|printed| Ok((printed, wait(said)?)));
+    if both.is_err() {
+        // It may have ended by itself.
+        _ = child.kill();
+    }
+    let status = child.wait().map_err(|e| format!("{tool}: {e}"))?;
+    match both? {
+        (printed, _) if status.success() => Ok(printed),
+        (_, said) if said.trim().is_empty() => Err(format!("{tool} has failed with {status}")),
+        (_, said) => Err(format!("{tool}: {}", error(&said))),
+    }
+}
+
+/// Gives all of a stream, or one byte more than the limit.
+fn listen(stream: Option<impl Read + Send + 'static>) -> mpsc::Receiver<Vec<u8>> {
+    let (sender, receiver) = mpsc::channel();
+    thread::spawn(move || {
+        let mut bytes = Vec::new();
+        // After an error, the exit code says what went wrong.
+        _ = stream.map(|stream| stream.take(SIZE_LIMIT + 1).read_to_end(&mut bytes));
+        _ = sender.send(bytes);
+    });
+    receiver
+}
+
+/// The error among the warnings of a tool, on one line. What it dumps of an object is left out, since that may be a Secret.
+fn error(said: &str) -> String {
+    let start =
+        ["Error: ", "error: "].iter().find_map(|sign| said.split_once(sign)).map_or(said, |(_, rest)| rest);
+    let end =
+        ["\n\n", "{", "map[", "[]interface", "apiVersion:"].iter().filter_map(|sign| start.find(sign)).min();
+    let words =
+        Vec::from_iter(start.get(..end.unwrap_or(start.len())).unwrap_or("").split_whitespace()).join(" ");
+    // Kustomize lists all folders on its way to the fault.
+    let last = words.rsplit_once("accumulation of path '").and_then(|(_, rest)| rest.split_once("': "));
+    last.map_or(words.as_str(), |(_, rest)| rest).to_owned()
+}
+
+/// A secret that is cut would not be recognised, so only whole words are kept.
+fn shortened(message: &str) -> String {
+    match message
+        .char_indices()
+        .nth(LONGEST_MESSAGE)
+        .and_then(|(end, _)| message.get(..end)?.rsplit_once(' '))
+    {
+        Some((start, _)) => format!("{start} …"),
+        None => message.to_owned(),
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_tool_is_stopped_at_its_limits() {
+        let run = |script: &str, seconds| {
+            output("sh", Command::new("sh").args(["-c", script]), Duration::from_secs(seconds))
+        };
+        assert_eq!(run("exec sleep 20", 1).unwrap_err(), "sh has not finished in 1 seconds");
+        assert_eq!(run("exec yes", 60).unwrap_err(), "sh has printed more than 16 MiB");
+        assert_eq!(run("echo 'Error: no {\"data\": 1}' >&2; exit 1", 60).unwrap_err(), "sh: no");
+    }
+}
