@@ -11,6 +11,11 @@ const LONGEST: usize = 100;
 /// The label of the values file or the overlay.
 const VARIANT: &str = "rendered with this file";
 
+/// Is it in a manifest that a tool has printed?
+pub(crate) fn is_rendered(span: Span, sources: &Sources) -> bool {
+    sources.file(span.file).rendering().is_some()
+}
+
 /// Marks the values that become secrets. Their own keys may not show that.
 pub(crate) fn hide_sources_of_secrets(sources: &mut Sources) {
     let mut hidden = Vec::new();

@@ -181,7 +181,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     for d in &mut found {
         d.severity = severity(d, settings);
     }
-    let is_rendered = |node: &&model::Node| sources.file(node.anchor.file).rendering().is_some();
+    let is_rendered = |node: &&model::Node| trace::is_rendered(node.anchor, &sources);
     let rendered: HashSet<&str> =
         model.nodes.iter().filter(is_rendered).map(|node| node.name.as_str()).collect();
     for all in [&mut suppressed, &mut found] {
