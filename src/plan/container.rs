@@ -40,7 +40,7 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
 }
 
 fn parts<'r>(side: Side<'_, 'r>) -> Parts<'r> {
-    let mut parts = pools(side);
+    let mut parts = Parts::new();
     let Some(process) = side.process() else { return parts };
     let (model, instance) = (side.state.model, &process.instance);
     let count = process.workload().count.as_ref().map_or(Value::Default("1"), set);
@@ -72,27 +72,6 @@ fn parts<'r>(side: Side<'_, 'r>) -> Parts<'r> {
     for mount in &process.mounts {
         let key = format!("mount {}", path::normalise(mount.target.as_str()));
         parts.extend(mounted(side, process, mount).map(|part| (key, part)));
-    }
-    parts
-}
-
-/// The node pools of a cluster that Strimzi runs.
-fn pools<'r>(side: Side<'_, 'r>) -> Parts<'r> {
-    let model = side.state.model;
-    let Some(cluster) = model.strimzi_cluster(side.node) else { return Parts::new() };
-    let resources = model.strimzi_deployment(side.node).and_then(|at| model.deployments.get(at)?.resources());
-    let own = resources
-        .into_iter()
-        .flat_map(|all| &all.strimzi.pools)
-        .filter(|pool| pool.cluster.as_str() == cluster.name.as_str());
-    let mut parts = Parts::new();
-    for pool in own {
-        let roles = sorted(pool.roles.iter().map(Text::to_string).collect(), pool.name.span());
-        for (what, kind, value) in
-            [("replicas", Kind::Count, pool.replicas.as_ref().map(set)), ("roles", Kind::Runtime, roles)]
-        {
-            parts.extend(value.map(|value| (format!("pool {} {what}", pool.name), Part::Value(kind, value))));
-        }
     }
     parts
 }

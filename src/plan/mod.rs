@@ -75,11 +75,7 @@ impl<'r> Plan<'r> {
             let now = change.after.and_then(|at| report.clusters.get(at));
             let Some(named) = now.or_else(|| before.report.clusters.get(change.before?)) else { continue };
             cluster.name = &named.name;
-            let is_single = |node: &&Node| {
-                after.model.strimzi_cluster(node).is_none()
-                    && !node.is_for_each_voter()
-                    && after.model.copies(node) == Some(1)
-            };
+            let is_single = |node: &&Node| !node.is_for_each_voter() && after.model.copies(node) == Some(1);
             cluster.is_counted = !named.lacks_nodes() && cluster.kept.iter().all(is_single);
             if named.lacks_nodes() {
                 cluster.unknown.push("some of its nodes are not in these files".to_owned());

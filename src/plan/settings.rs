@@ -60,8 +60,7 @@ pub(super) fn compare(pair: &mut Pair<'_, '_>) {
 
 /// The releases of a node, unless they are only a guess from its keys.
 fn release(side: Side<'_, '_>) -> Option<VersionSet> {
-    let is_told = side.node.is_release_told() || side.state.model.strimzi_cluster(side.node).is_some();
-    Some(side.node.versions).filter(|versions| is_told && *versions != VersionSet::all())
+    Some(side.node.versions).filter(|versions| side.node.is_release_told() && *versions != VersionSet::all())
 }
 
 /// Replaces the keys of `group` by the one that counts. If that is another one now, by the first, which has the smallest unit.

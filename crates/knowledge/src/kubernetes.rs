@@ -50,5 +50,25 @@ pub fn is_dropped(key: &str, versions: VersionSet) -> bool {
     if KEPT_LATER.contains(&key) {
         return versions.within(VersionSet::before((4, 0, 0)));
     }
+    // Strimzi 0.51, which runs Kafka 4.1 and 4.2.
+    const LIMITS: [&str; 3] =
+        [".max.connections", ".max.connection.creation.rate", ".connections.max.reauth.ms"];
+    if key.starts_with("listener.name.") && LIMITS.iter().any(|limit| key.ends_with(limit)) {
+        return versions.within(VersionSet::before((4, 1, 0)));
+    }
+    // Each with the first Kafka that only runs on releases of Strimzi that drop it.
+    const DROPPED_LATER: [(&str, (u32, u32, u32)); 8] = [
+        ("zookeeper.metadata.migration.enable", (3, 7, 0)),
+        ("client.quota.callback.static.kafka.admin.", (3, 7, 1)),
+        ("client.quota.callback.static.produce", (3, 7, 1)),
+        ("client.quota.callback.static.fetch", (3, 7, 1)),
+        ("client.quota.callback.static.storage.per.volume.limit.min.available.", (3, 7, 1)),
+        ("client.quota.callback.static.excluded.principal.name.list", (3, 7, 1)),
+        ("prometheus.metrics.reporter.", (4, 0, 1)),
+        ("cordoned.log.dirs", (4, 3, 1)),
+    ];
+    if let Some((_, since)) = DROPPED_LATER.iter().find(|(prefix, _)| key.starts_with(prefix)) {
+        return versions.within(VersionSet::since(*since));
+    }
     PREFIXES.iter().any(|prefix| key.starts_with(prefix)) && !KEPT.iter().any(|kept| key.starts_with(kept))
 }

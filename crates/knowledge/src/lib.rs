@@ -10,3 +10,4 @@ pub mod schema;
 pub mod script;
 pub mod secret;
 pub mod spelling;
+pub mod strimzi;

@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::kubernetes::operator::Member;
 use crate::node::Node;
 use crate::storage::disks::Disk;
 use crate::table::{ClusterRef, NodeRef, Table};
@@ -83,7 +84,11 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
 type Sign = fn(&Model, &Node) -> Vec<String>;
 
 /// The most telling first. A sign only counts if exactly one node has it on each side.
-const SIGNS: [Sign; 8] = [
+const SIGNS: [Sign; 11] = [
+    // An operator numbers the pods of a pool, and may name them after ids that are not known.
+    |_, node| in_pool(node, |member| &member.cluster),
+    |_, node| in_pool(node, |member| reading::source::path::file_name(&member.cluster)),
+    |_, node| in_pool(node, |_| &node.folder),
     // Each host may have a volume of the same name.
     |model, node| disks(model, node).into_iter().map(|disk| format!("{disk} {node}")).collect(),
     disks,
@@ -105,9 +110,11 @@ const SIGNS: [Sign; 8] = [
     },
     // In Kubernetes, claims and addresses are named after the object, so all of them change with its name.
     |model, node| {
-        let is_object = model.is_pod(node) || model.strimzi_cluster(node).is_some();
-        let kind = (model.is_pod(node), node.is_broker(), node.is_controller());
-        Vec::from_iter(is_object.then(|| format!("{} {kind:?}", node.folder)))
+        let kind = match &node.member {
+            Some(member) => (member.first == node.at).then(|| format!("{:?}", member.operator)),
+            None => model.is_pod(node).then(|| format!("{:?}", (node.is_broker(), node.is_controller()))),
+        };
+        Vec::from_iter(kind.map(|kind| format!("{} {kind}", node.folder)))
     },
 ];
 
@@ -143,6 +150,11 @@ fn owners<'m>(model: &Model, nodes: &[&'m Node], sign: Sign) -> BTreeMap<String,
         }
     }
     owners
+}
+
+/// Its place in its pool, after what `around` says about the cluster.
+fn in_pool<'n>(node: &'n Node, around: impl Fn(&'n Member) -> &'n str) -> Vec<String> {
+    Vec::from_iter(node.member.iter().map(|own| format!("{} {} {}", around(own), own.pool, own.ordinal)))
 }
 
 /// Its lasting directories. A path only says something together with the machine.

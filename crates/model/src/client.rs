@@ -188,7 +188,7 @@ impl Tool {
     }
 }
 
-/// A topic that a command creates.
+/// A topic that a command or an operator creates.
 #[derive(Debug)]
 pub struct Topic {
     /// Its name.
@@ -207,6 +207,8 @@ pub struct Topic {
     pub folder: String,
     /// The project and service that run the command.
     pub process: Option<ProcessRef>,
+    /// The first node of its cluster, if it is a resource for an operator.
+    pub owner: Option<crate::table::NodeRef>,
     /// The whole command.
     pub span: Span,
 }
@@ -233,6 +235,7 @@ impl Topic {
             is_remote,
             folder: folder.to_owned(),
             process,
+            owner: None,
             span,
         })
     }

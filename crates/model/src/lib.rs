@@ -54,6 +54,7 @@ pub use jaas_file::JaasFile;
 pub use kubernetes::fixed::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
 pub use kubernetes::invalid::{Flaw, InvalidField, InvalidObject};
 pub use kubernetes::network_policy::{Labels, NetworkPolicy, Peer, Rule};
+pub use kubernetes::operator::{Member, Operator};
 pub use kubernetes::pod::{MissingKey, Pod, PodCommand, StatefulSet};
 pub use kubernetes::resources::Resources;
 pub use kubernetes::service::{Service, ServiceLink, ServicePort};

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::entry::Entry;
 use crate::jaas_file::JaasFile;
+use crate::kubernetes::operator::Member;
 use crate::saved::Invisible;
 use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
@@ -128,6 +129,8 @@ pub struct Node {
     pub evidence: Vec<Evidence>,
     /// Project and service, if it is a service.
     pub process: Option<ProcessRef>,
+    /// Its place in the cluster, if an operator makes it.
+    pub member: Option<Box<Member>>,
     /// Its settings.
     pub settings: KafkaSettings,
     /// Why there may be more settings.
@@ -258,6 +261,7 @@ impl Node {
             versions,
             evidence: Vec::new(),
             process: None,
+            member: None,
             settings: KafkaSettings::default(),
             incomplete: None,
             cluster_ids: Vec::new(),
@@ -341,7 +345,11 @@ impl Node {
                     && !entry.rest.iter().any(|v| v.name.as_str().ends_with("_COMMAND"))
             }
             // Without the image's entrypoint, a file has all settings.
-            None => self.process.is_none() || self.settings.iter().any(|s| s.origin == Origin::File),
+            None => {
+                self.process.is_none()
+                    || self.member.is_some()
+                    || self.settings.iter().any(|s| s.origin == Origin::File)
+            }
         }
     }
 

@@ -17,3 +17,5 @@ spec:
     version: 4.0.0
     config:
       offsets.topic.replication.factor: 1
+      transaction.state.log.replication.factor: 1
+      transaction.state.log.min.isr: 1

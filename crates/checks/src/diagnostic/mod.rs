@@ -94,6 +94,8 @@ pub struct Diagnostic {
     pub former_fingerprint: Option<u64>,
     /// The file under which baselines know it, if that may not be the file of its primary label.
     pub fingerprint_file: Option<FileId>,
+    /// The name under which baselines and settings know its nodes, if that is not the name of the first one.
+    pub fingerprint_node: Option<String>,
 }
 
 /// What a label can point at.
@@ -150,6 +152,7 @@ impl Diagnostic {
             fingerprint: 0,
             former_fingerprint: None,
             fingerprint_file: None,
+            fingerprint_node: None,
         }
     }
 
@@ -328,8 +331,9 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
     for d in diagnostics {
         let path = path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)));
         let former = secrets::clean(d, &secrets);
-        d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, &d.nodes, &[key])));
-        d.fingerprint = number(fingerprint(d.rule(), &path, &d.nodes, &d.keys));
+        let nodes = d.fingerprint_node.as_ref().map_or(d.nodes.as_slice(), std::slice::from_ref);
+        d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, nodes, &[key])));
+        d.fingerprint = number(fingerprint(d.rule(), &path, nodes, &d.keys));
     }
 }
 

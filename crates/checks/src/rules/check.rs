@@ -4,6 +4,7 @@
 
 use super::Sink;
 use super::changes::view::OneChange;
+use super::consequences;
 use super::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use super::revision::Revision;
 use crate::diagnostic::Diagnostic;
@@ -24,6 +25,7 @@ pub(super) struct Check {
 #[derive(Clone, Copy)]
 enum Sees {
     Run(fn(&WholeRun<'_>, &mut Sink)),
+    Operator(fn(&WholeRun<'_>, &mut Sink)),
     File(fn(&OneFile<'_>, &mut Sink)),
     Deployment(fn(&OneDeployment<'_>, &mut Sink)),
     Cluster(fn(&OneCluster<'_>, &mut Sink)),
@@ -35,6 +37,11 @@ enum Sees {
 /// Sees everything at once, for example to compare clusters.
 pub(super) const fn run(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
     Check { sees: Sees::Run(check), rules }
+}
+
+/// The same for the resources of an operator. Its findings replace those of the same rule that other checks have on their lines.
+pub(super) const fn operator(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Operator(check), rules }
 }
 
 /// Sees one properties file at a time.
@@ -97,9 +104,12 @@ pub(super) fn search_changes(
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
 pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Sink {
     let cx = Context::new(loaded, settings);
-    let mut found = Sink::new();
+    let (mut found, mut of_operators) = (Sink::new(), Sink::new());
     for check in checks.iter().copied().flatten() {
         match check.sees {
+            Sees::Operator(look) => {
+                check.run(&mut of_operators, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+            }
             Sees::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {}),
             Sees::File(look) => {
                 for file in loaded.model.documents.iter().map(|document| OneFile::new(&cx, document)) {
@@ -117,6 +127,7 @@ pub(super) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
     found.extend(parallel::in_parts(&clusters, |part| {
         part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
     }));
+    consequences::prefer(of_operators, &mut found, &loaded.sources);
     found
 }
 
@@ -153,7 +164,7 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
                         check.run(found, |out| look(&node, out), |finding| cx.blame(node.node, finding));
                     }
                 }
-                Sees::Run(_) | Sees::File(_) | Sees::Deployment(_) | Sees::Change(_) => {}
+                Sees::Run(_) | Sees::Operator(_) | Sees::File(_) | Sees::Deployment(_) | Sees::Change(_) => {}
             }
         }
     }

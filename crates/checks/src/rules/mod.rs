@@ -162,6 +162,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         consequences::silence(&mut of_change, &sources);
         found.append(&mut of_change);
     }
+    platform::kubernetes::operators::merge(&mut found, &model, &groups);
     trace::to_origins(&mut found, &sources);
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
@@ -202,7 +203,10 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
 
 /// Do the settings ignore this finding for one of its files or nodes?
 fn ignored_here(d: &Diagnostic, sources: &Sources, settings: &Settings) -> bool {
-    settings.node_ignores.iter().any(|i| d.nodes.iter().any(|node| i.covers(d, node)))
+    settings
+        .node_ignores
+        .iter()
+        .any(|i| d.nodes.iter().chain(&d.fingerprint_node).any(|node| i.covers(d, node)))
         || settings.path_ignores.iter().any(|i| {
             d.labels().any(|(l, _)| i.covers(d, &settings.path_base.path(sources.name(l.span.file))))
         })

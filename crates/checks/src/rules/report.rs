@@ -243,7 +243,11 @@ fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {
         .map(|s| report::Setting {
             key: s.key().replace(HOLE, "${…}"),
             value: s.value.as_str().replace(HOLE, "${…}"),
-            origin: s.origin.name(),
+            origin: if s.origin == Origin::Image && node.member.is_some() {
+                "operator"
+            } else {
+                s.origin.name()
+            },
             span: (s.origin != Origin::Image).then(|| s.value.span()),
             overrides: s.overrides.iter().rev().copied().collect(),
         })

@@ -29,12 +29,17 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
     model.nodes.reserve(deployments.len() - first);
     model.clients.reserve(deployments.len() - first);
     taken.reserve(deployments.iter().skip(first).map(|deployment| deployment.processes.len()).sum());
+    // An operator makes its nodes itself.
+    let operated: HashSet<ProcessRef> =
+        model.nodes.iter().filter(|n| n.member.is_some()).filter_map(|n| n.process).collect();
     let mut stage = Stage { reader, model, found: Containers::default(), clients: Vec::new() };
     for at in deployments.refs().skip(first) {
         let Some(deployment) = deployments.get_mut(at) else { continue };
         let (place, first_own) = (place(stage.reader, deployment), stage.model.nodes.next());
         let is_complete = !deployment.problems.iter().any(hides_something);
-        for index in 0..deployment.processes.len() {
+        for index in (0..deployment.processes.len())
+            .filter(|n| !operated.contains(&ProcessRef { deployment: at, process: *n }))
+        {
             let Some(process) = deployment.processes.get(index) else { continue };
             let plain = path::join(path::parent(&place), process.name.as_str());
             let count = taken.entry(plain.clone()).or_insert(0);

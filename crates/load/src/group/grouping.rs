@@ -42,6 +42,8 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
             clusters.push(declared);
         }
     }
+    let member = |n: &NodeRef| model.nodes.get(*n)?.member.as_deref();
+    let (operated, free): (Vec<NodeRef>, Vec<NodeRef>) = free.into_iter().partition(|n| member(n).is_some());
     let views = view::views(model);
     let mut grouper = Grouper::new(&model.nodes, &views);
     let samples = samples(&model.nodes, &free);
@@ -59,6 +61,13 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
         if cluster.name.is_empty() {
             cluster.name = name(model, &cluster.nodes, root_name);
         }
+    }
+    for nodes in operated.chunk_by(|a, b| member(a).map(|own| own.first) == member(b).map(|own| own.first)) {
+        clusters.extend(nodes.first().and_then(member).map(|own| Cluster {
+            name: own.cluster.clone(),
+            complete: own.is_whole,
+            ..cluster(nodes.to_vec(), "an operator makes them of the same resources".into(), false)
+        }));
     }
     clusters.sort_by_key(|c| c.nodes.first().copied());
     let mut seen: HashMap<String, usize> = HashMap::default();

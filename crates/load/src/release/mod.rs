@@ -25,7 +25,7 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     let scripts = Scripts::read(&reader.sources, model);
     let unpacked = Unpacked::find(reader.files);
     let deployments = &model.deployments;
-    for node in &mut model.nodes {
+    for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
         // These are custom version numbers: KRaft was added in 2.8, which no one runs.
         if node.image.early && node.image.family == Family::Unknown && is_kraft(node) {

@@ -17,7 +17,7 @@ pub(super) fn find(reader: &Reader<'_>, model: &Model, objects: &Objects, charts
         .flat_map(|strimzi| &strimzi.pools)
         .filter(|pool| names.contains(pool.cluster.as_str()));
     let read: HashSet<Span> =
-        clusters().chain(pools.map(|pool| &pool.name)).map(|name| name.span()).collect();
+        pools.map(|pool| pool.name.span()).chain(model.nodes.iter().map(|node| node.anchor)).collect();
     let broken = |SyntaxError { span, message, inside }: &SyntaxError| {
         let source = reader.sources.file(span.file);
         let lines = || signs::lines(source.bytes());
@@ -69,7 +69,7 @@ pub(super) fn overlays(
     manifests: &Manifests,
     others: &[Unread],
 ) -> Vec<Unread> {
-    let nodes = model.nodes.iter().filter(|node| model.is_pod(node) || model.strimzi_cluster(node).is_some());
+    let nodes = model.nodes.iter().filter(|node| model.is_pod(node));
     let pools = model.strimzi().flat_map(|strimzi| &strimzi.pools).map(|pool| pool.name.span());
     let others =
         others.iter().filter(|one| matches!(one.form, Form::Resource(_) | Form::Pod | Form::Release));

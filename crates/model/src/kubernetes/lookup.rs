@@ -4,26 +4,24 @@ use std::sync::Arc;
 
 use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
-use super::pools;
 use super::resources::{Index, Resources};
 use super::service::Service;
 use super::strimzi::{Strimzi, StrimziCluster};
 use crate::deployment::{Deployment, Platform};
 use crate::node::Node;
-use crate::table::{DeploymentRef, ProcessRef};
+use crate::table::ProcessRef;
 use crate::tables::Model;
 use reading::source::path;
 
 impl Model {
     fn make_index(&self) -> Index {
-        let mut index = Index { pools: pools::assign(self), ..Index::default() };
+        let mut index = Index::default();
         for (at, deployment) in self.deployments.entries() {
             let Some(resources) = deployment.resources() else { continue };
             for service in &resources.services {
                 index.services.entry(service.name.as_str().to_owned()).or_default().push(Arc::clone(service));
             }
             index.machine_ports.extend(&resources.machine_ports);
-            index.clusters.extend(resources.strimzi.clusters.iter().map(|cluster| (cluster.node, at)));
             if !resources.network_policies.is_empty() {
                 let manifest = path::child(&deployment.folder, "*");
                 index.policies.entry(self.setup(&manifest).to_owned()).or_default().push(at);
@@ -121,14 +119,9 @@ impl Model {
             .flat_map(|resources| &resources.network_policies)
     }
 
-    /// The deployment with the cluster of Strimzi that this node stands for.
-    pub fn strimzi_deployment(&self, node: &Node) -> Option<DeploymentRef> {
-        self.index().clusters.get(&node.at).copied()
-    }
-
-    /// That cluster.
+    /// The cluster of Strimzi that this node belongs to.
     pub fn strimzi_cluster(&self, node: &Node) -> Option<&StrimziCluster> {
-        let all = &self.deployments.get(self.strimzi_deployment(node)?)?.resources()?.strimzi.clusters;
-        all.get(all.binary_search_by_key(&node.at, |cluster| cluster.node).ok()?)
+        let (first, all) = (node.member.as_ref()?.first, &self.resources_of(node)?.strimzi.clusters);
+        all.get(all.binary_search_by_key(&first, |cluster| cluster.node).ok()?)
     }
 }

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use super::invalid::InvalidObject;
 use super::network_policy::NetworkPolicy;
 use super::pod::Pod;
-use super::pools::Owned;
 use super::service::Service;
 use super::strimzi::Strimzi;
 use crate::table::{DeploymentRef, NodeRef};
@@ -42,8 +41,4 @@ pub(crate) struct Index {
     pub(super) brokers: HashMap<String, NodeRef>,
     /// The deployments with NetworkPolicies in each setup.
     pub(super) policies: HashMap<String, Vec<DeploymentRef>>,
-    /// The deployment of each node that stands for a cluster of Strimzi.
-    pub(super) clusters: HashMap<NodeRef, DeploymentRef>,
-    /// The pools of each of these clusters.
-    pub(super) pools: Owned,
 }

@@ -4,6 +4,8 @@ use std::sync::Arc;
 
 use super::fixed::{ObjectName, PoolStorage};
 use crate::table::NodeRef;
+use knowledge::kafka::version::VersionSet;
+use knowledge::kubernetes::is_dropped;
 use reading::text::Text;
 
 /// The resources for Strimzi in one deployment.
@@ -12,7 +14,7 @@ pub struct Strimzi {
     /// Its clusters.
     pub clusters: Vec<StrimziCluster>,
     /// Their node pools.
-    pub pools: Vec<Pool>,
+    pub pools: Vec<Arc<Pool>>,
     /// The topics and users that it creates.
     pub topics_and_users: Vec<TopicOrUser>,
     /// Its Connect workers.
@@ -26,7 +28,7 @@ pub struct Strimzi {
 /// A cluster that Strimzi makes of a resource `Kafka`.
 #[derive(Debug)]
 pub struct StrimziCluster {
-    /// Stands for all of its nodes.
+    /// Its first node.
     pub node: NodeRef,
     /// Its name, which its pools have as label.
     pub name: Text,
@@ -36,8 +38,14 @@ pub struct StrimziCluster {
     pub namespace: Option<String>,
     /// What Kubernetes knows it by, after Kustomize.
     pub object: ObjectName,
-    /// Without node pools, Strimzi makes one called `kafka` of `spec.kafka`.
-    pub implied_pool: Option<Pool>,
+    /// Its pools. Without node pools, Strimzi makes one called `kafka` of `spec.kafka`.
+    pub pools: Vec<Arc<Pool>>,
+    /// They belong to no other cluster, and no other pool has one of their names.
+    pub owns_pools: bool,
+    /// The version of Strimzi's API that it is written for.
+    pub api: Option<Text>,
+    /// `spec.kafka.version`.
+    pub version: Option<Text>,
     /// Cruise Control moves the partitions off a broker before Strimzi removes it.
     pub drains_brokers: bool,
     /// An annotation lets Strimzi remove brokers that still have partitions.
@@ -58,8 +66,8 @@ pub struct StrimziCluster {
     pub authorization: Option<Text>,
     /// `spec.kafka.authorization.superUsers`.
     pub super_users: Vec<Text>,
-    /// The release of Strimzi that a script installs for it.
-    pub operator: Option<String>,
+    /// The release of Strimzi that the files install for it, if they name only one.
+    pub operator: Option<Text>,
     /// The addresses with its name in the settings of programs. The only cluster also has those with other names.
     pub clients: Arc<[StrimziClient]>,
     /// A patch may change it.
@@ -69,6 +77,38 @@ pub struct StrimziCluster {
 }
 
 impl StrimziCluster {
+    /// Its pools; `None` if the files have none, or leave open which they are.
+    pub fn known_pools(&self) -> Option<Vec<&Pool>> {
+        (self.owns_pools && !self.pools.is_empty()).then(|| self.pools.iter().map(Arc::as_ref).collect())
+    }
+
+    /// Does it keep its metadata in ZooKeeper, or only begin to leave it?
+    pub fn needs_zookeeper(&self) -> bool {
+        self.has_zookeeper
+            && self.mode.as_ref().is_none_or(|mode| !mode.as_str().eq_ignore_ascii_case("enabled"))
+    }
+
+    /// Does Strimzi leave this key of `spec.kafka.config` out? It calls a listener by its name and port.
+    pub fn drops(&self, key: &str, versions: VersionSet) -> bool {
+        let is_for = |one: &StrimziListener| {
+            key.starts_with(&format!(
+                "listener.name.{}-{}.",
+                one.name.as_ref().map_or("", Text::as_str),
+                one.number
+            ))
+        };
+        is_dropped(key, versions)
+            || key.starts_with("listener.")
+                && self.listeners.as_ref().is_some_and(|all| !all.iter().any(is_for))
+    }
+
+    /// May this address, which has its name, be that of its Service? It may also be in another namespace, or outside.
+    pub fn may_be_at(&self, address: &str) -> bool {
+        let mut labels = address.rsplit_once(':').map_or(address, |(host, _)| host).split('.').skip(1);
+        labels.next().zip(self.namespace.as_ref()).is_none_or(|(named, own)| named == own)
+            && labels.next().is_none_or(|label| label == "svc")
+    }
+
     /// Is this the address of its Service for clients? Without a namespace of its own, it may be in `kafka`, as in Strimzi's guides.
     pub fn is_at(&self, address: &str) -> bool {
         let rest =
@@ -185,7 +225,7 @@ pub struct StrimziClient {
     pub resource: Option<Resource>,
 }
 
-/// A resource `KafkaConnect` or `KafkaBridge`.
+/// A resource `KafkaConnect` or `KafkaBridge`, or one side of a `KafkaMirrorMaker2`.
 #[derive(Debug)]
 pub struct Resource {
     /// Its name.

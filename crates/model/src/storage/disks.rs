@@ -131,9 +131,8 @@ impl Model {
 
     /// Does a disk certainly keep data of this node?
     pub fn keeps_data(&self, node: &Node) -> bool {
-        match self.strimzi_cluster(node) {
-            // It stands for many nodes, so it has no directories of its own.
-            Some(cluster) => self.pools_of(cluster).into_iter().flatten().any(|pool| pool.keeps_data()),
+        match &node.member {
+            Some(member) => member.keeps_data,
             None => self.data_dirs(node).iter().any(DataDir::lasts),
         }
     }

@@ -108,6 +108,9 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     };
     let enough = shown(heap + 512 * MEBIBYTE);
     let smaller = match most / 2 {
+        half if half >= OVERHEAD && node.member.is_some() => {
+            format!(", or lower -Xmx to {}m", half / MEBIBYTE)
+        }
         half if half >= OVERHEAD => {
             format!(", or set KAFKA_HEAP_OPTS to \"-Xms{0}m -Xmx{0}m\"", half / MEBIBYTE)
         }

@@ -110,6 +110,10 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let is_unset = |problem: &Problem| matches!(problem, Problem::Unset { .. });
     let help = match deployment.is_some_and(|deployment| deployment.problems.iter().any(is_unset)) {
         true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",
+        false if node.member.is_some() => {
+            "Strimzi gives each new pod the lowest free id, so the order in which pools were created decides. The other checks ran. \
+             To name the ids, give each pool the annotation strimzi.io/next-node-ids, with those that its pods have."
+        }
         false => FINISHED,
     };
     let message = format!("{} of {node} {are} not known", join_names(&keys));

@@ -14,7 +14,9 @@ impl<'m> Brokers<'m> {
     /// `None` if there may be more of them, or if a node's roles are unknown.
     pub(crate) fn of(cx: &OneCluster<'m>) -> Option<Brokers<'m>> {
         let cluster = cx.cluster;
-        if !cluster.declared && (!cluster.complete || has_stray_broker(cx)) {
+        let is_listed =
+            cluster.declared || cluster.complete && cx.members().all(|node| node.member.is_some());
+        if !is_listed && (!cluster.complete || has_stray_broker(cx)) {
             return None;
         }
         let (mut nodes, mut count, mut is_combined) = (Vec::new(), 0u32, true);
@@ -34,7 +36,7 @@ impl<'m> Brokers<'m> {
                 nodes.push(node);
             }
         }
-        let certainty = if cluster.declared || is_one_project(cx) {
+        let certainty = if is_listed || is_one_project(cx) {
             Certainty::Sure
         } else if is_combined || cx.nodes(cluster).all(|node| cx.model.is_pod(node) && node.is_complete()) {
             Certainty::Likely
@@ -57,7 +59,7 @@ pub(crate) enum Certainty {
     Voters,
     /// Every node is broker and controller, or a pod, and all voters are here.
     Likely,
-    /// The user says so, or one Compose project has the whole cluster.
+    /// The user or an operator says so, or one Compose project has the whole cluster.
     Sure,
 }
 

@@ -126,9 +126,10 @@ pub(crate) fn assign(
             clusters.get(cluster).into_iter().flat_map(|c| &c.nodes).filter_map(|n| model.node(*n));
         nodes.all(|node| node.process.is_some() && !model.is_pod(node))
     };
-    let mut topic = |t: &Topic| {
-        command(t.bootstrap.as_ref(), t.process, &t.folder)
-            .filter(|home| !t.is_remote || !is_in_docker(*home))
+    let mut topic = |t: &Topic| match t.owner {
+        Some(node) => cluster_of.get(node).copied().flatten(),
+        None => command(t.bootstrap.as_ref(), t.process, &t.folder)
+            .filter(|home| !t.is_remote || !is_in_docker(*home)),
     };
     let topics: Vec<Option<ClusterRef>> = model.topics.iter().map(&mut topic).collect();
     let tools: Vec<Option<ClusterRef>> = model

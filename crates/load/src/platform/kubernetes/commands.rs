@@ -67,8 +67,6 @@ pub(super) struct Commands {
     calls: HashSet<[String; 3]>,
     /// The folders whose manifests are for a cluster on a developer's machine.
     local: HashSet<String>,
-    /// The release of Strimzi that is installed for the manifests below each folder.
-    operators: HashMap<String, String>,
 }
 
 impl Commands {
@@ -108,7 +106,6 @@ impl Commands {
                 {
                     found.local.insert(top(*file));
                 }
-                found.operators.extend(strimzi_release(command).map(|release| (top(*file), release)));
             }
         }
         found
@@ -128,10 +125,6 @@ impl Commands {
     pub(super) fn is_local(&self, folder: &str) -> bool {
         path::upwards(folder).chain([""]).any(|top| self.local.contains(top))
     }
-
-    pub(super) fn operator(&self, folder: &str) -> Option<&String> {
-        path::upwards(folder).chain([""]).find_map(|top| self.operators.get(top))
-    }
 }
 
 /// The same for each spelling that kubectl accepts: `cm`, `configmaps`, `ConfigMap`.
@@ -139,37 +132,5 @@ fn plain_kind(kind: &str) -> String {
     match kind.split('.').next().unwrap_or(kind).trim_end_matches('s') {
         "cm" => "configmap".to_owned(),
         kind => kind.to_ascii_lowercase(),
-    }
-}
-
-/// The release of Strimzi that a command installs from a chart or a download.
-fn strimzi_release(command: &Command) -> Option<String> {
-    let words = || command.texts().filter(|word| word.contains("strimzi"));
-    let downloaded = words().find_map(|word| word.split_once("/download/")?.1.split('/').next());
-    downloaded
-        .or_else(|| words().next().and(command.value("--version")).map(|release| release.as_str()))
-        .map(str::to_owned)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::strimzi_release;
-    use knowledge::script;
-    use reading::source::Sources;
-
-    #[test]
-    fn reads_releases() {
-        for (line, release) in [
-            ("helm install strimzi strimzi/strimzi-kafka-operator --version 0.43.0 -n kafka", Some("0.43.0")),
-            (
-                "kubectl apply -f https://github.com/strimzi/x/releases/download/0.45.1/strimzi-0.45.1.yaml",
-                Some("0.45.1"),
-            ),
-            ("helm install strimzi strimzi/strimzi-kafka-operator --version=0.46.0", Some("0.46.0")),
-            ("helm install strimzi strimzi/strimzi-kafka-operator", None),
-        ] {
-            let script = script::parse_script(Sources::default().add("up.sh", line), line.as_bytes());
-            assert_eq!(script.commands.iter().find_map(strimzi_release).as_deref(), release, "{line}");
-        }
     }
 }

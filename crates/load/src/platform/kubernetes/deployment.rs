@@ -5,12 +5,12 @@ use std::sync::Arc;
 use super::groups::Group;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
-use super::{network_policies, pods, processes, strimzi, validation};
+use super::{network_policies, operators, pods, processes, validation};
 use crate::shared::prelude::*;
 use knowledge::neighbour;
 use model::{Aspect, Doubt, Phase, Platform, Resources};
 
-pub(super) fn read<'m>(group: &'m Group<'m>, model: &mut Model) -> Deployment {
+pub(super) fn read<'m>(group: &'m Group<'m>) -> Deployment {
     let services = Services::new(group);
     let mut workloads: Vec<Workload<'_>> =
         group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
@@ -30,7 +30,7 @@ pub(super) fn read<'m>(group: &'m Group<'m>, model: &mut Model) -> Deployment {
         services: services.iter().map(|(_, service)| Arc::clone(service)).collect(),
         network_policies: network_policies::of(group),
         invalid: validation::invalid_objects(group),
-        strimzi: strimzi::read(group, model),
+        strimzi: operators::strimzi::read(group),
         machine_ports: machine_ports.filter_map(|(_, port)| port.as_str().parse().ok()).collect(),
         redrawn: group.made.map(|made| made.redrawn.clone()).unwrap_or_default(),
         is_local: group.all.commands.is_local(group.folder),
@@ -73,13 +73,13 @@ fn namespace(group: &Group<'_>, workloads: &[Workload<'_>]) -> Option<String> {
         .then(|| space.to_owned())
 }
 
-/// What overlays may do to the workloads and to the resources of Strimzi.
+/// What overlays may do to the workloads and to the resources of operators.
 fn doubts(group: &Group<'_>, workloads: &[Workload<'_>]) -> Vec<Doubt> {
     let changeable = || {
         workloads
             .iter()
             .map(|workload| workload.object)
-            .chain(group.own.iter().copied().filter(|object| strimzi::is_resource(object)))
+            .chain(group.own.iter().copied().filter(|object| operators::is_resource(object)))
     };
     let mut found = Vec::new();
     for overlay in group.patches() {

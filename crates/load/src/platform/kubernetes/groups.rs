@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::commands::Commands;
 use super::kustomize::{Overlay, Overlays};
 use super::objects::{Made, Object, Objects};
+use super::operators::{self, strimzi_release::Installed};
 use crate::shared::prelude::*;
 
 /// Objects by kind and name.
@@ -21,6 +22,7 @@ pub(super) struct Everywhere<'m> {
     pub(super) reader: &'m Reader<'m>,
     pub(super) commands: &'m Commands,
     pub(super) overlays: &'m Overlays,
+    pub(super) strimzi: &'m Installed,
     /// Without those in samples, which are not applied as they are, and without those that were made.
     named: Named<'m>,
     /// The Secrets that an operator fills.
@@ -35,6 +37,7 @@ impl<'m> Everywhere<'m> {
         objects: &'m Objects,
         overlays: &'m Overlays,
         commands: &'m Commands,
+        strimzi: &'m Installed,
     ) -> Everywhere<'m> {
         let is_sample = |object: &Object| {
             let name = path::file_name(reader.sources.name(object.file()));
@@ -46,6 +49,7 @@ impl<'m> Everywhere<'m> {
             reader,
             commands,
             overlays,
+            strimzi,
             named: by_name(objects.plain().filter(|object| !is_sample(object))),
             filled: external
                 .flat_map(|object| [object.name(), object.root.str("spec.target.name")])
@@ -131,8 +135,13 @@ fn split<'m, K: Ord>(objects: &[&'m Object], key: impl Fn(&'m Object) -> K) -> B
 /// Files that define the same workload cannot be applied together, so each is a part of its own. The other files form one more part, which
 /// is beside each of them.
 fn alternatives<'m>(objects: &[&'m Object]) -> Vec<(Vec<&'m Object>, Vec<&'m Object>)> {
-    let workloads: Vec<&Object> = objects.iter().copied().filter(|object| object.pod().is_some()).collect();
-    let same = split(&workloads, |object| (object.namespace(), object.name())).into_values();
+    let workloads: Vec<&Object> = objects
+        .iter()
+        .copied()
+        .filter(|object| object.pod().is_some() || operators::has_nodes(object))
+        .collect();
+    let same =
+        split(&workloads, |object| (object.namespace(), object.name(), object.pod().is_some())).into_values();
     let files: HashSet<FileId> = same.filter(|same| same.len() > 1).flatten().map(Object::file).collect();
     let mut parts = split(objects, |object| Some(object.file()).filter(|file| files.contains(file)));
     let rest = parts.remove(&None).unwrap_or_default();

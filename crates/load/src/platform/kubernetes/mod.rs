@@ -10,13 +10,12 @@ mod groups;
 mod kustomize;
 mod network_policies;
 pub(crate) mod objects;
+mod operators;
 mod pods;
 mod processes;
 mod render;
 mod service_links;
 mod services;
-mod strimzi;
-mod strimzi_clients;
 mod validation;
 mod variables;
 mod volumes;
@@ -27,8 +26,10 @@ use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
 use kustomize::Overlays;
-use model::{Aspect, Doubt, Platform};
+use model::{Aspect, Doubt, Operator, Platform};
 use objects::Objects;
+use operators::strimzi_clients;
+use operators::strimzi_release::Installed;
 use render::Rendered;
 
 /// What later stages need of the manifests.
@@ -39,7 +40,7 @@ pub(crate) struct Manifests {
     pub(crate) rendered: Rendered,
 }
 
-/// Adds the deployments in the manifests among the `candidates`, and a node for each cluster of Strimzi.
+/// Adds the deployments in the manifests among the `candidates`, and the nodes that operators make.
 pub(crate) fn read(
     reader: &mut Reader<'_>,
     model: &mut Model,
@@ -50,18 +51,20 @@ pub(crate) fn read(
     let candidates = &rendered.instead_of_inputs(&reader.sources, candidates);
     let (overlays, commands) =
         (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
-    let all = Everywhere::new(reader, &objects, &overlays, &commands);
-    let mut deployments: Vec<Deployment> =
-        groups::of(&all, &objects).iter().map(|group| deployment::read(group, model)).collect();
-    let clusters = deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {
+    let strimzi = Installed::find(reader, candidates, &objects);
+    let all = Everywhere::new(reader, &objects, &overlays, &commands, &strimzi);
+    let groups = groups::of(&all, &objects);
+    let deployed =
+        Vec::from_iter(groups.iter().map(|group| (model.deployments.push(deployment::read(group)), group)));
+    operators::add_nodes(&deployed, model);
+    let clusters = model.deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {
         Platform::Kubernetes(resources) => resources.strimzi.clusters.as_mut_slice(),
         _ => &mut [],
     });
     strimzi_clients::add(reader, &objects, candidates, clusters.collect());
-    for mut deployment in deployments {
+    for deployment in &mut model.deployments {
         let other_name = deployment.maker().and_then(|maker| rendered.other_names.get(maker));
         deployment.doubts.extend(other_name.map(|span| [Doubt::new(Aspect::Names, *span)].into()));
-        model.deployments.push(deployment);
     }
     Manifests { objects, overlays, charts, rendered }
 }
@@ -76,7 +79,12 @@ pub(crate) fn note_used(reader: &mut Reader<'_>, model: &Model) {
             reader.log.note(reader.sources.name(anchor.file), true, "Kubernetes manifests");
         }
     }
-    for cluster in model.strimzi().flat_map(|strimzi| &strimzi.clusters) {
-        reader.log.note(reader.sources.name(cluster.name.file()), true, "a cluster of Strimzi");
+    for node in &model.nodes {
+        let what = match node.member.as_ref().map(|member| member.operator) {
+            Some(Operator::Strimzi) => "a cluster of Strimzi",
+            Some(Operator::Confluent) => "a cluster of Confluent for Kubernetes",
+            None => continue,
+        };
+        reader.log.note(reader.sources.name(node.anchor.file), true, what);
     }
 }

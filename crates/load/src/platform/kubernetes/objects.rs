@@ -260,8 +260,7 @@ fn objects(tree: &Tree, name: &str) -> Vec<Object> {
     {
         unpack(document, None, broken.binary_search(&number).is_ok(), &mut found);
     }
-    // A template may choose between the two.
-    for problem in tree.problems().iter().filter(|_| !tree.has_braces()) {
+    for problem in tree.problems() {
         let Problem::DuplicateKey { first, second } = problem else { continue };
         let is_before =
             |object: &Object| object.root.place().is_some_and(|own| own.end <= tree.span(*second).start);

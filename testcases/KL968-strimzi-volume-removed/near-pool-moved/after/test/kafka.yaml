@@ -7,6 +7,7 @@ spec:
     version: 4.1.0
     listeners:
       - {name: plain, port: 9092, type: internal, tls: false}
+    config: {offsets.topic.replication.factor: 1, transaction.state.log.replication.factor: 1, transaction.state.log.min.isr: 1}
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool

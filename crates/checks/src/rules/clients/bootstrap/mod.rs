@@ -117,6 +117,8 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
         cx.model.services_named(host).iter().any(|service| service.is_external)
             || cx.model.is_in_doubt(at, Aspect::Names, host)
             || cx.members().any(may_be_there)
+            // An operator may run a cluster of the same name in another namespace.
+            || host.contains('.') && cx.members().any(|node| node.member.is_some())
     };
     if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && may_exist(at))
     {

@@ -71,6 +71,12 @@ fn protocol(
         return None;
     }
     let name = connection.caller;
+    // The check of Strimzi's resources reports this, and points to the listener there.
+    if cx.model.strimzi_cluster(node).is_some_and(|cluster| cluster.is_at(connection.asked.as_str()))
+        && matches!(connection.place, model::connections::Place::Container(_))
+    {
+        return None;
+    }
     let message = format!(
         "{name} speaks {speaks} to {}, but the listener {listener} of {} speaks {wanted}",
         connection.asked,

@@ -13,8 +13,8 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     for policy in policies(cx) {
         let Some(key) = key_of_nodes(&policy.key) else { continue };
-        let of_strimzi = cx.model.strimzi_cluster(node);
-        // Strimzi's one node stands for all of them, and it leaves most defaults alone.
+        let of_strimzi = cx.model.strimzi_cluster(node).filter(|_| node.roles().is_none());
+        // Without its pools, one node stands for a cluster of Strimzi, which leaves most defaults alone.
         let roles = of_strimzi.map(|_| Roles { broker: true, controller: true }).or_else(|| node.roles());
         let lookup = |key: &str| match node.lookup(key) {
             Lookup::Unknown(_)

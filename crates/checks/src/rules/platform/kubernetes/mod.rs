@@ -6,6 +6,7 @@ pub(crate) mod disks;
 mod invalid_manifest;
 mod missing_key;
 mod never_ready;
+pub(crate) mod operators;
 mod pod_name_as_id;
 mod pod_names;
 mod same_address;

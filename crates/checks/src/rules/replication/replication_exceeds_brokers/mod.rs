@@ -89,14 +89,14 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for topic in topics().filter(|topic| !fitting.contains(&(topic.span.file, topic.name.as_str()))) {
         let Some(replicas) = &topic.replication else { continue };
         if factor(topic).is_some_and(|factor| factor > brokers.count) {
-            let finding = of_topic(&brokers, &topic.name, replicas);
+            let finding = of_topic(&brokers, topic, replicas);
             // A script may be for another cluster, but a container of the same project is not.
             let deployment = topic.process.map(|at| at.deployment);
             let is_ours = brokers
                 .nodes
                 .iter()
                 .any(|n| deployment.is_some() && n.process.map(|at| at.deployment) == deployment);
-            let is_sure = is_ours || cx.cluster.declared;
+            let is_sure = is_ours || topic.owner.is_some() || cx.cluster.declared;
             out.push(if is_sure { finding } else { finding.severity(Severity::Warning) });
         }
     }
@@ -232,13 +232,14 @@ fn advice(brokers: &Brokers<'_>, node: &Node, keys: &[&str]) -> String {
     format!("Set {} to {}{on}.", join_names(&names), brokers.count)
 }
 
-fn of_topic(brokers: &Brokers<'_>, name: &Text, replicas: &Text) -> Diagnostic {
-    let value = replicas.as_str().trim();
+fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Diagnostic {
+    let (name, value) = (&topic.name, replicas.as_str().trim());
+    let set = if topic.owner.is_some() { "Set replicas to" } else { "Use --replication-factor" };
     let message = format!("topic {name} needs {value} replicas, but the cluster has {}", brokers.describe());
     Diagnostic::at(Code::KL310, replicas.slice().trim(), message)
         .label(format!("needs {value} brokers"))
         .help(format!(
-            "Kafka does not create the topic (InvalidReplicationFactorException). Use --replication-factor {}.",
+            "Kafka does not create the topic (InvalidReplicationFactorException). {set} {}.",
             brokers.count
         ))
 }

@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 use model::{Pool, StrimziCluster};
 
 pub(super) struct Pools<'m> {
-    /// The node that stands for the cluster.
+    /// The first node of the cluster.
     pub(super) node: &'m Node,
     pub(super) old_cluster: &'m StrimziCluster,
     pub(super) cluster: &'m StrimziCluster,
@@ -20,9 +20,11 @@ pub(super) struct Pools<'m> {
 /// The clusters of Strimzi that stay. One has no pools here if those of a revision are unknown, or if it is replaced.
 pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
     let (before, after) = (&cx.before.model, cx.model);
+    let mut seen = HashSet::default();
     cx.pairs().filter_map(move |(old_node, node)| {
         let (old_cluster, cluster) = (before.strimzi_cluster(old_node)?, after.strimzi_cluster(node)?);
-        let both = before.pools_of(old_cluster).zip(after.pools_of(cluster));
+        let node = after.node(cluster.node).filter(|first| seen.insert(first.at))?;
+        let both = old_cluster.known_pools().zip(cluster.known_pools());
         let (old, new) = both.filter(|_| replacement(old_cluster, cluster).is_none()).unwrap_or_default();
         let by_name = |pools: &[&'m Pool]| -> HashMap<&'m str, &'m Pool> {
             pools.iter().map(|pool| (pool.name.as_str(), *pool)).collect()
@@ -35,7 +37,7 @@ pub(super) fn of<'m>(cx: &OneChange<'m>) -> impl Iterator<Item = Pools<'m>> {
             kept: new.iter().filter_map(|pool| Some((*had.get(pool.name.as_str())?, *pool))).collect(),
             removed: old.into_iter().filter(|pool| !has.contains_key(pool.name.as_str())).collect(),
             added: new.into_iter().filter(|pool| !had.contains_key(pool.name.as_str())).collect(),
-            has_data: cx.has_data(old_node),
+            has_data: cx.earlier().any(|old| cx.has_data(old)),
         })
     })
 }

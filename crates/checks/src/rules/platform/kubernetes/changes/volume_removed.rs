@@ -10,7 +10,7 @@ use model::{Pool, PoolStorage, PoolVolume};
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for pools in pools::of(cx).filter(|pools| pools.has_data) {
-        let mut found = Vec::from_iter(replaced_cluster(cx, &pools));
+        let mut found = Vec::from_iter(replaced_cluster(&pools));
         found.extend(pools.removed.iter().filter_map(|pool| removed_pool(&pools, pool)));
         for (old, new) in pools.kept.iter().filter(|(old, _)| old.keeps_data()) {
             let both = old.storage.as_ref().zip(new.storage.as_ref());
@@ -41,9 +41,9 @@ fn severity(is_certain: bool) -> Severity {
     if is_certain { Severity::Error } else { Severity::Warning }
 }
 
-fn replaced_cluster(cx: &OneChange<'_>, pools: &Pools<'_>) -> Option<Diagnostic> {
+fn replaced_cluster(pools: &Pools<'_>) -> Option<Diagnostic> {
     let difference = pools::replacement(pools.old_cluster, pools.cluster)?;
-    let is_deleted = cx.before.model.pools_of(pools.old_cluster)?.into_iter().any(deletes_claims);
+    let is_deleted = pools.old_cluster.known_pools()?.into_iter().any(deletes_claims);
     let help = format!(
         "The claims are named after the cluster, and belong to its namespace. When the old resources are deleted, {}. Keep the {}. To get another one:\n\
          1. Add the new cluster beside the old one.\n\

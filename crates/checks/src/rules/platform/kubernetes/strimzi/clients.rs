@@ -22,7 +22,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let Some(first) = all.first() else { continue };
         for client in first.clients.iter().filter(|client| client.is_bootstrap || client.port != METRICS) {
             if client.cluster == name {
-                let found: Option<Vec<Diagnostic>> = all.iter().map(|one| judge(cx, client, one)).collect();
+                let meant = all.iter().filter(|one| one.may_be_at(client.address.as_str()));
+                let found: Option<Vec<Diagnostic>> = meant.map(|one| judge(cx, client, one)).collect();
                 out.extend(found.into_iter().flatten().next());
             } else {
                 out.extend(other_name(cx, client, first));
@@ -79,8 +80,8 @@ fn other_name(cx: &WholeRun<'_>, client: &StrimziClient, cluster: &StrimziCluste
     let is_there = matches!(domain.strip_prefix(space), Some("" | ".svc" | ".svc.cluster.local"));
     // An overlay, a chart or a Service of its own may have the other name.
     let service = format!("{}-kafka-bootstrap", client.cluster);
-    let is_free = cluster.is_final
-        && !is_defined(cx, cx.model.strimzi_deployment(cx.model.node(cluster.node)?)?, &service);
+    let is_free =
+        cluster.is_final && !is_defined(cx, cx.model.node(cluster.node)?.process?.deployment, &service);
     (is_there && is_free && !name.contains(['$', '{'])).then(|| {
         let message = format!("the cluster in the namespace {space} is called {name}, not {}", client.cluster);
         Diagnostic::at(Code::KL801, client.address.slice(), message)

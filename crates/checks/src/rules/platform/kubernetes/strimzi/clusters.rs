@@ -4,7 +4,6 @@
 
 use super::resources::{all, clusters};
 use crate::rules::prelude::*;
-use knowledge::kubernetes::is_dropped;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
 /// Resources by the name of their cluster, alone and with their folder. Several environments often use the same name.
@@ -33,7 +32,6 @@ impl<'m, T> ByCluster<'m, T> {
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let named = ByCluster::new(clusters(cx), |one| (&one.name, &one.folder));
-    let all_pools = ByCluster::new(all(cx, |strimzi| &strimzi.pools), |one| (&one.cluster, &one.folder));
     let topics_and_users = all(cx, |strimzi| &strimzi.topics_and_users);
     let by_cluster = ByCluster::new(topics_and_users.clone(), |one| (&one.cluster, &one.folder));
     // The topics of workers may exist already.
@@ -41,10 +39,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let workers: Vec<_> =
         all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final && !has_offsets).collect();
     for cluster in clusters(cx) {
-        let pools = match all_pools.beside(cluster) {
-            [] => all_pools.anywhere(cluster),
-            beside => beside,
-        };
+        let pools = &Vec::from_iter(cluster.pools.iter().map(|pool| &**pool));
         let is_patched = cluster.is_patched || pools.iter().any(|pool| pool.is_patched);
         let is_only = named.anywhere(cluster).len() == 1;
         // An overlay may also change the size of the pools in its base, and another cluster with this name may own them.
@@ -60,11 +55,11 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .chain(workers.filter_map(|worker| copies_of_worker(cluster, pools, worker)))
             .chain(acls_without_authorization(cluster, &created))
             .chain(several_disks(cluster, pools, versions).filter(|_| !is_patched))
-            .chain(without_role(cluster, cx.model.pools_of(cluster).as_deref().unwrap_or(pools)))
+            .chain(without_role(cluster, pools))
             .chain(stray_pool(cx, cluster, pools))
             .chain(unknown_mode(cluster))
             .chain(without_annotations(cluster, pools, versions))
-            .chain(pools.iter().filter_map(|pool| ephemeral(pool)));
+            .chain(pools.iter().filter_map(|pool| ephemeral(pool, pools)));
         for finding in found {
             out.push(cx.about(cx.model.node(cluster.node), finding));
         }
@@ -97,7 +92,8 @@ fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziW
 
 /// Settings that Strimzi makes itself.
 fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Diagnostic> {
-    let mut keys = cluster.config.iter().map(|(key, _)| key).filter(|key| is_dropped(key.as_str(), versions));
+    let mut keys =
+        cluster.config.iter().map(|(key, _)| key).filter(|key| cluster.drops(key.as_str(), versions));
     let first = keys.next()?;
     let name = cluster.name.as_str();
     let mut finding =
@@ -120,9 +116,10 @@ fn having(pools: &[&Pool], role: &str) -> Option<u32> {
     pools.map(|pool| pool.replicas.as_ref()?.known()?.trim().parse::<u32>().ok()).sum()
 }
 
-/// Internal topics that never get as many copies as they should.
+/// The settings that Strimzi itself compares with the number of brokers.
 fn copies(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
-    const KEYS: [&str; 3] = [
+    const KEYS: [&str; 4] = [
+        "transaction.state.log.min.isr",
         "offsets.topic.replication.factor",
         "transaction.state.log.replication.factor",
         "default.replication.factor",
@@ -132,13 +129,18 @@ fn copies(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Diagnostic> {
         let factor = value.known().and_then(|value| value.trim().parse::<u32>().ok());
         KEYS.contains(&key.as_str()) && factor.is_some_and(|factor| factor > brokers)
     };
-    let mut all = cluster.config.iter().filter(is_too_high);
+    // A factor says more than a number of replicas in sync.
+    let mut all = Vec::from_iter(cluster.config.iter().filter(is_too_high));
+    all.sort_by_key(|(key, _)| key.as_str().ends_with(".isr"));
+    let mut all = all.into_iter();
     let (key, value) = all.next()?;
     let has = count(usize::try_from(brokers).ok()?, "broker");
     let message = format!("{key} is {value}, but {} has only {has}", cluster.name);
     let mut finding = Diagnostic::at(Code::KL310, value.slice(), message)
         .label("more copies than brokers")
-        .help(format!("Kafka cannot create the topic, so consumer groups or transactions do not work. Set it to {brokers}, or add brokers."))
+        .help(format!(
+            "Strimzi neither creates nor changes the cluster. Set it to {brokers}, or add brokers."
+        ))
         .key(key.as_str());
     for (_, value) in all {
         finding = finding.related_text(value, "the same here");
@@ -306,7 +308,8 @@ fn without_annotations(
     }
     // Strimzi 0.46 dropped Kafka 3.8.
     let by_kafka = versions.within(VersionSet::before((3, 9, 0))).then_some("up to 0.45");
-    let release = cluster.operator.as_deref().filter(|release| is_old(release)).or(by_kafka)?;
+    let release =
+        cluster.operator.as_ref().map(Text::as_str).filter(|release| is_old(release)).or(by_kafka)?;
     let message = format!(
         "Strimzi {release} looks for ZooKeeper, because {} lacks an annotation for KRaft",
         cluster.name
@@ -325,8 +328,23 @@ fn is_old(release: &str) -> bool {
 }
 
 /// The data of a pool is lost with its pods.
-fn ephemeral(pool: &Pool) -> Option<Diagnostic> {
+fn ephemeral(pool: &Pool, pools: &[&Pool]) -> Option<Diagnostic> {
     let kind = pool.ephemeral.as_ref()?;
+    let lasting = || pools.iter().filter(|pool| pool.has_claims);
+    if pool.role("controller").is_some()
+        && lasting().next().is_some()
+        && lasting().all(|pool| pool.role("controller").is_none())
+    {
+        let message = format!(
+            "the controllers of {} have ephemeral storage, although its brokers keep their data",
+            pool.cluster
+        );
+        let finding = Diagnostic::at(Code::KL303, kind.slice(), message)
+            .label("lost with each pod")
+            .severity(Severity::Warning)
+            .help("When most controllers restart together, the metadata is lost, and with it all topics. Write type: persistent-claim, with a size. Strimzi cannot change that for running controllers: create a new cluster and copy the topics with MirrorMaker 2.");
+        return Some(finding.key("storage"));
+    }
     let message = format!("the node pool {} has ephemeral storage, which keeps no data", pool.name);
     let finding = Diagnostic::at(Code::KL303, kind.slice(), message)
             .label("lost with each pod")

@@ -10,7 +10,8 @@ use model::StrimziListener;
 const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
 
 /// Keys below `configuration`, and the only types of listeners that may have them.
-const OPTIONS: [(&str, &[&str]); 7] = [
+const OPTIONS: [(&str, &[&str]); 8] = [
+    ("parentRefs", &["tlsroute"]),
     ("host", WITH_HOST),
     ("hostTemplate", WITH_HOST),
     ("nodePort", &["nodeport"]),
@@ -99,10 +100,18 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
     }
     // One for the first connection, and at least one for the brokers.
     let hosts = listener.options.iter().filter(|key| matches!(key.as_str(), "host" | "hostTemplate"));
-    if kind == "ingress" && hosts.count() < 2 {
+    if matches!(kind, "ingress" | "tlsroute") && hosts.count() < 2 {
         let advice =
             "Set configuration.bootstrap.host, and configuration.hostTemplate or a host for each broker.";
-        return Some((&listener.kind, "is an ingress that lacks a host".into(), advice.into()));
+        return Some((
+            &listener.kind,
+            format!("is {} that lacks a host", if kind == "ingress" { "an ingress" } else { "a TLS route" }),
+            advice.into(),
+        ));
+    }
+    if kind == "tlsroute" && listener.options.iter().all(|key| key.as_str() != "parentRefs") {
+        let advice = "Name its gateway in configuration.parentRefs.";
+        return Some((&listener.kind, "is a TLS route without parentRefs".into(), advice.into()));
     }
     listener.options.iter().find_map(|key| {
         let (name, kinds) =

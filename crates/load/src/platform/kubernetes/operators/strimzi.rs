@@ -1,27 +1,26 @@
 //! The resources of the operator Strimzi.
 
-use super::fixed;
-use super::groups::Group;
-use super::objects::Object;
+use std::sync::Arc;
+
+use super::super::fixed;
+use super::super::groups::Group;
+use super::super::objects::Object;
+use super::resource::settings;
 use crate::shared::prelude::*;
-use crate::shared::standalone;
 use crate::shared::value::Value;
-use knowledge::kubernetes::is_dropped;
+use knowledge::schema;
 use model::{
-    Pool, Stack, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
+    Pool, Strimzi, StrimziCluster, StrimziConnector, StrimziListener, StrimziMirror, StrimziWorker,
     TopicOrUser,
 };
-use reading::jinja;
 
-/// Reads those of a group, and adds one node for each cluster.
-pub(super) fn read(group: &Group<'_>, model: &mut Model) -> Strimzi {
+/// Reads those of a group. Its clusters follow with their nodes, when all pools are known.
+pub(in super::super) fn read(group: &Group<'_>) -> Strimzi {
     let mut found = Strimzi::default();
     for object in group.own.iter().filter(|object| is_resource(object)) {
-        let resource =
-            Resource { group, object, root: &object.root, is_patched: group.all.is_patched(object) };
+        let resource = Resource::new(group, object);
         match object.kind.as_str() {
-            "Kafka" => found.clusters.extend(resource.cluster(model)),
-            "KafkaNodePool" => found.pools.extend(resource.pool()),
+            "KafkaNodePool" => found.pools.extend(resource.pool().map(Arc::new)),
             "KafkaTopic" | "KafkaUser" => found.topics_and_users.extend(resource.topic_or_user()),
             "KafkaConnect" => found.workers.push(resource.worker()),
             "KafkaConnector" => found.connectors.extend(resource.connector()),
@@ -38,14 +37,18 @@ pub(super) fn is_resource(object: &Object) -> bool {
     version.starts_with("kafka.strimzi.io/") || version.is_empty() && object.root.has("spec")
 }
 
-struct Resource<'m> {
+pub(super) struct Resource<'m> {
     group: &'m Group<'m>,
     object: &'m Object,
     root: &'m Value,
     is_patched: bool,
 }
 
-impl Resource<'_> {
+impl<'m> Resource<'m> {
+    pub(super) fn new(group: &'m Group<'m>, object: &'m Object) -> Resource<'m> {
+        Resource { group, object, root: &object.root, is_patched: group.all.is_patched(object) }
+    }
+
     fn namespace(&self) -> Option<String> {
         self.root.text("metadata.namespace").map(|name| name.as_str().to_owned())
     }
@@ -69,18 +72,20 @@ impl Resource<'_> {
             || all.commands.have(&["annotate"], self.object)
     }
 
-    fn cluster(&self, model: &mut Model) -> Option<StrimziCluster> {
-        let (name, kafka) = (self.root.text("metadata.name")?, self.root.at("spec.kafka"));
-        // Helm fills these in.
-        let config: Vec<_> =
-            kafka.pairs("config").into_iter().map(|(key, value)| (key, jinja::with_holes(&value))).collect();
+    /// The cluster without its pools and nodes.
+    pub(super) fn cluster(&self, name: Text) -> StrimziCluster {
+        let kafka = self.root.at("spec.kafka");
+        let config = settings(kafka.at("config"));
         let listeners: Option<Vec<_>> = kafka.items("listeners").iter().map(listener).collect();
-        Some(StrimziCluster {
-            node: model.add(self.node(&name, &config)),
+        StrimziCluster {
+            node: NodeRef::default(),
+            pools: Vec::new(),
+            owns_pools: false,
+            api: self.root.text("apiVersion").and_then(|api| Some(api.slice().split_once(b'/')?.1.to_text())),
+            version: kafka.text("version"),
             folder: self.group.folder.to_owned(),
             namespace: self.namespace(),
             object: fixed::name_of(self.group, self.object),
-            implied_pool: self.implied_pool(&name),
             drains_brokers: self
                 .root
                 .items("spec.cruiseControl.autoRebalance")
@@ -101,42 +106,22 @@ impl Resource<'_> {
                 .has("authorization")
                 .then(|| kafka.text("authorization.type").unwrap_or_else(|| Text::hole(name.span()))),
             super_users: kafka.texts("authorization.superUsers"),
-            operator: self.group.all.commands.operator(self.group.folder).cloned(),
+            operator: self.group.all.strimzi.near(self.group.folder).cloned(),
             clients: Default::default(),
             is_patched: self.is_patched,
             is_final: self.is_final(),
             name,
-        })
-    }
-
-    /// The node that stands for all nodes of a cluster.
-    fn node(&self, name: &Text, config: &[(Text, Text)]) -> Node {
-        let reader = self.group.all.reader;
-        let release = self.root.text("spec.kafka.version").map(|version| VersionSet::parse(version.as_str()));
-        let versions = reader
-            .options
-            .kafka_version
-            .or(release.filter(|versions| !versions.is_empty()))
-            .unwrap_or_else(VersionSet::all);
-        let shown = self.group.node_name(self.object, name.as_str());
-        let mut node =
-            standalone::node(name.file(), &shown, self.group.folder, &Properties::default(), versions, false);
-        for (key, value) in config.iter().filter(|(key, _)| !is_dropped(key.as_str(), versions)).cloned() {
-            node.settings.set(Setting::new(key, value, Origin::File));
         }
-        node.anchor = name.span();
-        node.stack = Stack::Unknown;
-        node.incomplete = Some(gap(name.span(), "Strimzi adds ids, voters and listeners"));
-        node
     }
 
-    fn pool(&self) -> Option<Pool> {
+    pub(super) fn pool(&self) -> Option<Pool> {
         let spec = Some(self.root.at("spec")).filter(|spec| spec.has("roles"))?;
         Some(self.pool_in(spec, self.root.text("metadata.name")?, self.owner()?, spec.texts("roles")))
     }
 
     /// The brokers of a cluster with ZooKeeper that does not use node pools.
-    fn implied_pool(&self, cluster: &Text) -> Option<Pool> {
+    pub(super) fn implied_pool(&self, cluster: &StrimziCluster) -> Option<Pool> {
+        let cluster = &cluster.name;
         let has_pools =
             self.annotation("strimzi.io/node-pools").is_some_and(|value| value.as_str() != "disabled");
         let word = |word| Text::decoded(word, cluster.span());
@@ -233,7 +218,7 @@ fn listener(item: &Value) -> Option<StrimziListener> {
         options: parts.flat_map(Value::entries).map(|(key, _)| key.clone()).collect(),
         number: item.port("port")?,
         port: item.text("port")?,
-        has_tls: item.str("tls").parse().ok()?,
+        has_tls: schema::boolean(item.str("tls"))?,
         authentication: item.text("authentication.type"),
     })
 }

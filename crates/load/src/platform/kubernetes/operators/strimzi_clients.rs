@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::objects::Objects;
+use super::super::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::{Resource, StrimziClient, StrimziCluster};
@@ -11,7 +11,7 @@ use model::{Resource, StrimziClient, StrimziCluster};
 const SERVICE: &str = "-kafka-bootstrap";
 
 /// Gives each cluster the addresses with its name, from manifests and other YAML files. The only cluster gets all of them.
-pub(super) fn add(
+pub(in super::super) fn add(
     reader: &Reader<'_>,
     objects: &Objects,
     candidates: &[(Candidate, FileId)],
@@ -77,11 +77,14 @@ fn address_at(key: &str, text: &Text, end: usize) -> Option<StrimziClient> {
 
 /// The object, if it is a resource of Strimzi with these bootstrap servers.
 fn resource(root: &Value, servers: &Text) -> Option<Resource> {
-    (root.str("apiVersion").starts_with("kafka.strimzi.io/")
-        && root.span("spec.bootstrapServers") == Some(servers.place()))
-    .then(|| Resource {
+    let is_its = |part: &&Value| part.span("bootstrapServers") == Some(servers.place());
+    let spec = Some(root.at("spec")).filter(|_| root.str("apiVersion").starts_with("kafka.strimzi.io/"))?;
+    let sources = spec.items("mirrors").iter().map(|mirror| mirror.at("source"));
+    let part =
+        [spec, spec.at("target")].into_iter().chain(spec.items("clusters")).chain(sources).find(is_its)?;
+    Some(Resource {
         name: root.str("metadata.name").to_owned(),
-        has_tls: root.has("spec.tls"),
-        authentication: root.text("spec.authentication.type"),
+        has_tls: part.has("tls"),
+        authentication: part.text("authentication.type"),
     })
 }

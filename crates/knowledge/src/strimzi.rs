@@ -1,0 +1,73 @@
+//! The releases of Strimzi.
+//!
+//! Source: `kafka-versions.yaml` and `CHANGELOG.md` at each tag of strimzi/strimzi-kafka-operator.
+
+/// A release of the operator.
+#[derive(Debug, Clone, Copy)]
+pub struct Release {
+    /// `0.45.1`
+    pub name: &'static str,
+    kafka: &'static str,
+}
+
+/// Each release, with those of Kafka that it runs.
+const RELEASES: [(&str, &str); 26] = [
+    ("0.36.0", "3.4.0 3.4.1 3.5.0"),
+    ("0.36.1", "3.4.0 3.4.1 3.5.0 3.5.1"),
+    ("0.37.0", "3.4.0 3.4.1 3.5.0 3.5.1"),
+    ("0.38.0", "3.5.0 3.5.1 3.6.0"),
+    ("0.39.0", "3.5.0 3.5.1 3.5.2 3.6.0 3.6.1"),
+    ("0.40.0", "3.6.0 3.6.1 3.7.0"),
+    ("0.41.0", "3.6.0 3.6.1 3.6.2 3.7.0"),
+    ("0.42.0", "3.6.0 3.6.1 3.6.2 3.7.0 3.7.1"),
+    ("0.43.0", "3.7.0 3.7.1 3.8.0"),
+    ("0.44.0", "3.7.0 3.7.1 3.8.0"),
+    ("0.45.0", "3.8.0 3.8.1 3.9.0"),
+    ("0.45.1", "3.8.0 3.8.1 3.9.0 3.9.1"),
+    ("0.45.2", "3.8.0 3.8.1 3.9.0 3.9.1 3.9.2"),
+    ("0.46.0", "3.9.0 4.0.0"),
+    ("0.46.1", "3.9.0 4.0.0"),
+    ("0.47.0", "3.9.0 3.9.1 4.0.0"),
+    ("0.48.0", "4.0.0 4.1.0"),
+    ("0.49.0", "4.0.0 4.0.1 4.1.0 4.1.1"),
+    ("0.49.1", "4.0.0 4.0.1 4.1.0 4.1.1"),
+    ("0.50.0", "4.0.0 4.0.1 4.1.0 4.1.1"),
+    ("0.50.1", "4.0.0 4.0.1 4.1.0 4.1.1"),
+    ("0.51.0", "4.1.0 4.1.1 4.2.0"),
+    ("1.0.0", "4.1.0 4.1.1 4.1.2 4.2.0"),
+    ("1.0.1", "4.1.0 4.1.1 4.1.2 4.2.0"),
+    ("1.1.0", "4.2.0 4.2.1 4.3.0"),
+    ("1.2.0", "4.2.0 4.2.1 4.3.0 4.3.1"),
+];
+
+impl Release {
+    /// All that are known, oldest first.
+    pub fn all() -> impl Iterator<Item = Release> {
+        RELEASES.into_iter().map(|(name, kafka)| Release { name, kafka })
+    }
+
+    /// The one with exactly this name.
+    pub fn named(name: &str) -> Option<Release> {
+        Release::all().find(|release| release.name == name)
+    }
+
+    /// The releases of Kafka that it runs, oldest first. The last one is its default.
+    pub fn kafka(self) -> impl Iterator<Item = &'static str> {
+        self.kafka.split(' ')
+    }
+
+    /// Does it run this release of Kafka?
+    pub fn runs(self, kafka: &str) -> bool {
+        self.kafka().any(|own| own == kafka)
+    }
+
+    /// Does it serve this version of its API?
+    pub fn serves(self, api: &str) -> bool {
+        if api == "v1" { self.name >= "0.49" } else { self.name < "1" }
+    }
+
+    /// Does it run clusters with ZooKeeper?
+    pub fn has_zookeeper(self) -> bool {
+        self.name < "0.46"
+    }
+}

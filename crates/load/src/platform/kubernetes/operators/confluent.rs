@@ -1,0 +1,211 @@
+//! The pods that Confluent for Kubernetes makes of the resources `Kafka` and `KRaftController`.
+//!
+//! Its source is closed, so its own defaults stay unknown. Ids, names and ports are those of confluentinc/confluent-kubernetes-examples.
+
+use super::super::objects::Object;
+use super::members::{MAX_PODS, Members, Pod, Settings, protocol};
+use super::resource::{Found, Named};
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use knowledge::image;
+use model::Operator;
+use reading::jinja;
+use reading::text::HOLE;
+
+/// The annotation with the id of the first pod. Clusters that span several regions need it.
+const OFFSET: &str = "platform.confluent.io/broker-id-offset";
+
+pub(super) fn is_resource(object: &Object) -> bool {
+    object.root.str("apiVersion").starts_with("platform.confluent.io/")
+}
+
+/// Adds the clusters among the `resources`, with their nodes and topics.
+pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
+    let (clusters, quorums) = (Named::new(resources, "Kafka"), Named::new(resources, "KRaftController"));
+    let (mut firsts, mut used) = (Vec::new(), HashSet::default());
+    for kafka in &clusters.all {
+        let meant = refer(&quorums, kafka, kafka.spec.at("dependencies.kRaftController.clusterRef"));
+        used.extend(meant);
+        let quorum = meant.and_then(|at| quorums.all.get(at)).map(|found| Set(found));
+        let pods = quorum.iter().chain([&Set(kafka)]).flat_map(|set| set.pods(quorum.as_ref())).collect();
+        let is_whole = !Set(kafka).spans_regions()
+            && quorum.as_ref().map_or(kafka.spec.has("dependencies.zookeeper"), |set| !set.spans_regions());
+        firsts.push(members.add(Operator::Confluent, kafka, pods, is_whole));
+    }
+    for (_, found) in quorums.all.iter().enumerate().filter(|(at, _)| !used.contains(at)) {
+        members.add(Operator::Confluent, found, Set(found).pods(Some(&Set(found))), false);
+    }
+    let topic = |found| {
+        let owner =
+            refer(&clusters, found, found.spec.at("kafkaClusterRef")).or_else(|| {
+                // Without a reference or a REST endpoint, it is for the only cluster of its namespace.
+                let is_beside = |kafka: &&Found<'_>| clusters.all.len() == 1 && kafka.at == found.at;
+                clusters.all.iter().position(is_beside).filter(|_| {
+                    !found.spec.entries().iter().any(|(key, _)| key.as_str().starts_with("kafka"))
+                })
+            });
+        Found::topic(found, *firsts.get(owner?)?, ["name", "partitionCount", "configs"])
+    };
+    members.model.topics.extend(resources.iter().filter(|one| one.object.is("KafkaTopic")).filter_map(topic));
+}
+
+/// The only one of `named` that a reference with a name and maybe a namespace leads to.
+fn refer<'r, 'm>(named: &Named<'r, 'm>, from: &'r Found<'m>, reference: &'r Value) -> Option<usize> {
+    let namespace = reference.at("namespace").scalar().or(from.namespace.as_ref());
+    match *named.nearest(from, reference.str("name"), namespace) {
+        [only] => Some(only),
+        _ => None,
+    }
+}
+
+/// The brokers or the controllers.
+struct Set<'r, 'm>(&'r Found<'m>);
+
+impl Set<'_, '_> {
+    fn is_quorum(&self) -> bool {
+        self.0.object.is("KRaftController")
+    }
+
+    fn spans_regions(&self) -> bool {
+        self.0.annotation(OFFSET).place().is_some() && !self.is_quorum()
+            || self.0.spec.has("controllerQuorumVoters")
+    }
+
+    fn size(&self) -> Option<u32> {
+        let Found { group, object, spec, .. } = self.0;
+        let is_open = group.all.may_set(object, "replicas") || group.all.commands.have(&["scale"], object);
+        spec.str("replicas").parse().ok().filter(|size| !is_open && (1..=MAX_PODS).contains(size))
+    }
+
+    fn id(&self, ordinal: u32) -> String {
+        let first = match self.0.annotation(OFFSET) {
+            _ if self.size().is_none() || self.0.group.all.may_set(self.0.object, OFFSET) => None,
+            Value::Missing => Some(if self.is_quorum() { 9990 } else { 0 }),
+            offset => offset.as_str().parse::<u32>().ok(),
+        };
+        first
+            .and_then(|first| first.checked_add(ordinal))
+            .map_or_else(|| HOLE.to_string(), |id| id.to_string())
+    }
+
+    fn pod_name(&self, ordinal: u32) -> String {
+        let number = self.size().map_or_else(|| HOLE.to_string(), |_| ordinal.to_string());
+        format!("{}-{number}", self.0.name.as_str())
+    }
+
+    fn host(&self, ordinal: u32) -> String {
+        let domain = self.0.namespace.as_ref().map(|space| format!(".{space}.svc.cluster.local"));
+        format!("{}.{}{}", self.pod_name(ordinal), self.0.name.as_str(), domain.unwrap_or_default())
+    }
+
+    /// The key by which the nodes find these controllers, with its value.
+    fn quorum(&self) -> (&'static str, String) {
+        let is_dynamic = self.0.spec.is_true("dynamicQuorumConfig.enabled");
+        let listed = self.0.spec.items("controllerQuorumVoters");
+        let voters: Vec<(String, String)> = match listed {
+            [] => (0..self.size().unwrap_or(1))
+                .map(|n| (self.id(n), format!("{}:9074", self.host(n))))
+                .collect(),
+            // They have the addresses of load balancers.
+            _ => listed
+                .iter()
+                .map(|one| (one.str("nodeId").into(), one.str("brokerEndpoint").into()))
+                .collect(),
+        };
+        let entries = voters
+            .into_iter()
+            .map(|(id, address)| if is_dynamic { address } else { format!("{id}@{address}") });
+        let key = if is_dynamic { "controller.quorum.bootstrap.servers" } else { "controller.quorum.voters" };
+        (key, Vec::from_iter(entries).join(","))
+    }
+
+    fn pods(&self, quorum: Option<&Set<'_, '_>>) -> Vec<Pod> {
+        let Found { group, spec, name, .. } = self.0;
+        let reference = spec.text("image.application");
+        let image = reference.as_ref().map(|text| image::recognise(text, group.all.reader.options.images));
+        let release = match image.filter(|image| image.tagged && !image.early) {
+            Some(image) => (image.versions, reference),
+            None => (VersionSet::all(), None),
+        };
+        let quorum = quorum.map(Set::quorum);
+        let heap =
+            spec.texts("configOverrides.jvm").into_iter().rfind(|option| option.as_str().starts_with("-Xmx"));
+        let pod = |ordinal| Pod {
+            anchor: name.clone(),
+            pool: if self.is_quorum() { "controllers" } else { "brokers" }.to_owned(),
+            ordinal,
+            name: self.pod_name(ordinal),
+            is_many: self.size().is_none(),
+            hosts: vec![format!("{}.{name}", self.pod_name(ordinal)), name.as_str().to_owned()],
+            memory: spec.text("podTemplate.resources.limits.memory").filter(|_| self.0.is_final()),
+            heap: heap.as_ref().map(|option| option.slice().range(4..option.as_str().len()).to_text()),
+            keeps_data: true,
+            settings: self.settings(ordinal, quorum.as_ref()),
+            incomplete: Some(gap(name.span(), "Confluent's operator has defaults of its own")),
+            release: release.clone(),
+        };
+        (0..self.size().unwrap_or(1)).map(pod).collect()
+    }
+
+    fn settings(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> Settings {
+        let spec = self.0.spec;
+        let mut settings = Settings::at(self.0.name.span());
+        if self.is_quorum() || spec.has("dependencies.kRaftController") {
+            settings.make("node.id", self.id(ordinal));
+            settings.make("process.roles", if self.is_quorum() { "controller" } else { "broker" });
+            settings.make("controller.listener.names", "CONTROLLER");
+            quorum.into_iter().for_each(|(key, value)| settings.make(key, value));
+        } else {
+            settings.make("broker.id", self.id(ordinal));
+            settings.make_unknown("zookeeper.connect");
+        }
+        self.listeners(ordinal, &mut settings);
+        settings.make("log.dirs", "/mnt/data/data0/logs");
+        let pair = |line: &Text| {
+            let (key, value) = line.slice().split_once(b'=')?;
+            Some((key.trim().to_text(), jinja::with_holes(&value.trim().to_text())))
+        };
+        // Three dashes remove a setting.
+        let lines = spec.texts("configOverrides.server");
+        settings.add(lines.iter().filter_map(pair).filter(|(key, _)| !key.as_str().starts_with(['-', '#'])));
+        settings
+    }
+
+    fn listeners(&self, ordinal: u32, settings: &mut Settings) {
+        let given = self.0.spec.at("listeners");
+        let usual: &[(&str, &str)] = match self.is_quorum() {
+            true => &[("controller", "9074")],
+            false => &[("external", "9092"), ("internal", "9071"), ("replication", "9072")],
+        };
+        let custom = given.items("custom").iter().map(|own| (own.str("name"), own.str("port"), own));
+        let (mut opened, mut advertised, mut protocols) = (Vec::new(), Vec::new(), Vec::new());
+        for (name, port, own) in
+            usual.iter().map(|(name, port)| (*name, *port, given.get(name))).chain(custom)
+        {
+            // Unless it is described, the listener for replication is like the internal one.
+            let own =
+                if name == "replication" && own.place().is_none() { given.get("internal") } else { own };
+            let name = name.to_uppercase();
+            opened.push(format!("{name}://:{port}"));
+            advertised.push(match own.has("externalAccess") {
+                true => format!("{name}://{HOLE}:{HOLE}"),
+                false => format!("{name}://{}:{port}", self.host(ordinal)),
+            });
+            let has_sasl = !["", "mtls"].contains(&own.str("authentication.type"));
+            protocols.push(format!("{name}:{}", protocol(own.is_true("tls.enabled"), has_sasl)));
+        }
+        // Its services, such as that for tokens, may have more.
+        let more = if self.0.spec.has("services") || !self.0.is_final() {
+            format!(",{HOLE}")
+        } else {
+            String::new()
+        };
+        settings.make("listeners", opened.join(",") + &more);
+        if !self.is_quorum() {
+            protocols.push(format!("CONTROLLER:{HOLE}"));
+            settings.make("advertised.listeners", advertised.join(",") + &more);
+            settings.make("inter.broker.listener.name", "REPLICATION");
+        }
+        settings.make("listener.security.protocol.map", protocols.join(",") + &more);
+    }
+}

@@ -1,0 +1,169 @@
+//! Adds the pods that an operator makes to the model, each as a process and a node.
+
+use std::sync::Arc;
+
+use super::resource::Found;
+use crate::shared::prelude::*;
+use knowledge::kafka::version::Named;
+use model::{
+    Endpoint, EndpointKind, Evidence, Instance, Member, Networking, Operator, Phase, Witness, Workload,
+};
+use reading::container::Gap;
+use reading::text::HOLE;
+
+/// A larger pool gets one node, which stands for all of its pods.
+pub(super) const MAX_PODS: u32 = 256;
+
+/// One pod.
+pub(super) struct Pod {
+    /// The name of the resource where its settings are written.
+    pub(super) anchor: Text,
+    pub(super) pool: String,
+    pub(super) ordinal: u32,
+    /// Its name may have a hole.
+    pub(super) name: String,
+    /// It stands for an unknown number of pods.
+    pub(super) is_many: bool,
+    /// The names that lead to it, without a namespace.
+    pub(super) hosts: Vec<String>,
+    pub(super) memory: Option<Text>,
+    /// The value of `-Xmx`.
+    pub(super) heap: Option<Text>,
+    pub(super) keeps_data: bool,
+    pub(super) settings: Settings,
+    pub(super) incomplete: Option<Gap>,
+    /// The releases that it may run, and the value that names them.
+    pub(super) release: (VersionSet, Option<Text>),
+}
+
+/// The settings of a pod.
+pub(super) struct Settings {
+    all: KafkaSettings,
+    /// Where those of the operator are shown.
+    place: Span,
+}
+
+impl Settings {
+    pub(super) fn at(place: Span) -> Settings {
+        Settings { all: KafkaSettings::default(), place }
+    }
+
+    /// Adds one that the operator makes. Its value may have holes.
+    pub(super) fn make(&mut self, key: impl AsRef<str>, value: impl AsRef<str>) {
+        let mut text = Text::at(self.place);
+        for (at, part) in value.as_ref().split(HOLE).enumerate() {
+            if at > 0 {
+                text.push_hole(self.place);
+            }
+            text.push_decoded(part, self.place);
+        }
+        self.all.set(Setting::new(Text::decoded(key, self.place), text, Origin::Image));
+    }
+
+    pub(super) fn make_unknown(&mut self, key: impl AsRef<str>) {
+        self.make(key, HOLE.to_string());
+    }
+
+    /// Adds those that the user has written.
+    pub(super) fn add(&mut self, written: impl Iterator<Item = (Text, Text)>) {
+        self.all.extend(written.map(|(key, value)| Setting::new(key, value, Origin::File)));
+    }
+}
+
+pub(super) fn protocol(has_tls: bool, has_sasl: bool) -> &'static str {
+    match (has_tls, has_sasl) {
+        (false, false) => "PLAINTEXT",
+        (true, false) => "SSL",
+        (false, true) => "SASL_PLAINTEXT",
+        (true, true) => "SASL_SSL",
+    }
+}
+
+pub(super) struct Members<'m> {
+    pub(super) model: &'m mut Model,
+    /// The names of the nodes so far.
+    taken: HashSet<String>,
+}
+
+impl<'m> Members<'m> {
+    pub(super) fn new(model: &'m mut Model) -> Members<'m> {
+        Members { model, taken: HashSet::default() }
+    }
+
+    /// Adds the pods of a cluster, and returns the first node. `is_whole`: it has no others.
+    pub(super) fn add(
+        &mut self,
+        operator: Operator,
+        cluster: &Found<'_>,
+        pods: Vec<Pod>,
+        is_whole: bool,
+    ) -> NodeRef {
+        let (group, first) = (cluster.group, self.model.nodes.next());
+        let title = group.node_name(cluster.object, cluster.name.as_str());
+        let is_whole = is_whole && pods.iter().all(|pod| !pod.is_many);
+        for pod in pods {
+            let Some(deployment) = self.model.deployments.get_mut(cluster.at) else { continue };
+            let at = ProcessRef { deployment: cluster.at, process: deployment.processes.len() };
+            deployment.processes.push(process(cluster, &pod));
+            deployment.files.extend(deployment.files.is_empty().then(|| cluster.object.file()));
+            let Pod { anchor, pool, ordinal, keeps_data, release: (versions, version), .. } = pod;
+            let name = self.free_name(cluster, &pod.name.replace(HOLE, &format!("#{}", ordinal + 1)));
+            let option = group.all.reader.options.kafka_version;
+            let member =
+                Member { operator, first, cluster: title.clone(), pool, ordinal, is_whole, keeps_data };
+            let mut node = Node {
+                files: vec![anchor.file()],
+                process: Some(at),
+                member: Some(Box::new(member)),
+                settings: pod.settings.all,
+                incomplete: pod.incomplete,
+                for_scripts: pod.heap.iter().map(heap_options).collect(),
+                stack: model::Stack::Container,
+                ..Node::new(&name, anchor.span(), group.folder, option.unwrap_or(versions))
+            };
+            if let Some(version) = version.filter(|_| option.is_none()) {
+                let (words, span) = (version.as_str().to_owned(), Some(version.span()));
+                node.conclude(Evidence { witness: Witness::Tag, words, span, named: Named::of(versions) });
+            }
+            self.model.add(node);
+        }
+        first
+    }
+
+    /// Another file or namespace in the folder may have a pod of the same name.
+    fn free_name(&mut self, cluster: &Found<'_>, pod: &str) -> String {
+        let file = path::file_name(cluster.group.all.reader.sources.name(cluster.object.file()));
+        let names = [pod.to_owned(), format!("{file}:{pod}"), format!("{file}:{}:{pod}", self.taken.len())];
+        let mut names = names.iter().map(|name| cluster.group.node_name(cluster.object, name));
+        names.find(|name| self.taken.insert(name.clone())).unwrap_or_default()
+    }
+}
+
+fn process(cluster: &Found<'_>, pod: &Pod) -> Process {
+    let place = pod.anchor.span();
+    let workload = Workload::new(pod.anchor.clone(), pod.is_many.then(|| Text::hole(place)));
+    let mut instance =
+        Instance { networking: Networking::Flat, ports_incomplete: true, ..Instance::of(workload) };
+    let space = cluster.namespace.as_ref().map_or("default", Text::as_str);
+    for host in pod.hosts.iter().filter(|host| !host.contains(HOLE)) {
+        let longer = ["", ".svc", ".svc.cluster.local"].map(|end| format!("{host}.{space}{end}"));
+        instance.endpoints.extend([host].into_iter().chain(&longer).map(|name| Endpoint {
+            host: Text::decoded(name, place),
+            kind: EndpointKind::Alias,
+            network: None,
+        }));
+    }
+    // Its name stays the same if its id becomes known.
+    let name = pod.name.rsplit_once('-').filter(|_| !pod.pool.is_empty()).map_or(&*pod.name, |(set, _)| set);
+    let plain =
+        Process::named(Text::decoded(name, place), pod.anchor.file(), Arc::new(instance), Phase::Main);
+    Process { memory: pod.memory.clone(), ..plain }
+}
+
+/// The variable in which the operator passes the size of the heap.
+fn heap_options(size: &Text) -> Variable {
+    let mut value = Text::decoded("-Xmx", size.span());
+    value.push(size.slice());
+    let name = Text::decoded("KAFKA_HEAP_OPTS", size.span());
+    Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
+}

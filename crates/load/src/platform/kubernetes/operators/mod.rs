@@ -1,0 +1,40 @@
+//! Operators, which make nodes of their resources.
+
+mod confluent;
+mod members;
+mod resource;
+pub(super) mod strimzi;
+pub(super) mod strimzi_clients;
+mod strimzi_nodes;
+mod strimzi_pools;
+pub(super) mod strimzi_release;
+
+use super::groups::Group;
+use super::objects::Object;
+use crate::shared::prelude::*;
+use members::Members;
+use model::DeploymentRef;
+use resource::Found;
+
+/// Adds the nodes and topics of all resources. Each group comes with its deployment.
+pub(super) fn add_nodes(groups: &[(DeploymentRef, &Group<'_>)], model: &mut Model) {
+    let of = |is_its: fn(&Object) -> bool| -> Vec<Found<'_>> {
+        let own =
+            groups.iter().flat_map(|(at, group)| group.own.iter().map(move |object| (*at, *group, *object)));
+        own.filter(|(.., object)| is_its(object))
+            .filter_map(|(at, group, object)| Found::new(at, group, object))
+            .collect()
+    };
+    let mut members = Members::new(model);
+    strimzi_nodes::add(&of(strimzi::is_resource), &mut members);
+    confluent::add(&of(confluent::is_resource), &mut members);
+}
+
+/// Does an operator make nodes of it?
+pub(super) fn has_nodes(object: &Object) -> bool {
+    (object.is("Kafka") || object.is("KRaftController")) && is_resource(object)
+}
+
+pub(super) fn is_resource(object: &Object) -> bool {
+    strimzi::is_resource(object) || confluent::is_resource(object)
+}

@@ -1,0 +1,116 @@
+//! A resource for an operator, and how it finds the others that it names. Several environments often use the same names.
+
+use super::super::fixed;
+use super::super::groups::Group;
+use super::super::objects::Object;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use knowledge::schema::{self, Type};
+use model::{DeploymentRef, Topic};
+use reading::jinja;
+
+pub(super) struct Found<'m> {
+    pub(super) at: DeploymentRef,
+    pub(super) group: &'m Group<'m>,
+    pub(super) object: &'m Object,
+    pub(super) spec: &'m Value,
+    pub(super) name: Text,
+    pub(super) namespace: Option<Text>,
+}
+
+impl<'m> Found<'m> {
+    pub(super) fn new(at: DeploymentRef, group: &'m Group<'m>, object: &'m Object) -> Option<Found<'m>> {
+        let (name, namespace) = (object.root.text("metadata.name")?, fixed::name_of(group, object).namespace);
+        Some(Found { at, group, object, spec: object.root.at("spec"), name, namespace })
+    }
+
+    pub(super) fn annotation(&self, name: &str) -> &'m Value {
+        self.object.root.at("metadata.annotations").get(name)
+    }
+
+    /// No template or patch changes it.
+    pub(super) fn is_final(&self) -> bool {
+        self.object.is_whole() && !self.group.all.is_patched(self.object)
+    }
+
+    /// The topic that it describes with these keys, in the cluster of the node `owner`.
+    pub(super) fn topic(&self, owner: NodeRef, [name, partitions, config]: [&str; 3]) -> Option<Topic> {
+        self.is_final().then(|| Topic {
+            name: self.spec.text(name).unwrap_or_else(|| self.name.clone()),
+            partitions: self.spec.text(partitions),
+            replication: self.spec.text("replicas"),
+            configs: settings(self.spec.at(config)),
+            bootstrap: None,
+            is_remote: true,
+            folder: self.group.folder.to_owned(),
+            process: None,
+            owner: Some(owner),
+            span: self.name.span(),
+        })
+    }
+}
+
+/// The entries of a mapping as an operator gets them, after kubectl has made JSON of them.
+pub(super) fn settings(mapping: &Value) -> Vec<(Text, Text)> {
+    let read = |value: &Value| {
+        let Some(text) = value.scalar() else { return value.place().map(Text::hole) };
+        let written = text.as_str();
+        let usual = match value.kind()? {
+            Type::Boolean => schema::boolean(written).map(|is| is.to_string()),
+            Type::Number if written.parse::<i64>().is_err() => whole_number(written),
+            _ => None,
+        };
+        // Helm fills in the others.
+        let changed = usual.filter(|usual| usual != written);
+        Some(changed.map_or_else(|| jinja::with_holes(text), |usual| Text::decoded(usual, text.span())))
+    };
+    mapping.entries().iter().filter_map(|(key, value)| Some((key.clone(), read(value)?))).collect()
+}
+
+/// `1_000`, `0x10` and `1e3` in decimal digits.
+fn whole_number(written: &str) -> Option<String> {
+    let digits = written.replace('_', "");
+    let exact = digits.strip_prefix("0x").map_or_else(|| digits.parse(), |hex| i64::from_str_radix(hex, 16));
+    let float = || digits.parse().ok().filter(|n: &f64| n.fract() == 0.0).map(|n| format!("{n:.0}"));
+    exact.ok().map(|n| n.to_string()).or_else(float)
+}
+
+/// The resources of one kind, by their name and each folder above them.
+pub(super) struct Named<'r, 'm> {
+    pub(super) all: Vec<&'r Found<'m>>,
+    below: HashMap<(&'r str, &'r str), Vec<usize>>,
+}
+
+impl<'r, 'm> Named<'r, 'm> {
+    pub(super) fn new(resources: &'r [Found<'m>], kind: &str) -> Named<'r, 'm> {
+        let all = Vec::from_iter(resources.iter().filter(|one| one.object.is(kind)));
+        let mut below: HashMap<_, Vec<usize>> = HashMap::default();
+        for (at, one) in all.iter().enumerate() {
+            around(one).for_each(|folder| below.entry((one.name.as_str(), folder)).or_default().push(at));
+        }
+        Named { all, below }
+    }
+
+    /// The places of those that `from` may mean: in its own file, or else in the nearest folder.
+    pub(super) fn nearest(&self, from: &'r Found<'m>, name: &'r str, namespace: Option<&Text>) -> Vec<usize> {
+        let maker = |one: &Found<'m>| one.group.made.map(|_| one.group.folder);
+        let fits = |one: &Found<'m>| {
+            namespace.zip(one.namespace.as_ref()).is_none_or(|(a, b)| a.as_str() == b.as_str())
+                && maker(one).zip(maker(from)).is_none_or(|(a, b)| a == b)
+        };
+        let those = |places: &[usize], test: &dyn Fn(&Found<'m>) -> bool| {
+            let found = Vec::from_iter(
+                places.iter().copied().filter(|at| self.all.get(*at).is_some_and(|one| test(one))),
+            );
+            Some(found).filter(|found| !found.is_empty())
+        };
+        let near = around(from)
+            .find_map(|folder| those(self.below.get(&(name, folder))?, &fits))
+            .unwrap_or_default();
+        those(&near, &|one| one.object.file() == from.object.file()).unwrap_or(near)
+    }
+}
+
+fn around<'r>(resource: &'r Found<'_>) -> impl Iterator<Item = &'r str> {
+    path::upwards(resource.group.folder).filter(|folder| !folder.is_empty()).chain([""])
+}

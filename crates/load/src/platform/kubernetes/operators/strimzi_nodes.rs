@@ -1,0 +1,296 @@
+//! The pods that Strimzi makes of a cluster, with the settings that it gives them.
+//!
+//! Source: `KafkaBrokerConfigurationBuilder.java` of strimzi-kafka-operator.
+
+use std::sync::Arc;
+
+use super::members::{Members, Pod, Settings, protocol};
+use super::resource::{Found, Named};
+use super::strimzi::Resource;
+use super::strimzi_pools::{self, Pools, label};
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use knowledge::strimzi::Release;
+use model::{Operator, Platform, Pool, StrimziCluster};
+use reading::text::HOLE;
+
+const CONTROL_PLANE: &str = "CONTROLPLANE-9090";
+const REPLICATION: &str = "REPLICATION-9091";
+
+/// Adds the clusters among the `resources`, with their nodes and topics.
+pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
+    let clusters = Named::new(resources, "Kafka");
+    let mut firsts = Vec::new();
+    for (found, mut pools) in clusters.all.iter().zip(strimzi_pools::assign(resources, &clusters)) {
+        let resource = Resource::new(found.group, found.object);
+        let mut cluster = resource.cluster(found.name.clone());
+        if let Some(pool) = resource.implied_pool(&cluster).filter(|_| pools.all.is_empty()) {
+            pools = Pools { all: vec![(*found, Arc::new(pool))], is_open: false };
+        }
+        cluster.pools = pools.all.iter().map(|(_, pool)| Arc::clone(pool)).collect();
+        cluster.owns_pools = !pools.is_open;
+        let pods = Maker::new(found, &cluster).pods(&pools);
+        cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
+        firsts.push(cluster.node);
+        if let Some(Platform::Kubernetes(own)) =
+            members.model.deployments.get_mut(found.at).map(|own| &mut own.platform)
+        {
+            own.strimzi.clusters.push(cluster);
+        }
+    }
+    let topic = |found| match *clusters.nearest(found, label(found), found.namespace.as_ref()) {
+        [only] => Found::topic(found, *firsts.get(only)?, ["topicName", "partitions", "config"]),
+        _ => None,
+    };
+    members.model.topics.extend(resources.iter().filter(|one| one.object.is("KafkaTopic")).filter_map(topic));
+}
+
+/// Makes the pods of one cluster.
+struct Maker<'c> {
+    found: &'c Found<'c>,
+    cluster: &'c StrimziCluster,
+    kafka: &'c Value,
+    release: (VersionSet, Option<Text>),
+}
+
+/// A node of a pool. Its id is a hole if it is unknown.
+struct Place<'c> {
+    pool: &'c Pool,
+    spec: &'c Value,
+    ordinal: u32,
+    id: String,
+}
+
+impl<'c> Maker<'c> {
+    fn new(found: &'c Found<'c>, cluster: &'c StrimziCluster) -> Maker<'c> {
+        let written = cluster
+            .version
+            .as_ref()
+            .map(|version| (VersionSet::parse(version.as_str()), Some(version.clone())));
+        let by_default = || {
+            let operator =
+                cluster.operator.as_ref().filter(|_| cluster.version.is_none() && cluster.is_final)?;
+            Some((VersionSet::parse(Release::named(operator.as_str())?.kafka().last()?), None))
+        };
+        let is_v1 = cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1");
+        let any = if is_v1 { VersionSet::since((4, 0, 0)) } else { VersionSet::all() };
+        let release = written.or_else(by_default).filter(|(all, _)| !all.is_empty()).unwrap_or((any, None));
+        Maker { found, cluster, kafka: found.spec.at("kafka"), release }
+    }
+
+    fn pods(&self, pools: &'c Pools<'c, 'c>) -> Vec<Pod> {
+        let mut places = Vec::new();
+        for ((found, pool), ids) in pools.all.iter().zip(strimzi_pools::ids(pools)) {
+            for ordinal in 0..strimzi_pools::size(pool).unwrap_or(1) {
+                let id = ids.as_ref().and_then(|ids| ids.get(ordinal as usize));
+                let id = id.map_or_else(|| HOLE.to_string(), u32::to_string);
+                places.push(Place { pool, spec: found.spec, ordinal, id });
+            }
+        }
+        let controllers = places.iter().filter(|place| place.pool.role("controller").is_some());
+        let voters =
+            Vec::from_iter(controllers.map(|place| format!("{}@{}:9090", place.id, self.host(place))));
+        let has_roles = places
+            .iter()
+            .all(|place| ["broker", "controller"].iter().any(|role| place.pool.role(role).is_some()));
+        let can_run = match self.uses_zookeeper() {
+            true => self.release.0.meets(VersionSet::before((4, 0, 0))),
+            false => !voters.is_empty(),
+        };
+        if places.is_empty() || !has_roles || !can_run {
+            return vec![self.stand_in()];
+        }
+        let voters = voters.join(",");
+        places.iter().map(|place| self.pod(place, &voters)).collect()
+    }
+
+    /// Later releases ignore the part for ZooKeeper if there are controllers.
+    fn uses_zookeeper(&self) -> bool {
+        self.cluster.needs_zookeeper()
+            && self.cluster.pools.iter().all(|pool| pool.role("controller").is_none())
+    }
+
+    /// Without usable pools, one node has the settings that all of them get.
+    fn stand_in(&self) -> Pod {
+        let mut settings = Settings::at(self.cluster.name.span());
+        ["node.id", "process.roles", "listeners"].into_iter().for_each(|key| settings.make_unknown(key));
+        let why = "the files have no node pools that Strimzi can run it with";
+        Pod { incomplete: Some(gap(self.cluster.name.span(), why)), ..self.with_config(settings) }
+    }
+
+    fn with_config(&self, mut settings: Settings) -> Pod {
+        let cluster = self.cluster;
+        let versions = self.found.group.all.reader.options.kafka_version.unwrap_or(self.release.0);
+        settings
+            .add(cluster.config.iter().filter(|(key, _)| !cluster.drops(key.as_str(), versions)).cloned());
+        let why = match () {
+            () if !self.found.is_final() => Some("a template or a patch may change its resource"),
+            () if cluster.needs_zookeeper() => Some("Strimzi adds those for ZooKeeper"),
+            () => None,
+        };
+        Pod {
+            anchor: cluster.name.clone(),
+            pool: String::new(),
+            ordinal: 0,
+            name: cluster.name.as_str().to_owned(),
+            is_many: true,
+            hosts: Vec::new(),
+            memory: None,
+            heap: None,
+            keeps_data: cluster.pools.iter().any(|pool| pool.keeps_data()),
+            settings,
+            incomplete: why.map(|why| gap(cluster.name.span(), why)),
+            release: self.release.clone(),
+        }
+    }
+
+    fn pod(&self, place: &Place<'_>, voters: &str) -> Pod {
+        let (name, pool) = (self.cluster.name.as_str(), place.pool);
+        let mut settings = Settings::at(self.cluster.name.span());
+        if self.uses_zookeeper() {
+            settings.make("broker.id", &place.id);
+            settings.make("zookeeper.connect", format!("{name}-zookeeper-client:2181"));
+        } else {
+            let roles = ["broker", "controller"].into_iter().filter(|role| pool.role(role).is_some());
+            settings.make("node.id", &place.id);
+            settings.make("process.roles", Vec::from_iter(roles).join(","));
+            settings.make("controller.listener.names", CONTROL_PLANE);
+            settings.make("controller.quorum.voters", voters);
+        }
+        self.listeners(place, &mut settings);
+        directories(place, &mut settings);
+        self.plugins(&mut settings);
+        let mut hosts = vec![format!("{}.{name}-kafka-brokers", self.pod_name(place))];
+        if pool.role("broker").is_some() {
+            hosts.extend(["bootstrap", "brokers"].map(|service| format!("{name}-kafka-{service}")));
+        }
+        // A pool has the resources and options of its cluster, unless it has its own.
+        let part = |key: &str| if place.spec.has(key) { place.spec.at(key) } else { self.kafka.at(key) };
+        let is_final = self.cluster.is_final && !pool.is_patched;
+        Pod {
+            pool: pool.name.as_str().to_owned(),
+            ordinal: place.ordinal,
+            name: self.pod_name(place),
+            is_many: strimzi_pools::size(pool).is_none(),
+            hosts,
+            memory: part("resources").text("limits.memory").filter(|_| is_final),
+            heap: part("jvmOptions").text("-Xmx"),
+            keeps_data: pool.keeps_data(),
+            ..self.with_config(settings)
+        }
+    }
+
+    fn pod_name(&self, place: &Place<'_>) -> String {
+        format!("{}-{}-{}", self.cluster.name.as_str(), place.pool.name.as_str(), place.id)
+    }
+
+    /// Without a namespace in the files, the short name leads to the same pod.
+    fn host(&self, place: &Place<'_>) -> String {
+        let domain = self.found.namespace.as_ref().map(|space| format!(".{space}.svc")).unwrap_or_default();
+        format!("{}.{}-kafka-brokers{domain}", self.pod_name(place), self.cluster.name.as_str())
+    }
+
+    fn listeners(&self, place: &Place<'_>, settings: &mut Settings) {
+        let (host, is_broker) = (self.host(place), place.pool.role("broker").is_some());
+        let (mut opened, mut advertised) = (Vec::new(), Vec::new());
+        let mut protocols = vec![format!("{CONTROL_PLANE}:SSL")];
+        encrypt(CONTROL_PLANE, true, settings);
+        if place.pool.role("controller").is_some() {
+            opened.push(format!("{CONTROL_PLANE}://0.0.0.0:9090"));
+            if self.release.0.within(VersionSet::since((3, 9, 0))) {
+                advertised.push(format!("{CONTROL_PLANE}://{host}:9090"));
+            }
+        }
+        if is_broker {
+            opened.push(format!("{REPLICATION}://0.0.0.0:9091"));
+            advertised.push(format!("{REPLICATION}://{host}:9091"));
+            protocols.push(format!("{REPLICATION}:SSL"));
+            encrypt(REPLICATION, true, settings);
+            settings.make("inter.broker.listener.name", REPLICATION);
+        }
+        // KL643 reports those that Strimzi refuses.
+        let mut ports = HashSet::from_iter([9090, 9091]);
+        let is_known = self.cluster.listeners.is_some();
+        for listener in self.kafka.items("listeners").iter().filter(|_| is_broker && is_known) {
+            let Some(port) = listener.port("port").filter(|port| ports.insert(*port)) else { continue };
+            let name = format!("{}-{port}", listener.str("name").to_uppercase());
+            let is_moved = listener.at("configuration").walk().any(|(key, _)| key.starts_with("advertised"));
+            opened.push(format!("{name}://0.0.0.0:{port}"));
+            advertised.push(match listener.str("type") == "internal" && !is_moved {
+                true => format!("{name}://{host}:{port}"),
+                false => format!("{name}://{HOLE}:{HOLE}"),
+            });
+            protocols.push(format!("{name}:{}", secure(&name, listener, settings)));
+        }
+        for (key, mut all) in [
+            ("listeners", opened),
+            ("advertised.listeners", advertised),
+            ("listener.security.protocol.map", protocols),
+        ] {
+            all.extend((is_broker && !is_known).then(|| HOLE.to_string()));
+            if !all.is_empty() {
+                settings.make(key, all.join(","));
+            }
+        }
+    }
+
+    fn plugins(&self, settings: &mut Settings) {
+        if let Some(kind) = &self.cluster.authorization {
+            match kind.as_str() == "simple" && !self.uses_zookeeper() {
+                true => settings
+                    .make("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"),
+                false => settings.make_unknown("authorizer.class.name"),
+            }
+            // Its own components come first.
+            let users = self.cluster.super_users.iter().map(|user| format!(";User:{}", user.as_str()));
+            settings.make("super.users", format!("{HOLE}{}", String::from_iter(users)));
+        }
+        if self.kafka.has("rack") {
+            settings.make_unknown("broker.rack");
+        }
+        if self.kafka.has("tieredStorage") {
+            settings.make("remote.log.storage.system.enable", "true");
+            settings.make("remote.log.metadata.manager.listener.name", REPLICATION);
+            settings.make_unknown("remote.log.storage.manager.class.name");
+        }
+    }
+}
+
+/// Adds what a listener of the user needs for TLS and logins, and returns its protocol.
+fn secure(name: &str, listener: &Value, settings: &mut Settings) -> &'static str {
+    let (login, has_tls) = (listener.str("authentication.type"), listener.is_true("tls"));
+    let key = |key: &str| format!("listener.name.{}.{key}", name.to_lowercase());
+    if has_tls {
+        encrypt(name, login == "tls", settings);
+    }
+    let has_sasl = !["", "tls", "custom"].contains(&login) || listener.is_true("authentication.sasl");
+    if login == "scram-sha-512" {
+        settings.make(key("sasl.enabled.mechanisms"), "SCRAM-SHA-512");
+        settings.make_unknown(key("scram-sha-512.sasl.jaas.config"));
+    } else if has_sasl {
+        settings.make_unknown(key("sasl.enabled.mechanisms"));
+    } else if login == "custom" {
+        settings.make_unknown(key("ssl.client.auth"));
+    }
+    protocol(has_tls, has_sasl)
+}
+
+/// The certificates come from Secrets that Strimzi makes.
+fn encrypt(listener: &str, asks_for_certificate: bool, settings: &mut Settings) {
+    let key = |key: &str| format!("listener.name.{}.ssl.{key}", listener.to_lowercase());
+    settings.make_unknown(key("keystore.location"));
+    settings.make_unknown(key("keystore.password"));
+    if asks_for_certificate {
+        settings.make_unknown(key("truststore.location"));
+        settings.make(key("client.auth"), "required");
+    }
+}
+
+fn directories(place: &Place<'_>, settings: &mut Settings) {
+    let Some(storage) = &place.pool.storage else { return settings.make_unknown("log.dirs") };
+    let folder = |volume: &model::PoolVolume| {
+        let number = volume.id.map(|id| format!("-{id}")).unwrap_or_default();
+        format!("/var/lib/kafka/data{number}/kafka-log{}", place.id)
+    };
+    settings.make("log.dirs", Vec::from_iter(storage.volumes.iter().map(folder)).join(","));
+}

@@ -1,0 +1,96 @@
+//! The node pools of each cluster of Strimzi, and the ids of their nodes.
+//!
+//! Source: `NodeIdAssignor.java` of strimzi-kafka-operator.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use super::members::MAX_PODS;
+use super::resource::{Found, Named};
+use super::strimzi::Resource;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use model::Pool;
+
+/// The pools of one cluster, each with its resource.
+#[derive(Default, Clone)]
+pub(super) struct Pools<'r, 'm> {
+    pub(super) all: Vec<(&'r Found<'m>, Arc<Pool>)>,
+    /// One of them may belong to another cluster, or another pool may be meant.
+    pub(super) is_open: bool,
+}
+
+/// For each cluster, the pools that have it as the nearest one with the name in their label.
+pub(super) fn assign<'r, 'm>(resources: &'r [Found<'m>], clusters: &Named<'r, 'm>) -> Vec<Pools<'r, 'm>> {
+    let mut owned = vec![Pools::default(); clusters.all.len()];
+    for found in resources.iter().filter(|one| one.object.is("KafkaNodePool")) {
+        let Some(pool) = Resource::new(found.group, found.object).pool().map(Arc::new) else { continue };
+        let owners = clusters.nearest(found, label(found), found.namespace.as_ref());
+        for at in &owners {
+            let Some(own) = owned.get_mut(*at) else { continue };
+            own.all.push((found, Arc::clone(&pool)));
+            own.is_open |= owners.len() > 1;
+        }
+    }
+    for (own, cluster) in owned.iter_mut().zip(&clusters.all) {
+        // Of several with one name, the nearest counts.
+        let count = own.all.len();
+        own.all.sort_by_key(|(one, _)| {
+            let shared = path::common(one.group.folder, cluster.group.folder).len();
+            (
+                one.name.as_str(),
+                one.object.file() != cluster.object.file(),
+                Reverse(shared),
+                one.group.folder.len(),
+            )
+        });
+        own.all.dedup_by_key(|(one, _)| one.name.as_str());
+        own.is_open |=
+            own.all.len() < count || own.all.iter().any(|(_, pool)| pool.object.name.known().is_none());
+    }
+    owned
+}
+
+/// The name of the cluster that a resource belongs to.
+pub(super) fn label<'m>(resource: &Found<'m>) -> &'m str {
+    resource.object.root.at("metadata.labels").get("strimzi.io/cluster").as_str()
+}
+
+/// How many pods a pool has, if that is certain.
+pub(super) fn size(pool: &Pool) -> Option<u32> {
+    pool.replicas.as_ref()?.number().filter(|size| !pool.has_open_size && *size <= MAX_PODS)
+}
+
+/// The ids of the nodes of each pool, if the files decide them.
+///
+/// A new node gets the next free id of its pool's annotation, or else the lowest free one. So the order in which the pools were created
+/// and scaled decides, unless no other pool can take these ids.
+pub(super) fn ids(pools: &Pools<'_, '_>) -> Vec<Option<Vec<u32>>> {
+    let wish = |(found, pool): &(&Found<'_>, Arc<Pool>)| {
+        let size = size(pool)? as usize;
+        let status =
+            found.object.root.items("status.nodeIds").iter().filter_map(|id| id.as_str().parse().ok());
+        let ids = match (Vec::from_iter(status), found.annotation("strimzi.io/next-node-ids")) {
+            (ids, _) if ids.len() == size => ids,
+            (_, Value::Missing) => (0..).take(size).collect(),
+            (_, ranges) => listed(ranges.as_str())?.take(size).collect(),
+        };
+        (ids.len() == size).then_some(ids)
+    };
+    let wishes: Vec<Option<Vec<u32>>> = pools.all.iter().map(wish).collect();
+    let mut count: HashMap<u32, usize> = HashMap::default();
+    wishes.iter().flatten().flatten().for_each(|id| *count.entry(*id).or_default() += 1);
+    let is_certain = !pools.is_open && wishes.iter().all(Option::is_some);
+    let is_free = |ids: &Vec<u32>| is_certain && ids.iter().all(|id| count.get(id) == Some(&1));
+    wishes.into_iter().map(|ids| ids.filter(is_free)).collect()
+}
+
+/// The ids in `[0, 10-20]`.
+fn listed(ranges: &str) -> Option<impl Iterator<Item = u32>> {
+    let range = |item: &str| {
+        let (first, last) = item.split_once('-').unwrap_or((item, item));
+        Some(first.trim().parse::<u32>().ok()?..=last.trim().parse().ok()?)
+    };
+    let items = ranges.trim().strip_prefix('[')?.strip_suffix(']')?.split(',');
+    Some(items.map(range).collect::<Option<Vec<_>>>()?.into_iter().flatten())
+}

@@ -1,0 +1,98 @@
+//! The release of Strimzi that the files install.
+
+use super::super::objects::Objects;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+
+const CHART: &str = "strimzi-kafka-operator";
+const IMAGE: &str = "strimzi/operator:";
+
+/// For each folder with clusters below it, the release that the nearest files name; `None` if they name several.
+pub(in super::super) struct Installed(HashMap<String, Option<Text>>);
+
+impl Installed {
+    pub(in super::super) fn find(
+        reader: &Reader<'_>,
+        candidates: &[(Candidate, FileId)],
+        objects: &Objects,
+    ) -> Installed {
+        let clusters = objects.applied(&reader.sources).filter(|(_, object)| object.is("Kafka"));
+        let folders: HashSet<&str> = clusters.flat_map(|(folder, _)| path::upwards(folder)).collect();
+        let mut found: HashMap<String, Option<Text>> = HashMap::default();
+        for (candidate, file) in
+            candidates.iter().filter(|(_, file)| !folders.is_empty() && reader.mentions(*file, &["strimzi"]))
+        {
+            let releases: Vec<Text> = match candidate.role {
+                Role::Script => reader.script(*file).commands.iter().filter_map(of_command).collect(),
+                Role::Yaml if reader.mentions(*file, &[CHART, IMAGE]) => objects
+                    .values(reader, *file)
+                    .iter()
+                    .flat_map(|root| root.walk())
+                    .filter_map(|(_, value)| of_value(value))
+                    .collect(),
+                _ => continue,
+            };
+            let top = path::upwards(path::parent(&candidate.path)).find(|folder| folders.contains(folder));
+            for release in releases {
+                let known =
+                    found.entry(top.unwrap_or("").to_owned()).or_insert_with(|| Some(release.clone()));
+                known.take_if(|known| known.as_str() != release.as_str());
+            }
+        }
+        Installed(found)
+    }
+
+    pub(super) fn near(&self, folder: &str) -> Option<&Text> {
+        path::upwards(folder).chain([""]).find_map(|top| self.0.get(top))?.as_ref()
+    }
+}
+
+/// From a chart or a download.
+fn of_command(command: &Command) -> Option<Text> {
+    let mut words =
+        command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains("strimzi"));
+    let downloaded = words.clone().find_map(|word| after(word, "/download/"));
+    let is_operator = words.any(|word| word.as_str().contains(CHART));
+    downloaded
+        .or_else(|| command.value("--version").map(|release| Text::decoded(release.as_str(), release.span())))
+        .filter(|_| is_operator)
+}
+
+/// From the operator's image, a download, or its chart in Flux, Argo CD, Kustomize, Helmfile or another chart.
+fn of_value(value: &Value) -> Option<Text> {
+    if let Some(text) = value.scalar() {
+        return after(text, IMAGE).or_else(|| after(text, "strimzi-kafka-operator/releases/download/"));
+    }
+    ["chart", "name", "url", "repoURL"].iter().find(|key| value.str(key).ends_with(CHART))?;
+    ["version", "targetRevision", "ref.tag", "ref.semver"].iter().find_map(|key| value.text(key))
+}
+
+/// The release that follows `start`.
+fn after(text: &Text, start: &str) -> Option<Text> {
+    let (before, rest) = text.as_str().split_once(start)?;
+    let from = before.len() + start.len();
+    Some(text.slice().range(from..from + rest.find(['/', '@']).unwrap_or(rest.len())).to_text())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reads_releases() {
+        for (line, release) in [
+            ("helm install strimzi strimzi/strimzi-kafka-operator --version 0.43.0 -n kafka", Some("0.43.0")),
+            (
+                "kubectl apply -f https://github.com/strimzi/strimzi-kafka-operator/releases/download/0.45.1/x.yaml",
+                Some("0.45.1"),
+            ),
+            ("helm install strimzi strimzi/strimzi-kafka-operator --version=0.46.0", Some("0.46.0")),
+            ("helm install strimzi strimzi/strimzi-kafka-operator", None),
+            ("helm install cleaner strimzi/strimzi-drain-cleaner --version 1.2.0", None),
+        ] {
+            let script = script::parse_script(Sources::default().add("up.sh", line), line.as_bytes());
+            let found = script.commands.iter().find_map(of_command);
+            assert_eq!(found.as_ref().map(Text::as_str), release, "{line}");
+        }
+    }
+}
