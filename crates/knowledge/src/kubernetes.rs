@@ -1,12 +1,21 @@
 //! What Kubernetes and Strimzi do on their own.
 
+use crate::kafka::base64;
 use crate::kafka::version::VersionSet;
 
 /// Each pod of a StatefulSet has its name in this label.
 pub const POD_NAME_LABEL: &str = "statefulset.kubernetes.io/pod-name";
 
+/// It has its number in this one.
+pub const POD_INDEX_LABEL: &str = "apps.kubernetes.io/pod-index";
+
 /// By these labels, each pod can have a Service of its own.
-pub const POD_LABELS: [&str; 2] = [POD_NAME_LABEL, "apps.kubernetes.io/pod-index"];
+pub const POD_LABELS: [&str; 2] = [POD_NAME_LABEL, POD_INDEX_LABEL];
+
+/// The text of a value under `data` in a Secret.
+pub fn decoded(value: &str) -> Option<String> {
+    String::from_utf8(base64::decode(&base64::BASIC, &value.replace(['\r', '\n'], ""))?).ok()
+}
 
 /// Does Strimzi leave this setting out, because it makes it itself?
 pub fn is_dropped(key: &str, versions: VersionSet) -> bool {

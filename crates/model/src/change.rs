@@ -112,7 +112,7 @@ const SIGNS: [Sign; 11] = [
     |model, node| {
         let kind = match &node.member {
             Some(member) => (member.first == node.at).then(|| format!("{:?}", member.operator)),
-            None => model.is_pod(node).then(|| format!("{:?}", (node.is_broker(), node.is_controller()))),
+            None => model.is_pod(node).then(|| format!("{:?}", (node.is_broker(), node.is_controller(), model.ordinal(node).unwrap_or(0)))),
         };
         Vec::from_iter(kind.map(|kind| format!("{} {kind}", node.folder)))
     },
@@ -182,8 +182,9 @@ fn addresses(node: &Node) -> impl Iterator<Item = String> {
 }
 
 /// Its name without any folder.
-fn own_name<'m>(model: &'m Model, node: &'m Node) -> &'m str {
-    model
-        .process_of(node)
-        .map_or(reading::source::path::file_name(&node.name), |process| process.name.as_str())
+fn own_name(model: &Model, node: &Node) -> String {
+    match model.process_of(node) {
+        Some(process) => process.instance.numbered_name().unwrap_or_else(|| process.name.to_string()),
+        None => reading::source::path::file_name(&node.name).to_owned(),
+    }
 }

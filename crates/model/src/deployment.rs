@@ -146,6 +146,10 @@ pub struct Process {
     pub memory: Option<Text>,
     /// It has `pre_start` steps, which may prepare its volumes.
     pub is_prepared: bool,
+    /// The containers that run before it, in order, if they can leave files for it.
+    pub preparations: Vec<Process>,
+    /// The volumes that it may share with these: where each is mounted, and its name with the folder in it.
+    pub shared_volumes: Vec<(String, String)>,
     /// Its Dockerfile, if it is a tool or a known program. A node has its own.
     pub built: Option<Box<Built>>,
     /// It creates topics, and then it ends.
@@ -276,6 +280,8 @@ impl Process {
             read_only: None,
             memory: None,
             is_prepared: false,
+            preparations: Vec::new(),
+            shared_volumes: Vec::new(),
             built: None,
             is_job: false,
             is_stray_template: false,

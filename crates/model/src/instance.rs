@@ -21,13 +21,17 @@ pub struct Workload {
     pub is_template: bool,
 }
 
-/// One running copy of a workload: a container or a pod. Its processes share `localhost`. So far, one instance stands for all copies.
+/// One running copy of a workload: a container or a pod. Its processes share `localhost`.
+///
+/// An instance without an `ordinal` stands for all copies, and what tells them apart is a hole.
 #[derive(Debug)]
 pub struct Instance {
     /// What it is a copy of.
     pub workload: Arc<Workload>,
-    /// Its name, which is also that of its main process.
+    /// The name of its workload, which is also that of its main process.
     pub name: Text,
+    /// Its number, if each copy has an instance of its own, as the pods of a StatefulSet do.
+    pub ordinal: Option<u32>,
     /// Whose addresses and ports it has.
     pub networking: Networking,
     /// The keys of the networks that it is on.
@@ -115,9 +119,15 @@ impl Workload {
 impl Instance {
     /// An instance with the name of its workload, which nobody reaches yet.
     pub fn of(workload: Workload) -> Instance {
+        Instance::copy_of(Arc::new(workload), None)
+    }
+
+    /// The same for one of several copies.
+    pub fn copy_of(workload: Arc<Workload>, ordinal: Option<u32>) -> Instance {
         Instance {
             name: workload.name.clone(),
-            workload: Arc::new(workload),
+            ordinal,
+            workload,
             networking: Networking::Own,
             networks: Vec::new(),
             endpoints: Vec::new(),
@@ -127,6 +137,16 @@ impl Instance {
             extra_hosts: Vec::new(),
             links: Vec::new(),
         }
+    }
+
+    /// `kafka-0`, if it has a number. This is also its host name.
+    pub fn numbered_name(&self) -> Option<String> {
+        Some(format!("{}-{}", self.name, self.ordinal?))
+    }
+
+    /// Are both copies of one workload?
+    pub fn is_sibling_of(&self, other: &Instance) -> bool {
+        Arc::ptr_eq(&self.workload, &other.workload)
     }
 
     /// Is it on one network with all other instances of its platform?

@@ -30,6 +30,7 @@ mod processes;
 mod release;
 mod saved;
 mod scripts;
+mod siblings;
 mod stack;
 pub mod storage;
 mod table;

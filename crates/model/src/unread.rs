@@ -35,6 +35,8 @@ pub enum Form {
     Resource(String),
     /// A pod that runs Kafka in an unknown image or with unknown settings.
     Pod,
+    /// The `replicas` of a StatefulSet, which are more than this many.
+    ManyPods(u32),
     /// A manifest that is not valid YAML, with the reason and the construct around the fault.
     BrokenManifest(String, Option<Span>),
     /// The hosts of Ansible.

@@ -86,11 +86,7 @@ impl Baseline {
         let known = |d: &Diagnostic| Known {
             code: d.rule().to_owned(),
             file: path_base.path(sources.name(d.primary.span.file)).into_owned(),
-            node: d
-                .fingerprint_node
-                .as_ref()
-                .or(d.nodes.first())
-                .map(|name| path::file_name(name).to_owned()),
+            node: d.owner().map(str::to_owned),
             key: d.keys.first().cloned(),
             other_keys: d.keys.iter().skip(1).cloned().collect(),
             severity: Some(d.severity.name().to_owned()),

@@ -82,6 +82,8 @@ pub struct Diagnostic {
     pub client: Option<usize>,
     /// Names of the nodes concerned, unique in the report.
     pub nodes: Vec<String>,
+    /// The same with the name of its workload for each pod, if there are pods. Settings and baselines know these names.
+    pub workloads: Vec<String>,
     /// Kafka keys concerned; the first is the one under the primary label.
     pub keys: Vec<String>,
     /// The name of the user's own rule that it breaks (KL904).
@@ -94,8 +96,6 @@ pub struct Diagnostic {
     pub former_fingerprint: Option<u64>,
     /// The file under which baselines know it, if that may not be the file of its primary label.
     pub fingerprint_file: Option<FileId>,
-    /// The name under which baselines and settings know its nodes, if that is not the name of the first one.
-    pub fingerprint_node: Option<String>,
 }
 
 /// What a label can point at.
@@ -146,13 +146,13 @@ impl Diagnostic {
             cluster: None,
             client: None,
             nodes: Vec::new(),
+            workloads: Vec::new(),
             keys: Vec::new(),
             policy: None,
             fixes: Vec::new(),
             fingerprint: 0,
             former_fingerprint: None,
             fingerprint_file: None,
-            fingerprint_node: None,
         }
     }
 
@@ -290,6 +290,12 @@ impl Diagnostic {
         self.policy.as_deref().unwrap_or(self.code.id())
     }
 
+    /// The node or workload under which baselines know it. Only the last part of the name counts: the rest depends on the PATH that was
+    /// given.
+    fn owner(&self) -> Option<&str> {
+        self.workloads.first().or(self.nodes.first()).map(|name| path::file_name(name))
+    }
+
     /// Every label, the primary one first.
     pub fn labels(&self) -> impl Iterator<Item = (&Label, bool)> {
         std::iter::once((&self.primary, true)).chain(self.related.iter().map(|l| (l, false)))
@@ -331,16 +337,15 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
     for d in diagnostics {
         let path = path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)));
         let former = secrets::clean(d, &secrets);
-        let nodes = d.fingerprint_node.as_ref().map_or(d.nodes.as_slice(), std::slice::from_ref);
-        d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, nodes, &[key])));
-        d.fingerprint = number(fingerprint(d.rule(), &path, nodes, &d.keys));
+        d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, d.owner(), &[key])));
+        d.fingerprint = number(fingerprint(d.rule(), &path, d.owner(), &d.keys));
     }
 }
 
 /// Do two messages only differ by the project, in which each has a service of the same name?
 fn says_the_same(a: &Diagnostic, b: &Diagnostic) -> bool {
     let with_service = |d: &Diagnostic| {
-        let node = d.nodes.first()?;
+        let node = d.workloads.first().or(d.nodes.first())?;
         Some(d.message.replace(node, node.rsplit(['/', ':']).next()?))
     };
     a.message == b.message
@@ -348,12 +353,10 @@ fn says_the_same(a: &Diagnostic, b: &Diagnostic) -> bool {
 }
 
 /// A hash of rule, path, node and key, never of a value, which may be a secret. FNV-1a, because it must not
-/// change. Only the last part of the node's name counts: the rest depends on the PATH that was given, and the
-/// path already covers it.
-fn fingerprint(rule: &str, path: &str, nodes: &[String], keys: &[String]) -> u64 {
+/// change.
+fn fingerprint(rule: &str, path: &str, node: Option<&str>, keys: &[String]) -> u64 {
     let mut hash = mix(0xcbf2_9ce4_8422_2325, rule.as_bytes());
     hash = mix(hash, path.as_bytes());
-    let node = nodes.first().map(|name| path::file_name(name));
     for part in node.into_iter().chain(keys.first().map(String::as_str)) {
         hash = mix(mix(hash, b"\0"), part.as_bytes());
     }

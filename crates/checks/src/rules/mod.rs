@@ -38,6 +38,7 @@ mod revision;
 mod routes;
 mod samples;
 mod security;
+mod siblings;
 mod sizes;
 mod startup;
 mod storage;
@@ -159,10 +160,11 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     samples::explain(&mut found, &model);
     // These say nothing about the files alone, and have their own advice about data.
     if let Some(mut of_change) = of_change {
+        platform::kubernetes::changes::leave_to_strimzi(&mut of_change, &model, &groups);
         consequences::silence(&mut of_change, &sources);
         found.append(&mut of_change);
     }
-    platform::kubernetes::operators::merge(&mut found, &model, &groups);
+    siblings::merge(&mut found, &model);
     trace::to_origins(&mut found, &sources);
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));
@@ -203,10 +205,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
 
 /// Do the settings ignore this finding for one of its files or nodes?
 fn ignored_here(d: &Diagnostic, sources: &Sources, settings: &Settings) -> bool {
-    settings
-        .node_ignores
-        .iter()
-        .any(|i| d.nodes.iter().chain(&d.fingerprint_node).any(|node| i.covers(d, node)))
+    settings.node_ignores.iter().any(|i| d.nodes.iter().chain(&d.workloads).any(|node| i.covers(d, node)))
         || settings.path_ignores.iter().any(|i| {
             d.labels().any(|(l, _)| i.covers(d, &settings.path_base.path(sources.name(l.span.file))))
         })

@@ -29,11 +29,14 @@ pub fn only_leads_to_entrypoint(script: &Script) -> bool {
 }
 
 fn changes_nothing(command: &Command) -> bool {
-    const HARMLESS: [&str; 19] = [
+    const HARMLESS: [&str; 22] = [
         ":",
         "[",
         "[[",
         "break",
+        "expr",
+        "rev",
+        "seq",
         "cub",
         "cut",
         "date",

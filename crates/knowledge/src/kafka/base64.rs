@@ -8,11 +8,11 @@ const JAVA: GeneralPurposeConfig = GeneralPurposeConfig::new()
     .with_decode_allow_trailing_bits(true)
     .with_decode_padding_mode(DecodePaddingMode::Indifferent);
 
-pub(super) static BASIC: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, JAVA);
-pub(super) static URL_SAFE: GeneralPurpose = GeneralPurpose::new(&alphabet::URL_SAFE, JAVA);
+pub(crate) static BASIC: GeneralPurpose = GeneralPurpose::new(&alphabet::STANDARD, JAVA);
+pub(crate) static URL_SAFE: GeneralPurpose = GeneralPurpose::new(&alphabet::URL_SAFE, JAVA);
 
 /// The bytes of `text`; `None` if Java rejects it.
-pub(super) fn decode(variant: &GeneralPurpose, text: &str) -> Option<Vec<u8>> {
+pub(crate) fn decode(variant: &GeneralPurpose, text: &str) -> Option<Vec<u8>> {
     let has_short_padding = text.ends_with('=') && !text.len().is_multiple_of(4);
     variant.decode(text).ok().filter(|_| !has_short_padding)
 }

@@ -4,7 +4,7 @@
 
 pub mod accepted_values;
 pub mod address;
-mod base64;
+pub(crate) mod base64;
 pub mod catalog;
 pub mod class;
 pub mod cluster_id;

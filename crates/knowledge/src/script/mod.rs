@@ -17,7 +17,6 @@ mod heredoc;
 mod kafka_tools;
 mod keytool;
 mod makefile;
-mod node_id;
 mod parse;
 mod paths;
 mod possible_edits;
@@ -193,7 +192,7 @@ pub struct Script {
 /// What is known about the shell that runs a script, and how closely it is followed.
 #[derive(Debug, Clone, Copy, Default)]
 pub struct Shell<'v> {
-    /// The variables in its environment.
+    /// The variables in its environment. A name with a `/` in front is a file, with what `$(cat FILE)` gives.
     pub variables: &'v [(Text, Text)],
     /// Nobody sets others, so `${NAME:-default}` has its default.
     pub has_no_others: bool,

@@ -7,6 +7,7 @@ mod files;
 mod invisible;
 mod neighbour;
 mod node;
+mod preparation;
 mod process;
 mod program;
 mod run;
@@ -16,7 +17,7 @@ mod view;
 use std::sync::Arc;
 
 use crate::shared::prelude::*;
-use model::Document;
+use model::{Document, Instance, Phase};
 use process::{Containers, Stage};
 use reading::compose::Problem;
 
@@ -37,16 +38,28 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
         let Some(deployment) = deployments.get_mut(at) else { continue };
         let (place, first_own) = (place(stage.reader, deployment), stage.model.nodes.next());
         let is_complete = !deployment.problems.iter().any(hides_something);
-        for index in (0..deployment.processes.len())
-            .filter(|n| !operated.contains(&ProcessRef { deployment: at, process: *n }))
-        {
+        // The first pod of the last workload that has numbered ones, with the name of that workload.
+        let mut last: Option<(Arc<Instance>, String)> = None;
+        for index in 0..deployment.processes.len() {
             let Some(process) = deployment.processes.get(index) else { continue };
+            let (instance, own) = (Arc::clone(&process.instance), ProcessRef { deployment: at, process: index });
+            if operated.contains(&own) {
+                continue;
+            }
+            let is_main = process.phase == Phase::Main;
+            if is_main && let Some((_, name)) = last.as_ref().filter(|(first, _)| first.is_sibling_of(&instance)) {
+                stage.read_further(deployment, own, name, is_complete);
+                continue;
+            }
             let plain = path::join(path::parent(&place), process.name.as_str());
             let count = taken.entry(plain.clone()).or_insert(0);
             *count += 1;
             // A second service with this name in the folder comes from another file, so the name must say which one.
             let name = if *count == 1 { plain } else { format!("{place}:{}", process.name) };
-            stage.read(deployment, ProcessRef { deployment: at, process: index }, name, is_complete);
+            if is_main && instance.ordinal.is_some() {
+                last = Some((instance, name.clone()));
+            }
+            stage.read(deployment, own, name, is_complete);
         }
         client::drop_guesses(&mut stage.clients, deployment, stage.model.nodes.since(first_own));
         stage.model.clients.extend(stage.clients.drain(..).map(|(client, _)| client));

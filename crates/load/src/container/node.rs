@@ -38,6 +38,7 @@ pub(super) fn read(
         return None;
     }
     let is_guessed = !image_known && run.program != Program::Server && !container.is_foreign(run);
+    let name = process.instance.ordinal.map_or_else(|| name.to_owned(), |ordinal| format!("{name}-{ordinal}"));
     let mut node = Node {
         files: files_of(deployment, container),
         image,
@@ -47,7 +48,7 @@ pub(super) fn read(
         // Few nodes have more.
         cluster_ids: Vec::with_capacity(1),
         stack: stack(process, at, deployment),
-        ..Node::new(name, process.name.span(), &deployment.folder, image.versions)
+        ..Node::new(&name, process.name.span(), &deployment.folder, image.versions)
     };
     let found = if run.program == Program::Server {
         by_hand(reader, &mut node, container, run)
@@ -68,6 +69,7 @@ pub(super) fn read(
     node.is_written_by_script =
         run.program == Program::Server && !run.script.edits.is_empty() && !deployment.is_kubernetes();
     node.settings.shrink();
+    node.cluster_ids.extend(container.formatted_with.iter().cloned());
     for format in &run.script.formats {
         node.cluster_ids.extend(commands::cluster_id(format));
         node.formats.push(format.clone());
@@ -84,6 +86,8 @@ fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {
         Networking::Own | Networking::Flat | Networking::Bridge(_) | Networking::Isolated(_) => {
             Stack::Container
         }
+        // Each pod may be on another machine.
+        Networking::Host(_) if process.instance.ordinal.is_some() => Stack::Unknown,
         Networking::Host(_) => Stack::HostOfProject(at.deployment),
         _ => process
             .joined()

@@ -4,8 +4,7 @@
 //! that file, not the environment; and only the image's own entrypoint maps variables to settings.
 
 use super::run::Program;
-use super::view::Container;
-use super::{client, invisible, neighbour, node, program, tools};
+use super::{client, invisible, neighbour, node, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
 use model::{Form, Topic, Unread};
@@ -29,6 +28,21 @@ pub(super) struct Stage<'s, 'r> {
 }
 
 impl Stage<'_, '_> {
+    /// Reads a pod after the first of its workload. It only adds a node: all else is the same in each pod.
+    pub(super) fn read_further(&mut self, deployment: &Deployment, at: ProcessRef, name: &str, is_complete: bool) {
+        let Some(process) = deployment.processes.get(at.process) else { return };
+        let (variables, invisible) = invisible::take_out(&process.environment);
+        let container = preparation::prepared(self.reader, process);
+        let run = program::run(self.reader, &container);
+        let environment = container.environment(&variables, &run);
+        let node = node::read(self.reader, deployment, at, &container, &environment, &run, name);
+        if let Some(mut node) = node.filter(|node| !node::is_blank(process, node)) {
+            node.entry.iter_mut().for_each(|entry| entry.complete &= is_complete);
+            node.invisible = invisible;
+            self.model.add(node);
+        }
+    }
+
     /// Adds what process `at` runs. `is_complete`: all files of its deployment could be parsed, so it lacks nothing.
     pub(super) fn read(
         &mut self,
@@ -43,7 +57,7 @@ impl Stage<'_, '_> {
             return;
         };
         let (variables, invisible) = invisible::take_out(&process.environment);
-        let container = Container::new(reader, process);
+        let container = preparation::prepared(reader, process);
         let run = program::run(reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(reader, deployment, at, &container, &environment, &run, &name);

@@ -22,7 +22,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     if words.is_empty() {
         return Run { program: Program::Standard, ..Run::default() };
     }
-    let (mut program, seen, more_variables) = Look::all(reader, container, false);
+    let (mut program, seen, more_variables) = Look::at_start(reader, container);
     let entrypoint = words.iter().position(|w| mentions_entrypoint(&comments::blank("", w.as_str())));
     if entrypoint.is_some() {
         program = Program::Standard;
@@ -118,6 +118,13 @@ struct Look<'l, 'r, 'c> {
 }
 
 impl Look<'_, '_, '_> {
+    /// A pod with a number works out who it is, so its loops, sums and branches are followed, unless that takes too long.
+    fn at_start(reader: &mut Reader<'_>, container: &Container<'_>) -> (Program, Script, Option<Gap>) {
+        let followed = container.process.instance.ordinal.map(|_| Look::all(reader, container, true));
+        let followed = followed.filter(|(program, ..)| *program >= Program::Standard);
+        followed.unwrap_or_else(|| Look::all(reader, container, false))
+    }
+
     fn all(
         reader: &mut Reader<'_>,
         container: &Container<'_>,

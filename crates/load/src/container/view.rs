@@ -9,6 +9,7 @@ use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::{mentions_entrypoint, replaces_scripts};
 use knowledge::image::{self, Environment, Family, Image};
+use knowledge::kafka::cluster_id::ClusterId;
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
 use reading::container::Words;
@@ -23,6 +24,10 @@ pub(super) struct Container<'s> {
     pub(super) dockerfile: Option<FileId>,
     /// Entrypoint and command, unless both are those of the image.
     pub(super) words: Vec<Text>,
+    /// The files that init containers have written for it.
+    pub(super) prepared: Vec<Mount>,
+    /// The cluster ids with which these format its directories.
+    pub(super) formatted_with: Vec<ClusterId>,
 }
 
 impl<'s> Container<'s> {
@@ -41,12 +46,12 @@ impl<'s> Container<'s> {
             (None, None) => own_program(process).into_iter().collect(),
         };
         words.extend(command.unwrap_or_default());
-        Container { process, built, dockerfile, words }
+        Container { process, built, dockerfile, words, prepared: Vec::new(), formatted_with: Vec::new() }
     }
 
     /// Files in it that come from elsewhere: a mount hides files that the Dockerfile copied.
     pub(super) fn mounts(&self) -> impl Iterator<Item = &Mount> {
-        self.process.mounts.iter().chain(self.built.iter().flat_map(|b| &b.files))
+        self.process.mounts.iter().chain(&self.prepared).chain(self.built.iter().flat_map(|b| &b.files))
     }
 
     /// The mount that provides `path`: at exactly this path, or at a folder above it.
@@ -129,7 +134,14 @@ impl<'s> Container<'s> {
             let value = value.as_ref().map_or_else(|| Text::hole(name.span()), placeholder::unknown);
             (name, value)
         });
-        all.collect()
+        let at = self.process.name.span();
+        let host = self.process.instance.numbered_name().filter(|_| self.process.variable("HOSTNAME").is_none());
+        let host = host.map(|name| (Text::decoded("HOSTNAME", at), Text::decoded(name, at)));
+        let files = self.prepared.iter().filter_map(|file| match &file.source {
+            MountSource::Content(text) => Some((file.target.clone(), text.slice().trim().to_text())),
+            _ => None,
+        });
+        all.chain(host).chain(files).collect()
     }
 
     /// See [`model::Node`].

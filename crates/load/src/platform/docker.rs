@@ -88,6 +88,8 @@ fn process(service: Service) -> Process {
         is_prepared: service.is_prepared,
         built: None,
         is_job: false,
+        preparations: Vec::new(),
+        shared_volumes: Vec::new(),
         is_stray_template: false,
         scram_users: Vec::new(),
         switches: service.switches,

@@ -15,6 +15,40 @@ pub(crate) fn expanded<'v>(value: &Text, earlier: impl Fn(&str) -> Option<&'v Te
     replaced(value, "$(", ")", |name| earlier(name).filter(|known| known.as_str().len() <= LONGEST))
 }
 
+/// A word of a pod's command as the kubelet passes it on: `$$` is `$`, and `$(NAME)` stays unless the container has such a `variable`,
+/// whose value may be unknown.
+///
+/// Source: `Expand` in Kubernetes' `third_party/forked/golang/expansion/expand.go`.
+pub(crate) fn in_command<'v>(word: &Text, variable: impl Fn(&str) -> Option<Option<&'v Text>>) -> Text {
+    let mut out = Text::at(word.span());
+    let (text, mut done, mut at) = (word.as_str(), 0, 0);
+    while let Some((before, after)) = text.get(at..).and_then(|rest| rest.split_once('$')) {
+        let start = at + before.len();
+        at = start + 1;
+        if after.starts_with('$') {
+            out.push(word.slice().range(done..at));
+            at += 1;
+            done = at;
+        } else if let Some(inside) = after.strip_prefix('(') {
+            let Some((name, _)) = inside.split_once(')') else { break };
+            at = start + "$()".len() + name.len();
+            let Some(value) = variable(name) else { continue };
+            out.push(word.slice().range(done..start));
+            let span = word.slice().range(start..at).span();
+            match value.filter(|value| value.as_str().len() <= LONGEST) {
+                Some(value) => out.push_use(value.slice(), Use { span, name: name.into() }),
+                None => out.push_hole(span),
+            }
+            done = at;
+        }
+    }
+    if done == 0 {
+        return word.clone();
+    }
+    out.push(word.slice().range(done..text.len()));
+    out
+}
+
 /// With the `known` values in place of `$NAME` and `${NAME}`, and `$` for `$$`.
 pub(crate) fn with_variables<'v>(value: &Text, known: impl Fn(&str) -> Option<&'v Text>) -> Text {
     let mut out = Text::at(value.span());
@@ -50,7 +84,7 @@ fn replaced<'v>(value: &Text, open: &str, close: &str, known: impl Fn(&str) -> O
             text.get(start..).and_then(|name| name.find(close)).map_or(end, |at| start + at + close.len());
         let name =
             text.get(start + open.len()..after).and_then(|name| name.strip_suffix(close)).unwrap_or("");
-        match known(name).filter(|found| found.known().is_some()) {
+        match known(name) {
             Some(found) => {
                 out.push_use(found.slice(), Use { span: rest.range(start..after).span(), name: name.into() })
             }

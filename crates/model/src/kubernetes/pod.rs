@@ -67,6 +67,8 @@ pub struct Pod {
     pub service_links: Vec<ServiceLink>,
     /// The keys that its variables take from a ConfigMap or Secret which does not have them.
     pub missing_keys: Vec<MissingKey>,
+    /// The cluster id that it takes from a Secret, with the place of the variable. It is compared, and never shown.
+    pub secret_cluster_id: Option<(Span, String)>,
     /// What is mounted in the node's container.
     pub volumes: Vec<PodVolume>,
     /// A template or a patch may give it other volumes.
@@ -89,7 +91,7 @@ impl Pod {
         node.entry.is_some() || !self.may_change(node)
     }
 
-    /// Does each of its copies have a Service of its own?
+    /// Does it have a Service that leads to no other pod?
     pub fn has_own_services(&self) -> bool {
         self.services.iter().any(|service| service.is_for_one_pod())
     }
@@ -113,13 +115,22 @@ impl Pod {
     }
 }
 
-/// Pods that are numbered from 0 on, each with a name of its own.
+/// Pods that are numbered, each with a name of its own.
 #[derive(Debug)]
 pub struct StatefulSet {
     /// Its name, with which those of its pods begin.
     pub name: Text,
     /// The Service that gives the pods their names.
     pub service: Text,
+    /// The number of its first pod: `ordinals.start`, or 0.
+    pub first: u32,
+}
+
+impl StatefulSet {
+    /// The number of the pod whose name `host` begins with: 2 for `kafka-2.kafka`.
+    pub fn ordinal_in(&self, host: &str) -> Option<u32> {
+        host.split('.').next()?.strip_prefix(self.name.as_str())?.strip_prefix('-')?.parse().ok()
+    }
 }
 
 /// The command of one container.

@@ -14,7 +14,7 @@ use reading::source::Span;
 /// What a deployment has in Kubernetes, beyond its processes.
 #[derive(Debug)]
 pub struct Resources {
-    /// One for each workload, in the order of their processes.
+    /// One for each instance, in the order of their processes.
     pub pods: Vec<Pod>,
     /// Its Services.
     pub services: Vec<Arc<Service>>,

@@ -24,7 +24,7 @@ pub struct PodVolume {
 /// What keeps the files of a volume. A name may have holes.
 #[derive(Debug)]
 pub enum Backing {
-    /// A claim, as `name` or `namespace/name`. For a claim template, it is that of the first pod.
+    /// A claim, as `name` or `namespace/name`. If one instance stands for all pods, it is that of the first.
     Claim(String),
     /// `hostPath`: this folder of the machine.
     Machine(String),

@@ -35,12 +35,6 @@ impl Model {
         node.process.is_some_and(|at| !self.is_joined(at))
     }
 
-    /// How many containers or pods run the node; `None` if that is unknown.
-    pub fn copies(&self, node: &Node) -> Option<u32> {
-        let replicas = node.process.and_then(|at| self.process(at)?.workload().count.as_ref());
-        replicas.map_or(Some(1), |replicas| replicas.number())
-    }
-
     /// Does the service have a container with its own addresses?
     pub fn has_own_container(&self, at: ProcessRef) -> bool {
         self.process(at).is_some_and(|s| s.has_own_addresses())

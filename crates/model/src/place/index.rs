@@ -179,6 +179,11 @@ impl Places {
                 let at = (p, *process);
                 let instance =
                     process.and_then(|process| deployment.processes.get(process)).map(|own| &own.instance);
+                // The first pod of a workload stands for those that share a name with it.
+                let is_known = |last: &Answerer| {
+                    let other = last.1.filter(|_| last.0 == p).and_then(|at| deployment.processes.get(at));
+                    *last == at || instance.zip(other).is_some_and(|(own, other)| own.is_sibling_of(&other.instance))
+                };
                 let keys = instance.into_iter().flat_map(|instance| &instance.networks);
                 let shared = keys
                     .filter(|key| on.as_deref().is_none_or(|on| on == *key))
@@ -187,7 +192,7 @@ impl Places {
                 for index in shared.map(Some).chain(flat) {
                     let network = self.networks.entry(index).or_default();
                     match network.get_mut(name) {
-                        Some(called) if called.last() == Some(&at) => {}
+                        Some(called) if called.last().is_some_and(is_known) => {}
                         Some(called) => called.push(at),
                         None => drop(network.insert(name.clone(), vec![at])),
                     }

@@ -37,13 +37,15 @@ impl Model {
         (name_of(process) == Some(name)).then_some(ProcessRef { deployment, process })
     }
 
-    /// The only process of a deployment that other containers know by this name.
+    /// The only process of a deployment that other containers know by this name. Of the pods of one workload, it is the first.
     pub fn process_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
         let (first, others) =
             self.places.deployments.get(deployment)?.called(&address::lower(host)).split_first()?;
+        let instance = |process| Some(&self.process(ProcessRef { deployment, process })?.instance);
+        let own = instance(first.process?)?;
         others
             .iter()
-            .all(|other| other.process == first.process)
+            .all(|other| other.process.and_then(instance).is_some_and(|other| other.is_sibling_of(own)))
             .then_some(ProcessRef { deployment, process: first.process? })
     }
 

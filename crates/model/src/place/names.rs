@@ -6,6 +6,7 @@
 
 use std::borrow::Cow;
 
+use super::index::Called;
 use crate::deployment::Process;
 use crate::node::Node;
 use crate::stack::Stack;
@@ -90,7 +91,9 @@ impl Model {
                         || self.process(ProcessRef { process: other, ..at }).is_some_and(is_met)
                 })
             });
-            if let Some(called) = reachable.next() {
+            // The name of a Service leads to each of its pods, so also to the one that asks.
+            let is_own = |called: &&Called| called.process == Some(at.process) && process.instance.ordinal.is_some();
+            if let Some(called) = found.iter().find(is_own).or_else(|| reachable.next()) {
                 return self.behind(at.deployment, called.process);
             }
             if let Some(found) = self.in_other_deployment(at, wanted) {

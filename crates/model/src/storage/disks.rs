@@ -19,7 +19,7 @@ use reading::text::{HOLE, Text};
 pub enum Disk {
     /// A volume of the container engine, by its real name.
     Volume(String),
-    /// A claim of Kubernetes, as `name` or `namespace/name`. For a StatefulSet, it is that of the first pod.
+    /// A claim of Kubernetes, as `name` or `namespace/name`.
     Claim(String),
     /// The file system of the machine.
     Machine,

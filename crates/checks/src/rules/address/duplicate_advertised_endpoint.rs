@@ -47,7 +47,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 fn are_rivals(cx: &Context<'_>, a: &Advertiser<'_>, b: &Advertiser<'_>, host: &str, port: u16) -> bool {
     // Files with the same id are versions of one node, or KL101 reports them.
     let ids = a.node.id().zip(b.node.id());
-    if ids.is_none_or(|(a, b)| a == b) || !cx.model.together(a.node, b.node) {
+    // Pods are different nodes, whichever ids they get.
+    let are_pods = a.node != b.node && a.node.is_complete() && cx.model.are_siblings(a.node, b.node);
+    if ids.map_or(!are_pods, |(a, b)| a == b) || !cx.model.together(a.node, b.node) {
         return false;
     }
     let own = |x: &Advertiser<'_>| x.advertised.opened.port();

@@ -9,7 +9,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 /// All pods of a StatefulSet or Deployment get the same variables.
 fn several_pods(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
     let pod = cx.model.pod(node)?;
-    let replicas = pod.count.as_ref().filter(|_| !pod.may_change(node))?;
+    let is_shared = match cx.model.ordinal(node) {
+        Some(_) => cx.model.siblings(node).iter().all(|other| other.id() == node.id()),
+        None => !pod.may_change(node),
+    };
+    let replicas = pod.count.as_ref().filter(|_| is_shared)?;
     let count: u32 = replicas.number().filter(|n| *n > 1)?;
     let (id, setting) = (node.id()?, node.id_setting()?);
     let message = format!("node id {id} is used by all {count} pods of {node}");

@@ -71,6 +71,11 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Diagnostic {
             "this pod looks like a Kafka node, but its image or its settings are unknown",
             "If the image is your own, name its base image in kraftlint.toml, under [images]. Check the pod together with its ConfigMaps.",
         ),
+        Form::ManyPods(most) => unread(
+            "replicas",
+            &format!("this StatefulSet has more than {most} pods, so their ids and addresses were not checked"),
+            "The settings that all pods share were checked. To check the rest, run kraftlint on a copy with fewer replicas.",
+        ),
         Form::Inventory => {
             unread("inventory", "the hosts of this Ansible inventory were not checked", RENDER_FILES)
         }

@@ -11,7 +11,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.members() {
         // With a negative id, a ZooKeeper broker gets one automatically.
         let Some(id) = node.id().filter(|id| *id >= 0) else { continue };
-        by_id.entry(id).or_default().push(node);
+        // KL608 reports an id that all pods of a workload share.
+        let same = by_id.entry(id).or_default();
+        let is_shared = || cx.model.siblings(node).iter().all(|other| other.id() == Some(id));
+        if !same.last().is_some_and(|last| cx.model.are_siblings(last, node) && is_shared()) {
+            same.push(node);
+        }
     }
     for (id, nodes) in by_id {
         let rivals = rivals(cx, &nodes);

@@ -81,18 +81,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     out.push(finding);
 }
 
-/// Is the voter a pod of the node's own StatefulSet, with a number that `replicas` does not reach?
+/// Is the voter a pod of the node's own StatefulSet, with a number that none of its pods has?
 fn has_no_pod(cx: &Context<'_>, from: &Node, voter: &Voter<'_>) -> bool {
     let is_beyond = || {
         let pod = cx.model.pod(from)?;
-        let count: u32 = pod.count.as_ref()?.as_str().parse().ok()?;
-        let number = voter
-            .host()?
-            .split('.')
-            .next()?
-            .strip_prefix(pod.set.as_ref()?.name.as_str())?
-            .strip_prefix('-')?;
-        Some(count > 0 && number.parse::<u32>().ok()? >= count)
+        let (set, count) = (pod.set.as_ref()?, cx.model.replicas(from)?);
+        let place = set.ordinal_in(voter.host()?)?.checked_sub(set.first);
+        Some(count > 0 && place.is_none_or(|place| place >= count))
     };
     is_beyond() == Some(true) && !cx.model.is_in_doubt(from, Aspect::Count, None)
 }
@@ -123,11 +118,10 @@ impl Controllers {
         let nodes: Vec<&Node> =
             cx.nodes(cluster).filter(|n| n.roles().is_none_or(|r| r.controller)).collect();
         let is_replicated = |node: &&Node| {
-            let replicas = node.process.and_then(|at| cx.model.process(at)?.workload().count.as_ref());
             let is_template =
                 node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
             node.id().is_none()
-                && (is_template || replicas.is_some_and(|r| !matches!(r.as_str().trim(), "0" | "1")))
+                && (is_template || cx.model.replicas(node).is_none_or(|count| count > 1))
         };
         Controllers {
             is_replicated: nodes.iter().any(is_replicated),
@@ -138,10 +132,6 @@ impl Controllers {
     /// Whether the voter, listed on node `from`, has a node in the cluster.
     fn answer(&self, cx: &OneCluster<'_>, from: &Node, voter: &Voter<'_>) -> bool {
         let is_here = |n: &Node| cx.cluster_of(n) == Some(cx.at);
-        let is_first_pod = |host: &str| {
-            let set = cx.model.pod(from).and_then(|pod| pod.set.as_ref());
-            set.is_some_and(|set| host.strip_suffix("-0") == Some(set.name.as_str()))
-        };
         if has_no_pod(cx, from, voter) {
             return false;
         }
@@ -149,7 +139,6 @@ impl Controllers {
             || self.ids.contains(&voter.id)
             || match leads_to(cx.model, from, voter) {
                 Resolved::Node(n) => is_here(n),
-                _ if voter.host().is_some_and(is_first_pod) => from.id().is_none(),
                 Resolved::Outside(host) => {
                     let mut claimed = cx.model.claimed(&host).iter().filter_map(|n| cx.model.node(*n));
                     self.ids.contains(&None) && claimed.any(|n| is_here(n) && n.id().is_none())

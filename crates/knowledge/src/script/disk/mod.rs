@@ -87,6 +87,11 @@ impl Disk {
         self.find(&self.path(name)).is_some()
     }
 
+    /// The paths of the files that were written.
+    pub fn written(&self) -> Vec<String> {
+        self.files.iter().map(|(path, _)| path.clone()).collect()
+    }
+
     /// What is in a file now.
     pub fn read(&mut self, name: &str, original: &mut Original<'_>) -> Option<File> {
         let path = Some(self.path(name)).filter(|path| !is_pattern(path))?;

@@ -119,10 +119,26 @@ fn holds(command: &Command) -> Option<bool> {
         [_, _, other] if other.contains(['*', '?', '[']) => None,
         [one, "=" | "==", other] => Some(one == other),
         [one, "!=", other] => Some(one != other),
+        [one, operator, other] => compare_numbers(one, operator, other),
         _ => None,
     };
     match inside {
         ["!", rest @ ..] if !matches!(rest, [] | ["=" | "==" | "!=", _]) => compare(rest).map(|holds| !holds),
         _ => compare(inside),
     }
+}
+
+/// `[ $ID -lt 3 ]`. With a 0 in front, `[[` reads a number as octal and `[` does not.
+fn compare_numbers(one: &str, operator: &str, other: &str) -> Option<bool> {
+    let number = |text: &str| text.parse::<i64>().ok().filter(|number| number.to_string() == text);
+    let order = number(one)?.cmp(&number(other)?);
+    Some(match operator {
+        "-eq" => order.is_eq(),
+        "-ne" => order.is_ne(),
+        "-lt" => order.is_lt(),
+        "-le" => order.is_le(),
+        "-gt" => order.is_gt(),
+        "-ge" => order.is_ge(),
+        _ => return None,
+    })
 }

@@ -1,6 +1,7 @@
 //! Numbers that the shell computes, if commands are repeated: `$((9090 + i))`, `{1..3}` and `$(seq 1 3)`.
 
 use super::Parser;
+use super::repeat::field;
 use super::state::Simple;
 use super::word::Draft;
 use crate::script::Word;
@@ -58,30 +59,51 @@ impl Parser<'_, '_> {
         }
     }
 
-    /// Inserts the output of `$(seq 3)`, `$(seq 1 3)` or `$(hostname)`, if that follows and is known.
+    /// Inserts the output of `seq`, `expr`, `hostname`, `echo` or `cat` and of the filters behind it, if such a `$(…)` follows and is known.
     pub(super) fn known_output(&mut self, start: usize, draft: &mut Draft) -> bool {
-        let rest = self.rest().strip_prefix("$(").filter(|_| self.state.repeats());
-        let length = rest.and_then(|rest| rest.bytes().take(40).position(|b| b == b')'));
-        let Some(command) = rest.zip(length).and_then(|(rest, length)| rest.get(..length)) else {
-            return false;
-        };
-        let end = self.at + "$()".len() + command.len();
-        let texts = match command.split(' ').collect::<Vec<_>>().as_slice() {
-            ["seq", last] => self.sequence("1", last, start, end),
-            ["seq", first, last] => self.sequence(first, last, start, end),
-            ["hostname"] | ["hostname", "-s"] => self
-                .state
-                .variable("HOSTNAME")
-                .filter(|name| command == "hostname" || !name.text.as_str().contains('.'))
-                .map(|name| vec![name.text.clone()]),
-            _ => None,
-        };
+        let is_wanted = self.state.repeats() && self.depth < super::MAX_DEPTH;
+        let Some(length) = is_wanted.then(|| plain_substitution(self.rest())).flatten() else { return false };
+        let (from, end) = (self.at + "$(".len(), self.at + "$()".len() + length);
+        let all = self.source.range(from..from + length);
+        let mut stages = all.split(b'|').map(Slice::trim);
+        let Some(first) = stages.next() else { return false };
+        let texts = self.output(first, start, end).and_then(|texts| {
+            stages.try_fold(texts, |texts, filter| match texts.as_slice() {
+                [line] => Some(vec![Text::decoded(filtered(line.known()?, filter.as_str())?, self.span(start, end))]),
+                _ => None,
+            })
+        });
         let Some(texts) = texts.filter(|texts| texts.len() == 1 || self.quoting.splits()) else {
             return false;
         };
         self.at = end;
-        self.several(start, command, &texts, draft);
+        self.several(start, first.as_str(), &texts, draft);
         true
+    }
+
+    /// The lines that a command prints.
+    fn output(&mut self, command: Slice<'_>, start: usize, end: usize) -> Option<Vec<Text>> {
+        let program = command.as_str().split(' ').next()?;
+        (matches!(program, "seq" | "expr" | "hostname" | "echo" | "cat") && !command.as_str().contains('\''))
+            .then_some(())?;
+        let expanded = self.document(command, false, false);
+        let words: Vec<&str> = expanded.known()?.split(' ').map(|word| word.trim_matches('"')).collect();
+        let place = self.span(start, end);
+        let variable = |name: &str| Some(self.state.variable(name)?.text.clone());
+        let is_plain = |word: &str| word.starts_with(char::is_alphanumeric) && word.chars().all(|c| c.is_alphanumeric() || "-._".contains(c));
+        let line = match *words.as_slice() {
+            ["seq", last] => return self.sequence("1", last, start, end),
+            ["seq", first, last] => return self.sequence(first, last, start, end),
+            ["expr", one, "+", other] => {
+                Text::decoded((u64::from(one.parse::<u32>().ok()?) + u64::from(other.parse::<u32>().ok()?)).to_string(), place)
+            }
+            ["hostname"] => variable("HOSTNAME")?,
+            ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
+            ["echo", word] if is_plain(word) => Text::decoded(word, place),
+            ["cat", file] if file.starts_with('/') => variable(file)?,
+            _ => return None,
+        };
+        Some(vec![line])
     }
 
     fn sequence(&self, first: &str, last: &str, start: usize, end: usize) -> Option<Vec<Text>> {
@@ -104,4 +126,33 @@ fn range(first: &str, last: &str) -> Option<std::ops::RangeInclusive<i64>> {
         |text: &str| text.parse::<u16>().ok().filter(|number| number.to_string() == text).map(i64::from);
     let (first, last) = (number(first)?, number(last)?);
     (0..MOST_ROUNDS).contains(&(last - first)).then_some(first..=last)
+}
+
+/// The length of the command in the `$(…)` at the start of `text`, if it is short and has no other command inside.
+fn plain_substitution(text: &str) -> Option<usize> {
+    const LONGEST: usize = 120;
+    let (inside, mut depth) = (text.strip_prefix("$(")?, 0_usize);
+    let length = inside.bytes().take(LONGEST).position(|byte| {
+        depth += usize::from(byte == b'(');
+        byte == b')' && depth.checked_sub(1).map(|outer| depth = outer).is_none()
+    })?;
+    let command = inside.get(..length)?.replace("$((", "");
+    (!command.contains("$(") && !command.contains(['`', ';', '&', '<', '>', '\n'])).then_some(length)
+}
+
+/// What a filter makes of one line, for the usual ways to take the number from the name of a pod.
+fn filtered(line: &str, filter: &str) -> Option<String> {
+    if filter.starts_with("cut ") {
+        return Some(line.get(field(filter, line)?)?.to_owned());
+    }
+    // In double quotes, the shell would replace `$NF`.
+    let plain = filter.replace("\"-\"", "-").replace(['\'', ' '], "");
+    let digits = line.get(line.trim_end_matches(|c: char| c.is_ascii_digit()).len()..)?;
+    let part = match plain.as_str() {
+        "rev" => return Some(line.chars().rev().collect()),
+        "awk-F-{print$NF}" | "seds/.*-//" | "sed-es/.*-//" => line.rsplit('-').next()?,
+        "grep-o[0-9]*$" | "grep-o[0-9]\\+$" | "grep-oE[0-9]+$" | "grep-Eo[0-9]+$" if !digits.is_empty() => digits,
+        _ => return None,
+    };
+    Some(part.to_owned())
 }

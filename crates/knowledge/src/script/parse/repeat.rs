@@ -460,7 +460,7 @@ impl Parser<'_, '_> {
     }
 }
 
-/// `${t%%:*}` and `${t##*:}`, with one sign: the part of the text that stays.
+/// `${t%%:*}`, `${t##*:}` and `${t%,}`, with one sign: the part of the text that stays.
 pub(super) fn cut(text: &str, operator: &str) -> Option<Range<usize>> {
     let is_longest = operator.len() == 4;
     let sign = operator.trim_matches(['%', '#', '*']);
@@ -469,6 +469,8 @@ pub(super) fn cut(text: &str, operator: &str) -> Option<Range<usize>> {
     match operator.split_once(sign)? {
         ("%" | "%%", "*") => Some(0..nearest(is_longest).unwrap_or(text.len())),
         ("#*" | "##*", "") => Some(nearest(!is_longest).map_or(0, |at| at + sign.len())..text.len()),
+        ("%" | "%%", "") => Some(0..text.strip_suffix(sign).unwrap_or(text).len()),
+        ("#" | "##", "") => Some(usize::from(text.starts_with(sign))..text.len()),
         _ => None,
     }
 }

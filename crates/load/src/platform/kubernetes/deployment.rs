@@ -5,12 +5,12 @@ use std::sync::Arc;
 use super::groups::Group;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
-use super::{network_policies, operators, pods, processes, validation};
+use super::{network_policies, operators, ordinals, pods, processes, validation};
 use crate::shared::prelude::*;
 use knowledge::neighbour;
-use model::{Aspect, Doubt, Phase, Platform, Resources};
+use model::{Aspect, Doubt, Phase, Platform, Resources, Unread};
 
-pub(super) fn read<'m>(group: &'m Group<'m>) -> Deployment {
+pub(super) fn read<'m>(group: &'m Group<'m>, unread: &mut Vec<Unread>) -> Deployment {
     let services = Services::new(group);
     let mut workloads: Vec<Workload<'_>> =
         group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
@@ -42,15 +42,17 @@ pub(super) fn read<'m>(group: &'m Group<'m>) -> Deployment {
         ..Deployment::default()
     };
     for workload in &workloads {
-        let processes = processes::of(workload, &services, scaled.contains(workload.name.as_str()));
-        let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);
-        resources.pods.push(pods::read(workload, &services, &processes, deployment.processes.len() + main));
-        deployment.processes.extend(processes);
+        for processes in processes::of(workload, &services, scaled.contains(workload.name.as_str())) {
+            let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);
+            resources.pods.push(pods::read(workload, &services, &processes, deployment.processes.len() + main));
+            deployment.processes.extend(processes);
+        }
+        unread.extend(ordinals::too_many(workload));
         deployment.files.push(workload.object.file());
     }
     deployment.files.dedup();
     if !workloads.is_empty() {
-        deployment.other_endpoints = services.other_endpoints();
+        deployment.other_endpoints = services.other_endpoints(&deployment.processes);
         deployment.namespace = namespace(group, &workloads);
     }
     deployment.doubts.extend(Some(doubts(group, &workloads)).filter(|all| !all.is_empty()).map(Arc::from));

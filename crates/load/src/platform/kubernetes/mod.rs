@@ -11,6 +11,7 @@ mod kustomize;
 mod network_policies;
 pub(crate) mod objects;
 mod operators;
+mod ordinals;
 mod pods;
 mod processes;
 mod render;
@@ -54,9 +55,11 @@ pub(crate) fn read(
     let strimzi = Installed::find(reader, candidates, &objects);
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &strimzi);
     let groups = groups::of(&all, &objects);
+    let mut unread = Vec::new();
     let deployed =
-        Vec::from_iter(groups.iter().map(|group| (model.deployments.push(deployment::read(group)), group)));
+        Vec::from_iter(groups.iter().map(|group| (model.deployments.push(deployment::read(group, &mut unread)), group)));
     operators::add_nodes(&deployed, model);
+    reader.log.unread.append(&mut unread);
     let clusters = model.deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {
         Platform::Kubernetes(resources) => resources.strimzi.clusters.as_mut_slice(),
         _ => &mut [],

@@ -59,13 +59,14 @@ fn selector(selector: &Value) -> Option<Vec<(String, String)>> {
 fn rule(rule: &Value) -> Rule {
     let list = |key: &str| Some(rule.items(key)).filter(|list| !list.is_empty());
     let range = |port: &Value| port.port("port").map(|first| first..=port.port("endPort").unwrap_or(first));
+    let is_tcp = |port: &&Value| !matches!(port.str("protocol"), "UDP" | "SCTP");
     // Any pod may be in a namespace or in a block of addresses.
     let peer = |peer: &Value| {
         let labels = selector(peer.at("podSelector")).filter(|_| peer.has("podSelector"))?;
         Some(Peer { labels, is_local: !peer.has("namespaceSelector") })
     };
     Rule {
-        ports: list("ports").and_then(|ports| ports.iter().map(range).collect()),
+        ports: list("ports").and_then(|ports| ports.iter().filter(is_tcp).map(range).collect()),
         from: list("from").and_then(|peers| peers.iter().map(peer).collect()),
     }
 }

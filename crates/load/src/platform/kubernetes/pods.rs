@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::services::Services;
 use super::workload::{self, Workload};
-use super::{fixed, service_links, variables, volumes};
+use super::{fixed, ordinals, service_links, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::{Action, Pod, PodCommand, Probe, StatefulSet};
@@ -17,6 +17,7 @@ pub(super) fn read<'m>(
     main: usize,
 ) -> Pod {
     let Workload { group, object, spec, main: container, .. } = *workload;
+    let ordinal = processes.first().and_then(|process| process.instance.ordinal);
     let is_alone = spec.items("containers").len() == 1;
     let starts_one_by_one =
         object.is("StatefulSet") && object.root.str("spec.podManagementPolicy") != "Parallel";
@@ -46,7 +47,7 @@ pub(super) fn read<'m>(
             .collect(),
         set: stateful_set(workload),
         fixed: fixed::of_stateful_set(workload),
-        shell_variables: variables::unreplaced(container),
+        shell_variables: [variables::unreplaced(container), variables::unreplaced_in_sources(group, container)].concat(),
         name_variables: variables::with_pod_name(container),
         is_prepared: sets_owner(spec) || sets_owner(container) || spec.has("initContainers"),
         removes_lost_found: removes_lost_found(workload),
@@ -56,7 +57,7 @@ pub(super) fn read<'m>(
             .filter(|_| is_alone)
             .map(|pod| pod.labels("metadata.labels"))
             .unwrap_or_default(),
-        services: services.of(object).map(|(_, service)| Arc::clone(service)).collect(),
+        services: services.of_pod(object, ordinal).map(|(_, service)| Arc::clone(service)).collect(),
         service_links: processes
             .iter()
             .filter_map(|process| service_links::find(workload, services, process))
@@ -66,7 +67,8 @@ pub(super) fn read<'m>(
         } else {
             Vec::new()
         },
-        volumes: volumes::of(workload, container).map(volumes::Mounted::volume).collect(),
+        secret_cluster_id: variables::secret_cluster_id(group, container),
+        volumes: volumes::of(workload, container).map(|mounted| mounted.volume(ordinal)).collect(),
         may_get_volumes: object.is_template
             || ["volumes", "volumeMounts", "volumeClaimTemplates"]
                 .iter()
@@ -139,9 +141,9 @@ fn plain_file<'m>(workload: &'m Workload<'m>) -> Option<Text> {
 }
 
 fn stateful_set(Workload { object, spec, .. }: &Workload<'_>) -> Option<StatefulSet> {
-    // These change how names are resolved, or where the numbers begin.
-    let is_special = ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key))
-        || object.root.has("spec.ordinals");
+    // These change how names are resolved.
+    let is_special = ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
     let (name, service) = (object.root.text("metadata.name")?, object.root.text("spec.serviceName")?);
-    (object.is("StatefulSet") && !is_special && !object.is_template).then_some(StatefulSet { name, service })
+    let first = ordinals::first(object)?;
+    (object.is("StatefulSet") && !is_special && !object.is_template).then_some(StatefulSet { name, service, first })
 }

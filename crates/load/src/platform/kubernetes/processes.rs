@@ -1,10 +1,10 @@
-//! The containers of a workload, as the processes of one instance.
+//! The containers of a workload, as the processes of its instances.
 
 use std::sync::Arc;
 
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
-use super::{variables, volumes};
+use super::{ordinals, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::certificate;
@@ -14,18 +14,41 @@ use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::container::Words;
 use reading::jinja;
 
-/// `is_scaled`: an autoscaler changes the number of its pods.
-pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Vec<Process> {
+/// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
+pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Vec<Vec<Process>> {
+    let Workload { group, object, name, main, .. } = workload;
+    let may_scale =
+        group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
+    let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
+    let ordinals = ordinals::of(workload, count.as_ref());
+    let shared = Arc::new(model::Workload::new(name.clone(), count));
+    let mut instances =
+        ordinals.into_iter().map(|ordinal| Arc::new(instance(workload, services, Instance::copy_of(Arc::clone(&shared), ordinal))));
+    // What runs beside the main container is the same in each pod, so only the first one has it.
+    let first = instances.next().map(|instance| all_in(workload, &instance));
+    first.into_iter().chain(instances.map(|instance| vec![main_in(workload, &instance)])).collect()
+}
+
+fn main_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Process {
     let Workload { group, object, name, spec, main, .. } = workload;
-    let instance = Arc::new(instance(workload, services, is_scaled));
+    let named = |phase| Process::named(name.clone(), object.file(), Arc::clone(instance), phase);
+    let mut found = process(workload, main, named(Phase::Main));
+    if is_kafka(group, main) && !group.has_patches() {
+        let first = spec.items("initContainers").iter().filter(|container| !container.has("restartPolicy"));
+        found.preparations = first.map(|container| process(workload, container, named(Phase::Init))).collect();
+    }
+    found
+}
+
+fn all_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Vec<Process> {
+    let Workload { group, object, name, spec, main, .. } = workload;
     let own_name = |container: &Value| container.text("name").filter(|own| own.as_str() != name.as_str());
     let running = workload.containers.iter().filter_map(|container| {
-        let (name, phase) = if std::ptr::eq(*container, *main) {
-            (name.clone(), Phase::Main)
-        } else {
-            (own_name(container)?, Phase::Sidecar)
-        };
-        Some(process(workload, container, Process::named(name, object.file(), Arc::clone(&instance), phase)))
+        if std::ptr::eq(*container, *main) {
+            return Some(main_in(workload, instance));
+        }
+        let named = Process::named(own_name(container)?, object.file(), Arc::clone(instance), Phase::Sidecar);
+        Some(process(workload, container, named))
     });
     // The init containers that ask Kafka. A sidecar may answer on `localhost`, and a patch may change the address.
     let first = spec.items("initContainers");
@@ -39,7 +62,7 @@ pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_sca
         let tool = process(
             workload,
             container,
-            Process::named(name, object.file(), Arc::clone(&instance), Phase::Init),
+            Process::named(name, object.file(), Arc::clone(instance), Phase::Init),
         );
         let asks = tool.words().any(|word| word.as_str().contains("--bootstrap-server"))
             && !tool.words().any(|word| word.as_str() == "exec");
@@ -48,19 +71,15 @@ pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_sca
     running.chain(tools).collect()
 }
 
-fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Instance {
-    let Workload { group, object, name, spec, main, .. } = workload;
-    let may_scale =
-        group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
-    let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
+fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, mut instance: Instance) -> Instance {
+    let Workload { object, name, spec, .. } = workload;
     // A Service decides which ports others see.
-    let mut instance =
-        Instance { ports_incomplete: true, ..Instance::of(model::Workload::new(name.clone(), count)) };
+    instance.ports_incomplete = true;
     if spec.is_true("hostNetwork") {
         instance.networking = Networking::Host(Text::decoded("host", name.span()));
     } else {
         instance.networking = Networking::Flat;
-        instance.endpoints = services.endpoints(object, name);
+        instance.endpoints = services.endpoints(object, &instance);
     }
     instance.endpoints.push(Endpoint { host: name.clone(), kind: EndpointKind::Workload, network: None });
     for alias in spec.items("hostAliases") {
@@ -74,19 +93,18 @@ fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, is_scaled: boo
 /// Fills in what a container says.
 fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Process) -> Process {
     let is_kafka = is_kafka(workload.group, container);
-    let words = |key: &str| {
-        container
-            .words(key)
-            .map(|all| Words { words: all.words.iter().map(jinja::with_holes).collect(), ..all })
-    };
+    let (mut environment, is_all) = variables::environment(workload, &process.instance, container);
+    let word = |word: &Text| jinja::with_holes(&variables::in_word(word, &environment));
+    let words =
+        |key: &str| container.words(key).map(|all| Words { words: all.words.iter().map(word).collect(), ..all });
     process.image = container.text("image");
     (process.entrypoint, process.command) = (words("command"), words("args"));
     process.mounts = volumes::of(workload, container).flat_map(volumes::Mounted::mounts).collect();
+    process.shared_volumes = volumes::of(workload, container).filter_map(|mounted| mounted.shared()).collect();
     process.memory = container.text("resources.limits.memory");
     process.user = user(workload.spec, container);
     process.read_only = container.text("securityContext.readOnlyRootFilesystem");
     process.is_prepared = workload.spec.has("initContainers");
-    let (mut environment, is_all) = variables::environment(workload.group, container, is_kafka);
     // The script may give each pod another value.
     for variable in &mut environment {
         let set = format!("{}=", variable.name);

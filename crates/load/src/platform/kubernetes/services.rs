@@ -4,14 +4,12 @@ use std::sync::Arc;
 
 use super::groups::Group;
 use super::objects::Object;
+use super::ordinals;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::kubernetes::POD_NAME_LABEL;
-use model::{Endpoint, EndpointKind, Service, ServicePort};
+use knowledge::kubernetes::{POD_INDEX_LABEL, POD_LABELS, POD_NAME_LABEL};
+use model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
 use reading::jinja;
-
-/// Further pods of a StatefulSet are only known by their Service.
-const MAX_NAMED_PODS: usize = 32;
 
 /// Further namespaces that overlays give a folder are not looked at.
 const MAX_NAMESPACES: usize = 16;
@@ -22,7 +20,7 @@ type Label = (String, String);
 pub(super) struct Services<'m> {
     group: &'m Group<'m>,
     all: Vec<(&'m Object, Arc<Service>)>,
-    /// The labels that each one asks for. The name of a pod stands for its set.
+    /// The labels that each one asks for. The name of a pod stands for its set, and its number is left out.
     selectors: Vec<Vec<Label>>,
     /// Each Service under the one of its labels that the fewest others have.
     by_label: HashMap<Label, Vec<usize>>,
@@ -36,7 +34,8 @@ impl<'m> Services<'m> {
             group.of_kind("Service").map(|object| (object, Arc::new(read(group, object)))).collect();
         let for_set = |(key, value): &Label| {
             let set = value.rsplit_once('-').filter(|_| key == POD_NAME_LABEL);
-            (key.clone(), set.map_or(value.as_str(), |(name, _)| name).to_owned())
+            let value = if key == POD_INDEX_LABEL { "" } else { set.map_or(value.as_str(), |(name, _)| name) };
+            (key.clone(), value.to_owned())
         };
         let selectors: Vec<Vec<Label>> =
             all.iter().map(|(_, service)| service.selector.iter().map(for_set).collect()).collect();
@@ -66,11 +65,11 @@ impl<'m> Services<'m> {
     }
 
     /// Those that lead to the pods of a workload, or to one of them.
-    pub(super) fn of(&self, workload: &Object) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
+    fn of(&self, workload: &Object) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
         let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
-        labels.extend(
-            workload.is("StatefulSet").then(|| (POD_NAME_LABEL.to_owned(), workload.name().to_owned())),
-        );
+        if workload.is("StatefulSet") {
+            labels.extend([(POD_NAME_LABEL, workload.name()), (POD_INDEX_LABEL, "")].map(|(key, value)| (key.into(), value.into())));
+        }
         let fits = |at: &usize| {
             self.selectors.get(*at).is_some_and(|wanted| wanted.iter().all(|label| labels.contains(label)))
         };
@@ -85,46 +84,43 @@ impl<'m> Services<'m> {
         found.into_iter().filter_map(|at| self.all.get(at))
     }
 
-    /// Those of them with which a client reaches each of these pods at the port that it asks for.
-    fn straight_to(&self, workload: &Object) -> impl Iterator<Item = &'m Object> {
+    /// Those of them that lead to the pod with this number; without one, all.
+    pub(super) fn of_pod(&self, workload: &Object, ordinal: Option<u32>) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
+        let fits = move |(key, value): &Label| {
+            let wanted = value.rsplit('-').next().filter(|_| POD_LABELS.contains(&key.as_str()));
+            wanted.zip(ordinal).is_none_or(|(wanted, own)| wanted.parse() == Ok(own))
+        };
+        self.of(workload).filter(move |(_, service)| service.selector.iter().all(fits))
+    }
+
+    /// Those of them with which a client reaches that pod, or else each pod, at the port that it asks for.
+    fn straight_to(&self, workload: &Object, ordinal: Option<u32>) -> impl Iterator<Item = &'m Object> {
         let keeps = |port: &ServicePort| {
             port.number().or_else(|| *self.ports.get(port.target.as_str())?) == Some(port.port)
         };
         let is_straight = move |service: &Service| {
-            !service.is_for_one_pod()
+            (ordinal.is_some() || !service.is_for_one_pod())
                 && (service.is_headless || service.has_all_ports && service.ports.iter().all(keeps))
         };
-        self.of(workload).filter(move |(_, service)| is_straight(service)).map(|(object, _)| *object)
+        self.of_pod(workload, ordinal).filter(move |(_, service)| is_straight(service)).map(|(object, _)| *object)
     }
 
-    /// The names under which others find the pods of a workload.
-    pub(super) fn endpoints(&self, workload: &'m Object, name: &Text) -> Vec<Endpoint> {
-        let mut found: Vec<Endpoint> = self
-            .straight_to(workload)
-            .flat_map(|service| self.names(service, service.name(), name))
-            .collect();
-        let governing = workload.root.str("spec.serviceName");
-        if !governing.is_empty() {
-            let count = workload.root.str("spec.replicas").parse().unwrap_or(1).min(MAX_NAMED_PODS);
-            found.extend(
-                (0..count).flat_map(|i| {
-                    self.names(workload, &format!("{}-{i}.{governing}", workload.name()), name)
-                }),
-            );
-        }
-        found
+    /// The names under which others find an instance of a workload.
+    ///
+    /// Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
+    pub(super) fn endpoints(&self, workload: &'m Object, instance: &Instance) -> Vec<Endpoint> {
+        let services = self.straight_to(workload, instance.ordinal).map(|service| (service, service.name().to_owned()));
+        let own = host_names(workload, instance.ordinal).into_iter().map(|name| (workload, name));
+        services.chain(own).flat_map(|(object, name)| self.names(object, &name, &instance.name)).collect()
     }
 
     /// The names of the Services that lead to other ports, or to pods that are not here. Nobody knows what answers there.
-    pub(super) fn other_endpoints(&self) -> Vec<Endpoint> {
+    pub(super) fn other_endpoints(&self, processes: &[Process]) -> Vec<Endpoint> {
         let workloads = self.group.own.iter().filter(|object| object.pod().is_some());
-        let straight: HashSet<_> = workloads
-            .flat_map(|workload| self.straight_to(workload))
-            .map(|service| service.kind.span())
-            .collect();
-        let others = self
-            .iter()
-            .filter(|(object, _)| !object.name().is_empty() && !straight.contains(&object.kind.span()));
+        let of_workloads = workloads.flat_map(|workload| self.straight_to(workload, None)).map(Object::name);
+        let of_pods = processes.iter().flat_map(|process| process.instance.aliases()).map(Text::as_str);
+        let straight: HashSet<&str> = of_workloads.chain(of_pods).chain([""]).collect();
+        let others = self.iter().filter(|(object, _)| !straight.contains(object.name()));
         others.flat_map(|(object, service)| self.names(object, object.name(), &service.name)).collect()
     }
 
@@ -148,6 +144,17 @@ impl<'m> Services<'m> {
         };
         [name.to_owned()].into_iter().chain(longer).map(endpoint).collect()
     }
+}
+
+/// `kafka-0.peers`: the names that a pod has below a Service. An instance without a number has those of all pods.
+fn host_names(workload: &Object, ordinal: Option<u32>) -> Vec<String> {
+    let governing = workload.root.str("spec.serviceName");
+    if governing.is_empty() {
+        let name = |pod: &Value| Some(format!("{}.{}", pod.text("spec.hostname")?, pod.text("spec.subdomain")?));
+        return Vec::from_iter(workload.pod().and_then(name));
+    }
+    let numbers = ordinal.map(|own| own..own + 1).or_else(|| ordinals::written(workload)).unwrap_or(0..1);
+    numbers.map(|number| format!("{}-{number}.{governing}", workload.name())).collect()
 }
 
 fn read(group: &Group<'_>, object: &Object) -> Service {

@@ -1,36 +1,32 @@
 //! The variables of a container, and the references in them that lead nowhere.
 
+use super::fixed::is_plain;
 use super::groups::Group;
-use super::workload;
+use super::workload::{self, Workload, is_kafka};
 use crate::shared::prelude::*;
 use crate::shared::references::{self, without_references};
 use crate::shared::value::Value;
 use knowledge::neighbour::variables::names_servers;
+use knowledge::kubernetes::{self, POD_INDEX_LABEL, POD_NAME_LABEL};
+use knowledge::secret::is_secret_key;
 use knowledge::spelling;
-use model::MissingKey;
+use model::{Instance, MissingKey};
 use reading::jinja;
-
-/// How the names of the variables end in which `$(NAME)` is filled in.
-const FILLED_IN: [&str; 9] =
-    ["LISTENERS", "VOTERS", "SERVERS", "BROKERS", "HOST", "PORT", "NODE_ID", "FACTOR", "DIRS"];
 
 /// An undefined name is compared with this many variables, to see whether it is misspelt.
 const MAX_COMPARED: usize = 256;
 
 /// The variables of a container, and whether these are all.
-pub(super) fn environment<'m>(
-    group: &Group<'m>,
-    container: &'m Value,
-    is_kafka: bool,
-) -> (Vec<Variable>, bool) {
+///
+/// Source: `makeEnvironmentVariables` in Kubernetes' `pkg/kubelet/kubelet_pods.go`.
+pub(super) fn environment<'m>(workload: &Workload<'m>, instance: &Instance, container: &'m Value) -> (Vec<Variable>, bool) {
+    let (group, is_kafka) = (workload.group, is_kafka(workload.group, container));
     // A variable that is set again moves to the end, and leaves `None` behind.
     let mut out: Vec<Option<Variable>> = Vec::new();
     let mut places: HashMap<String, usize> = HashMap::default();
     let mut is_all = true;
     let mut set = |name: Text, value: Text| {
-        // A finding shows where a value comes from, so nothing is filled in that may be a secret.
-        let is_open = FILLED_IN.iter().any(|end| name.as_str().ends_with(end));
-        let earlier = |name: &str| out.get(*places.get(name).filter(|_| is_open)?)?.as_ref()?.value.as_ref();
+        let earlier = |other: &str| shown(out.get(*places.get(other)?)?.as_ref()?).filter(|_| !is_secret_key(name.as_str()));
         // A template fills in its parts, and other programs than Kafka replace `${NAME}` themselves.
         let value = jinja::with_holes(&references::expanded(&value, earlier));
         let value = Some(if is_kafka { value } else { without_references(&value, "${", "}") });
@@ -42,27 +38,122 @@ pub(super) fn environment<'m>(
         out.push(Some(Variable::new(name, value)));
     };
     for entry in container.items("envFrom") {
-        let found = source(entry, "configMapRef", "secretRef")
-            .and_then(|(kind, from)| group.data(kind, from.str("name")));
-        match found.filter(|_| !entry.has("prefix")) {
-            Some(data) => data.into_iter().for_each(|(name, value)| set(name, value)),
-            None => is_all = false,
+        let Some(data) = all_of(group, entry) else {
+            is_all = false;
+            continue;
+        };
+        for (key, value) in data {
+            let mut name = entry.text("prefix").unwrap_or_else(|| Text::at(key.span()));
+            name.push(key.slice());
+            // Kubernetes replaces nothing in these values.
+            set(if entry.has("prefix") { name } else { key }, without_references(&value, "$(", ")"));
         }
     }
     for entry in container.items("env") {
         let (Some(name), Some(place)) = (entry.text("name"), entry.place()) else { continue };
-        let elsewhere = || {
-            let (kind, from) = key_source(entry)?;
-            // `show` prints the values, so only addresses are taken from a Secret.
-            (kind != "Secret" || names_servers(name.as_str()) && names_servers(from.str("key")))
-                .then_some(())?;
-            let mut data = group.data(kind, from.str("name"))?.into_iter();
-            data.find(|(key, _)| key.as_str() == from.str("key")).map(|(_, value)| value)
+        // `show` prints the values, so only addresses are taken from a Secret.
+        let is_open = |(kind, from): (&str, &Value)| {
+            kind != "Secret" || names_servers(name.as_str()) && names_servers(from.str("key"))
         };
-        let value = entry.text("value").or_else(elsewhere);
+        let elsewhere = || referred(group, entry).filter(|_| key_source(entry).is_some_and(is_open));
+        let value = entry.text("value").or_else(|| field(workload, instance, entry));
+        let value = value.or_else(|| Some(without_references(&elsewhere()?, "$(", ")")));
         set(name, value.unwrap_or_else(|| Text::hole(place)));
     }
     (out.into_iter().flatten().collect(), is_all)
+}
+
+/// A word of `command` or `args`, with the values of these variables in place of `$(NAME)`.
+pub(super) fn in_word(word: &Text, environment: &[Variable]) -> Text {
+    references::in_command(word, |name| {
+        let variable = environment.iter().find(|variable| variable.name.as_str() == name)?;
+        Some(shown(variable))
+    })
+}
+
+/// The value of a variable, unless it may be a secret: a finding shows where a value comes from.
+fn shown(variable: &Variable) -> Option<&Text> {
+    variable.value.as_ref().filter(|_| !is_secret_key(variable.name.as_str()))
+}
+
+/// What the downward API says about the pod, if that is known before it runs.
+fn field(workload: &Workload<'_>, instance: &Instance, variable: &Value) -> Option<Text> {
+    let Workload { group, object, .. } = workload;
+    let path = variable.text("valueFrom.fieldRef.fieldPath")?;
+    let label = path.as_str().strip_prefix("metadata.labels['").and_then(|rest| rest.strip_suffix("']"));
+    let value = match (path.as_str(), label) {
+        ("metadata.name", _) | (_, Some(POD_NAME_LABEL)) => instance.numbered_name()?,
+        (_, Some(POD_INDEX_LABEL)) => instance.ordinal?.to_string(),
+        ("metadata.namespace", _) if group.overlays.is_empty() => object.root.text("metadata.namespace")?.to_string(),
+        (_, Some(key)) if group.overlays.is_empty() => return object.pod()?.at("metadata.labels").get(key).scalar().cloned(),
+        _ => return None,
+    };
+    is_plain(&value).then(|| Text::decoded(value, path.span()))
+}
+
+/// The variables of an entry of `envFrom`, if they are known. Of the values that a Secret has encoded, only addresses are.
+fn all_of<'m>(group: &Group<'m>, entry: &'m Value) -> Option<Vec<(Text, Text)>> {
+    let (kind, from) = source(entry, "configMapRef", "secretRef")?;
+    let hidden = |(key, value): (Text, Text)| {
+        let value = if names_servers(key.as_str()) { value } else { Text::hole(value.span()) };
+        (key, value)
+    };
+    match (encoded(group, kind, from.str("name")), group.data(kind, from.str("name"))) {
+        (encoded, None) if encoded.is_empty() => None,
+        (encoded, plain) => Some(encoded.into_iter().map(hidden).chain(plain.into_iter().flatten()).collect()),
+    }
+}
+
+/// `data` of a Secret, decoded. `stringData` overrides it.
+fn encoded<'m>(group: &Group<'m>, kind: &'m str, name: &'m str) -> Vec<(Text, Text)> {
+    let object = group.get(kind, name).filter(|object| kind == "Secret" && !object.is_broken && !group.all.is_patched(object));
+    let decode = |(key, value): (Text, Text)| {
+        let text = value.known().and_then(kubernetes::decoded);
+        (key, text.map_or_else(|| Text::hole(value.span()), |text| Text::decoded(text, value.span())))
+    };
+    object.into_iter().flat_map(|object| object.root.pairs("data")).map(decode).collect()
+}
+
+/// The value that an entry of `env` takes from a ConfigMap or a Secret.
+fn referred<'m>(group: &Group<'m>, variable: &'m Value) -> Option<Text> {
+    let (kind, from) = key_source(variable)?;
+    let plain = group.data(kind, from.str("name")).into_iter().flatten();
+    let mut all = plain.chain(encoded(group, kind, from.str("name")));
+    all.find(|(key, _)| key.as_str() == from.str("key")).map(|(_, value)| value)
+}
+
+/// See [`model::Pod`].
+pub(super) fn secret_cluster_id<'m>(group: &Group<'m>, container: &'m Value) -> Option<(Span, String)> {
+    let variable = container.items("env").iter().rfind(|variable| variable.str("name").ends_with("CLUSTER_ID"))?;
+    let (kind, from) = key_source(variable).filter(|(kind, _)| *kind == "Secret")?;
+    // A script or an operator may make the real one.
+    group.all.only(kind, from.str("name")).or(group.made.and(group.get(kind, from.str("name"))))?;
+    let value = referred(group, variable)?;
+    Some((from.span("name")?, value.known().filter(|id| is_plain(id))?.trim().to_owned()))
+}
+
+/// Each `$(NAME)` for a variable of the container in the values that it takes from ConfigMaps, where Kubernetes replaces nothing.
+pub(super) fn unreplaced_in_sources<'m>(group: &Group<'m>, container: &'m Value) -> Vec<(Span, String)> {
+    let variables = container.items("env");
+    let is_own = |name: &str| variables.iter().any(|variable| variable.str("name") == name);
+    let maps = container.items("envFrom").iter().filter(|entry| entry.has("configMapRef"));
+    let of_maps = maps.filter_map(|entry| all_of(group, entry)).flatten().filter(|(key, _)| !is_own(key.as_str()));
+    let of_keys = variables.iter().filter(|variable| variable.has("valueFrom.configMapKeyRef"));
+    let values = of_maps.chain(of_keys.filter_map(|variable| variable.text("name").zip(referred(group, variable))));
+    let script = workload::words(container);
+    let reference = |(key, value): (Text, Text)| {
+        let (start, name) = references_in(value.as_str()).find(|(_, name)| is_own(name))?;
+        let reference = value.slice().range(start..start + name.len() + "$()".len());
+        let is_replaced = script.iter().any(|word| word.as_str().contains(key.as_str()));
+        (!is_replaced && group.overlays.is_empty()).then(|| (reference.span(), reference.as_str().to_owned()))
+    };
+    values.filter_map(reference).collect()
+}
+
+/// Each `$(NAME)`: where it starts, and the name.
+fn references_in(value: &str) -> impl Iterator<Item = (usize, &str)> {
+    let name = |start: usize| Some(value.get(start + "$(".len()..)?.split_once(')')?.0);
+    value.match_indices("$(").take(MAX_COMPARED).filter_map(move |(start, _)| Some((start, name(start)?)))
 }
 
 /// The kind of object that an entry refers to with one of these keys, and the reference.
@@ -148,12 +239,8 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
                 names.iter().take(MAX_COMPARED).map(Text::as_str).filter(|other| *other != own.as_str());
             others.any(|other| is_longer(other) || spelling::is_near(other, name))
         };
-        if let Some((start, name)) = value
-            .as_str()
-            .split_once("$(")
-            .and_then(|(before, rest)| Some((before.len(), rest.split_once(')')?.0)))
+        if let Some((start, name)) = references_in(value.as_str()).find(|(_, name)| !is_defined(name))
             && is_all
-            && !is_defined(name)
             && (own.as_str().ends_with("_LISTENERS")
                 || own.as_str().ends_with("_VOTERS")
                 || is_misnamed(name))

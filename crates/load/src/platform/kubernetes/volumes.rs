@@ -90,7 +90,16 @@ impl<'m> Mounted<'m> {
         files.into_iter().filter_map(mount).collect()
     }
 
-    pub(super) fn volume(self) -> PodVolume {
+    /// Where it is mounted, and its name with the folder in it, if containers can pass files through it.
+    pub(super) fn shared(&self) -> Option<(String, String)> {
+        let is_writable = self.volume.has("emptyDir") || self.claim.is_some();
+        (is_writable && !self.mount.has("subPathExpr")).then(|| {
+            (path::normalise(self.target.as_str()), path::join(self.name.as_str(), self.mount.str("subPath")))
+        })
+    }
+
+    /// `ordinal` is that of the pod.
+    pub(super) fn volume(self, ordinal: Option<u32>) -> PodVolume {
         let class = self.claim.and_then(|claim| claim.at("spec.storageClassName").scalar());
         let bound = class.and_then(|class| self.host_path_of(class.as_str()));
         let host_path = bound.unwrap_or(self.volume).at("hostPath");
@@ -98,7 +107,7 @@ impl<'m> Mounted<'m> {
         let is_by_hand =
             definition.is_some_and(|class| class.root.str("provisioner") == "kubernetes.io/no-provisioner");
         PodVolume {
-            backing: self.backing(),
+            backing: self.backing(ordinal),
             folder: self.text(self.mount.at("subPath")) + self.mount.str("subPathExpr"),
             is_part: self.mount.has("subPath") || self.mount.has("subPathExpr"),
             claim: (self.claim.is_some() && bound.is_none())
@@ -112,7 +121,7 @@ impl<'m> Mounted<'m> {
         }
     }
 
-    fn backing(&self) -> Backing {
+    fn backing(&self, ordinal: Option<u32>) -> Backing {
         let Workload { group, object, .. } = self.workload;
         let owner = match () {
             () if self.claim.is_some() => fixed::name_of(group, object),
@@ -123,7 +132,10 @@ impl<'m> Mounted<'m> {
             () => return Backing::Other,
         };
         let name = match self.is_template {
-            true => format!("{}-{}", self.text(self.mount.at("name")), fixed::first_pod(&owner, object)),
+            true => {
+                let pod = ordinal.map_or_else(|| fixed::first_pod(&owner, object), |own| format!("{}-{own}", owner.name));
+                format!("{}-{pod}", self.text(self.mount.at("name")))
+            }
             false => self.text(self.volume.at("persistentVolumeClaim.claimName")),
         };
         Backing::Claim(path::child(owner.namespace.as_ref().map_or("", Text::as_str), &name))

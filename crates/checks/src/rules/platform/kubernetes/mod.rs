@@ -6,10 +6,9 @@ pub(crate) mod disks;
 mod invalid_manifest;
 mod missing_key;
 mod never_ready;
-pub(crate) mod operators;
 mod pod_name_as_id;
 mod pod_names;
-mod same_address;
+mod secret_cluster_ids;
 mod service_link;
 pub(crate) mod service_names;
 mod service_port;
@@ -26,8 +25,8 @@ pub(crate) const CHECKS: &[Check] = &[
     deployment(missing_key::check, &[KL009]),
     run(shell_variable::check, &[KL019]),
     node(pod_name_as_id::check, &[KL505]),
-    cluster(voters::check, &[KL114, KL115, KL119]),
-    cluster(same_address::check, &[KL225]),
+    cluster(voters::check, &[KL119]),
+    cluster(secret_cluster_ids::check, &[KL130]),
     node(volumes::check, &[KL303, KL629]),
     run(service_port::check, &[KL226]),
     node(service_port::of_node, &[KL226, KL227, KL240, KL246]),

@@ -38,7 +38,7 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Diagnostic> {
     let host = voter.host()?;
     // The hosts file of a pod has its own full name. And the controller's port is open before there is a leader.
     let is_own =
-        pod.set.as_ref().is_some_and(|set| host.starts_with(&format!("{}-0.{}.", set.name, set.service)));
+        pod.set.as_ref().is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first, set.service)));
     let is_alone = is_own && host.contains(".svc.") && voters.iter().count() == 1;
     let asks_controller = pod
         .tcp_probe_ports()

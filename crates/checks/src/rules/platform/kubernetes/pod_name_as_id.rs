@@ -4,6 +4,10 @@ use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some((pod, process)) = cx.model.pod(cx.node).zip(cx.process_of(cx.node)) else { return };
+    // A name that is known is checked like any other value.
+    if cx.node.id_setting().is_some_and(|id| id.value.known().is_some()) {
+        return;
+    }
     let is_id = |name: &str| matches!(name, "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID");
     let is_name = |written: &str| {
         let name = written.trim_matches(['"', '\'']).strip_prefix('$').unwrap_or("");

@@ -82,7 +82,7 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagno
     let set = pod
         .set
         .as_ref()
-        .filter(|_| node.is_broker() && cx.model.copies(node).is_some_and(|copies| copies > 1))?;
+        .filter(|_| node.is_broker() && cx.model.replicas(node).is_some_and(|copies| copies > 1))?;
     let (setting, inter) = (node.settings.get("advertised.listeners")?, node.inter_broker()?);
     let written = cx.sources.text(setting.value.place());
     let mut names =
@@ -102,9 +102,9 @@ fn without_service(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagno
 /// `$(POD_NAME).kafka:9092` with another Service than that of the StatefulSet, or with a port that the pod does not open.
 fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
     let set = pod.set.as_ref().filter(|_| pod.starts_as_usual(node))?;
-    let right = set.service.known()?;
+    let (right, own) = (set.service.known()?, cx.process_of(node)?.instance.numbered_name());
     node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened }| {
-        let (_, rest) = listener.host.split_once(b'.').filter(|(first, _)| first.has_hole())?;
+        let (_, rest) = listener.host.split_once(b'.').filter(|(first, _)| first.has_hole() || Some(first.as_str()) == own.as_deref())?;
         let (service, more) =
             rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
         // Each pod may have a Service of its own, in a namespace of this name.
@@ -227,6 +227,8 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
         );
     }
     let name = host.as_str();
+    let mut aliases = cx.model.process(at).into_iter().flat_map(|process| &process.instance.extra_hosts);
+    aliases.all(|(alias, _)| alias.as_str() != name).then_some(())?;
     let is_meant =
         name.contains("kafka") || cx.process_of(broker).is_some_and(|own| own.name.as_str() == name);
     let right = names(cx, broker).find(|name| cx.model.has_service(name))?;
@@ -260,15 +262,12 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
 
 /// `kafka-3.kafka`: a pod of the brokers and one of their Services, which do not go together.
 fn is_missing_pod(cx: &Context<'_>, broker: &Node, pod: &str, rest: &str) -> bool {
-    let set = cx.model.pod(broker).and_then(|pod| pod.set.as_ref());
-    let is_of_set = set
-        .zip(pod.rsplit_once('-'))
-        .is_some_and(|(set, (name, number))| set.name.as_str() == name && number.parse::<u8>().is_ok());
-    let has = |wanted: &str| names(cx, broker).any(|name| name == wanted);
+    let is_of_set = cx.model.pod(broker).and_then(|own| own.set.as_ref()?.ordinal_in(pod)).is_some();
+    let has = |wanted: &str| cx.model.siblings(broker).iter().any(|one| names(cx, one).any(|name| name == wanted));
     is_of_set
         && has(rest)
         && !has(&format!("{pod}.{rest}"))
-        && cx.model.copies(broker).is_some()
+        && cx.model.replicas(broker).is_some()
         && !cx.model.has_service(pod)
         && !cx.model.is_in_doubt(broker, Aspect::Count, None)
 }

@@ -1,0 +1,70 @@
+//! The pods of a workload have one text in the files, so a fault that they share is reported once.
+
+use super::prelude::*;
+
+/// Makes one finding of those that the pods of a workload have in the same place, and names the workload in each.
+pub(super) fn merge(found: &mut Sink, model: &Model) {
+    let numbered = model.nodes.iter().filter(|node| model.ordinal(node).is_some());
+    let pods: HashMap<&str, &Node> = numbered.map(|node| (node.name.as_str(), node)).collect();
+    if pods.is_empty() {
+        return;
+    }
+    let mut groups: Vec<Vec<Diagnostic>> = Vec::new();
+    let (mut places, mut times) = (HashMap::default(), HashMap::default());
+    for mut finding in found.drain(..) {
+        let pod = |name: &String| pods.get(name.as_str()).copied();
+        if finding.nodes.iter().any(|name| pod(name).is_some()) {
+            let workload = |name: &String| pod(name).map_or(name.as_str(), |pod| model.workload_name(pod)).to_owned();
+            finding.workloads = finding.nodes.iter().map(workload).collect();
+        }
+        let at = finding.nodes.first().and_then(pod).map_or(groups.len(), |pod| {
+            let kind = (finding.rule().to_owned(), finding.primary.span, finding.keys.first().cloned());
+            // If one pod has it twice, these are two faults.
+            let time: &mut usize = times.entry((pod.at, kind.clone())).or_default();
+            *time += 1;
+            *places.entry((model.workload_name(pod), kind, *time)).or_insert(groups.len())
+        });
+        match groups.get_mut(at) {
+            Some(group) => group.push(finding),
+            None => groups.push(vec![finding]),
+        }
+    }
+    found.extend(groups.into_iter().filter_map(|group| merged(group, &pods, model)));
+}
+
+/// The most severe finding of the group, with the nodes of all. If each pod has it in the same words, it speaks of the workload.
+fn merged(mut group: Vec<Diagnostic>, pods: &HashMap<&str, &Node>, model: &Model) -> Option<Diagnostic> {
+    group.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    let pod = |finding: &Diagnostic| pods.get(finding.nodes.first()?.as_str()).copied();
+    let shared = pod(group.first()?).filter(|own| model.replicas(own) == u32::try_from(group.len()).ok());
+    let general = |text: &str, pod: &Node| {
+        let (workload, is_only) = (model.workload_name(pod), model.replicas(pod) == Some(1));
+        let id = pod.id().filter(|_| !is_only).map(|id| format!("{pod} (id {id})"));
+        renamed(&id.map_or_else(|| text.to_owned(), |title| text.replace(&title, workload)), &pod.name, workload)
+    };
+    let messages: HashSet<_> = group.iter().map(|one| Some(general(&one.message, pod(one)?))).collect();
+    let mut all = group.into_iter();
+    let mut first = all.next()?;
+    if let Some(own) = shared.filter(|_| messages.len() == 1) {
+        first.message = general(&first.message, own);
+        for label in std::iter::once(&mut first.primary).chain(&mut first.related) {
+            label.message = general(&label.message, own).into();
+        }
+        first.fixes.iter_mut().for_each(|fix| fix.message = general(&fix.message, own));
+    }
+    for other in all {
+        other.nodes.iter().for_each(|name| first.add_node(name));
+        // A fix for one pod would break the others.
+        first.fixes.retain(|fix| other.fixes.iter().any(|same| same.edits == fix.edits));
+    }
+    Some(first)
+}
+
+/// `text` with `new` for the first word that is `name`. A later one may be a host name.
+fn renamed(text: &str, name: &str, new: &str) -> String {
+    let mut words: Vec<String> = text.split(' ').map(str::to_owned).collect();
+    if let Some(word) = words.iter_mut().find(|word| word.trim_end_matches([',', ':', ';']) == name) {
+        *word = word.replacen(name, new, 1);
+    }
+    words.join(" ")
+}

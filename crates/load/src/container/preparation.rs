@@ -1,0 +1,63 @@
+//! What init containers leave for the container that starts after them: files in the volumes that they share.
+
+use std::collections::BTreeMap;
+
+use super::files::text_at;
+use super::program;
+use super::view::Container;
+use crate::shared::commands;
+use crate::shared::prelude::*;
+use knowledge::kafka::cluster_id::IdValue;
+use knowledge::script::Disk;
+use reading::container::MountKind;
+
+/// The known files, by the name of their volume and their path in it.
+type Files = BTreeMap<String, Text>;
+
+/// The container of a process, after its preparations have run.
+pub(super) fn prepared<'p>(reader: &mut Reader<'_>, process: &'p Process) -> Container<'p> {
+    let (mut files, mut ids) = (Files::new(), Vec::new());
+    for step in &process.preparations {
+        let container = Container { prepared: mounts(step, &files), ..Container::new(reader, step) };
+        let script = program::unrolled(reader, &container);
+        let known = script.formats().iter().filter_map(commands::cluster_id).collect::<Vec<_>>();
+        ids.extend(known.into_iter().filter(|id| matches!(id.value, IdValue::Known(_))));
+        run(reader, &container, &script, &mut files);
+    }
+    Container { prepared: mounts(process, &files), formatted_with: ids, ..Container::new(reader, process) }
+}
+
+fn run(reader: &mut Reader<'_>, container: &Container<'_>, script: &Script, files: &mut Files) {
+    let volumes = &container.process.shared_volumes;
+    let mut original = |path: &str| text_at(reader, container, path);
+    let mut disk = Disk::new(&container.variables());
+    if container.words.is_empty() {
+        disk.lose();
+    }
+    (1..).map_while(|end| script.commands.get(..end)).for_each(|commands| disk.run(commands, &mut original));
+    let earlier = container.prepared.iter().map(|mount| mount.target.to_string());
+    for path in earlier.chain(disk.written()) {
+        let around = volumes.iter().filter_map(|(target, name)| Some((target.len(), moved(&path, target, name)?)));
+        let Some((_, name)) = around.max() else { continue };
+        match disk.read(&path, &mut original) {
+            Some(file) => files.insert(name, file.text),
+            None => files.remove(&name),
+        };
+    }
+}
+
+/// The files as a process sees them.
+fn mounts(process: &Process, files: &Files) -> Vec<Mount> {
+    let mount = |(file, text): (&String, &Text)| {
+        let path = process.shared_volumes.iter().find_map(|(target, name)| moved(file, name, target))?;
+        let (target, source) = (Text::decoded(path, text.span()), MountSource::Content(text.clone()));
+        Some(Mount { target, source, kind: MountKind::Config, read_only: false })
+    };
+    files.iter().filter_map(mount).collect()
+}
+
+/// `path` with `to` in place of the folder `from`, if it is in there.
+fn moved(path: &str, from: &str, to: &str) -> Option<String> {
+    let rest = path.strip_prefix(from).filter(|rest| rest.is_empty() || rest.starts_with('/'))?;
+    Some(format!("{to}{rest}"))
+}

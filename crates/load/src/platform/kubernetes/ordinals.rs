@@ -1,0 +1,50 @@
+//! The numbers of the pods of a StatefulSet.
+//!
+//! Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity
+
+use std::ops::Range;
+
+use super::fixed::is_plain;
+use super::objects::Object;
+use super::workload::{self, Workload, is_kafka};
+use knowledge::image::scripts::mentions_entrypoint;
+use model::{Form, Unread};
+use reading::text::Text;
+
+/// With more pods, one instance stands for all.
+const MAX_PODS: u32 = 100;
+
+/// The number of the first pod, if it is known.
+pub(super) fn first(object: &Object) -> Option<u32> {
+    number(object, "spec.ordinals.start", 0)
+}
+
+/// The numbers as the manifest has them, if they are known and not too many.
+pub(super) fn written(object: &Object) -> Option<Range<u32>> {
+    let count = number(object, "spec.replicas", 1).filter(|count| (1..=MAX_PODS).contains(count))?;
+    let first = first(object).filter(|_| object.is("StatefulSet"))?;
+    Some(first..first.checked_add(count)?)
+}
+
+/// The number of each instance. Only pods that may be nodes get one each. `count` is what the deployment knows about `replicas`.
+pub(super) fn of(workload: &Workload<'_>, count: Option<&Text>) -> Vec<Option<u32>> {
+    let is_known = count.is_none_or(|count| count.known().is_some()) && is_plain(workload.name.as_str());
+    let numbers = written(workload.object).filter(|_| is_known && may_be_node(workload));
+    numbers.map_or(vec![None], |numbers| numbers.map(Some).collect())
+}
+
+/// Says so if the pods are too many to be read one by one.
+pub(super) fn too_many(workload: &Workload<'_>) -> Option<Unread> {
+    let count = workload.object.root.text("spec.replicas").filter(|_| workload.object.is("StatefulSet"))?;
+    (count.number::<u32>()? > MAX_PODS && may_be_node(workload))
+        .then(|| Unread { span: count.span(), form: Form::ManyPods(MAX_PODS) })
+}
+
+fn may_be_node(workload: &Workload<'_>) -> bool {
+    is_kafka(workload.group, workload.main)
+        || workload::words(workload.main).iter().any(|word| mentions_entrypoint(word.as_str()))
+}
+
+fn number(object: &Object, path: &str, default: u32) -> Option<u32> {
+    if object.root.has(path) { object.root.str(path).parse().ok() } else { Some(default) }
+}

@@ -1,0 +1,45 @@
+//! The nodes that one workload gives, such as the pods of a StatefulSet.
+
+use crate::node::Node;
+use crate::table::ProcessRef;
+use crate::tables::Model;
+
+impl Model {
+    /// For how many containers or pods the node stands; `None` if that is unknown.
+    pub fn copies(&self, node: &Node) -> Option<u32> {
+        if self.ordinal(node).is_some() { Some(1) } else { self.replicas(node) }
+    }
+
+    /// How many containers or pods its workload has; `None` if that is unknown.
+    pub fn replicas(&self, node: &Node) -> Option<u32> {
+        let count = self.process_of(node).and_then(|process| process.workload().count.as_ref());
+        count.map_or(Some(1), |count| count.number())
+    }
+
+    /// Its number in its workload, if each copy is a node of its own.
+    pub fn ordinal(&self, node: &Node) -> Option<u32> {
+        self.process_of(node)?.instance.ordinal
+    }
+
+    /// Its name without that number: `shop/kafka` for `shop/kafka-0`.
+    pub fn workload_name<'n>(&self, node: &'n Node) -> &'n str {
+        let numbered = self.ordinal(node).and(node.name.rsplit_once('-'));
+        numbered.map_or(&node.name, |(name, _)| name)
+    }
+
+    /// Does one workload give both nodes?
+    pub fn are_siblings(&self, a: &Node, b: &Node) -> bool {
+        a == b || self.process_of(a).zip(self.process_of(b)).is_some_and(|(a, b)| a.instance.is_sibling_of(&b.instance))
+    }
+
+    /// All nodes of its workload in their order, itself included.
+    pub fn siblings<'m>(&'m self, node: &'m Node) -> Vec<&'m Node> {
+        let Some((own, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
+        let at = |process: usize| ProcessRef { process, ..own };
+        // The processes of a workload follow each other.
+        let belongs =
+            |index: &usize| self.process(at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance));
+        let first = (0..own.process).rev().take_while(belongs).last().unwrap_or(own.process);
+        (first..).take_while(belongs).filter_map(|index| self.node_of(at(index))).collect()
+    }
+}
