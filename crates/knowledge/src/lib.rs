@@ -1,5 +1,6 @@
 //! What Kafka, its images, the programs beside it, Kubernetes and the shell do. This package knows nothing about the user's setup.
 
+pub mod bitnami_chart;
 pub mod certificate;
 pub mod image;
 pub mod java;

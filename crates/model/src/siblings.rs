@@ -29,7 +29,11 @@ impl Model {
 
     /// Does one workload give both nodes?
     pub fn are_siblings(&self, a: &Node, b: &Node) -> bool {
-        a == b || self.process_of(a).zip(self.process_of(b)).is_some_and(|(a, b)| a.instance.is_sibling_of(&b.instance))
+        a == b
+            || self
+                .process_of(a)
+                .zip(self.process_of(b))
+                .is_some_and(|(a, b)| a.instance.is_sibling_of(&b.instance))
     }
 
     /// All nodes of its workload in their order, itself included.
@@ -37,8 +41,9 @@ impl Model {
         let Some((own, process)) = node.process.zip(self.process_of(node)) else { return vec![node] };
         let at = |process: usize| ProcessRef { process, ..own };
         // The processes of a workload follow each other.
-        let belongs =
-            |index: &usize| self.process(at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance));
+        let belongs = |index: &usize| {
+            self.process(at(*index)).is_some_and(|other| other.instance.is_sibling_of(&process.instance))
+        };
         let first = (0..own.process).rev().take_while(belongs).last().unwrap_or(own.process);
         (first..).take_while(belongs).filter_map(|index| self.node_of(at(index))).collect()
     }

@@ -8,6 +8,7 @@ use crate::client::{Client, ClientKind, Tool, Topic};
 use crate::connector::Connector;
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
+use crate::kubernetes::bitnami::BitnamiRelease;
 use crate::kubernetes::resources::Index;
 use crate::neighbour::Neighbour;
 use crate::node::Node;
@@ -53,6 +54,8 @@ pub struct Model {
     pub nodes: Table<NodeRef, Node>,
     /// The resources of Kubernetes by their names. Empty until someone asks.
     pub(crate) kubernetes: OnceLock<Index>,
+    /// The releases of Bitnami's chart.
+    pub bitnami_releases: Vec<BitnamiRelease>,
     /// Every client.
     pub clients: Vec<Client>,
     /// Every known program beside the brokers.

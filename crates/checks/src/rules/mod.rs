@@ -68,7 +68,7 @@ use reading::source::Sources;
 pub(crate) type Sink = Vec<Diagnostic>;
 
 /// The table of checks, a part for each theme.
-const CHECKS: [&[Check]; 20] = [
+const CHECKS: [&[Check]; 21] = [
     syntax::CHECKS,
     files::CHECKS,
     quorum::CHECKS,
@@ -87,6 +87,7 @@ const CHECKS: [&[Check]; 20] = [
     changes::CHECKS,
     platform::docker::CHECKS,
     platform::kubernetes::CHECKS,
+    platform::kubernetes::bitnami::CHECKS,
     platform::kubernetes::changes::CHECKS,
     platform::kubernetes::strimzi::CHECKS,
 ];
@@ -165,6 +166,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         found.append(&mut of_change);
     }
     siblings::merge(&mut found, &model);
+    platform::kubernetes::bitnami::advice::name_keys(&mut found, &model);
     trace::to_origins(&mut found, &sources);
     // A rule of the user's own was switched off before.
     found.retain(|d| d.policy.is_some() || settings.wants(d.code));

@@ -14,7 +14,8 @@ pub(super) fn merge(found: &mut Sink, model: &Model) {
     for mut finding in found.drain(..) {
         let pod = |name: &String| pods.get(name.as_str()).copied();
         if finding.nodes.iter().any(|name| pod(name).is_some()) {
-            let workload = |name: &String| pod(name).map_or(name.as_str(), |pod| model.workload_name(pod)).to_owned();
+            let workload =
+                |name: &String| pod(name).map_or(name.as_str(), |pod| model.workload_name(pod)).to_owned();
             finding.workloads = finding.nodes.iter().map(workload).collect();
         }
         let at = finding.nodes.first().and_then(pod).map_or(groups.len(), |pod| {
@@ -40,7 +41,11 @@ fn merged(mut group: Vec<Diagnostic>, pods: &HashMap<&str, &Node>, model: &Model
     let general = |text: &str, pod: &Node| {
         let (workload, is_only) = (model.workload_name(pod), model.replicas(pod) == Some(1));
         let id = pod.id().filter(|_| !is_only).map(|id| format!("{pod} (id {id})"));
-        renamed(&id.map_or_else(|| text.to_owned(), |title| text.replace(&title, workload)), &pod.name, workload)
+        renamed(
+            &id.map_or_else(|| text.to_owned(), |title| text.replace(&title, workload)),
+            &pod.name,
+            workload,
+        )
     };
     let messages: HashSet<_> = group.iter().map(|one| Some(general(&one.message, pod(one)?))).collect();
     let mut all = group.into_iter();

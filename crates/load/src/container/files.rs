@@ -41,12 +41,16 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
             }
         }
         MountSource::Content(text) => {
-            let (parsed, has_all_keys) = match jinja::has_tags(text.as_str()) {
+            let (mut parsed, has_all_keys) = match jinja::has_tags(text.as_str()) {
                 true => template::certain(text, Syntax::Jinja),
                 false => (properties::parse_text(text.slice()), true),
             };
             file.incomplete = (!has_all_keys)
                 .then(|| gap(mount.target.span(), "it is a template that another program fills in"));
+            if let Some(unknown) = parsed.properties.extract_if(.., |line| line.key.known().is_none()).last()
+            {
+                file.incomplete = Some(gap(unknown.key.span(), "more of its settings come from here"));
+            }
             reader.log.comments.extend(&parsed.comments);
             file.is_blank = has_all_keys && parsed.properties.is_empty() && parsed.comments.is_empty();
             file.settings = standalone::settings(&parsed, Text::clone);

@@ -47,7 +47,9 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
                 continue;
             }
             let is_main = process.phase == Phase::Main;
-            if is_main && let Some((_, name)) = last.as_ref().filter(|(first, _)| first.is_sibling_of(&instance)) {
+            if is_main
+                && let Some((_, name)) = last.as_ref().filter(|(first, _)| first.is_sibling_of(&instance))
+            {
                 stage.read_further(deployment, own, name, is_complete);
                 continue;
             }

@@ -38,7 +38,8 @@ pub(super) fn read(
         return None;
     }
     let is_guessed = !image_known && run.program != Program::Server && !container.is_foreign(run);
-    let name = process.instance.ordinal.map_or_else(|| name.to_owned(), |ordinal| format!("{name}-{ordinal}"));
+    let name =
+        process.instance.ordinal.map_or_else(|| name.to_owned(), |ordinal| format!("{name}-{ordinal}"));
     let mut node = Node {
         files: files_of(deployment, container),
         image,

@@ -37,7 +37,8 @@ fn run(reader: &mut Reader<'_>, container: &Container<'_>, script: &Script, file
     (1..).map_while(|end| script.commands.get(..end)).for_each(|commands| disk.run(commands, &mut original));
     let earlier = container.prepared.iter().map(|mount| mount.target.to_string());
     for path in earlier.chain(disk.written()) {
-        let around = volumes.iter().filter_map(|(target, name)| Some((target.len(), moved(&path, target, name)?)));
+        let around =
+            volumes.iter().filter_map(|(target, name)| Some((target.len(), moved(&path, target, name)?)));
         let Some((_, name)) = around.max() else { continue };
         match disk.read(&path, &mut original) {
             Some(file) => files.insert(name, file.text),

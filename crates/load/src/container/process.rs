@@ -29,7 +29,13 @@ pub(super) struct Stage<'s, 'r> {
 
 impl Stage<'_, '_> {
     /// Reads a pod after the first of its workload. It only adds a node: all else is the same in each pod.
-    pub(super) fn read_further(&mut self, deployment: &Deployment, at: ProcessRef, name: &str, is_complete: bool) {
+    pub(super) fn read_further(
+        &mut self,
+        deployment: &Deployment,
+        at: ProcessRef,
+        name: &str,
+        is_complete: bool,
+    ) {
         let Some(process) = deployment.processes.get(at.process) else { return };
         let (variables, invisible) = invisible::take_out(&process.environment);
         let container = preparation::prepared(self.reader, process);

@@ -135,7 +135,8 @@ impl<'s> Container<'s> {
             (name, value)
         });
         let at = self.process.name.span();
-        let host = self.process.instance.numbered_name().filter(|_| self.process.variable("HOSTNAME").is_none());
+        let host =
+            self.process.instance.numbered_name().filter(|_| self.process.variable("HOSTNAME").is_none());
         let host = host.map(|name| (Text::decoded("HOSTNAME", at), Text::decoded(name, at)));
         let files = self.prepared.iter().filter_map(|file| match &file.source {
             MountSource::Content(text) => Some((file.target.clone(), text.slice().trim().to_text())),

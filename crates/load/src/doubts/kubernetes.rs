@@ -10,6 +10,8 @@ pub(super) fn find(search: &Search<'_>, found: &mut Found) {
     let services = search.model.kubernetes().flat_map(|resources| &resources.services);
     let unnamed = services.filter(|service| service.name.known().is_none());
     found.extend(unnamed.map(|service| (Whom::Kubernetes, Doubt::new(Aspect::Names, service.name.span()))));
+    let unnamed = search.model.bitnami_releases.iter().filter(|release| release.is_unnamed);
+    found.extend(unnamed.map(|release| (Whom::Kubernetes, Doubt::new(Aspect::Names, release.place))));
     for command in search.commands() {
         of_kubectl(command, found);
         // The names of a chart's Services begin with that of its release.

@@ -78,7 +78,9 @@ pub(crate) fn find(
             let mut after = read
                 .get_or_insert_with(|| places_of_settings(model))
                 .range(Span { end: place.start, ..place }..);
-            if let Some((_, node)) = after.next().filter(|(setting, _)| place.contains(**setting)) {
+            if let Some((_, node)) =
+                after.next().filter(|(setting, _)| place.contains(Span { end: setting.start, ..**setting }))
+            {
                 // Its lines are checked, although commands have made more of it.
                 if model.node(*node).is_some_and(|node| node.process.is_none()) {
                     model.documents.push(Document::of_node(*file, Arc::new(parsed), *node));

@@ -60,6 +60,20 @@ pub(super) fn is_explained(charts: &Charts, file: &str) -> bool {
     path::folders_above(file).any(|folder| charts.is_for_kafka(folder) && is_part(folder))
 }
 
+/// The `Chart.yaml` of each chart whose own templates speak of Kafka.
+pub(super) fn with_templates_for_kafka(
+    reader: &Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+) -> HashSet<FileId> {
+    let chart = |(candidate, file): &(Candidate, FileId)| {
+        let templates =
+            path::folders_above(&candidate.path).find(|folder| path::file_name(folder) == "templates")?;
+        let chart = reader.sources.find(&path::child(path::parent(templates), "Chart.yaml"))?;
+        reader.says(*file, &["kafka", "Kafka", "KAFKA"]).then_some(chart)
+    };
+    candidates.iter().filter_map(chart).collect()
+}
+
 fn is_values(file: &str) -> bool {
     path::file_name(file).contains("values")
 }

@@ -85,9 +85,20 @@ pub(crate) fn find(
         file.rendering().is_some() || !helm::is_explained(charts, file.name())
     });
     found.splice(0..0, kubernetes::overlays(reader, model, manifests, &found));
+    let charts_with_own_part = helm::with_templates_for_kafka(reader, candidates);
     found.extend(helm::charts(reader, manifests));
     found.retain(|one| {
         !manifests.objects.is_input(one.span.file) || matches!(one.form, Form::Pod | Form::Resource(_))
+    });
+    // A release of Bitnami's chart says itself what it lacks. Only the other templates of an umbrella chart remain.
+    let of_bitnami: HashSet<FileId> =
+        model.bitnami_releases.iter().flat_map(|release| release.files.iter().copied()).collect();
+    found.retain(|one| match one.form {
+        Form::Chart(_) if charts_with_own_part.contains(&one.span.file) => true,
+        Form::Chart(_) | Form::Release | Form::Values | Form::Settings => {
+            !of_bitnami.contains(&one.span.file)
+        }
+        _ => true,
     });
     found.splice(0..0, rendered.failures.iter().cloned());
     // The first sign in a file is the most telling one.

@@ -1,5 +1,6 @@
 //! What only Kubernetes has.
 
+pub(crate) mod bitnami;
 pub(crate) mod fixed;
 pub(crate) mod invalid;
 pub(crate) mod lookup;

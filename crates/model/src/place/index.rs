@@ -182,7 +182,8 @@ impl Places {
                 // The first pod of a workload stands for those that share a name with it.
                 let is_known = |last: &Answerer| {
                     let other = last.1.filter(|_| last.0 == p).and_then(|at| deployment.processes.get(at));
-                    *last == at || instance.zip(other).is_some_and(|(own, other)| own.is_sibling_of(&other.instance))
+                    *last == at
+                        || instance.zip(other).is_some_and(|(own, other)| own.is_sibling_of(&other.instance))
                 };
                 let keys = instance.into_iter().flat_map(|instance| &instance.networks);
                 let shared = keys

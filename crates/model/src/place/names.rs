@@ -92,7 +92,8 @@ impl Model {
                 })
             });
             // The name of a Service leads to each of its pods, so also to the one that asks.
-            let is_own = |called: &&Called| called.process == Some(at.process) && process.instance.ordinal.is_some();
+            let is_own =
+                |called: &&Called| called.process == Some(at.process) && process.instance.ordinal.is_some();
             if let Some(called) = found.iter().find(is_own).or_else(|| reachable.next()) {
                 return self.behind(at.deployment, called.process);
             }

@@ -35,6 +35,8 @@ struct State {
     quote: Option<char>,
     /// The PEM block of a private key continues.
     pem: bool,
+    /// That block began in a comment, so it ends at the next key of YAML at the latest.
+    pem_in_comment: bool,
     /// The previous line announced a secret whose value is on this one (`- --password`).
     announced: bool,
 }
@@ -138,6 +140,7 @@ fn line(
     let goes_on = ends_in_backslash(line);
     let announced = std::mem::take(&mut state.announced);
 
+    state.pem &= !state.pem_in_comment || line.trim_start().starts_with('#') || !line.contains(':');
     if state.pem {
         state.pem = !line.contains("-----END");
         out.push(whole);
@@ -181,6 +184,7 @@ fn line(
         line.find("-----BEGIN").filter(|i| line.get(*i..).unwrap_or("").contains("PRIVATE KEY"))
     {
         state.pem = !line.contains("-----END");
+        state.pem_in_comment = line.trim_start().starts_with('#');
         out.push(at + begin..whole.end);
     }
     // Everything after a secret key is hidden up to the end of the line, so there is nothing more to find.

@@ -169,6 +169,7 @@ mod tests {
                 "x-creds: &c\n  KAFKA_NODE_ID: 1\n  KAFKA_PW: ab\n  KAFKA_ADMIN: ab",
                 "x-creds: **\n  KAFKA_NODE_ID: 1\n  ************\n  ***************",
             ),
+            ("# -----BEGIN PRIVATE KEY\n# abc\na: 1", "# **********************\n*****\na: 1"),
             ("password=''\nx=1", "password=''\nx=1"),
             ("y: 'password=''p''; user=''u'''", "y: 'password=''*''; user=''u'''"),
             (

@@ -16,14 +16,17 @@ fn is_broker(node: &Node) -> bool {
 /// `other` is a node that stays.
 fn judge(cx: &OneChange<'_>, node: NodeChange<'_>, other: &Node) -> Option<Diagnostic> {
     let old = node.before.filter(|old| is_broker(old) && cx.has_data(old))?;
-    let mut kept = cx.nodes.iter().filter_map(|one| one.after.filter(|_| one.before.is_some_and(|own| cx.before.model.are_siblings(own, old))));
+    let mut kept = cx.nodes.iter().filter_map(|one| {
+        one.after.filter(|_| one.before.is_some_and(|own| cx.before.model.are_siblings(own, old)))
+    });
     let mut ids = old.id().map_or("ID".to_owned(), |id| id.to_string());
     let mut named = node.after.unwrap_or(old);
     let (finding, whom) = match (node.after, kept.next()) {
         (None, Some(sibling)) => {
             // Zero only stops the pods.
             cx.model.replicas(sibling).filter(|count| *count > 0)?;
-            let is_gone = |pod: &&Node| cx.nodes.iter().any(|one| one.after.is_none() && one.before == Some(*pod));
+            let is_gone =
+                |pod: &&Node| cx.nodes.iter().any(|one| one.after.is_none() && one.before == Some(*pod));
             let gone: Vec<&Node> = cx.before.model.siblings(old).into_iter().filter(is_gone).collect();
             // One finding has them all.
             gone.first().filter(|first| **first == old)?;

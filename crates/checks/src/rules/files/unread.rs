@@ -73,7 +73,9 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Diagnostic {
         ),
         Form::ManyPods(most) => unread(
             "replicas",
-            &format!("this StatefulSet has more than {most} pods, so their ids and addresses were not checked"),
+            &format!(
+                "this StatefulSet has more than {most} pods, so their ids and addresses were not checked"
+            ),
             "The settings that all pods share were checked. To check the rest, run kraftlint on a copy with fewer replicas.",
         ),
         Form::Inventory => {

@@ -120,8 +120,7 @@ impl Controllers {
         let is_replicated = |node: &&Node| {
             let is_template =
                 node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());
-            node.id().is_none()
-                && (is_template || cx.model.replicas(node).is_none_or(|count| count > 1))
+            node.id().is_none() && (is_template || cx.model.replicas(node).is_none_or(|count| count > 1))
         };
         Controllers {
             is_replicated: nodes.iter().any(is_replicated),

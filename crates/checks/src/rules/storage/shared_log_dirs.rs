@@ -6,10 +6,10 @@
 use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
-use model::NodeRef;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::storage::mounts::{has_unknown_mount, mount};
+use model::{Backing, NodeRef};
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);
@@ -60,7 +60,17 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
         return None;
     }
     let mount = mount(process, dir.path)?;
+    let in_pod = cx
+        .model
+        .pod_of(at)
+        .and_then(|pod| pod.volumes.iter().find(|own| own.target.as_str() == mount.target.as_str()));
+    let claim = in_pod.map(|volume| match &volume.backing {
+        Backing::Claim(name) if !name.has_hole() && !volume.is_part => Some(name.as_str()),
+        _ => None,
+    });
     let source = match &mount.source {
+        // The name of a volume only counts in its pod.
+        _ if in_pod.is_some() => claim??,
         MountSource::Bind(_, Some(path)) => path.trim_end_matches('/'),
         MountSource::Volume(name) => name.known()?,
         _ => return None,

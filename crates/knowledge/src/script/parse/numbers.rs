@@ -69,7 +69,10 @@ impl Parser<'_, '_> {
         let Some(first) = stages.next() else { return false };
         let texts = self.output(first, start, end).and_then(|texts| {
             stages.try_fold(texts, |texts, filter| match texts.as_slice() {
-                [line] => Some(vec![Text::decoded(filtered(line.known()?, filter.as_str())?, self.span(start, end))]),
+                [line] => Some(vec![Text::decoded(
+                    filtered(line.known()?, filter.as_str())?,
+                    self.span(start, end),
+                )]),
                 _ => None,
             })
         });
@@ -90,13 +93,17 @@ impl Parser<'_, '_> {
         let words: Vec<&str> = expanded.known()?.split(' ').map(|word| word.trim_matches('"')).collect();
         let place = self.span(start, end);
         let variable = |name: &str| Some(self.state.variable(name)?.text.clone());
-        let is_plain = |word: &str| word.starts_with(char::is_alphanumeric) && word.chars().all(|c| c.is_alphanumeric() || "-._".contains(c));
+        let is_plain = |word: &str| {
+            word.starts_with(char::is_alphanumeric)
+                && word.chars().all(|c| c.is_alphanumeric() || "-._".contains(c))
+        };
         let line = match *words.as_slice() {
             ["seq", last] => return self.sequence("1", last, start, end),
             ["seq", first, last] => return self.sequence(first, last, start, end),
-            ["expr", one, "+", other] => {
-                Text::decoded((u64::from(one.parse::<u32>().ok()?) + u64::from(other.parse::<u32>().ok()?)).to_string(), place)
-            }
+            ["expr", one, "+", other] => Text::decoded(
+                (u64::from(one.parse::<u32>().ok()?) + u64::from(other.parse::<u32>().ok()?)).to_string(),
+                place,
+            ),
             ["hostname"] => variable("HOSTNAME")?,
             ["hostname", "-s"] => variable("HOSTNAME").filter(|name| !name.as_str().contains('.'))?,
             ["echo", word] if is_plain(word) => Text::decoded(word, place),
@@ -151,7 +158,9 @@ fn filtered(line: &str, filter: &str) -> Option<String> {
     let part = match plain.as_str() {
         "rev" => return Some(line.chars().rev().collect()),
         "awk-F-{print$NF}" | "seds/.*-//" | "sed-es/.*-//" => line.rsplit('-').next()?,
-        "grep-o[0-9]*$" | "grep-o[0-9]\\+$" | "grep-oE[0-9]+$" | "grep-Eo[0-9]+$" if !digits.is_empty() => digits,
+        "grep-o[0-9]*$" | "grep-o[0-9]\\+$" | "grep-oE[0-9]+$" | "grep-Eo[0-9]+$" if !digits.is_empty() => {
+            digits
+        }
         _ => return None,
     };
     Some(part.to_owned())

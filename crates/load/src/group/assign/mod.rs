@@ -244,9 +244,19 @@ fn means<'t>(
                 process.is_some() && opens(only, port)
             }
             [only] if is_machine => is_free && model.is_machine_port(only, port),
+            _ if process.is_none() && brokers.iter().any(|node| is_behind_service(model, node, &host)) => {
+                true
+            }
             _ => brokers.iter().any(|n| claimed.binary_search(&n.at).is_ok() && opens(n, port)),
         }
     })
+}
+
+/// Is this the name of a Service that leads to the node's pod?
+fn is_behind_service(model: &Model, node: &Node, host: &str) -> bool {
+    let name = host.split('.').next().filter(|_| !host.contains('.') || host.contains(".svc"));
+    let mut services = node.process.and_then(|at| model.pod_of(at)).into_iter().flat_map(|pod| &pod.services);
+    services.any(|service| Some(service.name.as_str()) == name)
 }
 
 /// For each folder, the only cluster with nodes in it; `None` if there are several.

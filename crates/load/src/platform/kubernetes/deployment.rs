@@ -44,7 +44,12 @@ pub(super) fn read<'m>(group: &'m Group<'m>, unread: &mut Vec<Unread>) -> Deploy
     for workload in &workloads {
         for processes in processes::of(workload, &services, scaled.contains(workload.name.as_str())) {
             let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);
-            resources.pods.push(pods::read(workload, &services, &processes, deployment.processes.len() + main));
+            resources.pods.push(pods::read(
+                workload,
+                &services,
+                &processes,
+                deployment.processes.len() + main,
+            ));
             deployment.processes.extend(processes);
         }
         unread.extend(ordinals::too_many(workload));

@@ -2,6 +2,7 @@
 //! Those that are applied together (`groups`) become a
 //! deployment with typed resources (`deployment`), with one file for each kind of them.
 
+mod bitnami;
 pub(crate) mod charts;
 pub(crate) mod commands;
 mod deployment;
@@ -52,6 +53,7 @@ pub(crate) fn read(
     let candidates = &rendered.instead_of_inputs(&reader.sources, candidates);
     let (overlays, commands) =
         (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
+    model.bitnami_releases = bitnami::read(reader, candidates, &overlays, &mut objects);
     let strimzi = Installed::find(reader, candidates, &objects);
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &strimzi);
     let groups = groups::of(&all, &objects);

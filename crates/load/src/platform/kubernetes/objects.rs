@@ -26,7 +26,6 @@ pub(crate) struct Object {
 
 impl Object {
     /// An object that kraftlint puts together itself. `None` without a `kind`.
-    #[allow(dead_code)]
     pub(super) fn of(root: Value) -> Option<Object> {
         Some(Object::new(root.text("kind")?, root, false))
     }

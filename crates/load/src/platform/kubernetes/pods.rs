@@ -47,7 +47,11 @@ pub(super) fn read<'m>(
             .collect(),
         set: stateful_set(workload),
         fixed: fixed::of_stateful_set(workload),
-        shell_variables: [variables::unreplaced(container), variables::unreplaced_in_sources(group, container)].concat(),
+        shell_variables: [
+            variables::unreplaced(container),
+            variables::unreplaced_in_sources(group, container),
+        ]
+        .concat(),
         name_variables: variables::with_pod_name(container),
         is_prepared: sets_owner(spec) || sets_owner(container) || spec.has("initContainers"),
         removes_lost_found: removes_lost_found(workload),
@@ -145,5 +149,9 @@ fn stateful_set(Workload { object, spec, .. }: &Workload<'_>) -> Option<Stateful
     let is_special = ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
     let (name, service) = (object.root.text("metadata.name")?, object.root.text("spec.serviceName")?);
     let first = ordinals::first(object)?;
-    (object.is("StatefulSet") && !is_special && !object.is_template).then_some(StatefulSet { name, service, first })
+    (object.is("StatefulSet") && !is_special && !object.is_template).then_some(StatefulSet {
+        name,
+        service,
+        first,
+    })
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
-use super::{ordinals, variables, volumes};
+use super::{bitnami, ordinals, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::certificate;
@@ -15,15 +15,20 @@ use reading::container::Words;
 use reading::jinja;
 
 /// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
-pub(super) fn of<'m>(workload: &'m Workload<'m>, services: &Services<'m>, is_scaled: bool) -> Vec<Vec<Process>> {
+pub(super) fn of<'m>(
+    workload: &'m Workload<'m>,
+    services: &Services<'m>,
+    is_scaled: bool,
+) -> Vec<Vec<Process>> {
     let Workload { group, object, name, main, .. } = workload;
     let may_scale =
         group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
     let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
     let ordinals = ordinals::of(workload, count.as_ref());
     let shared = Arc::new(model::Workload::new(name.clone(), count));
-    let mut instances =
-        ordinals.into_iter().map(|ordinal| Arc::new(instance(workload, services, Instance::copy_of(Arc::clone(&shared), ordinal))));
+    let mut instances = ordinals.into_iter().map(|ordinal| {
+        Arc::new(instance(workload, services, Instance::copy_of(Arc::clone(&shared), ordinal)))
+    });
     // What runs beside the main container is the same in each pod, so only the first one has it.
     let first = instances.next().map(|instance| all_in(workload, &instance));
     first.into_iter().chain(instances.map(|instance| vec![main_in(workload, &instance)])).collect()
@@ -35,7 +40,8 @@ fn main_in<'m>(workload: &'m Workload<'m>, instance: &Arc<Instance>) -> Process 
     let mut found = process(workload, main, named(Phase::Main));
     if is_kafka(group, main) && !group.has_patches() {
         let first = spec.items("initContainers").iter().filter(|container| !container.has("restartPolicy"));
-        found.preparations = first.map(|container| process(workload, container, named(Phase::Init))).collect();
+        found.preparations =
+            first.map(|container| process(workload, container, named(Phase::Init))).collect();
     }
     found
 }
@@ -95,12 +101,14 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     let is_kafka = is_kafka(workload.group, container);
     let (mut environment, is_all) = variables::environment(workload, &process.instance, container);
     let word = |word: &Text| jinja::with_holes(&variables::in_word(word, &environment));
-    let words =
-        |key: &str| container.words(key).map(|all| Words { words: all.words.iter().map(word).collect(), ..all });
+    let words = |key: &str| {
+        container.words(key).map(|all| Words { words: all.words.iter().map(word).collect(), ..all })
+    };
     process.image = container.text("image");
     (process.entrypoint, process.command) = (words("command"), words("args"));
     process.mounts = volumes::of(workload, container).flat_map(volumes::Mounted::mounts).collect();
-    process.shared_volumes = volumes::of(workload, container).filter_map(|mounted| mounted.shared()).collect();
+    process.shared_volumes =
+        volumes::of(workload, container).filter_map(|mounted| mounted.shared()).collect();
     process.memory = container.text("resources.limits.memory");
     process.user = user(workload.spec, container);
     process.read_only = container.text("securityContext.readOnlyRootFilesystem");
@@ -113,6 +121,7 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
         }
     }
     process.environment = environment;
+    bitnami::prepare(workload, &mut process);
     if !is_all || may_have_hidden_settings(workload, &process, is_kafka) {
         let why = match workload.object.is_broken && !workload.object.is_template {
             true => "its file is not valid YAML",

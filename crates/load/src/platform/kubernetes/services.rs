@@ -34,7 +34,8 @@ impl<'m> Services<'m> {
             group.of_kind("Service").map(|object| (object, Arc::new(read(group, object)))).collect();
         let for_set = |(key, value): &Label| {
             let set = value.rsplit_once('-').filter(|_| key == POD_NAME_LABEL);
-            let value = if key == POD_INDEX_LABEL { "" } else { set.map_or(value.as_str(), |(name, _)| name) };
+            let value =
+                if key == POD_INDEX_LABEL { "" } else { set.map_or(value.as_str(), |(name, _)| name) };
             (key.clone(), value.to_owned())
         };
         let selectors: Vec<Vec<Label>> =
@@ -68,7 +69,10 @@ impl<'m> Services<'m> {
     fn of(&self, workload: &Object) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
         let mut labels = workload.pod().map(|pod| pod.labels("metadata.labels")).unwrap_or_default();
         if workload.is("StatefulSet") {
-            labels.extend([(POD_NAME_LABEL, workload.name()), (POD_INDEX_LABEL, "")].map(|(key, value)| (key.into(), value.into())));
+            labels.extend(
+                [(POD_NAME_LABEL, workload.name()), (POD_INDEX_LABEL, "")]
+                    .map(|(key, value)| (key.into(), value.into())),
+            );
         }
         let fits = |at: &usize| {
             self.selectors.get(*at).is_some_and(|wanted| wanted.iter().all(|label| labels.contains(label)))
@@ -85,7 +89,11 @@ impl<'m> Services<'m> {
     }
 
     /// Those of them that lead to the pod with this number; without one, all.
-    pub(super) fn of_pod(&self, workload: &Object, ordinal: Option<u32>) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
+    pub(super) fn of_pod(
+        &self,
+        workload: &Object,
+        ordinal: Option<u32>,
+    ) -> impl Iterator<Item = &(&'m Object, Arc<Service>)> {
         let fits = move |(key, value): &Label| {
             let wanted = value.rsplit('-').next().filter(|_| POD_LABELS.contains(&key.as_str()));
             wanted.zip(ordinal).is_none_or(|(wanted, own)| wanted.parse() == Ok(own))
@@ -102,14 +110,17 @@ impl<'m> Services<'m> {
             (ordinal.is_some() || !service.is_for_one_pod())
                 && (service.is_headless || service.has_all_ports && service.ports.iter().all(keeps))
         };
-        self.of_pod(workload, ordinal).filter(move |(_, service)| is_straight(service)).map(|(object, _)| *object)
+        self.of_pod(workload, ordinal)
+            .filter(move |(_, service)| is_straight(service))
+            .map(|(object, _)| *object)
     }
 
     /// The names under which others find an instance of a workload.
     ///
     /// Source: https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/
     pub(super) fn endpoints(&self, workload: &'m Object, instance: &Instance) -> Vec<Endpoint> {
-        let services = self.straight_to(workload, instance.ordinal).map(|service| (service, service.name().to_owned()));
+        let services =
+            self.straight_to(workload, instance.ordinal).map(|service| (service, service.name().to_owned()));
         let own = host_names(workload, instance.ordinal).into_iter().map(|name| (workload, name));
         services.chain(own).flat_map(|(object, name)| self.names(object, &name, &instance.name)).collect()
     }
@@ -150,7 +161,8 @@ impl<'m> Services<'m> {
 fn host_names(workload: &Object, ordinal: Option<u32>) -> Vec<String> {
     let governing = workload.root.str("spec.serviceName");
     if governing.is_empty() {
-        let name = |pod: &Value| Some(format!("{}.{}", pod.text("spec.hostname")?, pod.text("spec.subdomain")?));
+        let name =
+            |pod: &Value| Some(format!("{}.{}", pod.text("spec.hostname")?, pod.text("spec.subdomain")?));
         return Vec::from_iter(workload.pod().and_then(name));
     }
     let numbers = ordinal.map(|own| own..own + 1).or_else(|| ordinals::written(workload)).unwrap_or(0..1);

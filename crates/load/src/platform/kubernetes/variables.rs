@@ -6,8 +6,8 @@ use super::workload::{self, Workload, is_kafka};
 use crate::shared::prelude::*;
 use crate::shared::references::{self, without_references};
 use crate::shared::value::Value;
-use knowledge::neighbour::variables::names_servers;
 use knowledge::kubernetes::{self, POD_INDEX_LABEL, POD_NAME_LABEL};
+use knowledge::neighbour::variables::names_servers;
 use knowledge::secret::is_secret_key;
 use knowledge::spelling;
 use model::{Instance, MissingKey};
@@ -19,14 +19,20 @@ const MAX_COMPARED: usize = 256;
 /// The variables of a container, and whether these are all.
 ///
 /// Source: `makeEnvironmentVariables` in Kubernetes' `pkg/kubelet/kubelet_pods.go`.
-pub(super) fn environment<'m>(workload: &Workload<'m>, instance: &Instance, container: &'m Value) -> (Vec<Variable>, bool) {
+pub(super) fn environment<'m>(
+    workload: &Workload<'m>,
+    instance: &Instance,
+    container: &'m Value,
+) -> (Vec<Variable>, bool) {
     let (group, is_kafka) = (workload.group, is_kafka(workload.group, container));
     // A variable that is set again moves to the end, and leaves `None` behind.
     let mut out: Vec<Option<Variable>> = Vec::new();
     let mut places: HashMap<String, usize> = HashMap::default();
     let mut is_all = true;
     let mut set = |name: Text, value: Text| {
-        let earlier = |other: &str| shown(out.get(*places.get(other)?)?.as_ref()?).filter(|_| !is_secret_key(name.as_str()));
+        let earlier = |other: &str| {
+            shown(out.get(*places.get(other)?)?.as_ref()?).filter(|_| !is_secret_key(name.as_str()))
+        };
         // A template fills in its parts, and other programs than Kafka replace `${NAME}` themselves.
         let value = jinja::with_holes(&references::expanded(&value, earlier));
         let value = Some(if is_kafka { value } else { without_references(&value, "${", "}") });
@@ -84,8 +90,12 @@ fn field(workload: &Workload<'_>, instance: &Instance, variable: &Value) -> Opti
     let value = match (path.as_str(), label) {
         ("metadata.name", _) | (_, Some(POD_NAME_LABEL)) => instance.numbered_name()?,
         (_, Some(POD_INDEX_LABEL)) => instance.ordinal?.to_string(),
-        ("metadata.namespace", _) if group.overlays.is_empty() => object.root.text("metadata.namespace")?.to_string(),
-        (_, Some(key)) if group.overlays.is_empty() => return object.pod()?.at("metadata.labels").get(key).scalar().cloned(),
+        ("metadata.namespace", _) if group.overlays.is_empty() => {
+            object.root.text("metadata.namespace")?.to_string()
+        }
+        (_, Some(key)) if group.overlays.is_empty() => {
+            return object.pod()?.at("metadata.labels").get(key).scalar().cloned();
+        }
         _ => return None,
     };
     is_plain(&value).then(|| Text::decoded(value, path.span()))
@@ -100,13 +110,17 @@ fn all_of<'m>(group: &Group<'m>, entry: &'m Value) -> Option<Vec<(Text, Text)>> 
     };
     match (encoded(group, kind, from.str("name")), group.data(kind, from.str("name"))) {
         (encoded, None) if encoded.is_empty() => None,
-        (encoded, plain) => Some(encoded.into_iter().map(hidden).chain(plain.into_iter().flatten()).collect()),
+        (encoded, plain) => {
+            Some(encoded.into_iter().map(hidden).chain(plain.into_iter().flatten()).collect())
+        }
     }
 }
 
 /// `data` of a Secret, decoded. `stringData` overrides it.
 fn encoded<'m>(group: &Group<'m>, kind: &'m str, name: &'m str) -> Vec<(Text, Text)> {
-    let object = group.get(kind, name).filter(|object| kind == "Secret" && !object.is_broken && !group.all.is_patched(object));
+    let object = group
+        .get(kind, name)
+        .filter(|object| kind == "Secret" && !object.is_broken && !group.all.is_patched(object));
     let decode = |(key, value): (Text, Text)| {
         let text = value.known().and_then(kubernetes::decoded);
         (key, text.map_or_else(|| Text::hole(value.span()), |text| Text::decoded(text, value.span())))
@@ -124,7 +138,8 @@ fn referred<'m>(group: &Group<'m>, variable: &'m Value) -> Option<Text> {
 
 /// See [`model::Pod`].
 pub(super) fn secret_cluster_id<'m>(group: &Group<'m>, container: &'m Value) -> Option<(Span, String)> {
-    let variable = container.items("env").iter().rfind(|variable| variable.str("name").ends_with("CLUSTER_ID"))?;
+    let variable =
+        container.items("env").iter().rfind(|variable| variable.str("name").ends_with("CLUSTER_ID"))?;
     let (kind, from) = key_source(variable).filter(|(kind, _)| *kind == "Secret")?;
     // A script or an operator may make the real one.
     group.all.only(kind, from.str("name")).or(group.made.and(group.get(kind, from.str("name"))))?;
@@ -137,9 +152,11 @@ pub(super) fn unreplaced_in_sources<'m>(group: &Group<'m>, container: &'m Value)
     let variables = container.items("env");
     let is_own = |name: &str| variables.iter().any(|variable| variable.str("name") == name);
     let maps = container.items("envFrom").iter().filter(|entry| entry.has("configMapRef"));
-    let of_maps = maps.filter_map(|entry| all_of(group, entry)).flatten().filter(|(key, _)| !is_own(key.as_str()));
+    let of_maps =
+        maps.filter_map(|entry| all_of(group, entry)).flatten().filter(|(key, _)| !is_own(key.as_str()));
     let of_keys = variables.iter().filter(|variable| variable.has("valueFrom.configMapKeyRef"));
-    let values = of_maps.chain(of_keys.filter_map(|variable| variable.text("name").zip(referred(group, variable))));
+    let values =
+        of_maps.chain(of_keys.filter_map(|variable| variable.text("name").zip(referred(group, variable))));
     let script = workload::words(container);
     let reference = |(key, value): (Text, Text)| {
         let (start, name) = references_in(value.as_str()).find(|(_, name)| is_own(name))?;

@@ -133,7 +133,8 @@ impl<'m> Mounted<'m> {
         };
         let name = match self.is_template {
             true => {
-                let pod = ordinal.map_or_else(|| fixed::first_pod(&owner, object), |own| format!("{}-{own}", owner.name));
+                let pod = ordinal
+                    .map_or_else(|| fixed::first_pod(&owner, object), |own| format!("{}-{own}", owner.name));
                 format!("{}-{pod}", self.text(self.mount.at("name")))
             }
             false => self.text(self.volume.at("persistentVolumeClaim.claimName")),

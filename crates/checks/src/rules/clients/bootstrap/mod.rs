@@ -116,7 +116,7 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
     let may_exist = |at| {
         cx.model.services_named(host).iter().any(|service| service.is_external)
             || cx.model.is_in_doubt(at, Aspect::Names, host)
-            || cx.members().any(may_be_there)
+            || cx.members().any(|node| may_be_there(node) || cx.model.is_in_doubt(node, Aspect::Names, host))
             // An operator may run a cluster of the same name in another namespace.
             || host.contains('.') && cx.members().any(|node| node.member.is_some())
     };

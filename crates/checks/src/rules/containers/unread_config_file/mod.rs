@@ -48,6 +48,10 @@ fn overwritten(cx: &OneNode<'_>) -> Option<Diagnostic> {
     if entry.file.is_some_and(|file| file != mount.target.span()) {
         return None;
     }
+    // An init container writes it, as in Bitnami's chart.
+    if process.is_prepared && !mount.read_only {
+        return None;
+    }
     if !mount.read_only {
         return node
             .versions

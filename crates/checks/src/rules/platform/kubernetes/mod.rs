@@ -1,5 +1,6 @@
 //! Pods, and the Services, ConfigMaps and policies around them.
 
+pub(crate) mod bitnami;
 mod blocked_by_network_policy;
 pub(crate) mod changes;
 pub(crate) mod disks;

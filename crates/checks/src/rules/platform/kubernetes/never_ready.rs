@@ -37,8 +37,10 @@ fn behind_headless(cx: &OneNode<'_>, pod: &Pod) -> Option<Diagnostic> {
     let (voter, service) = voters.iter().find_map(|v| Some((v, hidden(v.host()?)?)))?;
     let host = voter.host()?;
     // The hosts file of a pod has its own full name. And the controller's port is open before there is a leader.
-    let is_own =
-        pod.set.as_ref().is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first, set.service)));
+    let is_own = pod
+        .set
+        .as_ref()
+        .is_some_and(|set| host.starts_with(&format!("{}-{}.{}.", set.name, set.first, set.service)));
     let is_alone = is_own && host.contains(".svc.") && voters.iter().count() == 1;
     let asks_controller = pod
         .tcp_probe_ports()

@@ -104,7 +104,10 @@ fn own_name(cx: &OneCluster<'_>, node: &Node, pod: &Pod) -> Option<Diagnostic> {
     let set = pod.set.as_ref().filter(|_| pod.starts_as_usual(node))?;
     let (right, own) = (set.service.known()?, cx.process_of(node)?.instance.numbered_name());
     node.advertised_listeners().into_iter().find_map(|AdvertisedListener { setting, listener, opened }| {
-        let (_, rest) = listener.host.split_once(b'.').filter(|(first, _)| first.has_hole() || Some(first.as_str()) == own.as_deref())?;
+        let (_, rest) = listener
+            .host
+            .split_once(b'.')
+            .filter(|(first, _)| first.has_hole() || Some(first.as_str()) == own.as_deref())?;
         let (service, more) =
             rest.split_once(b'.').map_or((rest, ""), |(service, more)| (service, more.as_str()));
         // Each pod may have a Service of its own, in a namespace of this name.
@@ -263,7 +266,8 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
 /// `kafka-3.kafka`: a pod of the brokers and one of their Services, which do not go together.
 fn is_missing_pod(cx: &Context<'_>, broker: &Node, pod: &str, rest: &str) -> bool {
     let is_of_set = cx.model.pod(broker).and_then(|own| own.set.as_ref()?.ordinal_in(pod)).is_some();
-    let has = |wanted: &str| cx.model.siblings(broker).iter().any(|one| names(cx, one).any(|name| name == wanted));
+    let has =
+        |wanted: &str| cx.model.siblings(broker).iter().any(|one| names(cx, one).any(|name| name == wanted));
     is_of_set
         && has(rest)
         && !has(&format!("{pod}.{rest}"))

@@ -9,7 +9,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let is_used = node.cluster_ids.iter().any(|id| matches!(id.value, IdValue::Unknown));
         is_used.then_some((node, *place, id.as_str()))
     };
-    let written = |node| Some((node, Node::written_cluster_id(node).and(node.cluster_ids.first())?.span, node.written_cluster_id()?));
+    let written = |node| {
+        Some((
+            node,
+            Node::written_cluster_id(node).and(node.cluster_ids.first())?.span,
+            node.written_cluster_id()?,
+        ))
+    };
     let mut all: Vec<(&Node, Span, &str)> = cx.members().filter_map(from_secret).collect();
     if all.is_empty() {
         return;

@@ -10,7 +10,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in cx.listed() {
         let Some(pod) = cx.model.pod(list.node) else { continue };
         let Some(set) = &pod.set else { continue };
-        out.extend(name(list, pod, set).map(|found| found.node(&list.node.name).key("controller.quorum.voters")));
+        out.extend(
+            name(list, pod, set).map(|found| found.node(&list.node.name).key("controller.quorum.voters")),
+        );
     }
 }
 

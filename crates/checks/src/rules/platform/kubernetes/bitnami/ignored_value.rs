@@ -1,0 +1,117 @@
+//! KL670: a key in the values that has no effect.
+
+use super::words::{chart, key};
+use crate::rules::prelude::*;
+use knowledge::bitnami_chart::{self, Instead, Version};
+use model::{BitnamiRelease, ChartValue, Lack};
+
+/// The keys below a role that give its pods settings of Kafka.
+const FOR_SETTINGS: [&str; 6] = [
+    "config",
+    "existingConfigmap",
+    "extraConfig",
+    "extraConfigYaml",
+    "overrideConfiguration",
+    "secretConfig",
+];
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    // Releases may share a file.
+    let mut seen = HashSet::default();
+    for release in &cx.model.bitnami_releases {
+        let mut above: Option<&str> = None;
+        for value in &release.values {
+            if above
+                .is_some_and(|above| value.path.strip_prefix(above).is_some_and(|rest| rest.starts_with('.')))
+            {
+                continue;
+            }
+            let Some(finding) = of_other_version(release, value).or_else(|| without_effect(release, value))
+            else {
+                continue;
+            };
+            above = Some(&value.path);
+            out.extend(seen.insert(value.key).then(|| finding.key(&value.path)));
+        }
+    }
+}
+
+fn of_other_version(release: &BitnamiRelease, value: &ChartValue) -> Option<Diagnostic> {
+    let each = release.versions.iter().map(|version| bitnami_chart::unknown(&value.path, *version));
+    let (unknown, version) = (each.collect::<Option<Vec<_>>>()?.pop()?, *release.versions.last()?);
+    let settings = key(release, bitnami_chart::settings_key(version));
+    let written = value.value.as_ref().map(Text::as_str);
+    let (advice, is_leftover) = match unknown.instead {
+        Instead::Key(other) if other.ends_with("overrideConfiguration") && written.is_some() => {
+            (format!("Move the settings to {}, each as `key: value`.", key(release, other)), false)
+        }
+        Instead::Key(other) => (
+            format!("Use {} instead.", key(release, other)),
+            release.get(other).is_some() && written.is_some(),
+        ),
+        Instead::Setting(setting) => (format!("Set {setting} under {settings} instead."), false),
+        Instead::Nothing if version < unknown.changed_in => {
+            ("Remove it, or upgrade the chart.".to_owned(), false)
+        }
+        // It asks for what this version does anyway.
+        Instead::Nothing if matches!((value.path.as_str(), written), ("kraft.enabled", Some("true"))) => {
+            return None;
+        }
+        Instead::Nothing if written == Some("false") && value.path != "kraft.enabled" => return None,
+        Instead::Nothing => {
+            ("This version only runs KRaft: migrate from ZooKeeper with version 31 first.".to_owned(), false)
+        }
+    };
+    let change = if version < unknown.changed_in { "added" } else { "removed" };
+    let finding = Diagnostic::new(Code::KL670, value.key, format!("{} ignores {}", chart(release), key(release, &value.path)))
+        .label(format!("{change} in version {}", unknown.changed_in))
+        .help(format!("Helm does not report keys that a chart does not read. {advice} If the cluster has data, first check what the value would change."));
+    let finding = if release.lack == Some(Lack::Version) {
+        finding
+    } else {
+        finding.related(release.place, "the version")
+    };
+    Some(if is_leftover { finding.severity(Severity::Info) } else { finding })
+}
+
+/// A key that the version reads, but that other values make idle.
+fn without_effect(release: &BitnamiRelease, value: &ChartValue) -> Option<Diagnostic> {
+    let version = *release
+        .versions
+        .first()
+        .filter(|first| **first >= Version::WITH_ROLES && release.has_all_values())?;
+    let (role, name) = value.path.split_once('.').unwrap_or(("", &value.path));
+    let has_pods = |role: &str| {
+        release.value(&format!("{role}.replicaCount"), version) != "0"
+            || release.value(&format!("{role}.autoscaling.hpa.enabled"), version) == "true"
+    };
+    let own = key(release, &value.path);
+    let (reason, help) = if role == "broker" && FOR_SETTINGS.contains(&name) && !has_pods("broker") {
+        let other = format!("controller.{name}");
+        let is_copy = |copy: &ChartValue| {
+            copy.value.as_ref().map(Text::as_str) == value.value.as_ref().map(Text::as_str)
+        };
+        release.get(&other).is_none_or(|copy| !is_copy(copy)).then_some(())?;
+        (
+            format!("{} is 0", key(release, "broker.replicaCount")),
+            format!(
+                "The controllers are the brokers, too, and get nothing from `broker`. Move the settings to {}.",
+                key(release, &other)
+            ),
+        )
+    } else if ["", "controller", "broker"].contains(&role)
+        && ["extraConfig", "extraConfigYaml"].contains(&name)
+    {
+        let whole = ["config", "existingConfigmap"].into_iter().find(|whole| {
+            release.get(whole).is_some() || release.get(&format!("{role}.{whole}")).is_some()
+        })?;
+        (format!("{whole} replaces the whole server.properties"), format!("Move the settings into {whole}."))
+    } else {
+        return None;
+    };
+    Some(
+        Diagnostic::new(Code::KL670, value.key, format!("{own} has no effect, because {reason}"))
+            .label("no pod gets this")
+            .help(help),
+    )
+}

@@ -1,0 +1,15 @@
+//! The values for Bitnami's Helm chart.
+
+pub(crate) mod advice;
+mod ignored_value;
+mod refused_values;
+mod unread;
+mod words;
+
+use crate::rules::check::*;
+
+pub(crate) const CHECKS: &[Check] = &[
+    run(ignored_value::check, &[KL670]),
+    run(refused_values::check, &[KL671]),
+    run(unread::check, &[KL903]),
+];

@@ -1,0 +1,70 @@
+//! KL671: values with which the chart does not render.
+//!
+//! Source: `kafka.validateValues` in the chart's `_helpers.tpl`.
+
+use super::words::{chart, key};
+use crate::rules::prelude::*;
+use knowledge::bitnami_chart::Version;
+use model::BitnamiRelease;
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut seen = HashSet::default();
+    out.extend(
+        cx.model.bitnami_releases.iter().filter_map(finding).filter(|one| seen.insert(one.primary.span)),
+    );
+}
+
+fn finding(release: &BitnamiRelease) -> Option<Diagnostic> {
+    let has_both_modes = |version: &Version| (Version::WITH_ROLES..Version::WITH_KAFKA_4).contains(version);
+    let version = *release
+        .versions
+        .first()
+        .filter(|_| release.has_all_values() && release.versions.iter().all(has_both_modes))?;
+    let is_on = |path: &str| {
+        !["", "false", "no", "off"].contains(&release.value(path, version).to_ascii_lowercase().as_str())
+    };
+    let zookeeper = release
+        .get("zookeeper.enabled")
+        .filter(|_| is_on("zookeeper.enabled"))
+        .or(release.get("externalZookeeper.servers"));
+    let is_migrating = is_on("controller.zookeeperMigrationMode") || is_on("broker.zookeeperMigrationMode");
+    let has = |role: &str| release.value(&format!("{role}.replicaCount"), version) != "0";
+    let [kraft, controllers, brokers] =
+        ["kraft.enabled", "controller.replicaCount", "broker.replicaCount"].map(|path| key(release, path));
+    let for_zookeeper =
+        format!("set {kraft} to false, {controllers} to 0 and {brokers} to the number of brokers.");
+    let (value, fault, advice) = match zookeeper {
+        Some(value) if is_on("kraft.enabled") && !is_migrating => (
+            value,
+            "ZooKeeper beside KRaft",
+            format!("For KRaft, remove this key. To keep a cluster with ZooKeeper, {for_zookeeper}"),
+        ),
+        Some(value) if has("controller") && !is_migrating => {
+            (value, "ZooKeeper with controllers", format!("For ZooKeeper, {for_zookeeper}"))
+        }
+        Some(value) if !has("broker") => {
+            (value, "ZooKeeper without brokers", format!("Set {brokers} to the number of brokers."))
+        }
+        None if !is_on("kraft.enabled") => (
+            release.get("kraft.enabled")?,
+            "values with neither KRaft nor ZooKeeper",
+            "For KRaft, remove this key.".to_owned(),
+        ),
+        _ if is_on("kraft.enabled")
+            && !has("controller")
+            && release.get("kraft.controllerQuorumVoters").is_none() =>
+        {
+            (
+                release.get("controller.replicaCount")?,
+                "KRaft without controllers",
+                format!("Set {controllers} to 1 or 3."),
+            )
+        }
+        _ => return None,
+    };
+    let finding = Diagnostic::new(Code::KL671, value.key, format!("{} refuses {fault}", chart(release)))
+        .label("Helm stops because of this")
+        .help(format!("Nothing is installed or upgraded. {advice}"))
+        .key(&value.path);
+    Some(finding)
+}

@@ -1,0 +1,42 @@
+//! KL903 for a release whose nodes are not known, or only in part.
+
+use crate::rules::prelude::*;
+use model::{BitnamiRelease, Lack};
+
+const RENDER: &str = "check what Helm makes of it: `helm template CHART -f VALUES | kraftlint -`.";
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let mut seen = HashSet::default();
+    out.extend(
+        cx.model.bitnami_releases.iter().filter_map(finding).filter(|one| seen.insert(one.primary.span)),
+    );
+}
+
+fn finding(release: &BitnamiRelease) -> Option<Diagnostic> {
+    const PIN: &str = "Name the version where the chart is installed, as in `helm install --version 32.4.3`, and check that file together with the values.";
+    let (place, message, help) = match release.lack? {
+        Lack::Version if release.folder.is_some() => (
+            release.place,
+            "the version of Bitnami's chart is not fixed, so what differs between its versions was not checked",
+            PIN.to_owned(),
+        ),
+        Lack::Version => (
+            release.place,
+            "the version of Bitnami's chart is not fixed, and its versions make different nodes of these values",
+            PIN.to_owned(),
+        ),
+        Lack::Knowledge => (
+            release.place,
+            "the values for this version of Bitnami's chart were not read",
+            format!("kraftlint knows versions 22 to 32. For another one, {RENDER}"),
+        ),
+        Lack::Values(place) => (
+            place,
+            "the nodes of Bitnami's chart were not checked, because they depend on values that are not known",
+            format!(
+                "Check the release together with all of its values. If they are secret or patched, {RENDER}"
+            ),
+        ),
+    };
+    Some(Diagnostic::new(Code::KL903, place, message).label("not known").help(help).key("chart"))
+}

@@ -1,0 +1,16 @@
+//! Bitnami's Helm chart for Kafka, from version 22, the first with KRaft by default, to 32, the last public one.
+//!
+//! Source: `values.yaml` and `templates/` in bitnami/charts, `bitnami/kafka`, at each tag from `kafka/22.0.0` to `kafka/32.4.3`.
+
+mod defaults;
+mod keys;
+mod version;
+
+pub use defaults::{SETTINGS_OF_22, default, memory_of_preset};
+pub use keys::{Instead, Unknown, first_with, has_own_keys, settings_key, source_of, unknown};
+pub use version::Version;
+
+/// Is this the address or the alias of Bitnami's repository, or of a mirror of it?
+pub fn is_repository(address: &str) -> bool {
+    address.split(['/', '.', ':', '@', '-', '_']).any(|part| matches!(part, "bitnami" | "bitnamicharts"))
+}

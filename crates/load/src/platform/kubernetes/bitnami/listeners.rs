@@ -1,0 +1,253 @@
+//! The listeners that the chart opens, and the settings for their TLS and SASL.
+
+use super::lines::Lines;
+use super::values::{Role, Values, joined, made};
+use crate::shared::prelude::*;
+use knowledge::bitnami_chart::Version;
+use reading::text::HOLE;
+
+/// The init container replaces this with the address of its pod.
+pub(super) const OWN_ADDRESS: &str = "advertised-address-placeholder";
+
+/// What a listener is for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Purpose {
+    Client,
+    Interbroker,
+    Controller,
+    External,
+    Extra,
+}
+
+pub(super) struct Listener {
+    pub(super) purpose: Purpose,
+    pub(super) name: Text,
+    pub(super) port: Text,
+    protocol: Text,
+    client_auth: Option<Text>,
+}
+
+impl Listener {
+    /// Its entry in a list of listeners.
+    fn entry(&self, host: &str) -> Text {
+        let mut entry = made(&format!("{}://{host}:", self.name.as_str().to_uppercase()), self.name.span());
+        entry.push(self.port.slice());
+        entry
+    }
+
+    pub(super) fn has(&self, part: &str) -> bool {
+        self.protocol.as_str().contains(part)
+    }
+}
+
+/// The listeners of all pods together.
+pub(super) fn all(values: &Values<'_>) -> Vec<Listener> {
+    let upper = |text: Text| made(&text.as_str().to_uppercase(), text.span());
+    let of_purpose = |purpose: Purpose, key: &str, [name, port, protocol]: [&str; 3]| match values.has_roles()
+    {
+        true => Listener {
+            purpose,
+            name: values.text(&format!("listeners.{key}.name")),
+            port: values.text(&format!("listeners.{key}.containerPort")),
+            protocol: upper(values.text(&format!("listeners.{key}.protocol"))),
+            client_auth: values.filled(&format!("listeners.{key}.sslClientAuth")),
+        },
+        false => {
+            let written = values.filled(protocol).unwrap_or_else(|| values.text("auth.clientProtocol"));
+            let protocol = match written.as_str() {
+                "plaintext" => made("PLAINTEXT", written.span()),
+                "tls" | "mtls" => made("SSL", written.span()),
+                "sasl" => made("SASL_PLAINTEXT", written.span()),
+                "sasl_tls" => made("SASL_SSL", written.span()),
+                _ => Text::hole(written.span()),
+            };
+            Listener {
+                purpose,
+                name: values.made(name, port),
+                port: values.text(port),
+                protocol,
+                client_auth: None,
+            }
+        }
+    };
+    let mut all = vec![
+        of_purpose(Purpose::Client, "client", ["CLIENT", "containerPorts.client", "auth.clientProtocol"]),
+        of_purpose(
+            Purpose::Interbroker,
+            "interbroker",
+            ["INTERNAL", "containerPorts.internal", "auth.interBrokerProtocol"],
+        ),
+    ];
+    if values.is_on("externalAccess.enabled") {
+        all.push(of_purpose(
+            Purpose::External,
+            "external",
+            ["EXTERNAL", "containerPorts.external", "auth.externalClientProtocol"],
+        ));
+    }
+    if values.has_kraft() {
+        all.push(of_purpose(
+            Purpose::Controller,
+            "controller",
+            ["CONTROLLER", "containerPorts.controller", "auth.controllerProtocol"],
+        ));
+    }
+    all.extend(values.written("listeners.extraListeners").list().iter().filter_map(|extra| {
+        Some(Listener {
+            purpose: Purpose::Extra,
+            name: extra.text("name")?,
+            port: extra.text("containerPort")?,
+            protocol: upper(extra.text("protocol")?),
+            client_auth: extra.text("sslClientAuth"),
+        })
+    }));
+    all
+}
+
+/// Do the pods of a role open this listener?
+pub(super) fn is_open(values: &Values<'_>, role: Role, listener: &Listener) -> bool {
+    match listener.purpose {
+        Purpose::Controller => role != Role::Broker,
+        Purpose::Extra if values.version < Version(29, 3, 14) => false,
+        Purpose::Extra if !values.has_kafka_4() => true,
+        _ => !values.is_controller_only(role),
+    }
+}
+
+/// Adds the listeners of a role, their addresses and their protocols.
+pub(super) fn write(values: &Values<'_>, role: Role, lines: &mut Lines) {
+    let all = all(values);
+    // The first of these keys is that of versions 22 and 23, where a list may have several entries.
+    let own = |old: &str, new: &str| {
+        values.filled(new).or_else(|| values.filled(old)).or_else(|| {
+            joined(values.written(old).list().iter().filter_map(|entry| entry.scalar().cloned()))
+                .filter(|_| !values.has_roles())
+        })
+    };
+    let mut set = |key: &str, value: Option<Text>| value.iter().for_each(|value| lines.set(key, value));
+    let open = all.iter().filter(|listener| is_open(values, role, listener));
+    set(
+        "listeners",
+        own("listeners", "listeners.overrideListeners")
+            .or_else(|| joined(open.map(|listener| listener.entry("")))),
+    );
+
+    let is_alone = values.is_controller_only(role);
+    let advertised =
+        all.iter().filter(|listener| !matches!(listener.purpose, Purpose::Controller | Purpose::External));
+    let advertised = own("advertisedListeners", "listeners.advertisedListeners")
+        .or_else(|| joined(advertised.map(|listener| listener.entry(OWN_ADDRESS))));
+    set("advertised.listeners", advertised.filter(|_| !is_alone));
+
+    let knows_brokers = !is_alone || values.version < Version(32, 2, 7);
+    let mapped = all.iter().filter(|listener| {
+        knows_brokers || matches!(listener.purpose, Purpose::Controller | Purpose::External)
+    });
+    let mapped = mapped.map(|Listener { name, protocol, .. }| {
+        made(&format!("{}:{protocol}", name.as_str().to_uppercase()), protocol.span())
+    });
+    set(
+        "listener.security.protocol.map",
+        own("listenerSecurityProtocolMap", "listeners.securityProtocolMap").or_else(|| joined(mapped)),
+    );
+
+    let name = |old: &str, new: &str| values.text(if values.has_roles() { new } else { old });
+    set(
+        "inter.broker.listener.name",
+        knows_brokers.then(|| name("interBrokerListenerName", "listeners.interbroker.name")),
+    );
+    set(
+        "controller.listener.names",
+        values.has_kraft().then(|| name("kraft.controllerListenerNames", "listeners.controller.name")),
+    );
+    write_tls(values, &all, lines);
+    write_sasl(values, &all, lines);
+}
+
+fn write_tls(values: &Values<'_>, all: &[Listener], lines: &mut Lines) {
+    let Some(first) = all.iter().find(|listener| listener.has("SSL")) else { return };
+    let place = first.protocol.span();
+    for store in ["keystore", "truststore"] {
+        lines.set(&format!("ssl.{store}.type"), &made("JKS", place));
+        lines.set(
+            &format!("ssl.{store}.location"),
+            &made(&format!("/opt/bitnami/kafka/config/certs/kafka.{store}.jks"), place),
+        );
+    }
+    for (setting, key) in [
+        ("ssl.client.auth", "tls.sslClientAuth"),
+        ("ssl.endpoint.identification.algorithm", "tls.endpointIdentificationAlgorithm"),
+    ] {
+        lines.set(setting, &if values.has_roles() { values.text(key) } else { Text::hole(place) });
+    }
+    // The chart writes those of the other listeners only if one of them has SASL.
+    let has_sasl = all.iter().any(|listener| listener.has("SASL"));
+    let is_written =
+        |listener: &&Listener| has_sasl || listener.purpose == Purpose::Controller && !values.has_kafka_4();
+    for listener in all.iter().filter(|listener| listener.has("SSL")).filter(is_written) {
+        let key = format!("listener.name.{}.ssl.client.auth", listener.name.as_str().to_lowercase());
+        listener.client_auth.iter().for_each(|value| lines.set(&key, value));
+    }
+}
+
+fn write_sasl(values: &Values<'_>, all: &[Listener], lines: &mut Lines) {
+    let upper = |old: &str, new: &str| {
+        let text = values.text(if values.has_roles() { new } else { old });
+        made(&text.as_str().to_uppercase(), text.span())
+    };
+    let enabled = upper("auth.sasl.mechanisms", "sasl.enabledMechanisms");
+    for listener in all.iter().filter(|listener| listener.has("SASL")) {
+        let prefix = format!("listener.name.{}", listener.name.as_str().to_lowercase());
+        let mut mechanisms = enabled.clone();
+        lines.set("sasl.enabled.mechanisms", &enabled);
+        if listener.purpose == Purpose::Interbroker {
+            lines.set(
+                "sasl.mechanism.inter.broker.protocol",
+                &upper("auth.sasl.interBrokerMechanism", "sasl.interBrokerMechanism"),
+            );
+        } else if listener.purpose == Purpose::Controller && values.has_roles() {
+            let own = upper("", "sasl.controllerMechanism");
+            lines.set("sasl.mechanism.controller.protocol", &own);
+            if !values.has_kafka_4() {
+                lines.set(&format!("{prefix}.sasl.enabled.mechanisms"), &own);
+                mechanisms = own;
+            }
+        }
+        for mechanism in mechanisms.as_str().split(',') {
+            let prefix = format!("{prefix}.{}.sasl", mechanism.to_lowercase());
+            let place = listener.protocol.span();
+            lines.set(&format!("{prefix}.jaas.config"), &made(&login(values, listener, mechanism), place));
+            // Handlers and addresses come with it.
+            if mechanism == "OAUTHBEARER" {
+                lines.add_unknown(enabled.span());
+            }
+        }
+    }
+}
+
+/// The JAAS configuration of a listener. Passwords are never copied.
+fn login(values: &Values<'_>, listener: &Listener, mechanism: &str) -> String {
+    let module = match mechanism {
+        "PLAIN" if values.has_roles() => "plain.PlainLoginModule",
+        "SCRAM-SHA-256" | "SCRAM-SHA-512" if values.has_roles() => "scram.ScramLoginModule",
+        _ => return HOLE.to_string(),
+    };
+    let own = match listener.purpose {
+        Purpose::Interbroker => Some(values.text("sasl.interbroker.user").to_string()),
+        Purpose::Controller => Some(values.text("sasl.controller.user").to_string()),
+        _ => None,
+    };
+    let mut words = vec![format!("org.apache.kafka.common.security.{module} required")];
+    words.extend(own.iter().map(|user| format!("username=\"{user}\" password=\"{HOLE}\"")));
+    if mechanism == "PLAIN" {
+        let written = values.written("sasl.client.users");
+        let clients = written
+            .list()
+            .iter()
+            .map(|user| user.as_str())
+            .chain(written.place().is_none().then_some("user1"));
+        let clients = clients.filter(|_| listener.purpose != Purpose::Controller || values.has_kafka_4());
+        words.extend(own.as_deref().into_iter().chain(clients).map(|user| format!("user_{user}=\"{HOLE}\"")));
+    }
+    words.join(" ") + ";"
+}

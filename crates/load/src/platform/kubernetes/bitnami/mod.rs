@@ -1,0 +1,136 @@
+//! Bitnami's Helm chart for Kafka, from its values alone: hardly anyone keeps the chart itself.
+//!
+//! `find` gives each installation with its merged values. `chart` makes of them the few objects that Helm would make, with texts that point
+//! into the values. From there on they are manifests like the chart's rendered output, and `init` finishes the settings of each pod of either.
+
+mod chart;
+mod find;
+mod init;
+mod lines;
+mod listeners;
+mod settings;
+mod setup;
+mod tree;
+mod values;
+
+use super::kustomize::Overlays;
+use super::objects::{Made, Object, Objects};
+use super::workload::Workload;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use find::Install;
+use knowledge::bitnami_chart::{self, Version};
+use model::{BitnamiRelease, ChartValue, Lack};
+use values::{Values, is_empty};
+
+/// The chart has no key that is nested deeper.
+const MAX_DEPTH: usize = 4;
+
+/// Adds the objects of each release of the chart, and returns the releases.
+pub(super) fn read(
+    reader: &mut Reader<'_>,
+    candidates: &[(Candidate, FileId)],
+    overlays: &Overlays,
+    objects: &mut Objects,
+) -> Vec<BitnamiRelease> {
+    let installs = find::installs(reader, candidates, overlays, objects);
+    let mut noted = HashSet::default();
+    let mut releases = Vec::new();
+    for install in installs {
+        let mut release = release(&install);
+        // Helm has rendered it, with the chart itself.
+        if !install.is_rendered && release.has_all_values() {
+            match made(&install, &release.versions, objects) {
+                Ok(None) => {}
+                Ok(Some(made)) => {
+                    objects.add(made);
+                    release.folder = objects.made.last().map(|made| made.folder.clone());
+                }
+                Err(place) => release.lack = Some(Lack::Values(place)),
+            }
+        }
+        for file in install.files.iter().filter(|file| noted.insert(**file)) {
+            let name = reader.sources.name(*file).to_owned();
+            reader.log.note(&name, true, "a release of Bitnami's chart, or its values");
+            if objects.of(*file).is_empty() && install.value_files.contains(file) && !install.is_rendered {
+                reader.log.comments.extend(reader.yaml(*file).comments().to_vec());
+            }
+        }
+        release.lack = release.lack.filter(|_| !install.is_rendered);
+        releases.push(release);
+    }
+    releases
+}
+
+/// Does for the main process of a pod what the chart's scripts do, if the workload is from the chart.
+pub(super) fn prepare<'m>(workload: &'m Workload<'m>, process: &mut Process) {
+    let number = process.instance.ordinal.and_then(|number| number.try_into().ok());
+    init::write_file(workload, number, process);
+    setup::export_variables(number, process);
+}
+
+fn release(install: &Install) -> BitnamiRelease {
+    let mut values = Vec::new();
+    flatten(&install.values, "", MAX_DEPTH, &mut values);
+    let mut versions = Version::allowed_by(install.version.as_ref().map_or("", Text::as_str));
+    // Without a fixed version, Helm takes the newest. That is at least the one for which the values were written.
+    let oldest = values.iter().map(|value| bitnami_chart::first_with(&value.path)).max();
+    if versions.last().copied() >= oldest {
+        versions.retain(|version| Some(*version) >= oldest);
+    }
+    let lack = match versions.len() {
+        0 => Some(Lack::Knowledge),
+        count => install.hidden.map(Lack::Values).or((count > 1).then_some(Lack::Version)),
+    };
+    BitnamiRelease {
+        folder: None,
+        files: install.files.clone(),
+        place: install.version.as_ref().map_or(install.place, Text::span),
+        is_unnamed: install.name.is_none() || install.namespace.is_none(),
+        versions,
+        parent_key: install.parent_key.clone(),
+        values,
+        lack,
+    }
+}
+
+fn flatten(values: &Value, above: &str, depth: usize, out: &mut Vec<ChartValue>) {
+    for (key, value) in values.entries().iter().filter(|(_, value)| depth > 0 && !is_empty(value)) {
+        let path = format!("{above}{key}");
+        out.push(ChartValue { path: path.clone(), key: key.span(), value: value.scalar().cloned() });
+        flatten(value, &(path + "."), depth - 1, out);
+    }
+}
+
+/// What all of these versions make of the values; `None` if not even the pods are the same. An error is a value that is needed, and unknown.
+fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Option<Made>, Span> {
+    let each: Vec<Values<'_>> = versions.iter().map(|version| Values::new(install, *version)).collect();
+    let Some((newest, older)) = each.split_last() else { return Ok(None) };
+    let mut all = chart::objects(newest);
+    for values in older {
+        if values.has_roles() != newest.has_roles() || values.roles() != newest.roles() {
+            return Ok(None);
+        }
+        let others = chart::objects(values);
+        for object in &mut all {
+            let is_same = |other: &&Value| {
+                ["kind", "metadata.name"].iter().all(|key| other.str(key) == object.str(key))
+            };
+            if let Some(other) = others.iter().find(is_same) {
+                *object = tree::common(object, other);
+            }
+        }
+    }
+    if let Some(place) = each.iter().find_map(|values| values.undecided.get()) {
+        return Err(place);
+    }
+    Ok(Some(Made {
+        folder: install.folder.clone(),
+        objects: all.into_iter().filter_map(Object::of).collect(),
+        inputs: install.value_files.iter().copied().filter(|file| objects.of(*file).is_empty()).collect(),
+        redrawn: chart::random_id(newest)
+            .filter(|_| install.is_synced && older.is_empty())
+            .into_iter()
+            .collect(),
+    }))
+}

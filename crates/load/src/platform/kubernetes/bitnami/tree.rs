@@ -1,0 +1,191 @@
+//! Builds and merges values, as Helm does.
+
+use super::lines;
+use crate::shared::prelude::*;
+use crate::shared::references::without_references;
+use crate::shared::value::Value;
+use knowledge::schema::Type;
+use reading::source::Content;
+use reading::{jinja, yaml};
+
+/// Lists that `--set` makes are not longer.
+const MAX_INDEX: usize = 256;
+
+/// Paths of `--set` are not longer.
+const MAX_STEPS: usize = 32;
+
+pub(super) fn scalar(text: Text) -> Value {
+    Value::Scalar(text, Some(Type::Text))
+}
+
+/// Lays `over` on top of `base`: mappings are merged, and anything else replaces what was there.
+pub(super) fn merge(base: &mut Value, over: Value) {
+    match (base, over) {
+        (Value::Map(entries, _), Value::Map(more, _)) => {
+            let known: HashMap<String, usize> =
+                entries.iter().zip(0..).map(|((key, _), at)| (key.as_str().to_owned(), at)).collect();
+            for (key, value) in more {
+                match known.get(key.as_str()).and_then(|at| entries.get_mut(*at)) {
+                    Some(entry) => {
+                        entry.0 = key;
+                        merge(&mut entry.1, value);
+                    }
+                    None => entries.push((key, value)),
+                }
+            }
+        }
+        (_, Value::Missing) => {}
+        (base, over) => *base = over,
+    }
+}
+
+/// The parts of a text between the separators that are neither escaped nor in braces.
+pub(super) fn split(text: Slice<'_>, separator: u8) -> Vec<Slice<'_>> {
+    let (mut parts, mut start, mut is_escaped, mut is_in_braces) = (Vec::new(), 0, false, false);
+    for (at, byte) in text.as_str().bytes().enumerate() {
+        match byte {
+            _ if is_escaped => {}
+            b'{' | b'}' => is_in_braces = byte == b'{',
+            _ if byte == separator && !is_in_braces => {
+                parts.push(text.range(start..at));
+                start = at + 1;
+            }
+            _ => {}
+        }
+        is_escaped = byte == b'\\' && !is_escaped;
+    }
+    parts.push(text.range(start..text.as_str().len()));
+    parts
+}
+
+/// Without the backslashes of `--set`.
+pub(super) fn unescaped(text: Slice<'_>) -> Text {
+    let mut out = Text::at(text.span());
+    text.split(b'\\').for_each(|part| out.push(part));
+    out
+}
+
+/// Sets the value at a path such as `sasl.client.users[0]` or `data.server\.properties`.
+pub(super) fn set(mut tree: &mut Value, path: Slice<'_>, value: Value) {
+    for step in split(path, b'.').into_iter().take(MAX_STEPS) {
+        let (key, index) = step.split_once(b'[').map_or((step, None), |(key, index)| (key, Some(index)));
+        let key = unescaped(key);
+        if !matches!(tree, Value::Map(..)) {
+            *tree = Value::Map(Vec::new(), step.span());
+        }
+        let Value::Map(entries, _) = tree else { return };
+        let at = entries.iter().position(|(own, _)| own.as_str() == key.as_str()).unwrap_or(entries.len());
+        if at == entries.len() {
+            entries.push((key.clone(), Value::Missing));
+        }
+        let Some(entry) = entries.get_mut(at) else { return };
+        entry.0 = key;
+        tree = &mut entry.1;
+        if let Some(index) =
+            index.and_then(|index| index.as_str().trim_end_matches(']').parse::<usize>().ok())
+        {
+            if !matches!(tree, Value::List(..)) {
+                *tree = Value::List(Vec::new(), step.span());
+            }
+            let Value::List(items, _) = tree else { return };
+            items.resize(items.len().max(index.min(MAX_INDEX) + 1), Value::Missing);
+            let Some(item) = items.get_mut(index) else { return };
+            tree = item;
+        }
+    }
+    *tree = value;
+}
+
+/// A mapping at `place`, with a value at each path.
+pub(super) fn map<const N: usize>(place: Span, entries: [(&str, Value); N]) -> Value {
+    let mut tree = Value::Map(Vec::new(), place);
+    for (path, value) in entries.into_iter().filter(|(_, value)| value.place().is_some()) {
+        set(&mut tree, Text::decoded(path, place).slice(), value);
+    }
+    tree
+}
+
+/// The same tree with other texts and places, and without nulls.
+fn changed(value: &Value, text: &dyn Fn(&Text) -> Text, span: &dyn Fn(Span) -> Span) -> Value {
+    match value {
+        Value::Missing | Value::Scalar(_, None) => Value::Missing,
+        Value::Unknown(place) => scalar(Text::hole(span(*place))),
+        Value::Scalar(own, kind) => Value::Scalar(text(own), *kind),
+        Value::List(items, place) => {
+            Value::List(items.iter().map(|item| changed(item, text, span)).collect(), span(*place))
+        }
+        Value::Map(entries, place) => {
+            let entry = |(key, value): &(Text, Value)| (text(key), changed(value, text, span));
+            Value::Map(entries.iter().map(entry).collect(), span(*place))
+        }
+    }
+}
+
+/// With a hole for what Helm, Flux or a pipeline fills in.
+pub(super) fn as_received(values: &Value) -> Value {
+    let text = |text: &Text| match jinja::with_holes(text) {
+        known if known.as_str().contains("${") => without_references(&known, "${", "}"),
+        known => known,
+    };
+    changed(values, &text, &|span| span)
+}
+
+/// The first document of YAML that is itself a scalar in a file; `None` if it is not valid.
+pub(super) fn inside(outer: &Text) -> Option<Value> {
+    let tree = yaml::parse(outer.file(), &Content::Text(outer.as_str().into()), false);
+    let part = |span: Span| outer.slice().range(span.range());
+    let text = |inner: &Text| {
+        let mut out = Text::at(part(inner.place()).span());
+        for (line, number) in inner.slice().split(b'\n').zip(0..) {
+            let written = part(line.span());
+            out.push_decoded(if number > 0 { "\n" } else { "" }, written.range(0..0).span());
+            match written.as_str() == line.as_str() {
+                true => out.push(written),
+                false => out.push_decoded(line.as_str(), written.span()),
+            }
+        }
+        out
+    };
+    Some(changed(&document(&tree)?, &text, &|span| part(span).span()))
+}
+
+/// The values in a file; `None` if it is not valid YAML.
+pub(super) fn document(tree: &Tree) -> Option<Value> {
+    let is_broken = tree.problems().iter().any(|problem| matches!(problem, yaml::Problem::Syntax { .. }));
+    let first = Value::documents(tree).into_iter().find(|document| matches!(document, Value::Map(..)));
+    (!is_broken).then(|| first.unwrap_or(Value::Missing))
+}
+
+/// What two values have in common, with holes for the rest.
+pub(super) fn common(one: &Value, other: &Value) -> Value {
+    match (one, other) {
+        (Value::Missing, Value::Missing) => Value::Missing,
+        (Value::Missing, _) => common(other, one),
+        (Value::Scalar(a, _), Value::Scalar(b, _)) if a.as_str() == b.as_str() => one.clone(),
+        (Value::Scalar(a, _), Value::Scalar(b, _)) if a.as_str().contains('\n') => {
+            scalar(lines::common(a, b))
+        }
+        (Value::Scalar(a, _), Value::Scalar(b, _)) if a.as_str().contains(':') => {
+            // The name of an image stays when its tag differs.
+            let name = |text: &'_ Text| text.as_str().rsplit_once(':').map(|(name, _)| format!("{name}:"));
+            let mut text = Text::decoded(
+                name(a).filter(|own| Some(own) == name(b).as_ref()).unwrap_or_default(),
+                a.span(),
+            );
+            text.push_hole(a.span());
+            scalar(text)
+        }
+        (Value::Scalar(a, _), _) => scalar(Text::hole(a.span())),
+        (Value::List(a, place), Value::List(b, _)) if a.len() == b.len() => {
+            Value::List(a.iter().zip(b).map(|(a, b)| common(a, b)).collect(), *place)
+        }
+        (Value::Map(entries, place), _) => {
+            let more = other.entries().iter().filter(|(key, _)| one.get(key.as_str()).place().is_none());
+            let both = |(key, _): &(Text, Value)| {
+                (key.clone(), common(one.get(key.as_str()), other.get(key.as_str())))
+            };
+            Value::Map(entries.iter().chain(more).map(both).collect(), *place)
+        }
+        (Value::List(_, place) | Value::Unknown(place), _) => Value::Unknown(*place),
+    }
+}

@@ -1,0 +1,252 @@
+//! The values of a release as one version of the chart sees them: with its defaults, and without the keys that it does not know.
+
+use std::cell::Cell;
+
+use super::find::Install;
+use crate::shared::prelude::*;
+use crate::shared::value::{MISSING, Value};
+use knowledge::bitnami_chart::{self, Version};
+use knowledge::schema::Type;
+
+/// Lists with an entry for each pod are not made for more pods.
+const MAX_PODS: usize = 256;
+
+/// One of the chart's StatefulSets.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Role {
+    /// The only one, before version 24.
+    Any,
+    Controller,
+    Broker,
+}
+
+impl Role {
+    /// The path of a key for its pods.
+    pub(super) fn key(self, key: &str) -> String {
+        match self {
+            Role::Any => key.to_owned(),
+            Role::Controller => format!("controller.{key}"),
+            Role::Broker => format!("broker.{key}"),
+        }
+    }
+
+    /// The key that stands for its pods.
+    pub(super) fn own_key(self) -> &'static str {
+        match self {
+            Role::Any => "replicaCount",
+            Role::Controller => "controller",
+            Role::Broker => "broker",
+        }
+    }
+
+    /// The path of a key for the Services by which its pods are reached from outside.
+    pub(super) fn external_key(self, key: &str) -> String {
+        format!("externalAccess.{}.{key}", self.key("service"))
+    }
+}
+
+pub(super) struct Values<'v> {
+    install: &'v Install,
+    pub(super) version: Version,
+    /// A value that decides which objects there are, and that is unknown.
+    pub(super) undecided: Cell<Option<Span>>,
+}
+
+impl<'v> Values<'v> {
+    pub(super) fn new(install: &'v Install, version: Version) -> Values<'v> {
+        Values { install, version, undecided: Cell::new(None) }
+    }
+
+    /// What the user has written at a path.
+    pub(super) fn written(&self, path: &str) -> &'v Value {
+        let mut above = path.match_indices('.').filter_map(|(at, _)| path.get(..at)).chain([path]);
+        match above.any(|key| bitnami_chart::unknown(key, self.version).is_some()) {
+            true => &MISSING,
+            false => self.install.values.at(path),
+        }
+    }
+
+    /// The place of a scalar, or else of the nearest key on the way to it.
+    pub(super) fn place(&self, path: &str) -> Span {
+        let (mut value, mut place) = (&self.install.values, self.install.anchor);
+        for step in path.split('.') {
+            let Some((key, below)) = value.entries().iter().find(|(key, _)| key.as_str() == step) else {
+                break;
+            };
+            (value, place) = (below, key.span());
+        }
+        self.written(path).scalar().map_or(place, Text::span)
+    }
+
+    /// A text that the chart makes because of the key at `path`.
+    pub(super) fn made(&self, text: impl AsRef<str>, path: &str) -> Text {
+        made(text.as_ref(), self.place(path))
+    }
+
+    /// A scalar, or its default.
+    pub(super) fn text(&self, path: &str) -> Text {
+        let default = || self.made(bitnami_chart::default(path, self.version), path);
+        self.written(path).scalar().cloned().unwrap_or_else(default)
+    }
+
+    /// The same, unless it is empty.
+    pub(super) fn filled(&self, path: &str) -> Option<Text> {
+        Some(self.text(path)).filter(|text| !text.as_str().is_empty())
+    }
+
+    /// What the role says, or else the top of the values, unless both are empty.
+    pub(super) fn either(&self, role: Role, key: &str) -> Option<&'v Value> {
+        [self.written(&role.key(key)), self.written(key)].into_iter().find(|value| !is_empty(value))
+    }
+
+    /// The key at the top and that of the role, in the order in which they count.
+    pub(super) fn both(&self, role: Role, key: &str) -> impl DoubleEndedIterator<Item = &'v Value> + use<'v> {
+        let own = (role != Role::Any).then(|| self.written(&role.key(key)));
+        [self.written(key)].into_iter().chain(own).filter(|value| !is_empty(value))
+    }
+
+    /// A value that decides which objects there are.
+    fn deciding(&self, path: &str) -> Text {
+        let text = self.text(path);
+        if text.known().is_none() {
+            self.undecided.set(Some(text.span()));
+        }
+        text
+    }
+
+    pub(super) fn is_on(&self, path: &str) -> bool {
+        !matches!(
+            self.deciding(path).as_str().to_ascii_lowercase().as_str(),
+            "" | "false" | "no" | "off" | "0"
+        )
+    }
+
+    /// How many pods a role has.
+    pub(super) fn pods(&self, role: Role) -> usize {
+        let count = self.deciding(&role.key("replicaCount"));
+        if count.number::<usize>().is_none_or(|count| count > MAX_PODS) {
+            self.undecided.set(Some(count.span()));
+        }
+        count.number().unwrap_or(0).min(MAX_PODS)
+    }
+
+    pub(super) fn has_roles(&self) -> bool {
+        self.version >= Version::WITH_ROLES
+    }
+
+    pub(super) fn has_kafka_4(&self) -> bool {
+        self.version >= Version::WITH_KAFKA_4
+    }
+
+    pub(super) fn has_kraft(&self) -> bool {
+        self.is_on("kraft.enabled")
+    }
+
+    /// The roles that have pods.
+    pub(super) fn roles(&self) -> Vec<Role> {
+        let all: &[Role] = if self.has_roles() { &[Role::Controller, Role::Broker] } else { &[Role::Any] };
+        let runs = |role: &Role| self.pods(*role) > 0 && (*role != Role::Controller || self.has_kraft());
+        all.iter().copied().filter(runs).collect()
+    }
+
+    pub(super) fn is_controller_only(&self, role: Role) -> bool {
+        role == Role::Controller && self.is_on("controller.controllerOnly")
+    }
+
+    pub(super) fn release(&self) -> &str {
+        self.install.name.as_deref().unwrap_or("release-name")
+    }
+
+    pub(super) fn chart_name(&self) -> String {
+        let own = self.install.parent_key.as_deref().unwrap_or("kafka");
+        self.filled("nameOverride").map_or_else(|| own.to_owned(), |name| name.to_string())
+    }
+
+    /// The name with which those of all objects begin.
+    pub(super) fn full_name(&self) -> String {
+        let by_voters = || self.in_voters().filter(|_| self.install.name.is_none()).map(|(name, _)| name);
+        let own = self.filled("fullnameOverride").and_then(|name| name.known().map(str::to_owned));
+        own.or_else(by_voters).unwrap_or_else(|| self.name_for(&self.chart_name()))
+    }
+
+    /// The same for a chart of this name in the release.
+    pub(super) fn name_for(&self, chart: &str) -> String {
+        let release = self.release();
+        if release.contains(chart) { release.to_owned() } else { format!("{release}-{chart}") }
+    }
+
+    /// `None` if it is left to the command that installs the chart.
+    pub(super) fn namespace(&self) -> Option<String> {
+        let own = self.filled("namespaceOverride").and_then(|name| name.known().map(str::to_owned));
+        own.or_else(|| self.install.namespace.clone()).or_else(|| Some(self.in_voters()?.1))
+    }
+
+    /// The voters or the bootstrap servers, if the user has written them out.
+    pub(super) fn voters(&self) -> Option<Text> {
+        self.filled("kraft.controllerQuorumVoters")
+            .or_else(|| self.filled("controller.quorumBootstrapServers"))
+    }
+
+    /// The full name and the namespace that the first of them has.
+    fn in_voters(&self) -> Option<(String, String)> {
+        let voters = self.voters()?;
+        let mut labels = voters.known()?.split([',', ':']).next()?.split('.').skip(1);
+        let service = labels.next()?.strip_suffix("-headless")?;
+        let name = service.strip_suffix("-controller").unwrap_or(service);
+        Some((name.to_owned(), labels.next().unwrap_or("default").to_owned()))
+    }
+
+    /// The name of a role's StatefulSet.
+    pub(super) fn set_name(&self, role: Role) -> String {
+        match role {
+            Role::Any => self.full_name(),
+            Role::Controller => self.full_name() + "-controller",
+            Role::Broker => self.full_name() + "-broker",
+        }
+    }
+
+    /// What follows the name of a pod in its address.
+    pub(super) fn domain(&self, role: Role) -> String {
+        let namespace = self.namespace().unwrap_or_else(|| "default".to_owned());
+        format!("{}-headless.{namespace}.svc.{}", self.set_name(role), self.text("clusterDomain"))
+    }
+}
+
+/// A text that stands for `place` as a whole, and keeps its holes.
+pub(super) fn made(text: &str, place: Span) -> Text {
+    let mut out = Text::at(place);
+    for (part, number) in text.split(reading::text::HOLE).zip(0..) {
+        if number > 0 {
+            out.push_hole(place);
+        }
+        out.push_decoded(part, place);
+    }
+    out
+}
+
+/// Is there nothing in it but empty texts?
+pub(super) fn is_empty(value: &Value) -> bool {
+    value.walk().all(|(_, below)| below.as_str().is_empty())
+}
+
+/// A list with commas between its entries.
+pub(super) fn joined(entries: impl IntoIterator<Item = Text>) -> Option<Text> {
+    entries.into_iter().reduce(|mut all, entry| {
+        all.push_decoded(",", entry.span());
+        all.push(entry.slice());
+        all
+    })
+}
+
+/// A scalar as a template prints it. Helm reads each number in a file as a float, so a large one gets an exponent.
+pub(super) fn printed(value: &Value) -> Option<Text> {
+    let Value::Scalar(text, kind) = value else { return None };
+    Some(match text.number::<u64>().filter(|number| *number >= 1_000_000 && *kind != Some(Type::Text)) {
+        Some(number) => {
+            let float = format!("{number:e}");
+            let (digits, exponent) = float.split_once('e')?;
+            Text::decoded(format!("{digits}e+{exponent:0>2}"), text.span())
+        }
+        None => text.clone(),
+    })
+}

@@ -1,0 +1,9 @@
+listeners:
+  client:
+    protocol: PLAINTEXT
+  controller:
+    protocol: PLAINTEXT
+  interbroker:
+    protocol: PLAINTEXT
+image:
+  repository: bitnamilegacy/kafka

@@ -1,0 +1,5 @@
+events:
+  broker:
+    overrideConfiguration:
+      num.partitions: 12
+  enabled: true

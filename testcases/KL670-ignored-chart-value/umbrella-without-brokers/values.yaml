@@ -1,0 +1,11 @@
+events:
+  enabled: false
+  listeners:
+    client:
+      protocol: PLAINTEXT
+    controller:
+      protocol: PLAINTEXT
+    interbroker:
+      protocol: PLAINTEXT
+  image:
+    repository: bitnamilegacy/kafka

@@ -1,0 +1,13 @@
+zookeeper:
+  enabled: true
+broker:
+  replicaCount: 3
+listeners:
+  client:
+    protocol: PLAINTEXT
+  controller:
+    protocol: PLAINTEXT
+  interbroker:
+    protocol: PLAINTEXT
+image:
+  repository: bitnamilegacy/kafka
