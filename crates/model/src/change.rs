@@ -112,7 +112,9 @@ const SIGNS: [Sign; 11] = [
     |model, node| {
         let kind = match &node.member {
             Some(member) => (member.first == node.at).then(|| format!("{:?}", member.operator)),
-            None => model.is_pod(node).then(|| format!("{:?}", (node.is_broker(), node.is_controller(), model.ordinal(node).unwrap_or(0)))),
+            None => model.is_pod(node).then(|| {
+                format!("{:?}", (node.is_broker(), node.is_controller(), model.ordinal(node).unwrap_or(0)))
+            }),
         };
         Vec::from_iter(kind.map(|kind| format!("{} {kind}", node.folder)))
     },

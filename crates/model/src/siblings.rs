@@ -21,8 +21,16 @@ impl Model {
         self.process_of(node)?.instance.ordinal
     }
 
-    /// Its name without that number: `shop/kafka` for `shop/kafka-0`.
+    /// Is it one of the nodes that a workload or an operator makes of one text?
+    pub fn is_numbered(&self, node: &Node) -> bool {
+        node.member.is_some() || self.ordinal(node).is_some()
+    }
+
+    /// Its name without its number: `shop/kafka` for `shop/kafka-0`. With an operator, the name of the cluster.
     pub fn workload_name<'n>(&self, node: &'n Node) -> &'n str {
+        if let Some(member) = &node.member {
+            return &member.cluster;
+        }
         let numbered = self.ordinal(node).and(node.name.rsplit_once('-'));
         numbered.map_or(&node.name, |(name, _)| name)
     }

@@ -4,7 +4,7 @@ use super::prelude::*;
 
 /// Makes one finding of those that the pods of a workload have in the same place, and names the workload in each.
 pub(super) fn merge(found: &mut Sink, model: &Model) {
-    let numbered = model.nodes.iter().filter(|node| model.ordinal(node).is_some());
+    let numbered = model.nodes.iter().filter(|node| model.is_numbered(node));
     let pods: HashMap<&str, &Node> = numbered.map(|node| (node.name.as_str(), node)).collect();
     if pods.is_empty() {
         return;
@@ -37,9 +37,14 @@ pub(super) fn merge(found: &mut Sink, model: &Model) {
 fn merged(mut group: Vec<Diagnostic>, pods: &HashMap<&str, &Node>, model: &Model) -> Option<Diagnostic> {
     group.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     let pod = |finding: &Diagnostic| pods.get(finding.nodes.first()?.as_str()).copied();
-    let shared = pod(group.first()?).filter(|own| model.replicas(own) == u32::try_from(group.len()).ok());
+    let group_size = group.len();
+    let is_shared = |own: &&Node| match own.member {
+        Some(_) => group_size > 1,
+        None => model.replicas(own) == u32::try_from(group_size).ok(),
+    };
+    let shared = pod(group.first()?).filter(is_shared);
     let general = |text: &str, pod: &Node| {
-        let (workload, is_only) = (model.workload_name(pod), model.replicas(pod) == Some(1));
+        let (workload, is_only) = (model.workload_name(pod), group_size == 1);
         let id = pod.id().filter(|_| !is_only).map(|id| format!("{pod} (id {id})"));
         renamed(
             &id.map_or_else(|| text.to_owned(), |title| text.replace(&title, workload)),

@@ -42,7 +42,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, first: usize) -> 
         let mut last: Option<(Arc<Instance>, String)> = None;
         for index in 0..deployment.processes.len() {
             let Some(process) = deployment.processes.get(index) else { continue };
-            let (instance, own) = (Arc::clone(&process.instance), ProcessRef { deployment: at, process: index });
+            let (instance, own) =
+                (Arc::clone(&process.instance), ProcessRef { deployment: at, process: index });
             if operated.contains(&own) {
                 continue;
             }

@@ -58,8 +58,9 @@ pub(crate) fn read(
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &strimzi);
     let groups = groups::of(&all, &objects);
     let mut unread = Vec::new();
-    let deployed =
-        Vec::from_iter(groups.iter().map(|group| (model.deployments.push(deployment::read(group, &mut unread)), group)));
+    let deployed = Vec::from_iter(
+        groups.iter().map(|group| (model.deployments.push(deployment::read(group, &mut unread)), group)),
+    );
     operators::add_nodes(&deployed, model);
     reader.log.unread.append(&mut unread);
     let clusters = model.deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {

@@ -20,6 +20,8 @@ pub(crate) const CHECKS: &[Check] = &[
 
 /// Drops what the general rules say about a change of ids, disks and voters. Strimzi decides those itself, as KL967 to KL969 say.
 pub(crate) fn leave_to_strimzi(found: &mut Vec<Diagnostic>, model: &Model, clusters: &Clusters) {
-    let operator = |d: &Diagnostic| Some(model.node(*clusters.get(d.cluster?)?.nodes.first()?)?.member.as_ref()?.operator);
+    let operator = |d: &Diagnostic| {
+        Some(model.node(*clusters.get(d.cluster?)?.nodes.first()?)?.member.as_ref()?.operator)
+    };
     found.retain(|d| !(KL950..=KL959).contains(&d.code) || operator(d) != Some(Operator::Strimzi));
 }
