@@ -35,6 +35,12 @@ impl Model {
         numbered.map_or(&node.name, |(name, _)| name)
     }
 
+    /// Is its node id the whole name with that number?
+    pub fn has_name_as_id(&self, node: &Node) -> bool {
+        let name = self.process_of(node).and_then(|process| process.instance.numbered_name());
+        name.zip(node.id_setting()).is_some_and(|(name, id)| id.value.as_str() == name)
+    }
+
     /// Does one workload give both nodes?
     pub fn are_siblings(&self, a: &Node, b: &Node) -> bool {
         a == b

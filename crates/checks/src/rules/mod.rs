@@ -165,7 +165,8 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         consequences::silence(&mut of_change, &sources);
         found.append(&mut of_change);
     }
-    siblings::merge(&mut found, &model);
+    platform::kubernetes::numbered_ids::advise(&mut found, &model);
+    siblings::merge(&mut found, &model, &sources);
     platform::kubernetes::bitnami::advice::name_keys(&mut found, &model);
     trace::to_origins(&mut found, &sources);
     // A rule of the user's own was switched off before.

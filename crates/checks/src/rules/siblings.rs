@@ -1,11 +1,14 @@
 //! The pods of a workload have one text in the files, so a fault that they share is reported once.
 
 use super::prelude::*;
+use reading::source::Sources;
 
-/// Makes one finding of those that the pods of a workload have in the same place, and names the workload in each.
-pub(super) fn merge(found: &mut Sink, model: &Model) {
+type Pods<'m> = HashMap<&'m str, &'m Node>;
+
+/// Makes one finding of those that the pods of a workload have on the same line, and names the workload in each.
+pub(super) fn merge(found: &mut Sink, model: &Model, sources: &Sources) {
     let numbered = model.nodes.iter().filter(|node| model.is_numbered(node));
-    let pods: HashMap<&str, &Node> = numbered.map(|node| (node.name.as_str(), node)).collect();
+    let pods: Pods<'_> = numbered.map(|node| (node.name.as_str(), node)).collect();
     if pods.is_empty() {
         return;
     }
@@ -19,7 +22,10 @@ pub(super) fn merge(found: &mut Sink, model: &Model) {
             finding.workloads = finding.nodes.iter().map(workload).collect();
         }
         let at = finding.nodes.first().and_then(pod).map_or(groups.len(), |pod| {
-            let kind = (finding.rule().to_owned(), finding.primary.span, finding.keys.first().cloned());
+            // Each pod has its own entry in a list of voters.
+            let span = finding.primary.span;
+            let line = (span.file, sources.file(span.file).line_of(span.start));
+            let kind = (finding.rule().to_owned(), line, finding.keys.first().cloned());
             // If one pod has it twice, these are two faults.
             let time: &mut usize = times.entry((pod.at, kind.clone())).or_default();
             *time += 1;
@@ -34,35 +40,45 @@ pub(super) fn merge(found: &mut Sink, model: &Model) {
 }
 
 /// The most severe finding of the group, with the nodes of all. If each pod has it in the same words, it speaks of the workload.
-fn merged(mut group: Vec<Diagnostic>, pods: &HashMap<&str, &Node>, model: &Model) -> Option<Diagnostic> {
+fn merged(mut group: Vec<Diagnostic>, pods: &Pods<'_>, model: &Model) -> Option<Diagnostic> {
     group.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
     let pod = |finding: &Diagnostic| pods.get(finding.nodes.first()?.as_str()).copied();
-    let group_size = group.len();
-    let is_shared = |own: &&Node| match own.member {
-        Some(_) => group_size > 1,
-        None => model.replicas(own) == u32::try_from(group_size).ok(),
+    let Some(own) = pod(group.first()?) else { return group.pop() };
+    let has_all = match own.member {
+        Some(_) => group.len() > 1,
+        None => model.replicas(own) == u32::try_from(group.len()).ok(),
     };
-    let shared = pod(group.first()?).filter(is_shared);
+    let is_only = group.len() == 1;
     let general = |text: &str, pod: &Node| {
-        let (workload, is_only) = (model.workload_name(pod), group_size == 1);
-        let id = pod.id().filter(|_| !is_only).map(|id| format!("{pod} (id {id})"));
-        renamed(
-            &id.map_or_else(|| text.to_owned(), |title| text.replace(&title, workload)),
-            &pod.name,
-            workload,
-        )
+        let workload = model.workload_name(pod);
+        let title = pod.id().filter(|_| !is_only).map(|id| format!("{pod} (id {id})"));
+        let text = title.map_or_else(|| text.to_owned(), |title| text.replace(&title, workload));
+        renamed(&text, &pod.name, workload)
     };
-    let messages: HashSet<_> = group.iter().map(|one| Some(general(&one.message, pod(one)?))).collect();
+    let is_same = |part: fn(&Diagnostic) -> &str| {
+        let texts: HashSet<_> = group.iter().map(|one| Some(general(part(one), pod(one)?))).collect();
+        texts.len() == 1
+    };
+    let (has_same_message, has_same_help) = (is_same(|one| &one.message), is_same(|one| &one.help));
     let mut all = group.into_iter();
     let mut first = all.next()?;
-    if let Some(own) = shared.filter(|_| messages.len() == 1) {
+    let rest: Vec<Diagnostic> = all.collect();
+    let others = rest.iter().filter_map(pod).map(|pod| pod.name.as_str());
+    let others: Vec<&str> = others.filter(|name| !first.message.contains(name)).collect();
+    if has_all && has_same_message {
         first.message = general(&first.message, own);
         for label in std::iter::once(&mut first.primary).chain(&mut first.related) {
             label.message = general(&label.message, own).into();
         }
         first.fixes.iter_mut().for_each(|fix| fix.message = general(&fix.message, own));
+    } else if !others.is_empty() && rest.iter().any(|other| other.message != first.message) {
+        first.message = format!("{}; the same goes for {}", first.message, join_names(&others));
     }
-    for other in all {
+    if !has_same_help {
+        first.help =
+            format!("{} That is for {own}: each of the others needs its own name and id.", first.help).into();
+    }
+    for other in rest {
         other.nodes.iter().for_each(|name| first.add_node(name));
         // A fix for one pod would break the others.
         first.fixes.retain(|fix| other.fixes.iter().any(|same| same.edits == fix.edits));

@@ -7,7 +7,7 @@ use super::run::Program;
 use super::{client, invisible, neighbour, node, preparation, program, tools};
 use crate::shared::commands::{Commands, ScriptFile};
 use crate::shared::prelude::*;
-use model::{Form, Topic, Unread};
+use model::{Form, Phase, Topic, Unread};
 
 /// What containers leave for later stages.
 #[derive(Default)]
@@ -67,7 +67,13 @@ impl Stage<'_, '_> {
         let run = program::run(reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(reader, deployment, at, &container, &environment, &run, &name);
-        if node.as_ref().is_some_and(|node| deployment.is_kubernetes() && node::is_blank(process, node)) {
+        // Only pods that may be nodes have a number.
+        let is_numbered =
+            process.instance.ordinal.is_some() && process.phase == Phase::Main && !process.has_command();
+        if node
+            .as_ref()
+            .map_or(is_numbered, |node| deployment.is_kubernetes() && node::is_blank(process, node))
+        {
             return reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
         }
         if node.as_ref().is_some_and(|node| node::is_template(reader, process, node)) {

@@ -75,7 +75,8 @@ impl Model {
             seen.as_str().eq_ignore_ascii_case(&host)
         });
         let linked = link.map(|(target, _)| target.as_str().to_lowercase());
-        let own_host = process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host));
+        let own_host = process.instance.hostname().is_some_and(|h| h.as_str().eq_ignore_ascii_case(&host))
+            || !host.contains('.') && process.instance.numbered_name().is_some_and(|own| own == host);
         if own_host {
             return self.node_of(at).map_or(Resolved::Own, Resolved::Node);
         }

@@ -445,7 +445,11 @@ impl<'m> Look<'_, 'm> {
         if node.stack != Stack::Container || port == own || !self.cx.model.alone_in_stack(node) {
             return None;
         }
-        let (_, all) = node.listeners()?;
+        // The names of numbered pods have a check of their own, with advice for all of them.
+        let numbered = self.cx.process_of(node).and_then(|process| process.instance.numbered_name());
+        let (_, all) = node
+            .listeners()
+            .filter(|_| host.split_once('.').is_none_or(|(first, _)| Some(first) != numbered.as_deref()))?;
         if all.incomplete || all.iter().any(|l| l.port().is_none_or(|p| p == 0 || p == port)) {
             return None;
         }

@@ -41,10 +41,17 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             }
             out.push(
-                finding(gap.span, format!("some settings of {node} may be missing here: {}", gap.why))
-                    .help(FINISHED)
-                    .node(&node.name)
-                    .cluster(c),
+                finding(
+                    gap.span,
+                    format!(
+                        "some settings of {} may be missing here: {}",
+                        cx.model.workload_name(node),
+                        gap.why
+                    ),
+                )
+                .help(FINISHED)
+                .node(&node.name)
+                .cluster(c),
             );
         }
     }

@@ -59,7 +59,7 @@ pub(crate) enum Certainty {
     Voters,
     /// Every node is broker and controller, or a pod, and all voters are here.
     Likely,
-    /// The user or an operator says so, or one Compose project has the whole cluster.
+    /// The user or an operator says so, or one project or release has the whole cluster.
     Sure,
 }
 
@@ -76,11 +76,12 @@ fn has_stray_broker(cx: &OneCluster<'_>) -> bool {
     })
 }
 
-/// Does one Compose project run the whole cluster, with a quorum that other machines do not reach?
+/// Does one Compose project run the whole cluster, with a quorum that other machines do not reach? A chart or an overlay counts too.
 fn is_one_project(cx: &OneCluster<'_>) -> bool {
     let mut deployments = cx.members().map(|n| n.process.map(|at| at.deployment));
     let first = deployments.next().flatten();
-    let is_inside = |host: &str| !host.contains(['.', ':']);
+    let is_made = first.and_then(|at| cx.model.deployments.get(at)).is_some_and(|one| one.is_made);
+    let is_inside = |host: &str| is_made || !host.contains(['.', ':']);
     first.is_some()
         && deployments.all(|deployment| deployment == first)
         && cx.listed().iter().all(|list| list.voters().all(|v| v.host().is_some_and(is_inside)))

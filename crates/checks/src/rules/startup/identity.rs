@@ -8,7 +8,9 @@ use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    for judge in [roles, missing_roles, id, two_ids, quorum, auto_join] {
+    // KL505 says how to take the number from the name.
+    out.extend(id(node).filter(|_| !cx.model.has_name_as_id(node)));
+    for judge in [roles, missing_roles, two_ids, quorum, auto_join] {
         out.extend(judge(node));
     }
     out.extend(bootstrap(node));

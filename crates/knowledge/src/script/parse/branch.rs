@@ -104,7 +104,7 @@ impl Parser<'_, '_> {
 }
 
 /// The result of a test for an empty text, or of a comparison.
-fn holds(command: &Command) -> Option<bool> {
+pub(super) fn holds(command: &Command) -> Option<bool> {
     let words: Option<Vec<&str>> = command.words.iter().map(|word| word.text.known()).collect();
     let words = words.filter(|_| command.assignments.is_empty())?;
     let (["[", inside @ .., "]"] | ["[[", inside @ .., "]]"] | ["test", inside @ ..]) = words.as_slice()

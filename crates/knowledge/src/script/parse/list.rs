@@ -1,6 +1,7 @@
 //! Which commands behind `&&` and `||` certainly run.
 
 use super::Parser;
+use super::branch::holds;
 use super::state::Kind;
 use crate::script::wrapper::{bare, program};
 use crate::script::{programs, starts_server};
@@ -35,6 +36,7 @@ impl Parser<'_, '_> {
 
     /// `&&`, or else `||`.
     pub(super) fn joins(&mut self, is_and: bool) {
+        let runs = self.result().map(|holds| holds == is_and);
         let last = self.last.take();
         if let Some((at, _)) = last {
             self.state.is_followed(at, is_and);
@@ -45,21 +47,53 @@ impl Parser<'_, '_> {
         }
         match (self.state.top(), outcome) {
             (Some(Kind::Tail), _) => {
-                self.state.close();
-                self.state.open(Kind::Tail);
+                self.ends_tail();
+                self.begins_tail(None);
             }
-            _ if !is_and || outcome == Outcome::Decides => self.state.open(Kind::Tail),
+            _ if !is_and || outcome == Outcome::Decides => self.begins_tail(runs),
             (Some(Kind::Chain), _) | (_, Outcome::Succeeds) => {}
             _ => self.state.open(Kind::Chain),
         }
         (self.is_continued, self.is_negated) = (true, false);
     }
 
+    /// The result of the test that has just ended, if it is known and the first command of its list.
+    fn result(&self) -> Option<bool> {
+        let is_first = !matches!(self.state.top(), Some(Kind::Tail | Kind::Chain));
+        let is_plain = self.state.repeats() && is_first && !self.is_negated && !self.has_operator;
+        let (at, _) = self.last.filter(|_| is_plain)?;
+        let [test] = self.state.script.commands.get(at..)? else { return None };
+        holds(test)
+    }
+
+    /// `runs` is `None` if it is unknown whether the next command runs.
+    fn begins_tail(&mut self, runs: Option<bool>) {
+        self.state.open(Kind::Tail);
+        let depth = self.state.scopes.len();
+        self.repeats.skipped.retain(|(other, _)| *other < depth);
+        if runs == Some(false) && self.state.spend(0) {
+            self.repeats.skipped.push((depth, self.state.variables()));
+        }
+        if let Some(scope) = self.state.scopes.last_mut() {
+            scope.runs = runs == Some(true);
+        }
+    }
+
+    fn ends_tail(&mut self) {
+        let (depth, first) =
+            (self.state.scopes.len(), self.state.scopes.last().map_or(0, |scope| scope.first_command));
+        self.state.close();
+        if let Some((_, before)) = self.repeats.skipped.pop_if(|(own, _)| *own == depth) {
+            self.state.skip(first..self.state.script.commands.len());
+            self.state.restore(before);
+        }
+    }
+
     /// Ends the commands that `&&` and `||` have joined.
     pub(super) fn ends_list(&mut self) {
-        (self.last, self.is_negated) = (None, false);
+        (self.last, self.is_negated, self.has_operator) = (None, false, false);
         if self.state.top() == Some(Kind::Tail) {
-            self.state.close();
+            self.ends_tail();
         }
         if self.state.top() != Some(Kind::Chain) {
             return;

@@ -76,6 +76,8 @@ struct Parser<'a, 's> {
     last: Option<(usize, Outcome)>,
     /// `!` came before.
     is_negated: bool,
+    /// `[[ … ]]` had an operator that is not among its words.
+    has_operator: bool,
     /// `&&`, `||` or `|` came last, so the end of the line ends nothing.
     is_continued: bool,
     /// Where the `$` is that is being read.
@@ -109,6 +111,7 @@ impl<'a, 's> Parser<'a, 's> {
             here: Vec::new(),
             last: None,
             is_negated: false,
+            has_operator: false,
             is_continued: false,
             quoting: Quoting::default(),
             head: None,
@@ -166,7 +169,7 @@ impl<'a, 's> Parser<'a, 's> {
                 continue;
             }
             if self.head == Some(Head::Test) && matches!(c, '&' | '|' | '<' | '>' | '(' | ')' | ';' | '\n') {
-                self.at += 1;
+                (self.at, self.has_operator) = (self.at + 1, true);
                 continue;
             }
             match c {

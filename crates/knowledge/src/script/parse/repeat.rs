@@ -4,7 +4,7 @@
 //! [`crate::script::Shell`] asks for it, because most questions need each command once.
 
 use super::branch::Choice;
-use super::state::{Kind, Outside, Scope};
+use super::state::{Kind, Outside, Scope, Variables};
 use super::word::Draft;
 use super::{Parser, numbers};
 use crate::script::Word;
@@ -20,6 +20,8 @@ const CALLS: usize = 6;
 #[derive(Default)]
 pub(super) struct Repeats {
     pub(super) choices: Vec<Choice>,
+    /// For each command behind `&&` or `||` that does not run: how many scopes are open in it, and the variables before it.
+    pub(super) skipped: Vec<(usize, Variables)>,
     rounds: Vec<Round>,
     reads: Vec<Read>,
     calls: Vec<Call>,

@@ -3,6 +3,7 @@
 pub(crate) mod port_not_published;
 pub(crate) mod waits_for_nobody;
 
+use crate::rules::platform::kubernetes::pod_names::other_namespace;
 use crate::rules::prelude::*;
 use knowledge::neighbour::variables::names_servers;
 use model::Networking;
@@ -113,14 +114,23 @@ fn to_nobody(cx: &OneCluster<'_>, list: &[&Connection<'_>]) -> Option<Diagnostic
                     && !matches!(rest.split('.').next(), Some("default" | "svc" | "cluster"))
             })
     };
+    // That has a finding with better advice.
+    let is_misplaced = || {
+        let host = address::host_port(first.asked).map(|asked| asked.host);
+        host.is_some_and(|host| {
+            cx.members().any(|node| node.is_complete() && other_namespace(cx, node, host).is_some())
+        })
+    };
     let may_exist = |at| {
-        cx.model.services_named(host).iter().any(|service| service.is_external)
+        let mut aliases = cx.model.process(at).into_iter().flat_map(|process| &process.instance.extra_hosts);
+        aliases.any(|(alias, _)| alias.as_str() == host)
+            || cx.model.services_named(host).iter().any(|service| service.is_external)
             || cx.model.is_in_doubt(at, Aspect::Names, host)
             || cx.members().any(|node| may_be_there(node) || cx.model.is_in_doubt(node, Aspect::Names, host))
             // An operator may run a cluster of the same name in another namespace.
             || host.contains('.') && cx.members().any(|node| node.member.is_some())
     };
-    if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && may_exist(at))
+    if matches!((first.route, first.place), (Route::Nobody, Place::Container(at)) if is_in_pod(at.deployment) && (may_exist(at) || is_misplaced()))
     {
         return None;
     }

@@ -104,7 +104,8 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
         .into_iter()
         .find(|l| inter.as_ref().is_some_and(|inter| inter.name() == l.name));
     let callers = others.flat_map(|other| {
-        let name = if other == node { "each other pod" } else { &other.name };
+        let name =
+            if cx.model.are_siblings(other, node) { "each other pod" } else { cx.model.workload_name(other) };
         let listeners = of_quorum.into_iter().chain(of_brokers.filter(|_| other.is_broker()));
         listeners.map(move |listener| Caller {
             name: name.to_owned(),
@@ -114,7 +115,8 @@ fn nodes<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Vec<Caller<'m>> {
             listener,
         })
     });
-    callers.collect()
+    let mut seen = HashSet::default();
+    callers.filter(|caller| seen.insert((caller.name.clone(), caller.listener.name))).collect()
 }
 
 /// The programs in other pods that ask the node.

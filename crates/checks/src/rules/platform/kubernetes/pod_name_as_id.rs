@@ -4,8 +4,8 @@ use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some((pod, process)) = cx.model.pod(cx.node).zip(cx.process_of(cx.node)) else { return };
-    // A name that is known is checked like any other value.
-    if cx.node.id_setting().is_some_and(|id| id.value.known().is_some()) {
+    let known = cx.node.id_setting().filter(|id| id.value.known().is_some());
+    if known.is_some() && !cx.model.has_name_as_id(cx.node) {
         return;
     }
     let is_id = |name: &str| matches!(name, "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID");
@@ -29,7 +29,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let is_changed = names.any(|name| pod.name_variables.iter().any(|variable| variable == name));
         (!is_changed && is_name(&cx.sources.text(value.span()))).then(|| name.span())
     };
-    let found: Option<Span> = in_variable().or_else(in_script).filter(|_| cx.node.image.family.is_kafka());
+    let found: Option<Span> = in_variable()
+        .or_else(in_script)
+        .filter(|_| cx.node.image.family.is_kafka())
+        .or(known.map(|id| id.value.span()));
     let help = match pod.set {
         Some(_) => {
             "Take the number of the pod instead: valueFrom.fieldRef.fieldPath: metadata.labels['apps.kubernetes.io/pod-index'], or ${HOSTNAME##*-} in a start script. The ids then start at 0, and so must those in the voter list."

@@ -45,7 +45,11 @@ fn names<'m>(cx: &Context<'m>, node: &Node) -> impl Iterator<Item = &'m str> + u
 }
 
 /// If `host` has the name of one of the node's Services, but another namespace: that part of it, and the right one.
-fn other_namespace<'m, 't>(cx: &Context<'m>, node: &Node, host: Slice<'t>) -> Option<(Slice<'t>, &'m str)> {
+pub(crate) fn other_namespace<'m, 't>(
+    cx: &Context<'m>,
+    node: &Node,
+    host: Slice<'t>,
+) -> Option<(Slice<'t>, &'m str)> {
     let own = cx.model.namespace(node.process?)?;
     let name = host.as_str().trim_end_matches('.').trim_end_matches(".cluster.local").strip_suffix(".svc")?;
     let (rest, written) = host.range(0..name.len()).rsplit_once(b'.')?;
@@ -219,7 +223,8 @@ fn unknown_name(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
 
 /// A pod asks a name that none of the brokers' Services has.
 fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option<Diagnostic> {
-    let (Place::Container(at), Route::Broker(_) | Route::Unknown) = (connection.place, connection.route)
+    let (Place::Container(at), Route::Broker(_) | Route::Unknown | Route::Nobody) =
+        (connection.place, connection.route)
     else {
         return None;
     };
@@ -229,7 +234,7 @@ fn asked(cx: &Context<'_>, broker: &Node, connection: &Connection<'_>) -> Option
             wrong_namespace(Code::KL801, format!("{caller} looks for Kafka"), found).key(connection.key),
         );
     }
-    let name = host.as_str();
+    let name = Some(host.as_str()).filter(|_| !matches!(connection.route, Route::Nobody))?;
     let mut aliases = cx.model.process(at).into_iter().flat_map(|process| &process.instance.extra_hosts);
     aliases.all(|(alias, _)| alias.as_str() != name).then_some(())?;
     let is_meant =

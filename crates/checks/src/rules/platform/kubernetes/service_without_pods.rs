@@ -30,7 +30,8 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 continue;
             }
             let message = format!(
-                "the Service {name} selects {key}: {value}, but the pods of {node} have {key}: {own}"
+                "the Service {name} selects {key}: {value}, but the pods of {} have {key}: {own}",
+                cx.model.workload_name(node)
             );
             let finding = Diagnostic::new(Code::KL250, service.selector_place, message)
                 .label("fits no pod")

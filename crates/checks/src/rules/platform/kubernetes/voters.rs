@@ -2,6 +2,7 @@
 //!
 //! Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity
 
+use super::service_names::is_defined;
 use crate::rules::prelude::*;
 use crate::rules::voter_lists::Listed;
 use model::{Pod, StatefulSet};
@@ -11,7 +12,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some(pod) = cx.model.pod(list.node) else { continue };
         let Some(set) = &pod.set else { continue };
         out.extend(
-            name(list, pod, set).map(|found| found.node(&list.node.name).key("controller.quorum.voters")),
+            name(list, pod, set)
+                .or_else(|| former_name(cx, list, set))
+                .map(|found| found.node(&list.node.name).key("controller.quorum.voters")),
         );
     }
 }
@@ -44,5 +47,26 @@ fn name(list: &Listed<'_>, pod: &Pod, set: &StatefulSet) -> Option<Diagnostic> {
                 "The voters never reach each other (UnknownHostException). Write {pod}.{service} in controller.quorum.voters, also for the \
                  other pods."
             ));
+    Some(finding)
+}
+
+/// The node's own entry has the name that its pod had before an overlay or a release added a prefix or a suffix.
+fn former_name(cx: &OneCluster<'_>, list: &Listed<'_>, set: &StatefulSet) -> Option<Diagnostic> {
+    let (own, service, number) = (set.name.known()?, set.service.known()?, cx.model.ordinal(list.node)?);
+    let voter = list.voters.get(list.node.id()?)?;
+    let host = voter.host()?;
+    let mut parts = host.split('.');
+    let (written, peers) = (parts.next()?.strip_suffix(&format!("-{number}"))?, parts.next()?);
+    let is_renamed = written != own && own.contains(written) && service.contains(peers);
+    (is_renamed && !cx.model.is_in_doubt(list.node, Aspect::Names, None)).then_some(())?;
+    (peers == service || !is_defined(cx, list.node, peers)).then_some(())?;
+    let right = format!("{own}-{number}.{service}");
+    let finding = Diagnostic::at(Code::KL119, voter.address.host, format!("{host} is unknown in Kubernetes: this pod is called {right}"))
+        .label("no pod has this name")
+        .related_text(&set.name, "gives the pods their names")
+        .help(format!(
+            "The voters never reach each other (UnknownHostException). Kustomize's namePrefix and nameSuffix do not change the names inside \
+             of a value. Write {right} in controller.quorum.voters, also for the other pods."
+        ));
     Some(finding)
 }

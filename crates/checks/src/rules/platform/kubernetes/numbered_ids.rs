@@ -1,0 +1,35 @@
+//! What to do about a wrong node id if each pod makes its id of its number.
+
+use crate::rules::prelude::*;
+
+/// Adds that to the help. Nobody can give a single pod another id.
+pub(crate) fn advise(found: &mut Sink, model: &Model) {
+    let advice = |code| match code {
+        Code::KL101 | Code::KL115 => Some(
+            "Here the ids come from the numbers of the pods, so the ids of two StatefulSets overlap. Add an offset in the one that has no \
+             data yet: $((100 + ${HOSTNAME##*-})) in its start script, or `ordinals: {start: 100}`.",
+        ),
+        Code::KL114 => Some(
+            "Here the ids come from the numbers of the pods, which start at 0. The list needs one entry for each pod, with the id that \
+             this pod gets.",
+        ),
+        _ => None,
+    };
+    // Bitnami's chart has values for that.
+    let charts: HashSet<_> =
+        model.bitnami_releases.iter().filter_map(|release| release.folder.as_deref()).collect();
+    let is_numbered = |node: &&Node| {
+        let maker = model.deployment_of(node.process).and_then(Deployment::maker);
+        model.ordinal(node).is_some() && !maker.is_some_and(|maker| charts.contains(maker))
+    };
+    let pods = std::cell::LazyCell::new(|| -> HashMap<&str, &Node> {
+        model.nodes.iter().filter(is_numbered).map(|node| (node.name.as_str(), node)).collect()
+    });
+    for finding in found {
+        let Some(advice) = advice(finding.code) else { continue };
+        let has_own_id = |pod: &&Node| model.siblings(pod).iter().any(|other| other.id() != pod.id());
+        if finding.nodes.iter().all(|name| pods.get(name.as_str()).is_some_and(has_own_id)) {
+            finding.help = format!("{} {advice}", finding.help).into();
+        }
+    }
+}
