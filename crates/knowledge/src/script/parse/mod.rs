@@ -496,10 +496,16 @@ impl<'a, 's> Parser<'a, 's> {
                 self.repeats.in_condition = true;
                 (Some(Kind::Loop), None)
             }
-            "for" | "select" => (Some(Kind::Loop), Some(Head::For)),
+            "for" | "select" => {
+                self.repeats.is_piped = matches!(self.redirections.input, Some(Input::Pipe));
+                (Some(Kind::Loop), Some(Head::For))
+            }
             "case" => (Some(Kind::Case), Some(Head::Case)),
             "then" | "do" | "time" => (None, None),
             "else" | "elif" | "fi" if self.state.top() == Some(Kind::Branch) => {
+                if name == "fi" && self.ends_apart() {
+                    self.state.doubt();
+                }
                 self.ends_branch(name == "fi");
                 ((name != "fi").then_some(Kind::Branch), None)
             }

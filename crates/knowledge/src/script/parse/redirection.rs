@@ -102,6 +102,13 @@ impl Parser<'_, '_> {
         rest.starts_with(['|', '&']) && !["||", "&&", "&>"].iter().any(|sign| rest.starts_with(sign))
     }
 
+    /// The same for a loop or an `if` that ends with the next word, and may have redirections.
+    pub(super) fn ends_apart(&self) -> bool {
+        let line = self.rest().split(['\n', ';', '#']).next().unwrap_or("");
+        let own = line.split("&&").next().and_then(|own| own.split("||").next()).unwrap_or("");
+        own.replace(">&", "").replace("&>", "").contains(['|', '&'])
+    }
+
     /// `|`
     pub(super) fn pipe(&mut self) {
         if self.state.repeats() && self.at_command() {

@@ -30,6 +30,8 @@ pub(super) struct Repeats {
     functions: HashMap<String, Function>,
     /// `<<< TEXT` of the current command.
     pub(super) here_string: Option<Text>,
+    /// The last `for` came behind a `|`.
+    pub(super) is_piped: bool,
     /// The words are in the condition of a `while`.
     pub(super) in_condition: bool,
 }
@@ -43,6 +45,8 @@ struct Round {
     names: Vec<String>,
     /// Their values in the rounds to come; the next ones are the last.
     left: Vec<Vec<Text>>,
+    /// It has a shell of its own, so what it sets is lost.
+    is_apart: bool,
 }
 
 /// `while IFS=: read -r a b; do … done <<EOF`, whose lines only follow behind it.
@@ -121,6 +125,7 @@ impl Parser<'_, '_> {
             start: self.at,
             names: vec![name.text.as_str().to_owned()],
             left,
+            is_apart: self.repeats.is_piped,
         });
     }
 
@@ -137,14 +142,21 @@ impl Parser<'_, '_> {
         let Some(round) = self.repeats.rounds.last_mut().filter(|round| round.depth == depth) else {
             return false;
         };
+        let is_last = round.left.is_empty();
         let Some(values) = round.left.pop().filter(|_| self.state.spend(self.at.abs_diff(round.start)))
         else {
             self.repeats.rounds.pop();
+            if !is_last {
+                self.state.doubt();
+            }
             return false;
         };
         self.state.close();
         // Without values, it stands for any number of rounds.
         self.state.open(if values.is_empty() { Kind::Loop } else { Kind::Round });
+        if let Some(scope) = self.state.scopes.last_mut() {
+            scope.runs = !values.is_empty() && !round.is_apart;
+        }
         for (name, value) in round.names.iter().zip(&values) {
             self.state.set(name, Some((value, false)), false);
         }
@@ -165,6 +177,9 @@ impl Parser<'_, '_> {
 
     /// `done`: goes back if there is another round.
     pub(super) fn goes_back(&mut self) -> bool {
+        if self.state.top() == Some(Kind::Round) && self.ends_apart() {
+            self.state.doubt();
+        }
         let depth = self.state.scopes.len();
         let Some(read) = self.repeats.reads.pop_if(|read| read.depth == depth) else {
             return self.next_round();
@@ -183,7 +198,7 @@ impl Parser<'_, '_> {
         }
         // They had no values yet.
         self.state.script.commands.truncate(read.first_command);
-        self.begins(Round { depth, start: read.start, names: read.fields.names, left: values });
+        self.begins(Round { depth, start: read.start, names: read.fields.names, left: values, is_apart: true });
         true
     }
 

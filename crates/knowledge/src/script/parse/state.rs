@@ -98,7 +98,7 @@ pub(super) struct Scope {
     pub(super) first_command: usize,
     /// There was a `return`, `continue` or `break` for it.
     pub(super) may_be_left: bool,
-    /// It is the branch of an `if` that certainly runs.
+    /// It is a branch or a round of a loop that certainly runs.
     pub(super) runs: bool,
 }
 
@@ -194,6 +194,11 @@ impl State {
     }
 
     pub(super) fn restore(&mut self, earlier: Variables) {
+        // If the loop around it is cut short, a later round may have set them.
+        if self.is_repeated() {
+            let set = earlier.values.keys().filter(|name| !self.variables.contains_key(*name));
+            self.assigned.extend(set.cloned());
+        }
         (self.variables, self.touched) = (earlier.values, earlier.touched);
     }
 

@@ -19,10 +19,6 @@ pub(crate) fn name_keys(found: &mut Sink, model: &Model) {
         let Some((node, release)) = finding.nodes.iter().find_map(|name| nodes.get(name.as_str())) else {
             continue;
         };
-        // Countless clusters run with the chart's own heap and limit, until they get busy.
-        if finding.code == Code::KL615 && !sets_memory(release) {
-            finding.severity = Severity::Info;
-        }
         let advice = match finding.code {
             Code::KL606 => Some(format!("In the values, the image is {}.", key(release, "image.repository"))),
             Code::KL115 => advice(node, release, "node.id"),
@@ -76,13 +72,4 @@ fn memory(node: &Node, release: &BitnamiRelease, model: &Model) -> String {
     let path = |name: &str| role.map_or_else(|| name.to_owned(), |role| format!("{role}.{name}"));
     let [heap, limit] = ["heapOpts", "resources.limits.memory"].map(|name| key(release, &path(name)));
     format!("In the values, set {heap} or {limit}.")
-}
-
-/// Do the values choose the heap or the memory of a node?
-fn sets_memory(release: &BitnamiRelease) -> bool {
-    let keys = release
-        .values
-        .iter()
-        .map(|value| value.path.trim_start_matches("controller.").trim_start_matches("broker."));
-    keys.into_iter().any(|key| matches!(key, "heapOpts" | "resources" | "resourcesPreset"))
 }
