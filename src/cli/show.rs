@@ -1,10 +1,13 @@
 //! `kraftlint show`: what the files say, without findings.
 
+use std::collections::HashSet;
+
 use super::args::{RuleArgs, Show, ShowFormat};
 use super::check::{nothing_found, options};
 use super::{Failure, Outcome, note, print, read};
 use crate::input::Input;
 use crate::output;
+use engine::cluster::Model;
 use engine::report::{Node, Report};
 use engine::rules::join_names;
 use engine::settings::Detail;
@@ -19,7 +22,7 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     input.settings.detail = if args.all { Detail::Defaults } else { Detail::Settings };
     let (mut report, model) = input.lint();
     if let Some(name) = &args.node {
-        keep(name, &mut report)?;
+        keep(name, &mut report, &model)?;
     }
     if matches!(args.format, ShowFormat::Properties) && report.node_count() > 1 {
         return Err(Failure(format!("choose one with --node: {}", names(&report))));
@@ -37,12 +40,16 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     Ok(Outcome::Clean)
 }
 
-/// Leaves only the nodes that `name` means: the one of that name, or else all that match it as a pattern.
-fn keep(name: &str, report: &mut Report) -> Result<(), Failure> {
+/// Leaves only the nodes that `name` means: the one of that name, or else the pods of that workload and all that match it as a pattern.
+fn keep(name: &str, report: &mut Report, model: &Model) -> Result<(), Failure> {
     let glob = Glob::new(name).map_err(|why| Failure(format!("--node: `{name}`: {why}")))?;
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
-    let is_meant = |n: &Node| if is_name { n.name == name } else { glob.matches(&n.name) };
+    let pods = model.nodes.iter().filter(|node| model.workload_name(node) == name);
+    let pods: HashSet<&str> = pods.map(|node| node.name.as_str()).collect();
+    let is_meant = |n: &Node| {
+        if is_name { n.name == name } else { glob.matches(&n.name) || pods.contains(n.name.as_str()) }
+    };
     if report.node_count() > 0 && !nodes().any(is_meant) {
         return Err(Failure(format!("--node: there is no node `{name}`, only {}", names(report))));
     }

@@ -67,12 +67,16 @@ impl Stage<'_, '_> {
         let run = program::run(reader, &container);
         let environment = container.environment(&variables, &run);
         let node = node::read(reader, deployment, at, &container, &environment, &run, &name);
-        // Only pods that may be nodes have a number.
-        let is_numbered =
-            process.instance.ordinal.is_some() && process.phase == Phase::Main && !process.has_command();
-        if node
-            .as_ref()
-            .map_or(is_numbered, |node| deployment.is_kubernetes() && node::is_blank(process, node))
+        // An image of the user's own that is called `kafka` may have all settings inside.
+        let is_called_kafka = || {
+            let name = process
+                .image
+                .as_ref()
+                .and_then(|image| path::file_name(image.as_str()).split([':', '@']).next());
+            name == Some("kafka") && process.phase == Phase::Main && !process.has_command()
+        };
+        if deployment.is_kubernetes()
+            && node.as_ref().map_or_else(is_called_kafka, |node| node::is_blank(process, node))
         {
             return reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
         }

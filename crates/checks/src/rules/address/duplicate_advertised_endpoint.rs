@@ -94,6 +94,9 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Diagnost
     let wrong = rivals.iter().find(|a| a.node != right.node)?;
     let titles: Vec<String> = rivals.iter().map(|a| a.node.title()).collect();
     let entry = wrong.advertised.listener.entry;
+    if rivals.iter().all(|rival| cx.model.are_siblings(rival.node, right.node)) {
+        return Some(of_copies(cx, wrong, rivals.len(), between.is_some()));
+    }
     let message = format!("{} advertise the same address: {entry}", join_names(&titles));
     let mut finding = Diagnostic::at(Code::KL225, entry, message)
     .label(format!("also the address of {}", right.node.title()))
@@ -113,4 +116,38 @@ fn finding(cx: &Context<'_>, shared: &[Vec<&Advertiser<'_>>]) -> Option<Diagnost
         }
     }
     Some(finding)
+}
+
+/// The pods of one workload have one text, so no address that is written out can be right for all.
+fn of_copies(cx: &Context<'_>, one: &Advertiser<'_>, count: usize, is_between: bool) -> Diagnostic {
+    let AdvertisedListener { setting, listener, opened } = &one.advertised;
+    let (entry, workload) = (listener.entry, cx.model.workload_name(one.node));
+    let names = cx.process_of(one.node).into_iter().flat_map(|process| process.instance.aliases());
+    let own = format!("{}.", reading::source::path::file_name(&one.node.name));
+    let service = names.filter_map(|name| name.as_str().strip_prefix(&own)).next().unwrap_or("SERVICE");
+    let (severity, help) = match is_between {
+        true => (
+            Severity::Error,
+            format!(
+                "Clients and the other brokers connect to the broker that leads a partition, and reach any of the pods. Let the start \
+                 script set the address next to the id, with the name of the pod: `export KAFKA_ADVERTISED_LISTENERS={}://$HOSTNAME.{service}:{}`.",
+                listener.name, opened.port_text
+            ),
+        ),
+        false => (
+            Severity::Warning,
+            "Clients connect to the broker that leads a partition, and reach any of the pods. Give each pod an address of its own on \
+             this listener: its name, or a Service and a port for each pod."
+                .to_owned(),
+        ),
+    };
+    Diagnostic::at(
+        Code::KL225,
+        entry,
+        format!("{count} pods of {workload} advertise the same address: {entry}"),
+    )
+    .label("each pod advertises this")
+    .severity(severity)
+    .help(help)
+    .key(setting.key())
 }

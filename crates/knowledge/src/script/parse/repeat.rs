@@ -198,7 +198,13 @@ impl Parser<'_, '_> {
         }
         // They had no values yet.
         self.state.script.commands.truncate(read.first_command);
-        self.begins(Round { depth, start: read.start, names: read.fields.names, left: values, is_apart: true });
+        self.begins(Round {
+            depth,
+            start: read.start,
+            names: read.fields.names,
+            left: values,
+            is_apart: true,
+        });
         true
     }
 

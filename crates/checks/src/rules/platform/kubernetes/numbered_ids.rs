@@ -30,6 +30,8 @@ pub(crate) fn advise(found: &mut Sink, model: &Model) {
         let has_own_id = |pod: &&Node| model.siblings(pod).iter().any(|other| other.id() != pod.id());
         if finding.nodes.iter().all(|name| pods.get(name.as_str()).is_some_and(has_own_id)) {
             finding.help = format!("{} {advice}", finding.help).into();
+            // Baselines know it by its first key alone.
+            finding.keys.truncate(1);
         }
     }
 }

@@ -1,0 +1,3 @@
+image: {repository: bitnamilegacy/kafka}
+replicaCount: 1
+offsetsTopicReplicationFactor: 3
