@@ -355,7 +355,8 @@ fn settings(c: &mut Complaints) {
             run::run(&folder, &["baseline", "create", "--isolated"]);
             fs::write(folder.join("kraftlint.toml"), block.lines.join("\n")).unwrap();
             let ran = run::run(&folder, &["--config", "kraftlint.toml", "--format", "json"]);
-            c.check(matches!(ran.code, 0 | 1), || {
+            // A chart has no nodes until it is rendered.
+            c.check(matches!(ran.code, 0 | 1) || ran.code == 3 && ran.err.contains("Add --render"), || {
                 format!("{}:{}: exit code {}: {}", page.path.display(), block.line + 1, ran.code, ran.err)
             });
             c.check(!ran.out.contains("\"KL902\""), || {

@@ -31,9 +31,9 @@ const FORMS: [(&str, &str, [&str; 2]); 16] = [
     ),
     ("kustomization.yaml", "helmCharts:\n  - name: kafka\n", ["kafka", "akhq"]),
     (
-        "cfk.yaml",
-        "apiVersion: platform.confluent.io/v1beta1\nkind: Kafka\nmetadata: {name: a}\n",
-        ["Kafka", "KafkaTopic"],
+        "koperator.yaml",
+        "apiVersion: kafka.banzaicloud.io/v1beta1\nkind: KafkaCluster\nmetadata: {name: a}\n",
+        ["KafkaCluster", "KafkaTopic"],
     ),
     ("inventory/live", "[kafka]\nelm[1:3] id=1\n", ["kafka", "web"]),
     ("machines.ini", "\u{feff}[Kafka]\r\nelm1\r\n", ["elm1", "servers = elm1"]),

@@ -63,7 +63,7 @@ fn owners(d: &Diagnostic) -> impl Iterator<Item = String> {
 
 /// Adds what the checks of an operator have found. They know better than a general check that reports the same rule on one of their lines.
 pub(super) fn prefer(mut own: Sink, found: &mut Sink, sources: &Sources) {
-    let line = |code: Code, span: Span| (code, span.file, sources.file(span.file).line_of(span.start));
+    let line = |code: Code, span: Span| (code, sources.line(span));
     let lines: HashSet<_> =
         own.iter().flat_map(|d| d.labels().map(|(label, _)| line(d.code, label.span))).collect();
     found.retain(|d| lines.is_empty() || !lines.contains(&line(d.code, d.primary.span)));

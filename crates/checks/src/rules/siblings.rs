@@ -23,8 +23,7 @@ pub(super) fn merge(found: &mut Sink, model: &Model, sources: &Sources) {
         }
         let at = finding.nodes.first().and_then(pod).map_or(groups.len(), |pod| {
             // Each pod has its own entry in a list of voters.
-            let span = finding.primary.span;
-            let line = (span.file, sources.file(span.file).line_of(span.start));
+            let line = sources.line(finding.primary.span);
             let kind = (finding.rule().to_owned(), line, finding.keys.first().cloned());
             // If one pod has it twice, these are two faults.
             let time: &mut usize = times.entry((pod.at, kind.clone())).or_default();

@@ -348,6 +348,11 @@ impl Sources {
         self.file(span.file).text(span.range())
     }
 
+    /// The file and the line in which `span` begins.
+    pub fn line(&self, span: Span) -> (FileId, usize) {
+        (span.file, self.file(span.file).line_of(span.start))
+    }
+
     /// How many files were read.
     pub fn len(&self) -> usize {
         self.files.len()

@@ -70,8 +70,10 @@ fn drawn_by_chart(cx: &Context<'_>, node: &Node) -> Option<Diagnostic> {
         .cluster_ids
         .iter()
         .find(|id| redrawn.iter().any(|place| id.span.contains(*place) || place.contains(id.span)))?;
-    let message =
-        format!("the cluster id of {node} is random, and another one each time the chart is rendered");
+    let message = format!(
+        "the cluster id of {} is random, and another one each time the chart is rendered",
+        cx.model.workload_name(node)
+    );
     let finding = Diagnostic::new(Code::KL133, id.span, message)
         .label("a new id at each upgrade or sync")
         .severity(Severity::Warning)
