@@ -25,10 +25,12 @@ impl Help {
 fn split(help: &str) -> Help {
     let (mut parts, mut rest) = (Vec::new(), help);
     loop {
-        let mark = format!(" {}. ", parts.len() + 1);
+        let mark = format!("{}. ", parts.len() + 1);
         let mut cuts = rest.match_indices(&mark).filter_map(|(at, _)| rest.split_at_checked(at));
-        let Some((part, next)) = cuts.find(|(part, _)| part.ends_with(['.', ':'])) else { break };
-        parts.push(part.to_owned());
+        let Some((part, next)) = cuts.find(|(part, _)| part.ends_with(". ") || part.ends_with(": ")) else {
+            break;
+        };
+        parts.push(part.trim_end().to_owned());
         rest = next.strip_prefix(&mark).unwrap_or(next);
     }
     if parts.len() < 2 {

@@ -44,6 +44,8 @@ fn parts<'r>(side: Side<'_, 'r>) -> Parts<'r> {
     let Some(process) = side.process() else { return parts };
     let (model, instance) = (side.state.model, &process.instance);
     let count = process.workload().count.as_ref().map_or(Value::Default("1"), set);
+    // Numbered pods come and go as nodes.
+    let count = if instance.ordinal.is_some() { Value::Default("1") } else { count };
     parts.insert("replicas".to_owned(), Part::Value(Kind::Count, count));
     let texts = [
         ("name", Some(&process.name)),

@@ -161,7 +161,12 @@ fn by_cluster<'r>(
     let mut sorted: Vec<&Diagnostic> = findings.iter().collect();
     sorted.sort_by_key(|d| std::cmp::Reverse(d.severity));
     let mut all: BTreeMap<_, Vec<_>> = BTreeMap::new();
-    sorted.into_iter().for_each(|d| all.entry(members.cluster(d, report)).or_default().push(d));
+    for d in sorted {
+        // The deployments of one chart share a finding in its templates, and it counts for the verdict of each.
+        let of_nodes = d.nodes.iter().filter_map(|name| members.names.get(name.as_str())).map(|at| Some(*at));
+        let clusters: BTreeSet<_> = of_nodes.chain([members.cluster(d, report)]).collect();
+        clusters.into_iter().for_each(|at| all.entry(at).or_default().push(d));
+    }
     all
 }
 

@@ -20,6 +20,7 @@ const WITH_TOOLS: &[(&str, Test)] = &[
     ("each overlay is a deployment", overlays),
     ("nothing is downloaded", downloads),
     ("an earlier copy is rendered, too", before),
+    ("a change counts for each deployment", changes),
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -277,4 +278,13 @@ fn before(c: &mut Complaints) {
         &output(&new, &["changes", "--before", &old]),
         &["values-dev/kafka", "message.max.bytes", "2097152", "1000000"],
     );
+}
+
+fn changes(c: &mut Complaints) {
+    let (old, new) = (chart("changes-old"), chart("changes-new"));
+    [&old, &new].into_iter().for_each(|folder| edit(folder, "values-prod.yaml", "8388608", "\"8388608\""));
+    edit(&new, "values.yaml", "replicas: 3", "replicas: 7");
+    let plan = output(&new, &["changes", "--before", old.to_str().unwrap()]);
+    c.equal("verdicts", &2, &plan.matches("Verdict: manual steps first").count());
+    c.lacks(&plan, &["Scale"]);
 }
