@@ -11,12 +11,14 @@ pub fn prose(code: Code) -> &'static str {
     page.find("\n## ").and_then(|start| page.get(start..)).unwrap_or_default().trim()
 }
 
-/// The same with the findings that hide this one. `docs/build` puts them in the same place.
+/// The same with the findings that hide this one, as the last of its limits. `docs/build` puts them in the same place.
 pub fn page(code: Code) -> String {
-    const NEXT: &str = "## Why it matters";
-    let causes: String = code.meta().causes().map(|why| format!("- {why}\n")).collect();
+    const LIMITS: &str = "\n\n## Limits";
+    let prose = prose(code);
+    let causes: String = code.meta().causes().map(|why| format!("\n- {why}")).collect();
     if causes.is_empty() {
-        return prose(code).to_owned();
+        return prose.to_owned();
     }
-    prose(code).replacen(NEXT, &format!("Hidden if another finding explains it:\n\n{causes}\n{NEXT}"), 1)
+    let heading = if prose.contains(LIMITS) { "" } else { LIMITS };
+    format!("{prose}{heading}\n\nHidden if another finding explains it:\n{causes}")
 }

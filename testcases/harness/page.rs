@@ -15,14 +15,16 @@ pub(super) struct Page {
     pub(super) matter: String,
     /// The headings with their `#` characters, in order.
     pub(super) headings: Vec<String>,
+    /// The text under `What it finds`.
+    pub(super) finds: String,
     pub(super) examples: Vec<Example>,
 }
 
-/// The contents under a heading that starts with Example or Fixed.
+/// The contents under a heading that starts with Wrong or Right.
 #[derive(Clone, Default)]
 pub(super) struct Example {
     pub(super) heading: String,
-    /// The files of its fenced blocks.
+    /// The files of its fenced blocks. With a `diff` block, also the other files of the first example.
     pub(super) files: MemoryFiles,
     /// `<!-- args: --one-cluster -->`
     pub(super) args: Vec<String>,
@@ -30,6 +32,8 @@ pub(super) struct Example {
     pub(super) also: Vec<String>,
     /// `<!-- case: testcases/KL001-unreadable-file/latin1 -->`: a folder instead of fenced blocks.
     pub(super) case: Option<String>,
+    /// The paths of its fenced blocks.
+    shown: Vec<String>,
     /// Mistakes in its format.
     pub(super) faults: Vec<String>,
 }
@@ -48,7 +52,7 @@ impl Page {
 
 impl Example {
     pub(super) fn is_fixed(&self) -> bool {
-        self.heading.starts_with("Fixed")
+        self.heading.starts_with("Right")
     }
 }
 
@@ -70,15 +74,17 @@ pub(super) fn all() -> Vec<Page> {
 fn parse(stem: String, text: &str) -> Page {
     let (matter, body) =
         text.strip_prefix("---\n").and_then(|rest| rest.split_once("\n---\n")).unwrap_or(("", text));
-    let mut page = Page { stem, matter: matter.to_owned(), headings: vec![], examples: vec![] };
+    let finds = body.split_once("## What it finds\n").and_then(|(_, rest)| rest.split("\n## ").next());
+    let finds = finds.unwrap_or_default().to_owned();
+    let mut page = Page { stem, matter: matter.to_owned(), headings: vec![], finds, examples: vec![] };
     let mut fence: Option<Fence> = None;
     let mut inside = false;
     for line in body.lines() {
         if let Some(open) = &mut fence {
             if line.trim_end() == open.marks {
                 let done = fence.take().unwrap();
-                if let Some(example) = page.examples.last_mut().filter(|_| inside) {
-                    done.put(example);
+                if let Some((example, earlier)) = page.examples.split_last_mut().filter(|_| inside) {
+                    done.put(example, earlier.first());
                 }
             } else {
                 open.text.push_str(line);
@@ -96,7 +102,7 @@ fn parse(stem: String, text: &str) -> Page {
         } else if line.starts_with('#') {
             let title = line.trim_start_matches('#').trim();
             page.headings.push(line.to_owned());
-            inside = title.starts_with("Example") || title.starts_with("Fixed");
+            inside = title.starts_with("Wrong") || title.starts_with("Right");
             if inside {
                 page.examples.push(Example { heading: title.to_owned(), ..Example::default() });
             }
@@ -131,12 +137,45 @@ struct Fence {
 }
 
 impl Fence {
-    fn put(self, example: &mut Example) {
+    fn put(self, example: &mut Example, wrong: Option<&Example>) {
         // A block without `file=` shows something that is not linted: a log, a command.
         let Some(path) = self.info.split_whitespace().find_map(|w| w.strip_prefix("file=")) else { return };
-        if example.files.iter().any(|(name, _)| name == path) {
+        if example.shown.iter().any(|shown| shown == path) {
             example.faults.push(format!("{path} is there twice"));
         }
-        example.files.insert(path, self.text);
+        example.shown.push(path.to_owned());
+        if !self.info.starts_with("diff ") {
+            example.files.insert(path, self.text);
+            return;
+        }
+        let mut old = String::new();
+        for (name, text) in wrong.iter().flat_map(|wrong| wrong.files.iter()) {
+            if name == path {
+                old = String::from_utf8_lossy(text).into_owned();
+            } else if !example.shown.iter().any(|shown| shown == name) {
+                example.files.insert(name, text);
+            }
+        }
+        match patched(&old, &self.text) {
+            Ok(new) => example.files.insert(path, new),
+            Err(lines) => example.faults.push(format!("{path} must have these lines exactly once:{lines}")),
+        }
     }
+}
+
+/// Applies a diff without line numbers, whose hunks are separated by `@@`. Fails with lines that it cannot place.
+fn patched(old: &str, diff: &str) -> Result<String, String> {
+    let mut text = format!("\n{old}");
+    for hunk in diff.split("\n@@\n") {
+        let without = |mark: char| {
+            let lines = hunk.lines().filter(|line| !line.starts_with(mark));
+            lines.fold("\n".to_owned(), |all, line| all + line.get(1..).unwrap_or("") + "\n")
+        };
+        let (before, after) = (without('+'), without('-'));
+        if text.matches(&before).count() != 1 {
+            return Err(before);
+        }
+        text = text.replace(&before, &after);
+    }
+    Ok(text.split_off(1))
 }

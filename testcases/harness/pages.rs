@@ -39,9 +39,39 @@ pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
     trials
 }
 
-/// The sections of a page, in order.
-const SECTIONS: [&str; 5] =
-    ["## What it finds", "## Why it matters", "## What to do", "## Example", "## Fixed"];
+/// The sections of a page in their order, and whether each page has them.
+const SECTIONS: [(&str, bool); 9] = [
+    ("What it finds", true),
+    ("Wrong", true),
+    ("Right", true),
+    ("Why it matters", true),
+    ("What to do", true),
+    ("Fix safety", false),
+    ("Severity", false),
+    ("Sources", true),
+    ("Limits", false),
+];
+
+/// How many words a reader gets through before the first example.
+const MOST_WORDS: usize = 150;
+
+/// What the rule finds comes first and is short, then wrong, right and why. Limits come last.
+fn outline(page: &Page, complaints: &mut Complaints) {
+    let mut titles: Vec<&str> = page.headings.iter().filter_map(|h| h.strip_prefix("## ")).collect();
+    // More examples, such as `## Wrong: in a properties file`, follow the first two.
+    let is_more = |title: &&str| title.starts_with("Wrong: ") || title.starts_with("Right: ");
+    let more = titles.iter().skip(3).take_while(|title| is_more(title)).count();
+    titles.drain(titles.len().min(3)..titles.len().min(3 + more));
+    let wanted = SECTIONS.iter().filter(|(title, is_required)| *is_required || titles.contains(title));
+    complaints.equal("sections", &wanted.map(|(title, _)| *title).collect::<Vec<_>>(), &titles);
+    let words = page.finds.split_whitespace().count();
+    complaints.check(words <= MOST_WORDS, || {
+        format!("`What it finds` has {words} words, not {MOST_WORDS} at most")
+    });
+    complaints
+        .check(!page.finds.contains("Not reported"), || "`Not reported` belongs under `Limits`".to_owned());
+    complaints.check(!page.finds.contains("\n\nAlso "), || "use a list in place of `Also …`".to_owned());
+}
 
 fn form(page: &Page, folders: &BTreeMap<String, bool>, complaints: &mut Complaints) {
     front_matter(page, complaints);
@@ -49,13 +79,7 @@ fn form(page: &Page, folders: &BTreeMap<String, bool>, complaints: &mut Complain
     complaints.check(!text.contains("TODO"), || "there is a TODO left".to_owned());
     let name = page.stem.split_once('-').map_or("", |(_, name)| name);
     complaints.equal("title", &Some(format!("# {name} ({})", page.code())), &page.headings.first().cloned());
-    let mut headings = page.headings.iter().enumerate();
-    for section in SECTIONS {
-        // Headings that start with Example or Fixed may continue: `## Example: in a properties file`.
-        let open = section == "## Example" || section == "## Fixed";
-        let found = headings.any(|(_, h)| h == section || open && h.starts_with(section));
-        complaints.check(found, || format!("`{section}` is missing, or not in its place"));
-    }
+    outline(page, complaints);
     let has_fix = META.iter().any(|meta| meta.id == page.code() && meta.fix.is_some());
     complaints.equal("has `## Fix safety`", &has_fix, &page.headings.iter().any(|h| h == "## Fix safety"));
     for (heading, following) in page.headings.iter().zip(page.headings.iter().skip(1)) {
