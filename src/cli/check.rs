@@ -50,7 +50,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
             Some(stdin) => write::stdout(mended.texts().next().map_or(&stdin.text, |(_, _, new)| new))?,
             None => write::files(&mended.changes())?,
         }
-        notes = mended.notes((&model, &report.sources));
+        notes = mended.list().chain(mended.notes((&model, &report.sources))).collect();
         (report, fixed) = (mended.report, mended.fixed);
     } else if let Some(reason) = &args.add_ignore {
         report = add_ignore::run(report, &input, reason)?;

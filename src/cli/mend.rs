@@ -26,6 +26,8 @@ pub(super) struct Mended {
     pub(super) report: Report,
     /// The number of findings that are fixed.
     pub(super) fixed: usize,
+    /// For each of them, its file, its rule and what the fix did.
+    done: Vec<String>,
     model: Model,
     health: Health,
     /// For each fix that would make things worse, a sentence that says how.
@@ -52,6 +54,12 @@ impl Mended {
             .collect()
     }
 
+    /// What was fixed, below a heading.
+    pub(super) fn list(&self) -> impl Iterator<Item = String> {
+        let lines = self.done.iter().map(|line| format!("  {}", output::plain(line)));
+        (self.fixed > 0).then(|| "Applied these fixes:".to_owned()).into_iter().chain(lines)
+    }
+
     /// The changed files, to be written.
     pub(super) fn changes(&self) -> Vec<Change<'_>> {
         self.texts().map(|(path, old, new)| Change { path, old: Some(old), new }).collect()
@@ -61,7 +69,15 @@ impl Mended {
 /// Applies the fixes, safe ones first: then only what unsafe ones do is blamed on them.
 pub(super) fn mend(input: &Input, allow_unsafe: bool) -> Mended {
     let (report, model, health) = input.lint_for_fixes(&input.disk());
-    let mended = Mended { report, model, health, fixed: 0, left_out: Vec::new(), texts: BTreeMap::new() };
+    let mended = Mended {
+        report,
+        model,
+        health,
+        fixed: 0,
+        done: Vec::new(),
+        left_out: Vec::new(),
+        texts: BTreeMap::new(),
+    };
     let mut mender = Mender { input, mended, refused: HashMap::default() };
     mender.run(false);
     if allow_unsafe {
@@ -120,7 +136,7 @@ impl Mender<'_> {
         if plan.applied == 0 {
             return;
         }
-        let next = self.after(&plan);
+        let next = self.after(&plan, &wanted);
         let harm =
             || fixes::harm((&self.mended.model, &self.mended.health), (&next.model, &next.health), severity);
         // Safe fixes have been tried already. What they uncover was wrong before.
@@ -143,8 +159,8 @@ impl Mender<'_> {
         edits.all(|edit| self.mended.report.sources.name(edit.span.file) == stdin.name)
     }
 
-    /// The files with `plan` applied, too.
-    fn after(&self, plan: &Plan) -> Mended {
+    /// The files with `plan` applied, too. It has fixes of the `wanted` findings.
+    fn after(&self, plan: &Plan, wanted: &HashSet<u64>) -> Mended {
         let sources = &self.mended.report.sources;
         let mut new = BTreeMap::new();
         for (id, edits) in &plan.files {
@@ -163,7 +179,31 @@ impl Mender<'_> {
         let changed: HashMap<String, Vec<u8>> =
             texts.iter().map(|(name, (_, new))| (name.clone(), new.clone())).collect();
         let (report, model, health) = self.input.lint_for_fixes(&Overlay::new(&self.input.disk(), changed));
-        Mended { report, model, health, fixed: self.mended.fixed + plan.applied, left_out: Vec::new(), texts }
+        let spans: HashSet<_> =
+            plan.files.iter().flat_map(|(_, edits)| edits).map(|edit| edit.span).collect();
+        let applied =
+            self.mended.report.diagnostics.iter().filter(|d| wanted.contains(&d.fingerprint)).filter_map(
+                |d| {
+                    let fix =
+                        d.fixes.iter().find(|fix| fix.edits.iter().all(|edit| spans.contains(&edit.span)))?;
+                    Some(format!(
+                        "{}: {} {}",
+                        sources.name(fix.edits.first()?.span.file),
+                        d.code.id(),
+                        fix.message
+                    ))
+                },
+            );
+        let done = self.mended.done.iter().cloned().chain(applied).collect();
+        Mended {
+            report,
+            model,
+            health,
+            done,
+            fixed: self.mended.fixed + plan.applied,
+            left_out: Vec::new(),
+            texts,
+        }
     }
 }
 

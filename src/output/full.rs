@@ -6,7 +6,8 @@ mod snippet;
 use std::fmt::Display;
 use std::io;
 
-use super::steps::Help;
+use super::steps::{Help, Paste};
+use super::summary::noun;
 use super::wrap::{numbered, width, wrap};
 use super::{BOLD, Options, RESET, Views, count, paint, plain};
 use engine::diagnostic::{Code, Diagnostic};
@@ -97,12 +98,16 @@ impl<'v, 'r> Page<'v, 'r> {
         self.others(fault, out)?;
         let Help { text, steps } = Help::of(fault.first);
         let steps = steps.iter().zip(1..).flat_map(|(step, number)| numbered(number, step, self.width - 8));
-        self.beside("help", wrap(&text, self.width - 8).map(String::from).chain(steps), out)
+        let Paste { before, lines, after } = Paste::of(&text);
+        let prose = |text| wrap(text, self.width - 8).map(String::from);
+        // They are not wrapped, so that they can be copied.
+        let lines = lines.iter().map(|line| format!("  {line}"));
+        self.beside("help", prose(before).chain(lines).chain(prose(after)).chain(steps), out)
     }
 
     fn header(&self, d: &Diagnostic, out: &mut dyn io::Write) -> io::Result<()> {
         let (on, (bold, off)) = (if self.color { paint(d.severity) } else { "" }, self.bold());
-        let (severity, id, name) = (d.severity.name(), d.code.id(), d.rule_name());
+        let (severity, id, name) = (noun(d.severity), d.code.id(), d.rule_name());
         let text = format!("{on}{severity}[{id}]{off} {bold}{name}:{off} {}", plain(&d.message));
         for (i, line) in wrap(&text, self.width - 2).enumerate() {
             writeln!(out, "{}{line}", if i == 0 { "" } else { "  " })?;
@@ -229,7 +234,7 @@ warning[KL304] volume-misses-log-dirs: host1/kafka (id 1) keeps its data in a
         };
         assert_eq!(shown(&report, false), expected);
         let with_hints = shown(&report, true);
-        assert!(with_hints.starts_with(expected) && with_hints.contains("\n\ninfo[KL607]"), "{with_hints}");
+        assert!(with_hints.starts_with(expected) && with_hints.contains("\n\nhint[KL607]"), "{with_hints}");
         // Several clusters have headings.
         report
             .diagnostics

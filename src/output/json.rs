@@ -10,7 +10,7 @@ use serde::Serialize;
 
 use super::{Views, plain, summary, text};
 use crate::upgrade::{self, Kind, Upgrade};
-use engine::diagnostic::{Diagnostic, Fix, Label, Meta, Safety, Severity, mask};
+use engine::diagnostic::{Diagnostic, Fix, Label, Meta, Severity, mask};
 use engine::kafka::version::VersionSet;
 use engine::report::{Client, Cluster, Connection, Evidence, Node, Report, Setting, Tolerance};
 use reading::source::Span;
@@ -556,10 +556,7 @@ fn fix<'a>(fix: &'a Fix, report: &'a Report) -> JsonFix<'a> {
         replacement: &e.replacement,
     };
     JsonFix {
-        safety: match fix.safety {
-            Safety::Safe => "safe",
-            Safety::Unsafe => "unsafe",
-        },
+        safety: fix.safety.name(),
         message: plain(&fix.message),
         edits: fix.edits.iter().map(edit).collect(),
     }
@@ -567,6 +564,8 @@ fn fix<'a>(fix: &'a Fix, report: &'a Report) -> JsonFix<'a> {
 
 #[cfg(test)]
 mod tests {
+    use engine::diagnostic::Safety;
+
     use super::super::Format;
     use super::super::tests::{find, render, two_hosts};
     use super::*;

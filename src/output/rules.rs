@@ -4,11 +4,12 @@
 
 use std::io;
 
+use super::summary::noun;
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, page, paint};
 use crate::pages;
-use engine::diagnostic::Code;
 use engine::diagnostic::code::META;
+use engine::diagnostic::{Code, Safety};
 
 /// Writes one line per rule.
 ///
@@ -18,10 +19,15 @@ pub fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
     let width = META.iter().map(|m| m.name.len()).max().unwrap_or(0);
     for meta in META {
         let (on, dim, off) = if color { (paint(meta.severity), DIM, RESET) } else { ("", "", "") };
-        let (severity, effect) = (meta.severity.name(), meta.effect.name());
+        let (severity, effect) = (noun(meta.severity), meta.effect.name());
+        let fix = match meta.fix {
+            Some(Safety::Safe) => "fix",
+            Some(Safety::Unsafe) => "unsafe fix",
+            None => "",
+        };
         writeln!(
             out,
-            "{}  {:width$}  {on}{severity:7}{off}  {dim}{effect:13}{off}  {}",
+            "{}  {:width$}  {on}{severity:7}{off}  {dim}{effect:13}  {fix:10}{off}  {}",
             meta.id, meta.name, meta.summary
         )?;
     }
@@ -38,13 +44,13 @@ pub fn explain(code: Code, options: &Options, out: &mut dyn io::Write) -> io::Re
     writeln!(out, "{bold}{} {}{off}", meta.id, meta.name)?;
     wrap(meta.summary, options.width).try_for_each(|line| writeln!(out, "{line}"))?;
     writeln!(out)?;
-    write!(out, "Severity: {on}{}{off}   Effect: {}", meta.severity.name(), meta.effect.name())?;
+    write!(out, "Severity: {on}{}{off}   Effect: {}", noun(meta.severity), meta.effect.name())?;
     if let Some(who) = meta.refused_by {
         write!(out, "   Refused by: {}", who.name())?;
     }
     match meta.fix {
-        Some(engine::diagnostic::Safety::Safe) => write!(out, "   Fix: yes")?,
-        Some(engine::diagnostic::Safety::Unsafe) => write!(out, "   Fix: with --unsafe-fixes")?,
+        Some(Safety::Safe) => write!(out, "   Fix: yes")?,
+        Some(Safety::Unsafe) => write!(out, "   Fix: with --unsafe-fixes")?,
         None => {}
     }
     writeln!(out)?;

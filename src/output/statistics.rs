@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io;
 
+use super::summary::noun;
 use super::{RESET, paint};
 use engine::diagnostic::{Code, Severity};
 use engine::report::Report;
@@ -25,7 +26,7 @@ pub fn statistics(report: &Report, color: bool, out: &mut dyn io::Write) -> io::
     for ((code, name), (count, worst, fixable)) in rules {
         let (on, off) = if color { (paint(worst), RESET) } else { ("", "") };
         let fixes = if fixable > 0 { format!("  ({fixable} with a fix)") } else { String::new() };
-        let (severity, id) = (worst.name(), code.id());
+        let (severity, id) = (noun(worst), code.id());
         writeln!(out, "{count:>width$}  {on}{severity:<7}{off}  {id}  {name}{fixes}")?;
     }
     Ok(())

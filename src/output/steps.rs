@@ -1,4 +1,4 @@
-//! What people need beside a finding about a change: its steps as a list, and the way to say that they are done.
+//! The parts of a help that people read better as a list: lines to paste, and the steps of a change with the way to say that they are done.
 
 use super::plain;
 use engine::diagnostic::{Diagnostic, Severity};
@@ -40,6 +40,25 @@ fn split(help: &str) -> Help {
     Help { text: parts.remove(0), steps: parts }
 }
 
+/// A help with lines to paste, which follow `this line:` or `these lines:` in backticks.
+pub(super) struct Paste<'h> {
+    /// Up to the colon.
+    pub(super) before: &'h str,
+    pub(super) lines: Vec<&'h str>,
+    pub(super) after: &'h str,
+}
+
+impl<'h> Paste<'h> {
+    pub(super) fn of(help: &'h str) -> Paste<'h> {
+        let parts = ["this line: `", "these lines: `"].iter().find_map(|mark| {
+            let (before, rest) = help.split_at_checked(help.find(mark)? + mark.len() - " `".len())?;
+            let (lines, after) = rest.strip_prefix(" `")?.split_once("`.")?;
+            Some(Paste { before, lines: lines.split("`, `").collect(), after: after.trim_start() })
+        });
+        parts.unwrap_or(Paste { before: help, lines: Vec::new(), after: "" })
+    }
+}
+
 /// How to accept a change, if one of `findings` needs that.
 pub(super) fn how_to_accept<'d>(findings: impl IntoIterator<Item = &'d Diagnostic>) -> Option<String> {
     let first = findings.into_iter().find(|d| d.code.is_about_change() && d.severity > Severity::Info)?;
@@ -52,6 +71,14 @@ pub(super) fn how_to_accept<'d>(findings: impl IntoIterator<Item = &'d Diagnosti
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn lines_to_paste_are_taken_out() {
+        let paste = Paste::of("It `fails`. Add these lines: `a: 1.0`, `b=x,y`. Then `wait`.");
+        assert_eq!((paste.before, paste.after), ("It `fails`. Add these lines:", "Then `wait`."));
+        assert_eq!(paste.lines, ["a: 1.0", "b=x,y"]);
+        assert!(Paste::of("Remove this line: it is `wrong`.").lines.is_empty());
+    }
 
     #[test]
     fn numbers_in_sentences_are_not_steps() {

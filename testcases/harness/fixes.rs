@@ -22,6 +22,9 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
                 let errors = report.count(Severity::Error);
                 one_by_one(&subject, subject.lint(), complaints);
                 together(&subject, errors, complaints);
+                if subject.name.contains("/advice-") {
+                    in_one_round(&subject, complaints);
+                }
             }
         })
     };
@@ -122,6 +125,15 @@ fn keeps_data(
         };
         let is_kept = !old.is_controller() || voters(old).is_none() || voters(old) == voters(new);
         complaints.check(is_kept, || format!("{what}: changes the voters of {}", old.name));
+    }
+}
+
+/// In the cases that are about advice, following it once leaves no error and no warning.
+fn in_one_round(subject: &Subject, complaints: &mut Complaints) {
+    let report = subject.report();
+    let after = subject.lint_files(&applied(&subject.files, report, &fix::plan(report, true)));
+    for left in after.diagnostics.iter().filter(|d| d.severity > Severity::Info) {
+        complaints.add(format!("a second round is needed: {} {}", left.code.id(), left.message));
     }
 }
 

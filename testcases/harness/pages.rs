@@ -5,6 +5,7 @@ use std::fs;
 use std::process::Command;
 
 use engine::diagnostic::code::META;
+use engine::diagnostic::{Safety, Severity};
 use kraftlint::output::Format;
 use libtest_mimic::Trial;
 use serde_yaml::Value;
@@ -241,16 +242,17 @@ fn tables(complaints: &mut Complaints) {
         };
         if *theme != last {
             out.push_str(&format!(
-                "\n## {theme}\n\n| Code | Name | Severity | Effect | Finds |\n|---|---|---|---|---|\n"
+                "\n## {theme}\n\n| Code | Name | Severity | Effect | Fix | Finds |\n|---|---|---|---|---|---|\n"
             ));
             last = theme;
         }
         out.push_str(&format!(
-            "| [{0}](../../rules/{0}-{1}.md) | {1} | {2} | {3} | {4} |\n",
+            "| [{0}](../../rules/{0}-{1}.md) | {1} | {2} | {3} | {4} | {5} |\n",
             m.id,
             m.name,
-            m.severity.name(),
+            if m.severity == Severity::Info { "hint" } else { m.severity.name() },
             m.effect.name(),
+            m.fix.map_or("", Safety::name),
             m.summary.replace('|', "\\|")
         ));
     }

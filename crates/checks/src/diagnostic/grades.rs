@@ -92,3 +92,13 @@ pub enum Safety {
     /// It may change the behaviour of the cluster.
     Unsafe,
 }
+
+impl Safety {
+    /// `safe` or `unsafe`.
+    pub fn name(self) -> &'static str {
+        match self {
+            Safety::Safe => "safe",
+            Safety::Unsafe => "unsafe",
+        }
+    }
+}

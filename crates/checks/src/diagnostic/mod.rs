@@ -51,6 +51,35 @@ pub struct Fix {
     pub edits: Vec<Edit>,
 }
 
+impl Fix {
+    /// Writes `new` in place of `old`. There is none if `old` comes from a variable, or `new` cannot be written there.
+    pub(crate) fn replace(old: Slice<'_>, new: impl std::fmt::Display) -> Option<Fix> {
+        let new = new.to_string();
+        let edit = old.text().edit(old.bounds(), &new)?;
+        let message = if new.is_empty() { format!("remove {old}") } else { format!("write {new}") };
+        Some(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })
+    }
+
+    /// The same for several places, all or none. The message is that of the first.
+    pub(crate) fn replace_all<'t>(
+        all: impl IntoIterator<Item = (Slice<'t>, impl std::fmt::Display)>,
+    ) -> Option<Fix> {
+        let mut fixes = all.into_iter().map(|(old, new)| Fix::replace(old, new));
+        let mut whole = fixes.next()??;
+        for fix in fixes {
+            whole.edits.extend(fix?.edits);
+        }
+        whole.edits.sort_by_key(|edit| edit.span);
+        whole.edits.dedup();
+        Some(whole)
+    }
+
+    /// Proposes it as safe. It only stays so if no effective value of a node or client that starts changes.
+    pub(crate) fn safe(self) -> Fix {
+        Fix { safety: Safety::Safe, ..self }
+    }
+}
+
 /// One finding.
 #[derive(Debug, Clone)]
 pub struct Diagnostic {
@@ -271,6 +300,19 @@ impl Diagnostic {
     pub fn fix(mut self, fix: Fix) -> Diagnostic {
         self.fixes.push(fix);
         self
+    }
+
+    /// Adds a fix, if there is one.
+    #[must_use]
+    pub(crate) fn fix_if(mut self, fix: Option<Fix>) -> Diagnostic {
+        self.fixes.extend(fix);
+        self
+    }
+
+    /// Adds the unsafe fix that writes `new` in place of `old`, if that is possible.
+    #[must_use]
+    pub(crate) fn replacing(self, old: Slice<'_>, new: impl std::fmt::Display) -> Diagnostic {
+        self.fix_if(Fix::replace(old, new))
     }
 
     /// Makes it a finding of the user's own rule `name`.

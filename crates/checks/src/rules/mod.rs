@@ -7,6 +7,7 @@
 pub mod log;
 
 mod address;
+mod assignments;
 mod calls;
 mod changes;
 mod check;
@@ -23,8 +24,10 @@ mod image;
 mod key_spelling;
 mod keys;
 mod links;
+mod listener_plan;
 mod neighbours;
 mod new_lines;
+mod notation;
 mod numbers;
 mod outside;
 mod passed_secrets;

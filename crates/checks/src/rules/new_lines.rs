@@ -1,33 +1,161 @@
-//! New lines that fixes add beside existing ones: a setting of a node, a variable or a port of its container.
+//! The lines that fixes add or remove: a setting of a node, a variable or a port of its container.
 
+use super::notation::Notation;
 use super::prelude::*;
-use knowledge::image::variable;
 use reading::source::File;
 
 const QUOTES: [char; 2] = ['"', '\''];
 
-/// Gives `node` a setting that it does not have, where its other settings are.
-pub(super) fn setting(cx: &Context<'_>, node: &Node, key: &str, value: &str) -> Option<Edit> {
-    if let Some(first) = node.settings.iter().find(|s| s.origin == Origin::File && s.mapped.is_none()) {
-        return before(
-            cx.sources.file(first.name.file()),
-            first.name.place(),
-            &format!("{key}={value}"),
-            true,
-        );
-    }
-    let names = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
-    let style = variable::style(node.image.family, names).unwrap_or(Family::Apache);
-    self::variable(cx, node, &variable::variable(style, key, node.versions)?, value)
+/// How many nodes of a deployment are asked whether they share a line.
+const MOST_NODES: usize = 64;
+
+/// How many lines above and below an entry count as its block.
+const MOST_LINES: usize = 200;
+
+/// An entry that the user has written. New ones look the same, and go before it.
+pub(super) struct Sample<'s> {
+    pub(super) notation: Notation,
+    pub(super) is_variable: bool,
+    file: &'s File,
+    /// Its name, with the quote before it.
+    start: Span,
+    line: Line,
 }
 
-/// Gives the container of `node` a variable that it does not have. Services may share the lines, so several nodes may need the same edit.
+impl<'s> Sample<'s> {
+    /// Where `node` gets new settings: in its property file if it has one, and beside its id, which it shares with no other node.
+    pub(super) fn of_node(cx: &Context<'s>, node: &Node) -> Option<Sample<'s>> {
+        let all = || node.id_setting().into_iter().chain(node.settings.iter());
+        let in_file = all().filter(|s| s.origin == Origin::File && s.mapped.is_none());
+        let variables = all().filter(|s| matches!(s.origin, Origin::Environment | Origin::EnvFile));
+        let sample = in_file.chain(variables).find_map(|setting| Sample::of_setting(cx, node, setting));
+        sample.or_else(|| Sample::of_container(cx, node))
+    }
+
+    pub(super) fn of_setting(cx: &Context<'s>, node: &Node, setting: &Setting) -> Option<Sample<'s>> {
+        Sample::of(cx, node, &setting.name, setting.mapped.is_some())
+    }
+
+    /// The first variable of its container. Services may share it, so several nodes may need the same edit.
+    pub(super) fn of_container(cx: &Context<'s>, node: &Node) -> Option<Sample<'s>> {
+        let process = cx.process_of(node)?;
+        let first =
+            process.environment.iter().min_by_key(|v| (v.from_file, v.name.file() != process.file))?;
+        Sample::of(cx, node, &first.name, true)
+    }
+
+    /// `None` if the name is not written out, as in a sample file that a script only names.
+    fn of(cx: &Context<'s>, node: &Node, name: &Text, is_variable: bool) -> Option<Sample<'s>> {
+        let (span, file) = (name.span(), cx.sources.file(name.file()));
+        if file.text(span.range()) != name.as_str() {
+            return None;
+        }
+        let mut line = Line::of(file, span);
+        let quote = line.before.chars().next_back().filter(|c| QUOTES.contains(c));
+        line.before.truncate(line.before.len() - usize::from(quote.is_some()));
+        let rest = file.text(span.range().end..line.end(file).max(span.range().end));
+        let notation = if line.before.trim_end().ends_with("name:") {
+            Notation::Object
+        } else if rest.trim_start_matches(QUOTES).starts_with(':') {
+            let id = node.id_setting().map(|id| id.value.place());
+            let is_quoted = |place: Span| cx.sources.text(place).starts_with(QUOTES);
+            Notation::Mapping { quotes_numbers: is_variable && id.is_some_and(is_quoted) }
+        } else {
+            Notation::assignment(&line.before, quote)
+        };
+        let at = span.range().start - usize::from(quote.is_some());
+        Some(Sample { notation, is_variable, file, start: Span::new(span.file, at..at), line })
+    }
+
+    /// Does its block have a line for `name` that does not reach the node? A second one would not either.
+    fn has_beside(&self, indent: &str, name: &str) -> bool {
+        let (starts, own) = (self.file.lines(), self.file.line_of(self.start.start));
+        let text = |at: usize| {
+            let end = starts.get(at + 1).map_or(self.file.bytes().len(), |end| *end as usize);
+            Some(self.file.text(*starts.get(at)? as usize..end)).filter(|line| line.starts_with(indent))
+        };
+        let (above, below) = ((0..own).rev().map_while(text), (own..starts.len()).map_while(text));
+        let sets = |line: &str| {
+            line.trim_start_matches([' ', '-', '"', '\''])
+                .strip_prefix(name)
+                .is_some_and(|rest| rest.starts_with([':', '=']))
+        };
+        above.take(MOST_LINES).chain(below.take(MOST_LINES)).any(|line| sets(&line))
+    }
+
+    /// Adds these names and values: each on a line of its own, unless all entries are on one line.
+    pub(super) fn insert(&self, entries: &[(String, &str)]) -> Option<Edit> {
+        let (before, word) = (&self.line.before, self.line.before.trim_start());
+        let indent = before.strip_suffix(word)?;
+        if entries.iter().any(|(name, _)| self.has_beside(indent, name)) {
+            return None;
+        }
+        let each = |write: &dyn Fn(&str, &str) -> String| {
+            entries.iter().map(|(name, value)| write(name, value)).collect()
+        };
+        let lines = |write: &dyn Fn(&str, &str) -> String| {
+            Some(insert(self.start.file, self.line.start, each(write)))
+        };
+        let in_line =
+            |write: &dyn Fn(&str, &str) -> String| Some(Edit { span: self.start, replacement: each(write) });
+        let end = if self.line.is_continued(self.file) { " \\\n" } else { "\n" };
+        let as_sample =
+            |name: &str, value: &str| format!("{indent}{}{end}", self.notation.write(name, value));
+        match self.notation {
+            Notation::Object if word == "- name: " => {
+                lines(&|name, value| format!("{before}{name}\n{indent}  value: \"{value}\"\n"))
+            }
+            Notation::Object if word.replace(' ', "") == "-{name:" => lines(&as_sample),
+            Notation::Mapping { .. } if word.is_empty() => lines(&as_sample),
+            Notation::Assignment { after, .. } if word == after => lines(&as_sample),
+            Notation::Mapping { .. } if word.contains('{') => {
+                in_line(&|name, value| format!("{name}: \"{value}\", "))
+            }
+            Notation::Assignment { .. } if word.contains('[') && word.trim_end().ends_with(['[', ',']) => {
+                in_line(&|name, value| format!("\"{name}={value}\", "))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Gives the container of `node` a variable that it does not have.
 pub(super) fn variable(cx: &Context<'_>, node: &Node, name: &str, value: &str) -> Option<Edit> {
-    let process = cx.model.process(node.process?)?;
-    let first = process.environment.iter().min_by_key(|v| (v.from_file, v.name.file() != process.file))?;
-    let is_assignment = first.listed || first.from_file;
-    let text = if is_assignment { format!("{name}={value}") } else { format!("{name}: {value}") };
-    before(cx.sources.file(first.name.file()), first.name.place(), &text, is_assignment)
+    Sample::of_container(cx, node)?.insert(&[(name.to_owned(), value)])
+}
+
+/// The other nodes that get `setting` from the same line, through an anchor or an env file.
+pub(super) fn sharing<'m>(
+    cx: &Context<'m>,
+    node: &Node,
+    setting: &Setting,
+) -> impl Iterator<Item = &'m Node> {
+    let all = node.process.into_iter().flat_map(|at| cx.model.nodes_of(at.deployment)).take(MOST_NODES);
+    let shares = |other: &Node| {
+        other.settings.get(setting.key()).is_some_and(|s| s.name.span() == setting.name.span())
+    };
+    all.filter(move |other| *other != node && shares(other))
+}
+
+/// The fix that removes the line of a setting. There is none if a node with other roles needs it, or if an overridden value would count then.
+pub(super) fn removal(cx: &Context<'_>, node: &Node, setting: &Setting) -> Option<Fix> {
+    let Sample { notation, file, line, .. } = Sample::of_setting(cx, node, setting)?;
+    let end = line.end(file);
+    let is_alone = notation != Notation::Object
+        && !line.is_shared()
+        && !line.is_continued(file)
+        && setting.value.file() == setting.name.file()
+        && (line.start..=end).contains(&setting.value.place().range().end)
+        && !file.text(line.start..end).ends_with(['\\', ',']);
+    let has_same_roles =
+        |other: &Node| other.is_broker() == node.is_broker() && other.is_controller() == node.is_controller();
+    if !is_alone || !setting.overrides.is_empty() || !sharing(cx, node, setting).all(has_same_roles) {
+        return None;
+    }
+    let next =
+        file.lines().get(file.line_of(setting.name.span().start) + 1).map_or(end, |start| *start as usize);
+    let edit = Edit { span: Span::new(setting.name.file(), line.start..next), replacement: String::new() };
+    Some(Fix { safety: Safety::Safe, message: format!("remove {}", setting.name), edits: vec![edit] })
 }
 
 /// Publishes `target` of the container as `published`.
@@ -66,20 +194,6 @@ fn first_port(cx: &Context<'_>, process: &Process, text: &str) -> Option<Edit> {
     is_own.then(|| insert(image.file, line.start, format!("{indent}ports:\n{indent}  - \"{text}\"\n")))
 }
 
-/// `text` before the entry at `place`: on a line of its own, unless all entries are on one line.
-fn before(file: &File, place: Span, text: &str, is_scalar: bool) -> Option<Edit> {
-    let line = Line::of(file, place);
-    if line.is_shared() {
-        // In a file without structure, that is a broken line.
-        let is_flow = line.before.contains(['{', '[']);
-        let text = if is_scalar { format!("\"{text}\", ") } else { format!("{text}, ") };
-        return is_flow.then(|| insert(place.file, place.range().start, text));
-    }
-    // The quotes of `- "KEY=value"`.
-    let quote = line.before.get(line.before.trim_end_matches(QUOTES).len()..).unwrap_or("");
-    Some(insert(place.file, line.start, format!("{}{text}{quote}\n", line.before)))
-}
-
 fn insert(file: reading::source::FileId, at: usize, replacement: String) -> Edit {
     Edit { span: Span::new(file, at..at), replacement }
 }
@@ -101,6 +215,12 @@ impl Line {
     /// Is there more before the entry than its indentation and the dash of a list?
     fn is_shared(&self) -> bool {
         !matches!(self.before.trim_end_matches(QUOTES).trim(), "" | "-")
+    }
+
+    /// Does the line above end with a backslash?
+    fn is_continued(&self, file: &File) -> bool {
+        let above = file.bytes().get(..self.start).unwrap_or_default();
+        above.ends_with(b"\\\n") || above.ends_with(b"\\\r\n")
     }
 
     /// Where it ends, before the line break.

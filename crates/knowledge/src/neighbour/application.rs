@@ -15,12 +15,12 @@ pub const QUARKUS: Program = Program {
         (
             "quarkus.kafka.bootstrap-servers",
             "kafka.bootstrap.servers",
-            "Quarkus asks localhost:9092 instead.",
+            "Quarkus connects to localhost:9092 instead.",
         ),
         (
             "quarkus.kafka.bootstrap.servers",
             "kafka.bootstrap.servers",
-            "Quarkus asks localhost:9092 instead.",
+            "Quarkus connects to localhost:9092 instead.",
         ),
         ("ms.messaging.", "mp.messaging.", "It stands for MicroProfile."),
     ],

@@ -5,7 +5,7 @@
 use super::peers::Peers;
 use super::projects::{Projects, in_one_project, is_plain};
 use super::sent_astray::Callers;
-use super::{mixed_up, moved_port, publish_fix};
+use super::{for_others, mixed_up, moved_port, publish_fix};
 use crate::rules::prelude::*;
 use crate::rules::quorum::unresolvable_voter_host::misspelt;
 use knowledge::neighbour::proxy::may_be_proxy;
@@ -159,15 +159,20 @@ impl<'m> Look<'_, 'm> {
                 peer.title(),
                 if within { "runs in another container" } else { "is not on the same host" }
             );
+            let exact = self
+                .known_as(node, peer)
+                .and_then(|host| for_others::advice(self.cx, node, advertised, host));
+            let (advice, fix) = exact.unwrap_or_else(|| {
+                let advice = "Advertise an address that the other brokers can reach. For clients on this host, add a second listener to \
+                              listeners, advertised.listeners and listener.security.protocol.map.";
+                (advice.to_owned(), None)
+            });
             let mut finding = Diagnostic::at(Code::KL221, entry, message)
                 .label("each broker reads this as itself")
                 .severity(Severity::Error)
                 .effect(Effect::DataAtRisk, None)
-                .help(
-                    "The brokers register, but each follower fetches from itself, so nothing is replicated. Advertise an address that the other \
-                     brokers can reach: the service name within a Compose network, a host name or IP address between machines. For clients \
-                     on this host, open a second listener.",
-                );
+                .help(format!("The brokers register, but each follower fetches from itself, so nothing is replicated. {advice}"))
+                .fix_if(fix);
             let seen =
                 peer.advertised_listeners().into_iter().find(|t| t.listener.name == advertised.listener.name);
             finding = match seen {
@@ -185,6 +190,20 @@ impl<'m> Look<'_, 'm> {
                 .related_value(voters.place(), "several machines")
                 .help("Each follower fetches from itself, so nothing is replicated. Advertise the name of each machine, as in the voter list."),
         )
+    }
+
+    /// The name under which `peer` reaches `node`: that of its container, or for a machine its host in the voter list.
+    fn known_as(&self, node: &'m Node, peer: &'m Node) -> Option<&'m str> {
+        match self.cx.process_of(node) {
+            Some(process) => {
+                let name = process
+                    .name
+                    .known()
+                    .filter(|_| !self.cx.model.platform(node.process).has_flat_network())?;
+                (self.cx.model.resolve_from(peer.process, name) == Resolved::Node(node)).then_some(name)
+            }
+            None => node.voters()?.1.get(node.id()?)?.host().filter(|host| !address::stays_on_machine(host)),
+        }
     }
 
     /// KL226, KL241: the host's address, with a port that does not lead to the listener.
@@ -310,14 +329,17 @@ impl<'m> Look<'_, 'm> {
             .and_then(|p| p.published)
             .filter(|r| r.end != 0 && node.process.is_some_and(is_taken))
         {
-            Some(range) => format!("Advertise the port that is published: {host}:{}.", range.start),
+            Some(range) => {
+                finding = finding.replacing(advertised.listener.port_text, range.start);
+                format!("Advertise the port that is published: {host}:{}.", range.start)
+            }
             None => format!("Publish the port that is advertised: \"{port}:{own}\"."),
         };
         finding = finding.related_value(advertised.opened.entry, "the listener");
         if let Some(caller) =
             self.callers.on_host(port).filter(|_| to_machine && port == own && entry.is_none())
         {
-            finding = finding.related_value(caller.asked, format!("{} asks this port", caller.caller));
+            finding = finding.related_value(caller.asked, format!("{} connects to this port", caller.caller));
         }
         if entry.is_none() && published.is_none() {
             finding = publish_fix::publish(self.cx, node, process, (port, own), finding);

@@ -34,9 +34,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         for listener in node.broker_listeners().unwrap_or_default().iter().filter(|l| bound(l)) {
             let between = inter.as_ref().is_some_and(|inter| inter.name() == listener.name);
             let peer = brokers.elsewhere(cx, node).filter(|_| between);
-            let help = "Only the same host or container can reach a listener that is bound to loopback. Bind it to all \
-                        interfaces (NAME://:9092), and put the address that clients and brokers connect to into \
-                        advertised.listeners.";
+            let unbound = format!("{}://:{}", listener.name, listener.port_text);
+            let help = format!(
+                "Only the same host or container can reach a listener that is bound to loopback. Bind it to all interfaces ({unbound}), and \
+                 put the address that clients and brokers connect to into advertised.listeners."
+            );
             let found = if let Some(peer) = peer {
                 finding(node, listener, format!("but {} fetches from it", peer.title()))
                     .related(peer.anchor, "a broker elsewhere")
@@ -55,11 +57,13 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             } else if let Some(advertised) = for_other_machines(cx, node, listener) {
                 finding(node, listener, format!("but advertises {}", advertised.host))
                     .related_value(advertised.entry, "clients are sent here")
-                    .help(format!("Nothing answers at the advertised address. Leave out the host in `listeners`: {}://:{}.", listener.name, listener.port_text))
+                    .help(format!("Nothing answers at the advertised address. Leave out the host in `listeners`: {unbound}."))
             } else {
                 continue;
             };
-            out.push(found);
+            // Otherwise the node would advertise no host.
+            let is_advertised = node.advertised().is_some_and(|(_, all)| all.named(listener.name).is_some());
+            out.push(found.fix_if(Fix::replace(listener.entry, &unbound).filter(|_| is_advertised)));
         }
     }
 }

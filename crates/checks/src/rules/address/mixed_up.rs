@@ -31,7 +31,8 @@ pub(super) fn other_listener(
         .related_value(other.entry, "the listener that answers")
         .help(format!(
             "After their first connection, clients end up at a listener that {why}. Advertise port {own}."
-        ));
+        ))
+        .replacing(advertised.listener.port_text, own);
     Some(finding)
 }
 
@@ -65,7 +66,8 @@ pub(super) fn other_node(
     let finding = Diagnostic::at(Code::KL226, entry, message)
         .label("nothing listens there")
         .related_value(setting.place(), "the listeners there")
-        .help(help);
+        .help(help)
+        .replacing(entry, format!("{}://{process}:{own}", advertised.listener.name));
     Some(finding)
 }
 

@@ -3,6 +3,7 @@
 mod advertised;
 mod controller_port_not_exposed;
 mod duplicate_advertised_endpoint;
+mod for_others;
 mod host_port_clash;
 mod jmx_port_taken;
 mod listener_bound_to_loopback;

@@ -34,7 +34,9 @@ pub(super) fn judge<'m>(
             "Only their first connection works. Add a second listener for them that advertises localhost:{port}, and publish that one instead."
         ));
     Some(match callers.on_host(port) {
-        Some(caller) => finding.related_value(caller.asked, format!("{} asks this port", caller.caller)),
+        Some(caller) => {
+            finding.related_value(caller.asked, format!("{} connects to this port", caller.caller))
+        }
         None => finding.severity(Severity::Info),
     })
 }

@@ -1,10 +1,13 @@
 //! KL221, KL226, KL227: programs that reach a broker and are sent on to an address that does not lead to it.
 
+use super::for_others;
 use crate::rules::prelude::*;
 use model::connections::{Onward, Place};
 
 /// How many programs each advertised address is checked for.
 const FEW: usize = 32;
+
+const ONLY_FIRST: &str = "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener.";
 
 /// The connections to a cluster, by the listener that answers. A program that reaches one broker is sent on to all of them.
 pub(super) struct Callers<'c, 'm> {
@@ -118,11 +121,13 @@ impl<'c, 'm> Callers<'c, 'm> {
                 "the broker does not open this port there".to_owned(),
             ),
         };
-        let message = format!("{name} asks {}, is sent to {address}, {end}", caller.asked);
+        let message = format!("{name} connects to {} and is sent to {address}, {end}", caller.asked);
         let mut finding = Diagnostic::at(code, advertised.listener.entry, message)
             .label(label)
-            .related_value(caller.asked, format!("{name} asks here first"))
+            .related_value(caller.asked, format!("{name} connects here first"))
             .related_value(advertised.opened.entry, "the listener that answers");
+        let mut astray = astray.peekable();
+        let has_others = astray.peek().is_some();
         for (other, _) in astray.filter(|(other, _)| other.caller != name).take(3) {
             finding = finding.related_value(other.asked, format!("{} is sent there, too", other.caller));
         }
@@ -142,13 +147,49 @@ impl<'c, 'm> Callers<'c, 'm> {
         }
         if onward == Onward::OutOfReach {
             return Some(finding.help(format!(
-                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
-                 Put {} on a network on which {} has the name {host}.",
+                "{ONLY_FIRST} Put {} on a network on which {} has the name {host}.",
                 runner.unwrap_or(name),
                 broker.name
             )));
         }
         let own = advertised.opened.port().map_or(String::new(), |port| port.to_string());
+        if let Some(other) = self.better_address(cx, broker, caller) {
+            // The finding stays as long as another program is sent there, and becomes KL226 if the listener is of no use on the host either.
+            let is_published = |port| matches!(cx.model.through(broker, port), Through::To(_, target) if Some(target) == advertised.opened.port());
+            let is_enough = !has_others
+                && (onward != Onward::Itself || advertised.listener.port().is_some_and(is_published));
+            return Some(
+                finding.help(format!("{ONLY_FIRST} Let {name} connect to {other} instead.")).fix_if(
+                    Fix::replace(caller.asked, &other)
+                        .filter(|_| !caller.asked.as_str().contains('/') && is_enough),
+                ),
+            );
+        }
+        if let Place::Container(at) = caller.place
+            && let Some(process) = cx.process_of(broker).filter(|_| onward == Onward::Itself)
+            && !cx.model.platform(at).has_flat_network()
+            && let Some(service) = process.name.known()
+            && cx.model.resolve_from(Some(at), service) == Resolved::Node(broker)
+            && let Some((lines, fix)) = for_others::advice(cx, broker, advertised, service)
+        {
+            // Each broker needs the same listeners, but has a finding of its own.
+            let is_alone = cx.model.nodes_of(at.deployment).filter(|node| node.is_broker()).nth(1).is_none();
+            let is_direct = caller.asked.as_str().ends_with(&format!(":{own}"))
+                && matches!(
+                    cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())),
+                    Resolved::Node(_)
+                );
+            let then = if is_direct {
+                String::new()
+            } else {
+                format!(" Then let {name} connect to {service}:{own}.")
+            };
+            return Some(
+                finding
+                    .help(format!("{ONLY_FIRST} {lines}{then}"))
+                    .fix_if(fix.filter(|_| is_direct && is_alone)),
+            );
+        }
         let is_shut = advertised.opened.host().is_some_and(address::is_loopback);
         let asks_it = matches!(caller.place, Place::Container(at)
             if cx.model.resolve_from(Some(at), address::host_of(caller.asked.as_str())) == Resolved::Node(broker));
@@ -160,23 +201,13 @@ impl<'c, 'm> Callers<'c, 'm> {
                 address::host_of(caller.asked.as_str())
             )));
         }
-        if let Some(other) = self.better_address(cx, broker, caller) {
-            return Some(finding.help(format!(
-                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
-                 Let {name} ask {other} instead."
-            )));
-        }
         Some(finding.help(match caller.place {
             Place::Container(_) => format!(
-                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
-                 Give containers a listener that advertises the service name and the port inside the container, and let {name} ask it."
+                "{ONLY_FIRST} Give containers a listener that advertises the service name and the port inside the container, and let {name} connect to it."
             ),
-            Place::Elsewhere => "Only the first connection works: a client then uses the addresses that the brokers advertise for the \
-                 same listener. Advertise the name or IP address under which other machines reach this host."
-                .to_owned(),
+            Place::Elsewhere => format!("{ONLY_FIRST} Advertise the name or IP address under which other machines reach this host."),
             Place::Host | Place::Unknown => format!(
-                "Only the first connection works: a client then uses the addresses that the brokers advertise for the same listener. \
-                 Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
+                "{ONLY_FIRST} Give programs on the host a listener that advertises localhost and its published port, and keep {host}:{own} for \
                  containers."
             ),
         }))

@@ -97,6 +97,7 @@ pub(crate) fn on_machines(cx: &OneCluster<'_>, out: &mut Sink) {
                 "Kafka stops with `Cannot assign requested address`. Leave out the host: {name}://:{}.",
                 listener.port_text
             ))
+            .replacing(listener.entry, format!("{name}://:{}", listener.port_text))
             .node(&node.name)
             .key("listeners");
         out.push(finding);

@@ -70,7 +70,7 @@ fn of_flink(cx: &OneCluster<'_>, rule: &Rule, node: &Node, limit: Number<'_>) ->
         return None;
     }
     let message = format!(
-        "this sink of Flink asks for transactions of one hour, but {node} allows at most {} ms",
+        "this sink of Flink requests transactions of one hour, but {node} allows at most {} ms",
         limit.value
     );
     let finding = Diagnostic::new(Code::KL806, sink, message)

@@ -135,7 +135,7 @@ fn jmx_port<'v>(variable: impl Fn(&str) -> Option<(&'v Text, &'v Text)>) -> Opti
     (opens && !is_fine && !elsewhere).then(|| {
         let place = jvm::options(value).find(|o| o.as_str().starts_with(PREFIX)).unwrap_or(value.slice());
         Diagnostic::at(Code::KL618, place, format!("Java does not start, because {name} opens JMX without a password file"))
-            .label("asks for passwords by default")
+            .label("requires passwords by default")
             .help(format!(
                 "Java stops with \"Password file not found: …/jmxremote.password\". In a private network, add {PREFIX}authenticate=false and \
                  {PREFIX}ssl=false."

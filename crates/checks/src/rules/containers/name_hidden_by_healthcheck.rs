@@ -73,7 +73,7 @@ fn own_name(cx: &WholeRun<'_>, at: ProcessRef, service: &Process) -> Option<Diag
         starts.into_iter().find(is_host).map(|start| word.slice().range(start..start + name.len()))
     })?;
     let message = format!(
-        "the health check of {name} asks the name of its service, but Swarm hides that until the service is healthy"
+        "the health check of {name} connects to the name of its service, but Swarm hides that until the service is healthy"
     );
     Some(finding(place, message).help(format!(
         "The check never succeeds, so Swarm stops the task and starts another one. Add hostname: {name}, which the container always knows."
@@ -87,7 +87,7 @@ fn connect(service: &Process) -> Option<Diagnostic> {
         return None;
     }
     let message = format!(
-        "the health check of {0} asks CONNECT_REST_ADVERTISED_HOST_NAME, but Swarm hides the name {0} until the service is healthy",
+        "the health check of {0} connects to CONNECT_REST_ADVERTISED_HOST_NAME, but Swarm hides the name {0} until the service is healthy",
         service.name.as_str()
     );
     Some(finding(host.slice(), message).help(format!("The image has this health check itself. It never succeeds, so Swarm stops the task and starts another one. Add hostname: {host}, which \

@@ -118,6 +118,7 @@ fn moved(word: &Text, versions: VersionSet) -> Option<Diagnostic> {
             .help(format!(
                 "Java stops with \"Could not find or load main class\". Write org.apache.kafka.tools.{name}."
             ))
+            .replacing(word.slice(), format!("org.apache.kafka.tools.{name}"))
     })
 }
 
@@ -146,7 +147,8 @@ fn misspelt(tool: &str, word: &Text) -> Option<Diagnostic> {
     let message = format!("{tool} has no option {name}");
     let finding = Diagnostic::at(Code::KL622, word.slice().range(0..name.len()), message)
         .label("unknown option")
-        .help(format!("The tool stops without doing anything. Write {right}."));
+        .help(format!("The tool stops without doing anything. Write {right}."))
+        .replacing(word.slice().range(0..name.len()), right);
     Some(finding)
 }
 
@@ -161,4 +163,6 @@ fn finding(tool: &str, word: Slice<'_>, option: &str, (major, minor, _): Parts, 
             "The tool stops with \"{} is not a recognized option\". Write {instead}.",
             option.trim_start_matches('-')
         ))
+        // The address of ZooKeeper is not that of a broker.
+        .fix_if(Fix::replace(word.range(0..option.len()), instead).filter(|_| !instead.contains(' ')))
 }

@@ -7,7 +7,7 @@ use super::broken_healthcheck::inherited::{Taken, taken};
 use super::broken_healthcheck::tool;
 use super::copied_scripts;
 use super::mounted_scripts::mounted_script;
-use super::tool_not_in_image::misnamed;
+use super::tool_not_in_image::{Misnamed, misnamed};
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -123,11 +123,12 @@ fn not_found(node: &Node, command: &Command) -> Option<Diagnostic> {
     let word = &command.words.first().filter(|_| !command.is_conditional)?.text;
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
-    let (label, advice) = misnamed(node.image.family, tool(command)?, program)?;
+    let Misnamed { label, help, right } = misnamed(node.image.family, tool(command)?, program)?;
     let message = format!("a script runs {program} in {node}, where it is not found");
     let finding = Diagnostic::at(Code::KL626, word.slice(), message)
         .label(label)
-        .help(format!("The command fails: `executable file not found`. {advice}"));
+        .help(format!("The command fails: `executable file not found`. {help}"))
+        .fix_if(right.and_then(|right| Fix::replace(word.slice(), right)));
     Some(finding)
 }
 
@@ -156,7 +157,7 @@ fn no_listener(node: &Node, command: &Command) -> Option<Diagnostic> {
         return None;
     }
     let message =
-        format!("the tool asks port {} in the container of {node}, where no listener is", asked.port);
+        format!("the tool connects to port {} in the container of {node}, where no listener is", asked.port);
     let finding = Diagnostic::at(Code::KL801, asked.place, message)
             .label("no listener has this port")
             .related_value(setting.place(), "its listeners")
@@ -168,7 +169,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diag
     let asked = own(command).filter(|_| cx.model.alone_in_stack(node))?;
     let advertised = only_on_host(cx, node, command, &asked)?;
     let message = format!(
-        "a tool in {node} asks {}:{} and is sent to port {}, which only the host has",
+        "a tool in {node} connects to {}:{} and is sent to port {}, which only the host has",
         asked.host, asked.port, advertised.port_text
     );
     let is_for_containers = |l: &Listener<'_>| {
@@ -177,8 +178,8 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command) -> Option<Diag
             && node.protocol_of(l.name) == node.protocol_of(advertised.name)
     };
     let advice = match node.advertised_listeners().into_iter().map(|a| a.listener).find(is_for_containers) {
-        Some(other) => format!("Ask {}:{} instead.", other.host, other.port_text),
-        None => "Add a listener that advertises the name of the service, and ask that one.".to_owned(),
+        Some(other) => format!("Connect to {}:{} instead.", other.host, other.port_text),
+        None => "Add a listener that advertises the name of the service, and connect to that one.".to_owned(),
     };
     let finding = Diagnostic::at(Code::KL226, asked.place, message)
         .label("the listener for programs on the host")

@@ -87,7 +87,7 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .into_iter()
         .chain(mounted)
         .find_map(|script| wrong_call(process, script, family))?;
-    let (what, help) = misnamed(family, &name, word.as_str())?;
+    let Misnamed { label: what, help, right } = misnamed(family, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
     let message = format!("{process} runs {file}, which is not found in its image");
     // A copy of the image may have more, and a branch may be there for another image.
@@ -97,7 +97,8 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .label(what)
         .related_text(image, "the image")
         .help(help)
-        .key(name);
+        .key(name)
+        .fix_if(right.and_then(|right| Fix::replace(word.slice(), right)));
     Some(finding)
 }
 
@@ -121,7 +122,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Diagnostic> {
         .severity(Severity::Warning)
         .label("fails each time, so the loop never ends")
         .related_text(image, "the image")
-        .help("Ask the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")
+        .help("Connect to the port with bash instead: `bash -c '</dev/tcp/HOST/PORT'`.")
         .key("nc");
     Some(finding)
 }
@@ -166,30 +167,47 @@ fn is_looked_up(script: &Script, program: &str) -> bool {
     })
 }
 
-/// Why an image does not find the tool `name` as `program`, and what to write.
-pub(super) fn misnamed(family: Family, name: &str, program: &str) -> Option<(&'static str, String)> {
+/// Why an image does not find a tool, and what to do.
+pub(super) struct Misnamed {
+    pub(super) label: &'static str,
+    pub(super) help: String,
+    /// What to write instead, if the image has the tool.
+    pub(super) right: Option<String>,
+}
+
+/// `None` if the image finds the tool `name` as `program`.
+pub(super) fn misnamed(family: Family, name: &str, program: &str) -> Option<Misnamed> {
     let (bare, shell) = (!program.contains('/'), program.ends_with(".sh"));
-    Some(match family {
-        Family::ApacheNative => (
-            "apache/kafka-native has no command-line tools",
-            "This image contains only the server. Use apache/kafka for the tools.".to_owned(),
-        ),
+    let (label, advice, right) = match family {
+        Family::ApacheNative => {
+            let help = "This image contains only the server. Use apache/kafka for the tools.".to_owned();
+            return Some(Misnamed {
+                label: "apache/kafka-native has no command-line tools",
+                help,
+                right: None,
+            });
+        }
         Family::Apache if bare || !shell && program.starts_with("/opt/kafka/") => (
             "not found in apache/kafka under this name",
-            format!("Write the full path: /opt/kafka/bin/{name}.sh."),
+            "Write the full path:",
+            format!("/opt/kafka/bin/{name}.sh"),
         ),
         Family::Debezium if bare => (
             "not found in debezium/kafka under this name",
-            format!("Write the full path: /kafka/bin/{name}.sh."),
+            "Write the full path:",
+            format!("/kafka/bin/{name}.sh"),
         ),
         Family::Confluent | Family::ConfluentServer if shell => (
             "has another name in Confluent's images",
-            format!("In this image the tools do not end in .sh. Write {name}."),
+            "In this image the tools do not end in .sh. Write",
+            name.to_owned(),
         ),
         Family::Bitnami if !shell => (
             "has another name in the Bitnami image",
-            format!("In this image the tools end in .sh. Write {name}.sh."),
+            "In this image the tools end in .sh. Write",
+            format!("{name}.sh"),
         ),
         _ => return None,
-    })
+    };
+    Some(Misnamed { label, help: format!("{advice} {right}."), right: Some(right) })
 }

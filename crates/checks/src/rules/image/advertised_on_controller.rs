@@ -1,6 +1,7 @@
 //! KL222: advertised listeners on a node that is only a controller.
 
 use super::node_settings::is_blank;
+use crate::rules::new_lines;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -12,7 +13,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
     let by_image = by_image(node, setting).filter(|_| !is_blank(&setting.value));
-    out.extend(by_image.or_else(|| by_kafka(node, setting)));
+    let found = by_image.or_else(|| by_kafka(node, setting));
+    out.extend(
+        found.map(|finding| {
+            finding.fix_if(new_lines::removal(cx, node, setting).filter(|_| !is_demanded(node)))
+        }),
+    );
 }
 
 fn by_image(node: &Node, setting: &Setting) -> Option<Diagnostic> {
@@ -44,9 +50,7 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Diagnostic> {
             "Kafka up to 3.8 stops with \"The advertised.listeners config must be empty when process.roles=controller\"."
         }
     };
-    let is_demanded = matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
-        && node.versions.within(VersionSet::before((3, 4, 0)));
-    let upgrade = match is_demanded {
+    let upgrade = match is_demanded(node) {
         true => " Also upgrade the image to 7.4 or later, because older ones require the variable.",
         false => "",
     };
@@ -60,6 +64,12 @@ fn by_kafka(node: &Node, setting: &Setting) -> Option<Diagnostic> {
     // Kafka 3.9 and later allow it, so do not warn while the release is unknown.
     finding.quiet = !node.versions.within(refusing);
     Some(finding)
+}
+
+/// Confluent's images before 7.4 do not start without the variable either.
+fn is_demanded(node: &Node) -> bool {
+    matches!(node.image.family, Family::Confluent | Family::ConfluentServer)
+        && node.versions.within(VersionSet::before((3, 4, 0)))
 }
 
 fn finding(node: &Node, setting: &Setting, message: String) -> Diagnostic {

@@ -65,7 +65,8 @@ fn rest_proxy(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     if !is_known || !is_used || answers || node.variable(NAME).is_some() {
         return None;
     }
-    let message = format!("the REST proxy in {node} asks localhost:29092, where Kafka no longer listens");
+    let message =
+        format!("the REST proxy in {node} connects to localhost:29092, where Kafka no longer listens");
     let finding = Diagnostic::at(Code::KL801, name.slice(), message)
             .label("replaces the image's own listeners")
             .help(format!(

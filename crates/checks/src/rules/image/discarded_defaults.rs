@@ -1,7 +1,9 @@
 //! KL604: apache/kafka uses its own configuration only when no variable becomes a setting.
 
 use super::node_settings::{from_variables, has, lacking};
+use super::whole_node;
 use crate::rules::count as counted;
+use crate::rules::key_spelling::spelled;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -26,36 +28,37 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         None => return,
     };
     if !lacking.is_empty() {
-        out.push(finding(node, first, variables.len(), &lacking));
+        out.push(finding(cx, first, variables.len(), &lacking));
     }
 }
 
 const NEEDED: [&str; 4] =
     ["process.roles", "node.id", "controller.listener.names", "controller.quorum.voters"];
 
-fn finding(node: &Node, first: &Text, count: usize, lacking: &[&'static str]) -> Diagnostic {
+fn finding(cx: &OneNode<'_>, first: &Text, count: usize, lacking: &[&'static str]) -> Diagnostic {
+    let node = cx.node;
     let image = node.image.family.title();
     let what = match count {
         0 | 1 => format!("{first} replaces"),
         n => format!("{first} and {} replace", counted(n - 1, "more KAFKA_ variable")),
     };
     let is = if lacking.len() == 1 { "is" } else { "are" };
-    let listeners =
-        Some("listeners").filter(|key| node.settings.get(key).is_none() && !lacking.contains(key));
-    let needed: Vec<String> = lacking
-        .iter()
-        .copied()
-        .chain(listeners)
-        .map(|key| format!("KAFKA_{}", key.replace('.', "_").to_uppercase()))
-        .collect();
-    let help = if count == 0 {
-        format!("This is a bug of {image} 3.7.0, which takes {first} for a setting. Use 3.7.1 or later.")
-    } else {
-        format!(
-            "{image} uses its own server.properties only if no variable becomes a setting. Set {} too, or mount a \
-             folder with a complete server.properties at /mnt/shared/config.",
-            join_names(&needed)
-        )
+    let why = format!("{image} uses its own server.properties only if no variable becomes a setting.");
+    let whole = whole_node::settings(cx, node).filter(|_| count > 0);
+    let help = match &whole {
+        Some(all) => format!("{why} To run {node} as a single node, {}.", all.lines(cx)),
+        None if count == 0 => {
+            format!("This is a bug of {image} 3.7.0, which takes {first} for a setting. Use 3.7.1 or later.")
+        }
+        None => {
+            let more = ["listeners", "advertised.listeners"].into_iter().filter(|key| !has(node, key));
+            let needed = Vec::from_iter(lacking.iter().copied().chain(more).map(|key| spelled(node, key)));
+            format!(
+                "{why} Set {} too. With fewer than three brokers, also lower KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR and \
+                 KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR to their number.",
+                join_names(&needed)
+            )
+        }
     };
     let message =
         format!("{what} the whole default configuration of {image}, so {} {is} missing", join_names(lacking));
@@ -63,7 +66,8 @@ fn finding(node: &Node, first: &Text, count: usize, lacking: &[&'static str]) ->
         .label(if count > 1 { "the first of them" } else { "this switches off the default configuration" })
         .related(node.anchor, format!("{node} needs a complete configuration"))
         .help(help)
-        .effect(Effect::RefusesStart, Some(RefusedBy::Config));
+        .effect(Effect::RefusesStart, Some(RefusedBy::Config))
+        .fix_if(whole.and_then(|all| all.fix(cx)));
     for key in lacking {
         finding = finding.key(*key);
     }

@@ -1,6 +1,9 @@
 //! KL603: a variable that the image's entrypoint requires.
 
 use super::node_settings::{has, is_blank};
+use super::whole_node;
+use crate::rules::assignments::Assignments;
+use crate::rules::listener_plan::{ListenerPlan, own_voter_port};
 use crate::rules::prelude::*;
 use knowledge::image::demand::{Demand, When};
 use model::Entry;
@@ -8,6 +11,8 @@ use model::Entry;
 /// What Confluent's images need in KRaft mode.
 const KRAFT: &str = "KAFKA_PROCESS_ROLES, KAFKA_NODE_ID, KAFKA_CONTROLLER_QUORUM_VOTERS, KAFKA_CONTROLLER_LISTENER_NAMES, \
                      KAFKA_LISTENERS and CLUSTER_ID";
+
+const DERIVED: &str = "From 8.1 on, the image derives an invalid value from KAFKA_ADVERTISED_LISTENERS, and Kafka does not start.";
 
 type Why = Option<(Span, &'static str)>;
 
@@ -46,7 +51,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
     }
     for missing in &told {
-        let found = refusal(node, missing.versions, RefusedBy::Image, finding(node, missing));
+        let found = refusal(node, missing.versions, RefusedBy::Image, finding(cx, missing));
         out.extend(found);
     }
 }
@@ -141,7 +146,8 @@ fn applies(node: &Node, when: When) -> Option<Why> {
     }
 }
 
-fn finding(node: &Node, missing: &Missing<'_>) -> Diagnostic {
+fn finding(cx: &OneNode<'_>, missing: &Missing<'_>) -> Diagnostic {
+    let node = cx.node;
     let names: Vec<&str> = missing.demands.iter().map(|d| d.variable).collect();
     let image = node.image.family.title();
     let listed = join_names(&names);
@@ -161,7 +167,16 @@ fn finding(node: &Node, missing: &Missing<'_>) -> Diagnostic {
     for demand in &missing.demands {
         let help = match zookeeper(demand) {
             Some(_) => no_zookeeper(node.image.family),
-            _ if demand.key == "process.roles" && has_no_mode(node) => choose_mode(node),
+            _ if demand.key == "process.roles" && has_no_mode(node) => choose_mode(cx),
+            _ if demand.variable == "KAFKA_LISTENERS" => match listeners(cx) {
+                Some(all) => {
+                    finding = finding.fix_if(all.fix(cx));
+                    format!("{DERIVED} {}", all.sentence(cx))
+                }
+                None => format!(
+                    "{DERIVED} Set KAFKA_LISTENERS to the advertised listeners and the controller listener, without hosts."
+                ),
+            },
             _ => help(demand).to_owned(),
         };
         finding = finding.help(help).key(demand.key);
@@ -183,12 +198,39 @@ fn has_no_mode(node: &Node) -> bool {
             .all(|key| !has(node, key))
 }
 
-fn choose_mode(node: &Node) -> String {
+/// A listener for each advertised one, and that of the controller.
+fn listeners<'m>(cx: &OneNode<'m>) -> Option<Assignments<'m>> {
+    let node = cx.node;
+    let mut plan = ListenerPlan::of(cx, node)?;
+    if node.is_controller() {
+        let name = node.controller_names()?.1.iter().next()?.known()?;
+        let wanted = own_voter_port(cx, node);
+        let port = plan.open_controller(name, wanted);
+        wanted.is_none_or(|wanted| wanted == port).then_some(())?;
+    }
+    let mut all = Assignments::of(node);
+    plan.assign(&mut all);
+    Some(all)
+}
+
+fn choose_mode(cx: &OneNode<'_>) -> String {
+    let node = cx.node;
     let zookeeper = match node.versions.within(VersionSet::before((4, 0, 0))) {
         true => " For ZooKeeper mode, set KAFKA_ZOOKEEPER_CONNECT instead.",
         false => "",
     };
-    format!("The image has no default configuration, so its script stops. Set {KRAFT}.{zookeeper}")
+    let advice = match whole_node::settings(cx, node) {
+        Some(all) => {
+            let id = if node.variable("CLUSTER_ID").is_none() {
+                "set CLUSTER_ID to the output of `kafka-storage random-uuid`, and "
+            } else {
+                ""
+            };
+            format!("To run {node} as a single node, {id}{}.", all.lines(cx))
+        }
+        None => format!("Set {KRAFT}."),
+    };
+    format!("The image has no default configuration, so its script stops. {advice}{zookeeper}")
 }
 
 /// For a ZooKeeper-mode broker on an image that only has KRaft mode.
@@ -207,11 +249,6 @@ fn no_zookeeper(family: Family) -> String {
 
 fn help(demand: &Demand) -> &'static str {
     match demand.when {
-        _ if demand.variable == "KAFKA_LISTENERS" => {
-            "From 8.1 on, the image derives an invalid value from KAFKA_ADVERTISED_LISTENERS, and Kafka does not start. Set \
-             KAFKA_LISTENERS with an entry for each advertised listener (PLAINTEXT://:9092); a node that is also a controller needs \
-             its controller listener there too (CONTROLLER://:9093)."
-        }
         _ if demand.variable == "KAFKA_CFG_PROCESS_ROLES" => {
             "The image's script stops without it. Set it to controller,broker for a node that is both. The node also needs \
              KAFKA_CFG_NODE_ID, KAFKA_CFG_CONTROLLER_QUORUM_VOTERS, KAFKA_CFG_CONTROLLER_LISTENER_NAMES and KAFKA_CFG_LISTENERS."

@@ -11,6 +11,7 @@ mod missing_variable;
 mod node_settings;
 mod reference;
 mod refused_variable;
+mod whole_node;
 mod wrong_variable_prefix;
 
 use super::check::*;

@@ -36,7 +36,15 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
             cx.blame(node, &mut finding);
             let place = (finding.code, text.as_str());
             match told.get(&place).and_then(|i| out.get_mut(*i)) {
-                Some(known) => *known = known.clone().related(text.span(), "and here").node(&node.name),
+                Some(known) => {
+                    let edits = finding.fixes.into_iter().flat_map(|fix| fix.edits);
+                    for (fix, edit) in known.fixes.iter_mut().zip(edits) {
+                        if !fix.edits.contains(&edit) {
+                            fix.edits.push(edit);
+                        }
+                    }
+                    *known = known.clone().related(text.span(), "and here").node(&node.name);
+                }
                 None => {
                     told.insert(place, out.len());
                     out.push(finding);
@@ -84,6 +92,7 @@ fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'
     }
     let numbers = reference.numbers();
     let before = |first: [u32; 2]| numbers.len() >= 2 && numbers.get(..2).is_some_and(|n| n < &first[..]);
+    let mut fix = None;
     let (message, help) = match (family, reference.space, reference.name) {
         (Family::Apache, "apache", "kafka") if before([3, 7]) => (
             format!("{text} does not exist: the first apache/kafka image is 3.7.0"),
@@ -107,6 +116,8 @@ fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'
                 Some(_) => LAST_WITH_ZOOKEEPER,
                 None => LAST_OF_BITNAMI,
             });
+            // Another release than the node has run may not read its data.
+            fix = Fix::replace(text.slice(), format!("bitnamilegacy/kafka:{last}")).filter(|_| tag == Some(last));
             (
                 format!("{text} can no longer be pulled: Bitnami removed its free Kafka images in 2025"),
                 format!(
@@ -118,7 +129,7 @@ fn unavailable(node: &Node, family: Family, text: &Text, reference: &Reference<'
         }
         _ => return None,
     };
-    Some(Diagnostic::at(Code::KL606, text.slice(), message).label("cannot be pulled").help(help))
+    Some(Diagnostic::at(Code::KL606, text.slice(), message).label("cannot be pulled").help(help).fix_if(fix))
 }
 
 /// Bitnami's images of programs beside Kafka.

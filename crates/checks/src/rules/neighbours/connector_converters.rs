@@ -26,7 +26,7 @@ fn of_spring(class: &Text) -> Diagnostic {
     const KEY: &str = "spring.kafka.properties.schema.registry.url";
     let message = "this class needs schema.registry.url, which the application does not set";
     Diagnostic::at(Code::KL871, class.slice(), message)
-        .label("asks a registry for its schemas")
+        .label("needs a registry for its schemas")
         .help(format!("Spring cannot create the producer or consumer. Set {KEY} to the URL of the registry."))
         .key(KEY)
 }

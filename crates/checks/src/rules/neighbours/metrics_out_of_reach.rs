@@ -71,7 +71,8 @@ fn itself(cx: &Context<'_>, name: &str, asked: Slice<'_>, port: u16, node: &Node
     };
     let (place, ..) = jvm::ports(node).into_iter().find(|(_, opened, ..)| *opened == inside)?;
     let broker = node.title();
-    let message = format!("{name} asks {asked} for the metrics of {broker}, which is its own container");
+    let message =
+        format!("{name} connects to {asked} for the metrics of {broker}, which is its own container");
     let finding = Diagnostic::at(Code::KL825, asked, message)
             .label("not the broker")
             .related_value(place, "the broker opens this port")
@@ -99,6 +100,7 @@ fn exporter(cx: &Context<'_>, at: ProcessRef, asked: Slice<'_>, port: u16) -> Op
         .label("not the exporter")
         .related(exporter.anchor, "the exporter")
         .help(format!("There are no metrics, only `Connection refused`. Write {right}:{port}."))
+        .replacing(asked, format!("{right}:{port}"))
         .key("targets");
     Some(finding)
 }
@@ -113,11 +115,11 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
         |message: String| Diagnostic::at(Code::KL825, caller.place, message).key(caller.key).node(&node.name);
     match opened.iter().find(|(_, opened, ..)| *opened == port) {
         Some((place, _, "JMX", key)) if caller.is_http => Some(
-            at(format!("{name} asks {broker} for metrics at its JMX port {port}"))
-                .label("asked over HTTP")
+            at(format!("{name} fetches metrics from {broker} at its JMX port {port}"))
+                .label("fetched over HTTP")
                 .related_value(*place, format!("{key} opens this port for JMX"))
                 .help("JMX does not speak HTTP, so the target is down: `EOF` or `Empty reply from server`. Add the Java agent of the JMX \
-                       exporter to EXTRA_ARGS, which Kafka's tools do not read, and ask its port."),
+                       exporter to EXTRA_ARGS, which Kafka's tools do not read, and scrape its port."),
         ),
         Some((_, _, "JMX", _)) => {
             let (place, key) = rmi_host(node)?;
@@ -128,7 +130,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
                 _ => return None,
             };
             Some(
-                at(format!("{name} asks {broker} for metrics over JMX, and is sent to {host}, which is {whose}"))
+                at(format!("{name} fetches metrics from {broker} over JMX, and is sent to {host}, which is {whose}"))
                     .label("only the first connection works")
                     .related_value(place, format!("{key}: what JMX tells its clients"))
                     .help(format!("{effect} Set {key} to the name of the broker's \
@@ -138,7 +140,7 @@ fn finding<'m>(cx: &Context<'m>, caller: &Caller<'m>, node: &'m Node) -> Option<
         Some(_) => None,
         // Something else may open a port, unless everything about the container is known.
         None if opened.is_empty() && !caller.is_http && node.entry.as_ref().is_some_and(|e| e.complete && e.pristine) => Some(
-            at(format!("{name} asks {broker} for metrics at port {port}, but it has no JMX port"))
+            at(format!("{name} fetches metrics from {broker} at port {port}, but it has no JMX port"))
                 .label("nothing listens there")
                 .related(node.anchor, "the broker")
                 .help(format!("There are no metrics, only `Connection refused`. Set JMX_PORT to {port} for the broker, or remove this setting.")),

@@ -24,9 +24,9 @@ fn without_address(mirror: &Neighbour) -> Option<Diagnostic> {
         .label(format!("{name}.bootstrap.servers is not set"))
         .key("clusters")
         .help(match others.as_slice() {
-            [] => format!("MirrorMaker then asks localhost:9092. Set {name}.bootstrap.servers."),
+            [] => format!("MirrorMaker then connects to localhost:9092. Set {name}.bootstrap.servers."),
             _ => format!(
-                "MirrorMaker then asks localhost:9092. Use one name for the cluster everywhere: the file also has {}.",
+                "MirrorMaker then connects to localhost:9092. Use one name for the cluster everywhere: the file also has {}.",
                 join_names(&others)
             ),
         });

@@ -44,10 +44,12 @@ fn of_connector(connector: &Connector) -> Option<Diagnostic> {
         let is_ignored = !catalog::defs(kind, rest).is_empty() && connector.settings.get(&right).is_none();
         is_ignored.then_some((key, right))
     });
+    let fix = Fix::replace_all(ignored.clone().map(|(key, right)| (key.slice(), right)));
     let (key, right) = ignored.next()?;
     let finding = Diagnostic::at(Code::KL876, key.slice(), format!("{key} has no effect in a connector"))
         .label("only a worker reads this key")
         .help(format!("The connector keeps the value of its worker. Write {right}."))
+        .fix_if(fix)
         .key(key.as_str());
     Some(ignored.fold(finding, |finding, (key, right)| finding.related_text(key, format!("must be {right}"))))
 }

@@ -44,5 +44,6 @@ fn judge(neighbour: &Neighbour, link: &Link<'_>, scheme: Slice<'_>, prefix: Slic
             )
         }
     };
-    Some(Diagnostic::at(Code::KL817, prefix, message).label(label).help(help).key(setting))
+    let fix = Fix::replace(prefix, "").filter(|_| matches!(neighbour.program.scheme, Scheme::Invalid));
+    Some(Diagnostic::at(Code::KL817, prefix, message).label(label).help(help).key(setting).fix_if(fix))
 }

@@ -79,10 +79,12 @@ fn port_of_host(asked: &Asked<'_>, port: u16, database: &Process) -> Option<Diag
     {
         return None;
     }
-    let message = format!("this connector asks {name} at port {port}, which is its port on the host only");
+    let message =
+        format!("this connector connects to {name} at port {port}, which is its port on the host only");
     let finding = Diagnostic::at(Code::KL878, asked.port?, message)
         .label("nothing listens there in the container")
         .related_text(&published.text, "the published port")
-        .help(format!("Between containers, published ports do not count. Use port {own}."));
+        .help(format!("Between containers, published ports do not count. Use port {own}."))
+        .replacing(asked.port?, own);
     Some(finding)
 }

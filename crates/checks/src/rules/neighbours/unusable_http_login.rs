@@ -91,6 +91,10 @@ fn moved_class(cx: &WholeRun<'_>, program: &Neighbour, file: &Text) -> Option<Di
         Diagnostic::at(Code::KL864, file.slice().range(start..start + wrong.len() + class.len()), message)
             .label("unknown class")
             .related(program.anchor, "reads this file")
-            .help(format!("{EFFECT} Write {right}{class}."));
+            .help(format!("{EFFECT} Write {right}{class}."))
+            .replacing(
+                file.slice().range(start..start + wrong.len() + class.len()),
+                format!("{right}{class}"),
+            );
     Some(finding.key(OPTION))
 }

@@ -22,6 +22,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .help(format!(
                 "The program finds no address, or uses its default. Rename the variable to {read}."
             ))
+            .replacing(found.set.slice(), read)
             .key(set);
         out.push(finding);
     }
@@ -54,11 +55,13 @@ fn overwritten_converter(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagno
         let is_lost = worker.get(&key).is_none() && variable.value.as_ref()?.known()?.trim() != DEFAULT;
         is_lost.then_some((&variable.name, read))
     });
+    let fix = Fix::replace_all(lost.clone().map(|(set, read)| (set.slice(), read)));
     let (set, read) = lost.next()?;
     let message = format!("{} reads {read}, not {set}", worker.title());
     let finding = Diagnostic::at(Code::KL829, set.slice(), message)
         .label("the start script overwrites this")
         .help(format!("The worker uses JsonConverter instead. Rename the variable to {read}."))
+        .fix_if(fix)
         .key(set.as_str());
     Some(lost.fold(finding, |finding, (set, read)| finding.related_text(set, format!("must be {read}"))))
 }
@@ -75,6 +78,8 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
             && !is_default
             && worker.program.key(&format!("CONNECT_{name}")).is_some_and(|key| worker.get(&key).is_none())
     });
+    let fix =
+        Fix::replace_all(lost.clone().map(|lost| (lost.name.slice(), format!("CONNECT_{}", lost.name))));
     let set = &lost.next()?.name;
     let name = set.as_str();
     let message = format!("{} reads CONNECT_{name}, not {name}", worker.title());
@@ -83,6 +88,7 @@ fn without_prefix(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Diagnostic> {
         .help(format!(
             "The converter of the worker keeps its default. Rename the variable to CONNECT_{name}."
         ))
+        .fix_if(fix)
         .key(name);
     // Connectors often have converters of their own.
     let has_own =

@@ -1,12 +1,15 @@
 //! How each platform says things, for the advice of checks that do not know the platform.
 
 use crate::rules::join_names;
+use crate::rules::notation::Notation;
 use model::Platform;
 
 /// The words of one platform.
 pub(crate) struct Wording {
     /// Where the variables of a container are set.
     pub(crate) variables: &'static str,
+    /// How its first variable is written.
+    pub(crate) notation: Notation,
     /// The lines that choose its user, seen from the first of them.
     pub(crate) user_lines: &'static str,
     /// How a single file is mounted.
@@ -23,6 +26,7 @@ pub(crate) struct Wording {
 
 const COMPOSE: Wording = Wording {
     variables: "under `environment`",
+    notation: Notation::Mapping { quotes_numbers: false },
     user_lines: "this line",
     single_file: "at its own path",
     data_loss: "`docker compose down` loses the data",
@@ -38,11 +42,13 @@ const WORKFLOW: Wording = Wording { shell_check: |line| format!("--health-cmd \"
 
 const DOCKER_RUN: Wording = Wording {
     variables: "for the container",
+    notation: Notation::Assignment { after: "-e ", quote: None },
     data_loss: "A new container starts without the data of the old one",
     ..WORKFLOW
 };
 
 const KUBERNETES: Wording = Wording {
+    notation: Notation::Object,
     user_lines: "runAsUser and runAsGroup",
     single_file: "with subPath",
     data_loss: "A new pod starts without the data of the old one",

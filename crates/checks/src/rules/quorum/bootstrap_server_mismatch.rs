@@ -39,8 +39,7 @@ fn left_from_sample(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> {
             && !other.controller_listeners().is_some_and(|all| all.iter().all(|l| has_own_address(l.host)))
     };
     let first = servers.first().filter(|_| is_elsewhere && !cx.members().any(may_answer))?.entry;
-    let message =
-        format!("{} looks for the controllers at {first} instead of asking its voters", node.title());
+    let message = format!("{} looks for the controllers at {first} instead of at its voters", node.title());
     let help = format!(
         "Unless a controller listens there, the broker never finds the leader and shuts down. Remove {}.",
         setting.name

@@ -1,5 +1,6 @@
 //! KL314, KL317: settings of brokers in whose place the dedicated controllers use their own.
 
+use crate::rules::assignments::Assignments;
 use crate::rules::key_spelling::spelled;
 use crate::rules::numbers::{Number, number};
 use crate::rules::prelude::*;
@@ -16,11 +17,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     let keys: &[&str] = if brokers.len() < 2 { &[PARTITIONS] } else { &[FACTOR, IN_SYNC, PARTITIONS] };
-    out.extend(keys.iter().filter_map(|key| lost(key, &brokers, &controllers)));
+    out.extend(keys.iter().filter_map(|key| lost(cx, key, &brokers, &controllers)));
 }
 
 /// A number that brokers set to more than 1, while the controllers have a lower one.
-fn lost(key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Diagnostic> {
+fn lost(cx: &Context<'_>, key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Diagnostic> {
     let wanted: Vec<(&Setting, i64)> =
         brokers.iter().filter_map(|n| n.settings.get(key).zip(number(n, key).map(|n| n.value))).collect();
     let (setting, value) = wanted.iter().copied().min_by_key(|w| w.1)?;
@@ -79,6 +80,7 @@ fn lost(key: &str, brokers: &[&Node], controllers: &[&Node]) -> Option<Diagnosti
         .label("only on the brokers")
         .severity(severity)
         .help(help)
+        .fix_if(Assignments::fix_numbers(cx, controllers.iter().copied(), &[key], value))
         .key(key);
     for node in brokers.iter().filter(|n| n.settings.get(key).is_some()) {
         finding = finding.node(&node.name);

@@ -1,7 +1,7 @@
 //! KL313: a cluster of several brokers that keeps a single copy of Kafka's own topics.
 
 use super::transactions;
-use crate::rules::key_spelling::spelled;
+use crate::rules::assignments::Assignments;
 use crate::rules::numbers::number;
 use crate::rules::prelude::*;
 
@@ -16,7 +16,7 @@ const TOPICS: [(&str, &str); 2] = [
     ),
 ];
 
-pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
     let brokers: Vec<&Node> = cx.members().filter(|n| n.is_broker()).collect();
     let copies = |node: &&Node| u64::from(cx.model.copies(node).unwrap_or(1));
     let all: u64 = brokers.iter().map(copies).sum();
@@ -26,7 +26,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         .filter(|n| cx.process_of(n).is_none_or(|s| s.workload().profiles.is_empty()))
         .map(copies)
         .sum();
-    if all < 3 || matches!(always, 1 | 2) {
+    let least = if cx.settings.production { 2 } else { 3 };
+    if all < least || (1..least).contains(&always) {
         return;
     }
     let with_one = |key: &str| -> Vec<(&Node, &Setting)> {
@@ -40,7 +41,15 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some((_, effect, nodes)) = found.first() else { return };
     let Some((first, setting)) = nodes.first() else { return };
     let keys: Vec<&str> = found.iter().map(|(key, ..)| *key).collect();
-    let names: Vec<String> = keys.iter().map(|key| spelled(first, key)).collect();
+    let factor = all.min(3);
+    let raised = |node: &'m Node| {
+        let mut all = Assignments::numbers(node, &keys, factor);
+        // With two replicas, the default would demand both.
+        if factor == 2 && keys.iter().any(|key| key.starts_with("transaction.")) {
+            all.set("transaction.state.log.min.isr", "1");
+        }
+        all
+    };
     let verb = if keys.len() == 1 { "is" } else { "are" };
     let message = format!("{} {verb} 1, although the cluster has {all} brokers", join_names(&keys));
     let by = |setting: &Setting| {
@@ -49,15 +58,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut finding = Diagnostic::at(Code::KL313, setting.place(), message)
         .label(by(setting))
         .help(format!(
-            "{effect} Set {} to 3 on every broker. Topics that already exist keep their factor: change it with kafka-reassign-partitions.",
-            join_names(&names)
-        ));
+            "{effect} On every broker, {}. Topics that already exist keep their factor: change it with kafka-reassign-partitions.",
+            raised(first).lines(cx)
+        ))
+        .fix_if(Assignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
     let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
     if is_for_transactions && !cx.settings.production && transactions::user(cx).is_none() {
         finding = finding.severity(Severity::Info);
     }
-    for key in keys {
-        finding = finding.key(key);
+    for key in &keys {
+        finding = finding.key(*key);
     }
     for (node, setting) in found.iter().flat_map(|(.., nodes)| nodes) {
         finding =

@@ -1,9 +1,65 @@
-//! KL318: a command that creates topics with a single replica, in a cluster that has brokers for more.
+//! KL318: topics with a single replica: by a command in a cluster that has brokers for more, or in production by default.
 
+use super::brokers::Brokers;
+use crate::rules::assignments::Assignments;
+use crate::rules::numbers::number;
 use crate::rules::prelude::*;
 use model::Topic;
 
+const FACTOR: &str = "default.replication.factor";
+const IN_SYNC: &str = "min.insync.replicas";
+
+const LOST: &str = "A partition is offline while its broker is down, and lost with that broker's disk.";
+
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    by_commands(cx, out);
+    if cx.settings.production {
+        out.extend(by_default(cx));
+    }
+}
+
+/// The factor of topics that are created without one.
+fn by_default<'m>(cx: &OneCluster<'m>) -> Option<Diagnostic> {
+    let brokers = || cx.members().filter(|node| node.is_broker());
+    let mut single =
+        brokers().filter_map(|node| Some((node, number(node, FACTOR).filter(|n| n.value == 1)?.setting)));
+    let (first, setting) = single.next()?;
+    let here: u32 = brokers().map(|node| cx.model.copies(node).unwrap_or(1)).fold(0, u32::saturating_add);
+    // Otherwise there are brokers elsewhere, and nobody knows how many.
+    let count = Brokers::of(cx).map(|brokers| brokers.count).or((here >= 3).then_some(here));
+    let how = if setting.is_some() { "" } else { " by default" };
+    let message = format!("{FACTOR} is 1{how}, so new topics get a single replica");
+    let finding = match setting {
+        Some(setting) => Diagnostic::at(Code::KL318, setting.place(), message).label("only one copy"),
+        None => {
+            Diagnostic::new(Code::KL318, first.anchor, message).label(format!("{first} uses the default"))
+        }
+    };
+    let finding = single.fold(
+        finding.severity(Severity::Warning).node(&first.name).key(FACTOR),
+        |finding, (node, setting)| {
+            let place = setting.map_or(node.anchor, |setting| setting.place().span());
+            finding.node(&node.name).related(place, format!("1 on {node}"))
+        },
+    );
+    let factor = count.map_or(3, |count| count.min(3));
+    let raised = |node: &'m Node| {
+        let mut all = Assignments::numbers(node, &[FACTOR], if factor == 1 { 3 } else { factor });
+        if factor != 2 {
+            all.set(IN_SYNC, "2");
+        }
+        all
+    };
+    let who = if factor == 1 { "Run three brokers, and on every node" } else { "On every node" };
+    let help = format!(
+        "{LOST} {who}, {}. If the cluster has data, first give its topics more replicas with kafka-reassign-partitions.",
+        raised(first).lines(cx)
+    );
+    let fix = || Assignments::fix_all(cx, &Vec::from_iter(cx.members().map(raised)));
+    Some(finding.help(help).fix_if(count.filter(|count| *count > 1).and_then(|_| fix())))
+}
+
+fn by_commands(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = cx.members().filter(|node| node.is_broker()).count();
     if brokers < 3 {
         return;
@@ -22,7 +78,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let finding = Diagnostic::at(Code::KL318, first.slice(), message)
         .label("only one copy")
         .severity(if cx.settings.production { Severity::Warning } else { Severity::Info })
-        .help("A partition is offline while its broker is down, and lost with that broker's disk. Write --replication-factor 3.")
+        .help(format!("{LOST} Write --replication-factor 3."))
+        .fix_if(Fix::replace_all(single.iter().map(|(_, factor)| (factor.slice().trim(), 3))))
         .key("replication.factor");
     out.push(more.iter().fold(finding, |finding, (_, factor)| finding.related_text(factor, "here too")));
 }

@@ -1,6 +1,7 @@
-//! KL707, KL708: listeners without encryption that others can reach.
+//! KL707, KL708: listeners without encryption or without a login that others can reach.
 
 use super::listener_without_users::enables;
+use crate::rules::key_spelling::spelled;
 use crate::rules::prelude::*;
 use model::is_local;
 
@@ -8,35 +9,76 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let production = cx.settings.production;
     let severity = if production { Severity::Warning } else { Severity::Info };
-    for listener in node.broker_listeners().unwrap_or_default() {
-        if !is_reachable(cx, &listener) {
-            continue;
-        }
-        let finding = match node.protocol_of(listener.name) {
-            Some("SASL_PLAINTEXT") if enables(node, listener.name, "PLAIN") => {
-                let message = format!(
-                    "clients send their passwords to {} of {} without encryption",
-                    listener.name,
-                    node.title()
-                );
-                Diagnostic::at(Code::KL707, listener.entry, message).label("SASL_PLAINTEXT").help(
-                    "Whoever can read the network traffic gets the passwords. Use SASL_SSL for listeners that other machines can reach, or a \
-                     SCRAM mechanism, which does not send them.",
-                )
-            }
-            // While developing, this is what everybody does.
-            Some("PLAINTEXT") if production && node.process.is_some() => {
-                let message =
-                    format!("{} of {} is open to everybody who can reach it", listener.name, node.title());
-                Diagnostic::at(Code::KL708, listener.entry, message).label("PLAINTEXT").help(
-                    "There is no login and no encryption: anybody on the network can read, write and delete. Use SASL_SSL or SSL, or publish \
-                     the port on loopback only (127.0.0.1:9092:9092).",
-                )
-            }
-            _ => continue,
-        };
-        out.push(finding.severity(severity).key("listeners"));
+    let for_clients = node.broker_listeners().unwrap_or_default();
+    let mut found = Vec::from_iter(for_clients.iter().filter_map(|listener| plain_passwords(cx, listener)));
+    // While developing, everybody does without a login.
+    if production {
+        let for_quorum = node.controller_listeners().unwrap_or_default();
+        let for_quorum = for_quorum.iter().filter(|listener| is_reachable(cx, listener));
+        found.extend(for_clients.iter().chain(for_quorum).filter_map(|listener| without_login(cx, listener)));
     }
+    out.extend(found.into_iter().map(|finding| finding.severity(severity).key("listeners")));
+}
+
+/// KL707.
+fn plain_passwords(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Diagnostic> {
+    let node = cx.node;
+    node.protocol_of(listener.name).filter(|protocol| *protocol == "SASL_PLAINTEXT")?;
+    (enables(node, listener.name, "PLAIN") && is_reachable(cx, listener)).then(|| {
+        let message =
+            format!("clients send their passwords to {} of {} without encryption", listener.name, node.title());
+        Diagnostic::at(Code::KL707, listener.entry, message).label("SASL_PLAINTEXT").help(
+            "Whoever can read the network traffic gets the passwords. Use SASL_SSL for listeners that other machines can reach, or a \
+             SCRAM mechanism, which does not send them.",
+        )
+    })
+}
+
+/// KL708.
+fn without_login(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Diagnostic> {
+    let (node, name) = (cx.node, listener.name);
+    listener.host().filter(|host| !address::is_loopback(host))?;
+    let who = match is_reachable(cx, listener) {
+        true => "everybody who can reach it",
+        false if has_neighbours(cx) => "every container on its network",
+        false => return None,
+    };
+    let or = match node.stack == Stack::Container && !has_neighbours(cx) {
+        true => " If only this host needs the port, publish it on 127.0.0.1.",
+        false => "",
+    };
+    let (protocol, help) = match node.protocol_of(name)? {
+        "PLAINTEXT" => (
+            "PLAINTEXT",
+            format!(
+                "Whoever connects can read, write and delete, and nothing is encrypted. Map {name} to SASL_SSL in {}, and give it a \
+                 key store and users (`kraftlint explain KL708` shows the settings).{or}",
+                spelled(node, "listener.security.protocol.map")
+            ),
+        ),
+        "SSL" => {
+            let own = format!("listener.name.{}.ssl.client.auth", name.to_ascii_lowercase());
+            let key = if node.settings.get(&own).is_some() { own.as_str() } else { "ssl.client.auth" };
+            node.lookup(key)
+                .known()
+                .filter(|auth| node.is_complete() && !auth.eq_ignore_ascii_case("required"))?;
+            let help = format!(
+                "TLS encrypts, but lets in clients without a certificate. Give each client and node a key store, then set {} to required.",
+                spelled(node, key)
+            );
+            ("SSL without client certificates", help)
+        }
+        _ => return None,
+    };
+    let message = format!("{name} of {} has no login, and is open to {who}", node.title());
+    Some(Diagnostic::at(Code::KL708, listener.entry, message).label(protocol).help(help))
+}
+
+/// Does anything else run on the network of its container?
+fn has_neighbours(cx: &OneNode<'_>) -> bool {
+    let Some(at) = cx.node.process else { return false };
+    cx.model.platform(at).has_flat_network()
+        || cx.model.deployment_of(at).is_some_and(|all| all.processes.len() > 1)
 }
 
 /// Can other machines reach the listener?

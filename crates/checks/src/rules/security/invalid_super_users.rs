@@ -69,6 +69,7 @@ pub(super) fn commas(node: &Node, entry: Slice<'_>) -> Diagnostic {
         "None of them is a super user, and the nodes themselves may be locked out. Separate the entries with semicolons: \
          User:admin;User:broker.",
     )
+    .replacing(entry, Vec::from_iter(joined_users(entry.as_str()).map(|user| format!("User:{user}"))).join(";"))
 }
 
 /// The rules that give the user of this entry another name, and that name, unless it is among `all` entries, too.

@@ -53,11 +53,11 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let finding = Diagnostic::at(
         Code::KL714,
         setting.place(),
-        format!("{} may not ask {address} for keys, because {PROPERTY} does not allow it", node.title()),
+        format!("{} may not connect to {address} for keys, because {PROPERTY} does not allow it", node.title()),
     )
     .label("not an allowed address")
     .help(format!(
-        "From 4.0 on, Kafka only asks the addresses in this system property, and does not start without it. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"
+        "From 4.0 on, Kafka only connects to the addresses in this system property, and does not start without it. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"
     ))
     .key(setting.key());
     let mut finding = match set {
@@ -67,8 +67,10 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !node.versions.within(careless) {
         return out.extend(refusal(node, node.versions.without(careless), RefusedBy::Broker, finding));
     }
-    finding.message =
-        format!("{} starts, but never asks {address} for keys, so it accepts forged tokens", node.title());
+    finding.message = format!(
+        "{} starts, but never connects to {address} for keys, so it accepts forged tokens",
+        node.title()
+    );
     out.push(finding.severity(Severity::Warning).effect(Effect::DataAtRisk, None).help(format!(
         "Kafka 4.1.0 and 4.1.1 do not check the signatures of tokens by default, so upgrade to 4.1.2 or later. Those only start if the \
          address is allowed. Add it to KAFKA_OPTS first: -D{PROPERTY}={address}"
@@ -90,10 +92,10 @@ pub(crate) fn of_tools(cx: &WholeRun<'_>, out: &mut Sink) {
             && !jvm::VARIABLES.iter().any(may_allow)
             && !cx.model.is_in_doubt(tool.process()?, Aspect::Settings, PROPERTY);
         is_refused.then(|| {
-            let message = format!("{} may not ask {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
+            let message = format!("{} may not connect to {address} for a token, because {PROPERTY} does not allow it", cx.model.runner(tool));
             Diagnostic::at(Code::KL714, setting.place(), message)
                 .label("not an allowed address")
-                .help(format!("From 4.0 on, Kafka's tools only ask the addresses in this system property. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"))
+                .help(format!("From 4.0 on, Kafka's tools only connect to the addresses in this system property. Add it to KAFKA_OPTS: -D{PROPERTY}={address}"))
                 .key(setting.key())
         })
     }));

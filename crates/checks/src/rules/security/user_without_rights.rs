@@ -30,7 +30,7 @@ fn without_certificates(cx: &OneCluster<'_>, node: &Node) -> Option<Diagnostic> 
     };
     let listener = node.broker_listeners()?.into_iter().find(|listener| asks_none(listener.name))?;
     let message = format!(
-        "every client is User:ANONYMOUS at the listener {} of {}, which asks for no certificate",
+        "every client is User:ANONYMOUS at the listener {} of {}, which requires no certificate",
         listener.name,
         node.title()
     );

@@ -11,6 +11,7 @@ use std::sync::LazyLock;
 
 use super::listeners::Found;
 use super::{listeners as say, partly_known, protocols};
+use crate::rules::new_lines;
 use crate::rules::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS, ProtocolMap};
 use knowledge::kafka::role::Roles;
@@ -42,7 +43,7 @@ static ERAS: LazyLock<Vec<(Parts, VersionSet)>> = LazyLock::new(|| {
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let mut found: Found = Vec::new();
-    let written = Written::of(node);
+    let written = Written::of(cx, node);
     if let Some(written) = &written {
         for (since, releases) in ERAS.iter() {
             let releases = releases.and(node.versions);
@@ -62,9 +63,22 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         if is_about_map && matches!(finding.code, Code::KL205 | Code::KL215) {
             finding.fixes.extend(protocols::complete(cx, node));
         }
+        if let Some(setting) = superfluous(node, &finding) {
+            finding.fixes.extend(new_lines::removal(cx, node, setting));
+        }
         let by = finding.refused_by.unwrap_or(RefusedBy::Config);
         out.extend(refusal(node, refusing, by, finding));
     }
+}
+
+/// The setting that the help of `finding` says to remove.
+fn superfluous<'n>(node: &'n Node, finding: &Diagnostic) -> Option<&'n Setting> {
+    let is_superfluous = match (finding.code, finding.keys.first()?.as_str()) {
+        (Code::KL216, "inter.broker.listener.name") => node.is_controller() && !node.is_broker(),
+        (Code::KL234, "control.plane.listener.name") => node.is_kraft(),
+        (code, _) => code == Code::KL231,
+    };
+    node.settings.get(finding.keys.first()?).filter(|_| is_superfluous)
 }
 
 /// Adds a finding, or adds `releases` to the same finding of other releases.
@@ -82,6 +96,7 @@ fn add(found: &mut Found, releases: VersionSet, finding: Diagnostic) {
 
 /// The settings in the files, read once for all releases. `Some(None)` is not set, `None` is unknown.
 struct Written<'n> {
+    cx: &'n Context<'n>,
     node: &'n Node,
     roles: Roles,
     listeners: Option<Listeners<'n>>,
@@ -92,7 +107,7 @@ struct Written<'n> {
 
 impl<'n> Written<'n> {
     /// `None` if the listeners or the names of the controller listeners are unknown or invalid.
-    fn of(node: &'n Node) -> Option<Written<'n>> {
+    fn of(cx: &'n Context<'n>, node: &'n Node) -> Option<Written<'n>> {
         let roles = partly_known::roles(node)?;
         let complete = node.is_complete();
         // If some settings are unseen, an absent one is neither missing nor at its default.
@@ -114,7 +129,7 @@ impl<'n> Written<'n> {
             Some((_, map)) => Some(Some(map)),
             None => complete.then_some(None),
         };
-        Some(Written { node, roles, listeners, advertised, names, map })
+        Some(Written { cx, node, roles, listeners, advertised, names, map })
     }
 
     /// Whether Kafka runs without ZooKeeper.
@@ -268,7 +283,7 @@ fn ask(written: &Written<'_>, since: Parts, releases: VersionSet, found: &mut Fo
         && era.opened.iter().any(|name| era.is_controller(name))
         && let Some(name) = era.controllers.iter().find(|name| name.is_empty())
     {
-        say(say::not_opened(node, *name));
+        say(say::not_opened(written.cx, node, *name));
     }
     if roles.broker || !era.written.is_kraft() && since < (4, 0, 0) {
         broker(&era, &mut say);
@@ -352,7 +367,7 @@ fn controllers_listeners(era: &Era<'_, '_>, say: &mut impl FnMut(Diagnostic)) {
         let meant = listeners.and_then(|l| l.iter().find(|l| l.name.eq_ignore_ascii_case(text)));
         say(match meant {
             Some(listener) => say::not_as_compared(*name, &listener),
-            None => say::not_opened(node, *name),
+            None => say::not_opened(era.written.cx, node, *name),
         });
     }
 }

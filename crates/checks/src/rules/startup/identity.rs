@@ -4,15 +4,17 @@
 //! 3.0 … 4.4.
 
 use crate::rules::key_spelling::spelled;
+use crate::rules::new_lines;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     // KL505 says how to take the number from the name.
     out.extend(id(node).filter(|_| !cx.model.has_name_as_id(node)));
-    for judge in [roles, missing_roles, two_ids, quorum, auto_join] {
+    for judge in [roles, missing_roles, two_ids, quorum] {
         out.extend(judge(node));
     }
+    out.extend(auto_join(cx));
     out.extend(bootstrap(node));
 }
 
@@ -268,7 +270,8 @@ fn bootstrap(node: &Node) -> Vec<Diagnostic> {
 }
 
 /// KL125.
-fn auto_join(node: &Node) -> Option<Diagnostic> {
+fn auto_join(cx: &OneNode<'_>) -> Option<Diagnostic> {
+    let node = cx.node;
     let setting = node.settings.get("controller.quorum.auto.join.enable")?;
     let roles = node.roles().filter(|r| r.broker && !r.controller);
     if roles.is_none() || !setting.value.known()?.trim().eq_ignore_ascii_case("true") {
@@ -278,6 +281,7 @@ fn auto_join(node: &Node) -> Option<Diagnostic> {
     let finding = Diagnostic::at(Code::KL125, setting.value.slice().trim(), message)
     .label("only for controllers")
     .help("Kafka 4.2 and later refuse to start a broker with this setting. Remove it from nodes that are only brokers.")
-    .keys(["controller.quorum.auto.join.enable", "process.roles"]);
+    .keys(["controller.quorum.auto.join.enable", "process.roles"])
+    .fix_if(new_lines::removal(cx, node, setting));
     refused(node, VersionSet::since((4, 2, 0)), finding)
 }

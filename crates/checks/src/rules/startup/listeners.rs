@@ -1,6 +1,8 @@
 //! The findings about listeners, one function each. `endpoints` decides when to report them.
 
 use super::protocols;
+use crate::rules::assignments::Assignments;
+use crate::rules::listener_plan::{ListenerPlan, own_voter_port};
 use crate::rules::prelude::*;
 use knowledge::kafka::listener::{PROTOCOLS, ProtocolMap};
 use model::InterBroker;
@@ -180,18 +182,44 @@ fn with_opened(finding: Diagnostic, node: &Node) -> Diagnostic {
 }
 
 /// KL211.
-pub(super) fn not_opened(node: &Node, name: Slice<'_>) -> Diagnostic {
+pub(super) fn not_opened(cx: &Context<'_>, node: &Node, name: Slice<'_>) -> Diagnostic {
     let name = name.trim();
     if let Some(setting) = node.settings.get(CONTROLLERS).filter(|_| name.is_empty()) {
         return with_opened(empty_name(Code::KL211, node, setting).keys([LISTENERS, ROLES]), node);
     }
     let message = format!("{node} does not open the controller listener {name}");
+    let (advice, fix) = opening(cx, node, name.as_str()).unwrap_or_else(|| {
+        (format!("Add {name}://:PORT to listeners, with its port in the voter list."), None)
+    });
     let finding = Diagnostic::at(Code::KL211, name, message)
         .label("not in listeners")
-        .help(format!("Kafka refuses to start a controller that does not open every listener in controller.listener.names. Add it to listeners, \
-             as in {name}://:9093."))
-        .keys([CONTROLLERS, LISTENERS, ROLES]);
+        .help(format!("Kafka refuses to start a controller that does not open every listener in controller.listener.names. {advice}"))
+        .keys([CONTROLLERS, LISTENERS, ROLES])
+        .fix_if(fix);
     with_opened(finding, node)
+}
+
+/// How `node` opens the controller listener `name`.
+fn opening(cx: &Context<'_>, node: &Node, name: &str) -> Option<(String, Option<Fix>)> {
+    let mut plan = ListenerPlan::of(cx, node)?;
+    let mut all = Assignments::of(node);
+    let is_first = node.controller_names()?.1.iter().next()?.as_str() == name;
+    let upper = name.to_ascii_uppercase();
+    let wanted = own_voter_port(cx, node).filter(|_| is_first);
+    let port = plan.open_controller(&upper, wanted);
+    plan.assign(&mut all);
+    if upper != name {
+        all.set(CONTROLLERS, node.settings.get(CONTROLLERS)?.value.as_str().trim().to_ascii_uppercase());
+    }
+    Some(match wanted.filter(|old| *old != port) {
+        None => (all.sentence(cx), all.fix(cx)),
+        Some(old) => {
+            let voters = format!(
+                "Port {old} is taken, so give this voter port {port} in controller.quorum.voters on every node."
+            );
+            (format!("{voters} {}", all.sentence(cx)), None)
+        }
+    })
 }
 
 /// KL214.
@@ -220,6 +248,7 @@ pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Diagn
         )
         .help(help)
         .keys([CONTROLLERS, LISTENERS, ROLES])
+        .fix_if(Fix::replace(name, listener.name).map(Fix::safe))
 }
 
 /// KL212.
@@ -295,6 +324,7 @@ pub(super) fn inherits_wildcard_of_controller(node: &Node, listener: &Listener<'
     let message = format!("{node} advertises 0.0.0.0 for its controller listener {}", listener.name);
     unroutable(listener, message, LISTENERS).key(ADVERTISED).help(format!("Kafka 3.9.0 takes this address for an advertised one, and refuses to start (KAFKA-18281). Leave the host empty, as in \
          {}://:{}, or run 3.9.1 or later.", listener.name, listener.port_text))
+        .replacing(listener.entry, format!("{}://:{}", listener.name, listener.port_text))
 }
 
 fn unroutable(listener: &Listener<'_>, message: String, key: &str) -> Diagnostic {

@@ -7,7 +7,7 @@ mod identity;
 mod listeners;
 mod logins;
 mod partly_known;
-mod protocols;
+pub(super) mod protocols;
 mod relations;
 mod security;
 mod storage;

@@ -1,6 +1,6 @@
 //! The fix for listeners without a security protocol: the entries that the protocol map lacks.
 
-use crate::rules::new_lines;
+use crate::rules::assignments::Assignments;
 use crate::rules::prelude::*;
 use knowledge::kafka::listener::{Listeners, PROTOCOLS};
 use model::InterBroker;
@@ -36,7 +36,11 @@ pub(super) fn complete(cx: &OneNode<'_>, node: &Node) -> Option<Fix> {
     let edit = match map.and_then(|map| map.iter().last()) {
         Some(last) => last.entry.text().edit(last.entry.bounds(), &format!("{},{entries}", last.entry))?,
         None if node.settings.get(key).is_some() => return None,
-        None => new_lines::setting(cx, node, key, &entries)?,
+        None => {
+            let mut all = Assignments::of(node);
+            all.set(key, entries.as_str());
+            all.edits(cx)?.pop()?
+        }
     };
     let message = format!("add {entries} to {key}");
     Some(Fix { safety: Safety::Unsafe, message, edits: vec![edit] })
@@ -52,7 +56,7 @@ fn in_name(name: &str) -> Option<&'static str> {
 }
 
 /// The protocol of the listener `name`, if its name says it and no setting speaks against it.
-pub(super) fn evident(node: &Node, name: &str) -> Option<&'static str> {
+pub(crate) fn evident(node: &Node, name: &str) -> Option<&'static str> {
     let prefix = format!("listener.name.{}.", name.to_ascii_lowercase().replace(['_', '-'], "."));
     let keys = || node.settings.iter().map(|s| s.key().to_ascii_lowercase().replace(['_', '-'], "."));
     let has_own =

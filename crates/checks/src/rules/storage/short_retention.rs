@@ -77,4 +77,5 @@ fn finding(name: &str, ms: i64, days: Option<i64>, place: Slice<'_>) -> Diagnost
     Diagnostic::at(Code::KL320, place, format!("{name} is {ms}, which is {time}"))
         .label("in milliseconds")
         .help(help)
+        .fix_if(days.and_then(|days| Fix::replace(place, days * DAY * SECOND)))
 }

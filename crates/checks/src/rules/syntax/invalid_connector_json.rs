@@ -28,21 +28,28 @@ fn first_mistake(file: FileId, text: &str) -> Option<Diagnostic> {
     let (before, rest) = text.split_at_checked(at)?;
     let last = before.trim_end().len().checked_sub(1)?;
     let said = error.to_string();
-    let (at, label, help) = match () {
-        () if said.starts_with("trailing comma") => (last, "nothing follows this comma", "Remove the comma."),
+    let (at, label, help, right) = match () {
+        () if said.starts_with("trailing comma") => {
+            (last, "nothing follows this comma", "Remove the comma.", Some(String::new()))
+        }
         // Other errors may be gone by the time of the request: scripts fill in placeholders, and curl removes line breaks.
         () if !said.starts_with("expected `,`") && !said.starts_with("key must be a string") => return None,
-        () if rest.starts_with(['/', '#']) => (at, "JSON has no comments", "Remove the comment."),
+        () if rest.starts_with(['/', '#']) => (at, "JSON has no comments", "Remove the comment.", None),
         () if rest.starts_with('"') && before.get(last..)?.contains('\n') => {
-            (last, "no comma after this", "Add a comma.")
+            (last, "no comma after this", "Add a comma.", text.get(last..=last).map(|end| format!("{end},")))
         }
         () => return None,
     };
-    let finding =
-        Diagnostic::new(Code::KL877, Span::new(file, at..at + 1), "this connector is not valid JSON")
-            .label(label)
-            .help(format!(
-                "The worker refuses the request, and `curl` without --fail does not notice. {help}"
-            ));
+    let span = Span::new(file, at..at + 1);
+    let message = help.trim_end_matches('.').to_lowercase();
+    let fix = right.map(|replacement| Fix {
+        safety: Safety::Unsafe,
+        message,
+        edits: vec![Edit { span, replacement }],
+    });
+    let finding = Diagnostic::new(Code::KL877, span, "this connector is not valid JSON")
+        .fix_if(fix)
+        .label(label)
+        .help(format!("The worker refuses the request, and `curl` without --fail does not notice. {help}"));
     Some(finding)
 }

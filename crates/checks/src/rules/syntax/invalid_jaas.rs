@@ -82,6 +82,7 @@ fn own_module(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
     let finding = Diagnostic::at(Code::KL860, setting.place(), message)
         .label("no such class")
         .help(format!("The client stops with \"No LoginModule found\". Write {meant}."))
+        .replacing(setting.place(), meant)
         .key(setting.name.as_str());
     Some(finding)
 }

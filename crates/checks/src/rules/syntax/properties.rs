@@ -158,7 +158,8 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
         .label("read as part of the value")
         .related_value(property.key.slice(), "the setting")
         .help("Properties files do not support comments after a value. Move the comment to its own line, starting with #.")
-        .key(key);
+        .key(key)
+        .fix_if(comment_above(cx, property, at));
     if refused {
         finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
         finding.refused_in = refusing.filter(|_| !formed).unwrap_or(VersionSet::NONE);
@@ -166,6 +167,31 @@ fn note(cx: &Context<'_>, document: &Document, property: &Property, out: &mut Si
             format!("this comment is part of the value of {key}, which makes the value invalid");
     }
     out.push(finding);
+}
+
+/// Moves the comment at `at` of the value to a line of its own.
+fn comment_above(cx: &Context<'_>, property: &Property, at: usize) -> Option<Fix> {
+    let (name, value) = (property.key.span(), &property.value);
+    let kept = value.as_str().get(..at)?.trim_end().len();
+    let removal = value.edit(kept..value.as_str().len(), "")?;
+    let file = cx.sources.file(name.file);
+    let start = *file.lines().get(file.line_of(name.start))? as usize;
+    let indent = file.text(start..name.range().start);
+    // Otherwise the setting is a part of a command, or its value has several lines.
+    if !indent.trim().is_empty()
+        || removal.span.file != name.file
+        || file.line_of(removal.span.start) != file.line_of(name.start)
+    {
+        return None;
+    }
+    let note = cx.sources.text(removal.span);
+    let replacement = format!("{indent}# {}\n", note.trim().trim_start_matches(['#', '/', '-']).trim_start());
+    let above = Edit { span: Span::new(name.file, start..start), replacement };
+    Some(Fix {
+        safety: Safety::Safe,
+        message: "move the comment to its own line".to_owned(),
+        edits: vec![above, removal],
+    })
 }
 
 fn quoted(document: &Document, property: &Property, out: &mut Sink) {

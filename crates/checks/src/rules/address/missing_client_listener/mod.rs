@@ -65,7 +65,7 @@ fn sign_of_use(
     let mut clients = cx.connections().iter().filter(|connection| connection.call().is_none());
     let client =
         clients.find(|c| c.answer().is_some_and(|answer| answer.listener.name == advertised.listener.name));
-    client.map(|c| (c.asked.span(), format!("{} asks it", c.caller))).or_else(|| {
+    client.map(|c| (c.asked.span(), format!("{} connects to it", c.caller))).or_else(|| {
         if node.process.is_none() {
             let is_remote = advertised
                 .listener

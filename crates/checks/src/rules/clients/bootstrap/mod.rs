@@ -175,7 +175,7 @@ fn name_of_other_project(
     (is_closed && has_one && cx.model.process_at(at.deployment, host).is_none()).then_some(())?;
     let (entry, address) = for_container(cx, connection, at, cx.model.nodes_of(at.deployment))?;
     let message =
-        format!("{} asks for {host}, but no service of its project has this name", connection.caller);
+        format!("{} connects to {host}, but no service of its project has this name", connection.caller);
     let finding = Diagnostic::at(Code::KL801, connection.asked, message)
         .key(connection.key)
         .label("only a name in another project")
@@ -197,9 +197,9 @@ fn out_of_reach(cx: &OneCluster<'_>, connection: &Connection<'_>, node: &Node) -
         broker's network; that of a Compose project is called PROJECT_default.";
     const OWN_MODE: &str = "Service names only resolve on the networks of Compose, and `network_mode` takes the broker off them. Remove \
         `network_mode` from the broker.";
-    const ON_HOST: &str = "The names of services only count on the networks of Compose. Remove `network_mode: host`, or ask a listener that \
+    const ON_HOST: &str = "The names of services only count on the networks of Compose. Remove `network_mode: host`, or connect to a listener that \
         is published and advertises localhost.";
-    const IN_SCRIPT: &str = "The names of services only count inside of containers. Run the tool with `docker compose exec`, or ask a \
+    const IN_SCRIPT: &str = "The names of services only count inside of containers. Run the tool with `docker compose exec`, or connect to a \
         listener that is published and advertises localhost.";
     // `bridge` or `none`: it has a container of its own.
     let own = node.process.filter(|_| node.stack == Stack::Container && connection.place != Place::Host);

@@ -42,14 +42,14 @@ fn judge(cx: &OneCluster<'_>, connection: &Connection<'_>) -> Option<Diagnostic>
         return None;
     }
     let message = format!(
-        "{} asks {}, but {} only has this port inside its container",
+        "{} connects to {}, but {} only has this port inside its container",
         connection.caller,
         connection.asked,
         node.title()
     );
     let advice = match node.advertised_listeners().iter().find(|other| is_for_host(cx, node, other)) {
-        Some(other) => format!("Ask localhost:{} instead.", other.listener.port_text),
-        None => "Add a listener that advertises localhost, publish its port under the same number, and ask that one.".to_owned(),
+        Some(other) => format!("Connect to localhost:{} instead.", other.listener.port_text),
+        None => "Add a listener that advertises localhost, publish its port under the same number, and connect to that one.".to_owned(),
     };
     let finding = Diagnostic::at(Code::KL801, connection.asked, message)
         .label("not published on the host")

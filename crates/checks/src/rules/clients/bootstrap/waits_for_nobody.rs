@@ -46,9 +46,9 @@ fn judge(cx: &OneDeployment<'_>, at: ProcessRef, command: &Command) -> Option<Di
         node.title()
     );
     let help = match cx.model.platform(node.process).has_flat_network() {
-        true => "It waits for ever. Use the port of one of the listeners.",
+        true => "It waits forever. Use the port of one of the listeners.",
         false => {
-            "It waits for ever. Between containers, published ports do not count: use the port of one of the listeners."
+            "It waits forever. Between containers, published ports do not count: use the port of one of the listeners."
         }
     };
     let finding = Diagnostic::new(Code::KL801, command.span, message)

@@ -29,10 +29,7 @@ pub(super) const CHECKS: &[Check] = &[
         clients: ALL,
         ask: |at| {
             let empty = at.since((3, 3, 0)) && at.text("sasl.mechanism")? == Some("");
-            fault_if(
-                is_asked(at)? && empty,
-                "sasl.mechanism is empty, though security.protocol asks for SASL",
-            )
+            fault_if(is_asked(at)? && empty, "sasl.mechanism is empty, though security.protocol needs SASL")
         },
         help: "Name the mechanism that the listener takes: PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI.",
     },
@@ -67,7 +64,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
             return Err(Unknown);
         }
         // The program may get its login from a JAAS file of the JVM.
-        let message = "security.protocol asks for SASL, but sasl.jaas.config says no login";
+        let message = "security.protocol needs SASL, but sasl.jaas.config says no login";
         return Ok(Some(Fault { severity: Severity::Warning, ..Fault::new(message) }));
     };
     let text = at.read(setting.value.as_str())?;
@@ -167,7 +164,7 @@ fn endpoint(at: &At<'_>, entry: &Entry, validates: bool) -> Known<Option<&'stati
         return Err(Unknown);
     }
     let Some(url) = at.text(key)? else {
-        return Ok(Some("the callback handler has no endpoint to ask: sasl.oauthbearer.….endpoint.url"));
+        return Ok(Some("the callback handler has no endpoint: sasl.oauthbearer.….endpoint.url"));
     };
     if !url.contains(':') {
         return Ok(Some("the endpoint of the callback handler is no URL"));

@@ -92,7 +92,7 @@ fn sent_to_host(cx: &Context<'_>, node: &Node, command: &Command, asked: &Asked<
     let finding = Diagnostic::at(Code::KL609, asked.place, message)
             .label("the listener for programs on the host")
             .related_value(own.entry, "nothing listens here in the container")
-            .help("The tool times out, and the container never becomes healthy. Ask the listener that other containers use.");
+            .help("The tool times out, and the container never becomes healthy. Connect to the listener that other containers use.");
     Some(finding)
 }
 
@@ -130,17 +130,18 @@ fn controller(node: &Node, command: &Command, asked: &Asked<'_>) -> Option<Diagn
     let listeners = node.controller_listeners().filter(|_| is_for_brokers)?;
     listeners.iter().find(|l| l.port() == Some(asked.port))?;
     let message = format!(
-        "the health check of {node} asks the controller at port {} as if it were a broker",
+        "the health check of {node} connects to the controller at port {} as if it were a broker",
         asked.port
     );
     let path = command.words.first()?.text.as_str().replace(tool, "kafka-metadata-quorum");
     let advice = if node.versions.within(VersionSet::since((3, 7, 0))) {
         format!(
-            "Write {path} --bootstrap-controller localhost:{} describe --status, or ask a listener for clients.",
+            "Write {path} --bootstrap-controller localhost:{} describe --status, or connect to a listener for clients.",
             asked.port
         )
     } else {
-        "Ask a listener for clients: only the tools of 3.7 and later can ask a controller.".to_owned()
+        "Connect to a listener for clients: only the tools of 3.7 and later can connect to a controller."
+            .to_owned()
     };
     Some(Diagnostic::at(Code::KL609, asked.place, message).label("the listener for controllers").help(
         format!("A controller does not answer {tool}, so the container never becomes healthy. {advice}"),
@@ -155,9 +156,10 @@ fn unknown_host(cx: &Context<'_>, node: &Node, asked: &[Asked<'_>]) -> Option<Di
         _ => false,
     };
     let first = asked.first().filter(|_| asked.iter().all(is_unknown))?;
-    let message = format!("the health check of {node} asks {}, but no container has that name", first.host);
+    let message =
+        format!("the health check of {node} connects to {}, but no container has that name", first.host);
     Some(Diagnostic::at(Code::KL609, first.place, message).label("nobody answers there").help(format!(
-        "The container never becomes healthy. A health check runs inside the container, so it can ask localhost:{}.",
+        "The container never becomes healthy. A health check runs inside the container, so it can connect to localhost:{}.",
         first.port
     )))
 }
@@ -179,12 +181,15 @@ fn other_container(cx: &Context<'_>, node: &Node, asked: &Asked<'_>) -> Option<D
         node.listeners()?.1.iter().find_map(|l| l.port().filter(|port| *port == asked.port)).unwrap_or(own);
     has_no_listener.then(|| {
         let (name, host, port) = (&node.name, asked.host, asked.port);
-        let message =
-            format!("the health check of {name} asks {host}, which has no Kafka listener at port {port}");
+        let message = format!(
+            "the health check of {name} connects to {host}, which has no Kafka listener at port {port}"
+        );
         Diagnostic::at(Code::KL609, asked.place, message)
             .label("another container")
             .related_text(&other.name, "this one")
-            .help(format!("The container never becomes healthy. Ask the node itself, at its port {own}."))
+            .help(format!(
+                "The container never becomes healthy. Connect to the node itself, at its port {own}."
+            ))
     })
 }
 

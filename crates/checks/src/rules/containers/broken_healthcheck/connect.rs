@@ -15,7 +15,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let Some(other) = other.filter(|o| o.name.span() != process.name.span()) else { continue };
         let name = process.name.as_str();
         let message = format!(
-            "the health check of {name} asks {host} for the REST API of Connect, but that is another container"
+            "the health check of {name} connects to {host} for the REST API of Connect, but that is another container"
         );
         let finding = Diagnostic::at(Code::KL609, host.slice(), message)
                 .label("not this container")
@@ -41,9 +41,9 @@ fn without_port(
     }
     let name = process.name.as_str();
     let (_, condition) = waiting(cx, at).into_iter().next()?;
-    let message = format!("the health check of {name} asks port 80, because {PORT} is not set");
+    let message = format!("the health check of {name} connects to port 80, because {PORT} is not set");
     let finding = Diagnostic::at(Code::KL609, host.slice(), message)
-            .label("asked without a port")
+            .label("used without a port")
             .related_text(condition, "never met")
             .help(format!("The image's own health check never succeeds, although the worker runs. Set {PORT} to the port of the worker, usually 8083."))
             .key(PORT);

@@ -10,7 +10,7 @@ pub(in crate::rules::containers) fn fault(name: &str, test: &Words) -> Option<Di
     let (first, rest) = test.words.split_first()?;
     match (first.as_str(), rest) {
         ("CMD", [only]) if only.known().is_some_and(|t| t.trim().contains(' ')) => {
-            Some(whole_line(name, only))
+            Some(whole_line(name, only).replacing(first.slice(), "CMD-SHELL"))
         }
         ("CMD", [program, more @ ..]) => shell_words(name, program, more),
         ("CMD-SHELL", [command, next, ..]) if command.known().is_some_and(|t| !t.trim().contains(' ')) => {

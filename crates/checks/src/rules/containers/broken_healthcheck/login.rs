@@ -17,7 +17,7 @@ pub(super) fn missing(node: &Node, command: &Command) -> Option<Diagnostic> {
     let protocol = node.protocol_of(listener.name).filter(|p| *p != "PLAINTEXT")?;
     let what = if protocol.starts_with("SASL") { "a login" } else { "encryption" };
     let message = format!(
-        "the health check of {node} asks the listener {} without {what}, but it speaks {protocol}",
+        "the health check of {node} connects to the listener {} without {what}, but it speaks {protocol}",
         listener.name
     );
     let finding = Diagnostic::at(Code::KL609, asked.place, message)
@@ -25,7 +25,7 @@ pub(super) fn missing(node: &Node, command: &Command) -> Option<Diagnostic> {
             .related_value(setting.place(), "its listeners")
             .help(format!(
                 "The listener closes the connection, and the container never becomes healthy. Give the tool a file with security.protocol={protocol} \
-                 and what else a client needs: --command-config client.properties. Or ask a listener with PLAINTEXT."
+                 and what else a client needs: --command-config client.properties. Or connect to a listener with PLAINTEXT."
             ));
     Some(finding)
 }

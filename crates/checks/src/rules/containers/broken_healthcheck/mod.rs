@@ -201,12 +201,12 @@ fn not_on_loopback(node: &Node, test: &Words) -> Option<Diagnostic> {
     };
     let word = test.words.iter().find(|w| asks(w.as_str()))?;
     let message = format!(
-        "the health check of {node} asks localhost, but Kafka only listens on the container's own address"
+        "the health check of {node} connects to localhost, but Kafka only listens on the container's own address"
     );
     let finding = Diagnostic::at(Code::KL609, word.slice(), message)
             .label("refuses the connection")
             .help(
-                "This is the default of debezium/kafka. Ask the name of the service instead of localhost, or set KAFKA_LISTENERS to \
+                "This is the default of debezium/kafka. Connect to the name of the service instead of localhost, or set KAFKA_LISTENERS to \
                  PLAINTEXT://0.0.0.0:9092 and the listener of the controller.",
             );
     Some(finding)
@@ -263,11 +263,11 @@ fn missing_program(
         node.versions.newest().filter(|_| is_latest).map(|release| VersionSet::since(release.parts()));
     let (what, help) = match (tool(command), node.image.family) {
         (Some(_), Family::ApacheNative) => (
-            named?.0,
+            named.as_ref()?.label,
             "This image contains only the server. Use apache/kafka, or only check the port of a listener: nc -z localhost 9092."
                 .to_owned(),
         ),
-        (Some(_), _) => named?,
+        (Some(_), _) => named.as_ref().map(|named| (named.label, named.help.clone()))?,
         (None, family) if contents.is_some_and(|c| c.lacks(program, node.versions)) => (
             "not in this image",
             format!("Use a tool that the image has, with the port of a client listener: {}.", own_check(family)),
@@ -280,7 +280,8 @@ fn missing_program(
     };
     let name = path::file_name(program);
     let message = format!("the health check of {node} runs {name}, which is not found in its image");
-    Some(Diagnostic::at(Code::KL609, word.slice(), message).label(what).help(help))
+    let fix = named.and_then(|named| Fix::replace(word.slice(), named.right?));
+    Some(Diagnostic::at(Code::KL609, word.slice(), message).label(what).help(help).fix_if(fix))
 }
 
 /// A check that works in the image if a client listener uses port 9092.

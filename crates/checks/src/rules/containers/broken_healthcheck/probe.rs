@@ -75,7 +75,7 @@ fn command(
 }
 
 fn with_socket(finding: Diagnostic) -> Diagnostic {
-    finding.help("The probe never succeeds. Kubernetes can ask the port itself: replace `exec` by `tcpSocket`, with the port of a listener.")
+    finding.help("The probe never succeeds. Kubernetes can check the port itself: replace `exec` by `tcpSocket`, with the port of a listener.")
 }
 
 /// A tool of Kafka, with the one second that a probe has by default.
@@ -129,7 +129,7 @@ fn knock(cx: &Context<'_>, node: &Node, (pod, process): (&Pod, &Process), port: 
             listener.name
         );
         let finding = Diagnostic::at(Code::KL609, port.slice(), message)
-            .label("Kubernetes asks the address of the pod")
+            .label("Kubernetes connects to the address of the pod")
             .related_value(listener.entry, format!("bound to {host} only"))
             .help(format!(
                 "The probe never succeeds. Leave out the host in `listeners`: {}://:{number}.",

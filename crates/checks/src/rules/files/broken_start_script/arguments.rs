@@ -37,7 +37,7 @@ fn before_file(words: &[Text]) -> Option<Diagnostic> {
     let (span, advice) = match (name, next.as_str()) {
         ("", "daemon") => (first.span().cover(next.span()), "Write -daemon without a space."),
         ("daemon" | "deamon" | "demon" | "d", _) => (first.span(), "Write -daemon, with one plain hyphen."),
-        ("override", _) => (first.span(), "Put the file first, and each --override behind it."),
+        ("override", _) => (first.span(), "Put the file first, and each --override after it."),
         _ => return None,
     };
     let message = format!("Kafka takes `{first}` as the name of its configuration file");
@@ -62,7 +62,7 @@ fn behind_file(words: &[Text]) -> Option<Diagnostic> {
             _ => return None,
         };
         let name = word.as_str().split('=').next()?;
-        let message = format!("Kafka does not accept {name} behind the name of its configuration file");
+        let message = format!("Kafka does not accept {name} after the name of its configuration file");
         let finding = Diagnostic::at(Code::KL017, word.slice().range(0..name.len()), message);
         return Some(finding.label("unknown argument").help(format!("Kafka stops at once. {advice}")));
     }

@@ -32,7 +32,7 @@ fn without(neighbour: &Neighbour, setting: &Setting) -> Option<Diagnostic> {
         Diagnostic::at(Code::KL810, setting.name.slice(), message)
             .severity(Severity::Warning)
             .label("has no brokers")
-            .help("It then asks localhost:9092, which is its own container. Add `brokers` with the address of the broker's container.")
+            .help("It then connects to localhost:9092, which is its own container. Add `brokers` with the address of the broker's container.")
             .key(brokers)
     })
 }

@@ -100,7 +100,7 @@ fn missing(model: &Model, at: ProcessRef, neighbour: &Neighbour, process: &Proce
                 true => "which is its own container".to_owned(),
                 false => format!("and no container is called {host}"),
             };
-            ("does not find Kafka", format!("It then asks {address}, {whose}."))
+            ("does not find Kafka", format!("It then connects to {address}, {whose}."))
         }
         [Demand { without: Without::Says(says), .. }] => {
             ("does not start", format!("It ends with the message `{says}`."))

@@ -105,7 +105,11 @@ fn no_converter(class: &Text) -> Option<Diagnostic> {
         .find(|right| is_near(name, right) || name.eq_ignore_ascii_case(right) || is_moved(right))?;
     let finding = Diagnostic::at(Code::KL826, class.slice(), format!("there is no converter {name}"))
         .label("unknown class");
-    Some(finding.help(format!("Kafka Connect refuses a class that it cannot find. Write {right}.")))
+    Some(
+        finding
+            .help(format!("Kafka Connect refuses a class that it cannot find. Write {right}."))
+            .replacing(class.slice().trim(), right),
+    )
 }
 
 /// A class for producers or consumers, in place of a converter. `format` is its name without that ending.
@@ -117,6 +121,7 @@ fn serializer(class: &Text, format: &str) -> Diagnostic {
     Diagnostic::at(Code::KL826, class.slice(), format!("{} is not a converter", class.as_str().trim()))
         .label("for producers and consumers")
         .help(format!("Kafka Connect refuses it. {advice}"))
+        .fix_if(right.and_then(|right| Fix::replace(class.slice().trim(), right)))
 }
 
 const INSTALL: &str =

@@ -89,10 +89,13 @@ pub(super) fn never_healthy(web: &Web<'_>) -> Option<Diagnostic> {
     let [(_, url)] = test.words.iter().flat_map(urls).collect::<Vec<_>>().try_into().ok()?;
     let (host, port) = url.known()?.rsplit_once(':')?;
     let own = web.ports.first()?;
-    let message =
-        format!("the health check of {} asks port {port}, but it listens at {own}", web.neighbour.title());
-    let help =
-        format!("The container never becomes healthy. The check runs inside of it, so ask {host}:{own}.");
+    let message = format!(
+        "the health check of {} connects to port {port}, but it listens at {own}",
+        web.neighbour.title()
+    );
+    let help = format!(
+        "The container never becomes healthy. The check runs inside of it, so connect to {host}:{own}."
+    );
     let is_wrong =
         (address::is_loopback(host) || web.process.is_called(host)) && web.lacks(port.parse().ok()?);
     is_wrong.then(|| {
@@ -115,14 +118,14 @@ pub(super) fn not_on_loopback(web: &Web<'_>) -> Option<Diagnostic> {
         && !has_fallback)
         .then(|| {
             let message = format!(
-                "the health check of {} asks {asked}, but it only listens on {host}",
+                "the health check of {} connects to {asked}, but it only listens on {host}",
                 web.neighbour.title()
             );
             Diagnostic::at(Code::KL609, url, message)
                 .label("refuses the connection")
                 .related_value(own, "the address of the container, not its loopback")
                 .help(format!(
-                    "The container never becomes healthy. Ask {host}:{port}, or listen on 0.0.0.0."
+                    "The container never becomes healthy. Connect to {host}:{port}, or listen on 0.0.0.0."
                 ))
                 .key("healthcheck")
         })
@@ -138,8 +141,10 @@ pub(super) fn never_ready(model: &Model, web: &Web<'_>) -> Option<Diagnostic> {
         Action::Run(_) => None,
     })?;
     let own = web.ports.first()?;
-    let message = format!("a probe of {} asks port {port}, but it listens at {own}", web.neighbour.title());
-    let help = format!("The pod never becomes ready, or is restarted again and again. Ask port {own}.");
+    let message =
+        format!("a probe of {} connects to port {port}, but it listens at {own}", web.neighbour.title());
+    let help =
+        format!("The pod never becomes ready, or is restarted again and again. Connect to port {own}.");
     let finding = Diagnostic::at(Code::KL609, port.slice(), message)
         .label("nothing listens there")
         .help(help)

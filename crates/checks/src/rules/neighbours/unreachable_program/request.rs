@@ -56,7 +56,8 @@ impl Request<'_> {
             .find(has_moved)
             .filter(|_| self.name == REGISTRY_URL && !self.cx.model.is_joined(at))?;
         let (caller, listens) = (self.caller.name.as_str(), *own.ports.first()?);
-        let message = format!("a command in {caller} asks its port {port}, but it listens at {listens}");
+        let message =
+            format!("a command in {caller} connects to its port {port}, but it listens at {listens}");
         Some(
             self.finding(own, message, "It gets `Connection refused`.", listens)
                 .label("nothing listens there"),
@@ -122,7 +123,7 @@ impl Request<'_> {
         let is_unknown = matches!(cx.model.resolve_from(Some(at), host), Resolved::Outside(name) if cx.model.is_nobodys(at.deployment, &name));
         let right = *web.ports.first().filter(|_| is_unknown)?;
         let message = format!(
-            "{} asks `{}`, but {} is called {}",
+            "{} connects to `{}`, but {} is called {}",
             self.caller.name, self.url, web.neighbour.program.name, web.process.name
         );
         Some(
@@ -139,14 +140,16 @@ impl Request<'_> {
         let (title, listens) = (web.neighbour.title(), *web.ports.first()?);
         Some(match self.published(web) {
             Some(right) => {
-                let message =
-                    format!("{caller} asks {title} at port {port}, which is its port on the host only");
+                let message = format!(
+                    "{caller} connects to {title} at port {port}, which is its port on the host only"
+                );
                 let help =
                     format!("Between containers, published ports do not count: it listens at {right}.");
                 self.finding(web, message, &help, right).label("nothing listens there in the container")
             }
             None => {
-                let message = format!("{caller} asks {title} at port {port}, but it listens at {listens}");
+                let message =
+                    format!("{caller} connects to {title} at port {port}, but it listens at {listens}");
                 self.finding(web, message, "It gets `Connection refused`.", listens)
                     .label("nothing listens there")
             }
@@ -165,6 +168,7 @@ impl Request<'_> {
         Diagnostic::at(Code::KL820, self.url, message)
             .related(web.neighbour.anchor, "this program")
             .help(format!("{help} Use {}://{to}:{right}.", web.scheme()))
+            .replacing(self.url, format!("{to}:{right}"))
     }
 }
 
@@ -191,8 +195,11 @@ pub(super) fn other_scheme(
         None => (neighbour.is_started_by_image && neighbour.program.parser == Parser::Java)
             .then_some("http://")?,
     };
-    let message =
-        format!("{} asks {} with {scheme}, but it listens with {right}", caller.name, neighbour.title());
+    let message = format!(
+        "{} connects to {} with {scheme}, but it listens with {right}",
+        caller.name,
+        neighbour.title()
+    );
     let finding = Diagnostic::at(Code::KL820, url, message)
         .label("only one of the two uses TLS")
         .related(setting.map_or(neighbour.anchor, |s| s.value.span()), "this program");
@@ -211,9 +218,16 @@ pub(super) fn without_port(
     let is_known =
         here.iter().any(|other| other.at != web.at && other.process.name.span() == caller.name.span());
     let right = web.ports.first().filter(|_| is_known)?;
-    let message =
-        format!("{} asks {} at port {port}, but it listens at {right}", caller.name, web.neighbour.title());
+    let message = format!(
+        "{} connects to {} at port {port}, but it listens at {right}",
+        caller.name,
+        web.neighbour.title()
+    );
     let finding =
         Diagnostic::at(Code::KL820, host, message).label(format!("without a port, this means {port}"));
-    Some(finding.help(format!("It gets `Connection refused`. Write {host}:{right}.")))
+    Some(
+        finding
+            .help(format!("It gets `Connection refused`. Write {host}:{right}."))
+            .replacing(host, format!("{host}:{right}")),
+    )
 }

@@ -39,7 +39,9 @@ pub(super) fn leads_elsewhere(cx: &Context<'_>, web: &Web<'_>) -> Option<Diagnos
     let finding = Diagnostic::at(Code::KL820, port.target.slice(), message)
         .label("nothing listens there")
         .related(web.neighbour.anchor, "this program")
-        .help(format!("Whoever asks this Service gets `Connection refused`. Set targetPort to {own}."));
+        .help(format!(
+            "Whoever connects to this Service gets `Connection refused`. Set targetPort to {own}."
+        ));
     (!service.is_headless && !cx.model.is_joined(web.at)).then(|| finding.key("targetPort"))
 }
 
@@ -72,11 +74,11 @@ pub(super) fn astray(
     let (message, label) = match called {
         Some(_) if is_open => return None,
         Some(_) => (
-            format!("{caller} asks {title} at port {port}, but under this name it answers at {right}"),
+            format!("{caller} connects to {title} at port {port}, but under this name it answers at {right}"),
             "nothing answers there",
         ),
         None => (
-            format!("{caller} asks `{url}`, but the Service of {title} is called {name}"),
+            format!("{caller} connects to `{url}`, but the Service of {title} is called {name}"),
             "no Service has this name",
         ),
     };

@@ -75,7 +75,7 @@ fn loopback_only(cx: &OneCluster<'_>) -> Option<Diagnostic> {
         let message = format!("on Linux, containers do not reach port {port} of {node} through {HOST}");
         let finding = Diagnostic::at(Code::KL248, entry.text.slice(), message)
                 .label("only published on the loopback address")
-                .related_text(value, "a container asks for it here")
+                .related_text(value, "a container connects to it here")
                 .help(format!(
                     "There, the name leads to the address of a Docker network, not to 127.0.0.1. Publish the port without an address: \
                      \"{port}:{}\".",

@@ -10,10 +10,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let option = process.command.as_ref().and_then(|command| late_option(&command.words));
         let Some((option, image)) = option.zip(process.image.as_ref()) else { continue };
         let message =
-            format!("Docker does not read {option} and what follows, because it stands behind the image");
+            format!("Docker does not read {option} and what follows, because it comes after the image");
         let finding = Diagnostic::at(Code::KL639, option.slice(), message)
             .label("taken as the container's command")
             .related_text(image, "the image");
-        out.push(finding.help("The container gets none of these variables and ports. Move the image behind the last option.").key(process.name.as_str()));
+        out.push(finding.help("The container gets none of these variables and ports. Move the image after the last option.").key(process.name.as_str()));
     }
 }

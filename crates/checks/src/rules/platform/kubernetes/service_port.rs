@@ -57,7 +57,7 @@ fn beside_listener(cx: &WholeRun<'_>, node: &Node, (service, way): Way<'_>) -> O
     let finding = Diagnostic::at(Code::KL226, way.target.slice(), message)
         .label("no listener of the broker")
         .related_value(listener.entry, "the listener")
-        .help(format!("Clients that ask this Service get no answer. Set targetPort to {port}."))
+        .help(format!("Clients that connect to this Service get no answer. Set targetPort to {port}."))
         .key("listeners");
     Some(cx.about(node, finding))
 }

@@ -37,7 +37,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
                 .label("fits no pod")
                 .related(node.anchor, "these pods")
                 .help(format!(
-                    "Whoever asks this Service gets no answer. Write {key}: {own} in its selector."
+                    "Whoever connects to this Service gets no answer. Write {key}: {own} in its selector."
                 ))
                 .key("selector");
             out.push(cx.about(node, finding));

@@ -35,7 +35,8 @@ pub(crate) fn judge(
     let finding = Diagnostic::at(code, host, message)
         .label("no file defines this name")
         .severity(Severity::Warning)
-        .help(help);
+        .help(help)
+        .replacing(host, right);
     Some(finding)
 }
 

@@ -66,7 +66,7 @@ fn wrong_port(node: &Node, own: &InitialController<'_>) -> Option<Diagnostic> {
             .label("where the other controllers look for it")
             .related_value(listener.entry, "the controller listener")
             .help(format!(
-                "The controllers cannot ask this one for its vote. Change the port to {right} in the list of every controller. {ONLY_AT_FIRST}"
+                "The other controllers cannot reach this one. Change the port to {right} in the list of every controller. {ONLY_AT_FIRST}"
             ))
     })
 }

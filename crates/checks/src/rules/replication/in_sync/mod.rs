@@ -3,6 +3,7 @@
 pub(crate) mod program_topics;
 
 use super::transactions;
+use crate::rules::assignments::Assignments;
 use crate::rules::key_spelling::spelled;
 use crate::rules::numbers::{Number, number};
 use crate::rules::prelude::*;
@@ -61,7 +62,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
         }
         for (relation, brokers) in &alike {
-            let Some(mut finding) = finding(pair, *relation, brokers, all) else { continue };
+            let Some(mut finding) = finding(cx, pair, *relation, brokers, all) else { continue };
             if pair.in_sync == "transaction.state.log.min.isr" && finding.code == Code::KL311 {
                 finding = match (relation, transactions::user(cx)) {
                     (Relation::Fails, Some(user)) => finding.related(user, "needs transactions"),
@@ -129,7 +130,13 @@ impl Relation {
 }
 
 /// `all`: how many brokers the cluster has, which no factor can exceed.
-fn finding(pair: &Pair, relation: Relation, brokers: &[Broker<'_>], all: i64) -> Option<Diagnostic> {
+fn finding(
+    cx: &OneCluster<'_>,
+    pair: &Pair,
+    relation: Relation,
+    brokers: &[Broker<'_>],
+    all: i64,
+) -> Option<Diagnostic> {
     let Broker { node, factor, in_sync, setting } = brokers.first()?;
     let (wanted, has) = (in_sync.value, factor.value);
     let is_default_factor = pair.factor == "default.replication.factor";
@@ -205,11 +212,10 @@ fn finding(pair: &Pair, relation: Relation, brokers: &[Broker<'_>], all: i64) ->
         ),
         Relation::One if is_default_factor => (
             Code::KL316,
-            Severity::Info,
+            if cx.settings.production { Severity::Warning } else { Severity::Info },
             format!("min.insync.replicas is 1{}, although topics have {has} replicas", by_default(in_sync)),
             format!(
-                "A message can be acknowledged with acks=all while only one broker has it. Set {name} to {}.",
-                has - 1
+                "A message can be acknowledged with acks=all while only one broker has it. Set {name} to 2 on every node."
             ),
         ),
         Relation::One => return None,
@@ -218,8 +224,16 @@ fn finding(pair: &Pair, relation: Relation, brokers: &[Broker<'_>], all: i64) ->
         (Relation::Pointless, Severity::Warning) => "more than a new topic has",
         _ => label(relation),
     };
-    let mut finding =
-        Diagnostic::at(code, setting.place(), message).label(label).severity(severity).help(help);
+    // The other helps leave a choice, or lower what a write is worth.
+    let fix = (relation == Relation::One).then(|| {
+        let concerned = |node: &&Node| number(node, pair.in_sync).is_some_and(|n| n.value == 1);
+        Assignments::fix_numbers(cx, cx.members().filter(concerned), &[pair.in_sync], 2)
+    });
+    let mut finding = Diagnostic::at(code, setting.place(), message)
+        .label(label)
+        .severity(severity)
+        .help(help)
+        .fix_if(fix.flatten());
     for broker in brokers {
         finding = finding.node(&broker.node.name);
         for other in [broker.in_sync.setting, broker.factor.setting].into_iter().flatten() {

@@ -6,7 +6,7 @@ use std::cell::LazyCell;
 
 use super::brokers::{Brokers, Certainty};
 use super::transactions;
-use crate::rules::key_spelling::spelled;
+use crate::rules::assignments::Assignments;
 use crate::rules::numbers::{Number, number};
 use crate::rules::prelude::*;
 use knowledge::script::Call;
@@ -70,12 +70,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                 Some((node, setting?, value)).filter(|_| value > i64::from(brokers.count))
             }));
         }
-        out.extend(too_high(&brokers, i, &set));
+        out.extend(too_high(cx, &brokers, i, &set));
         if !by_default.is_empty() {
             unset.push((i, by_default));
         }
     }
-    out.extend(not_set(&brokers, &unset, || transactions::user(cx)).map(|finding| {
+    out.extend(not_set(cx, &brokers, &unset, || transactions::user(cx)).map(|finding| {
         let is_needed = finding.keys.iter().any(|key| key == SHARE) && has_share_consumer(cx);
         if is_needed { finding.severity(Severity::Warning) } else { finding }
     }));
@@ -101,6 +101,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         }
     }
     for finding in out.iter_mut().skip(start) {
+        // With more brokers elsewhere, the fix would take away replicas that the cluster can have.
+        if brokers.certainty == Certainty::Voters {
+            finding.fixes.clear();
+        }
         finding.severity = finding.severity.min(match brokers.certainty {
             Certainty::Sure => Severity::Error,
             Certainty::Likely => Severity::Warning,
@@ -152,14 +156,21 @@ fn factor<'m>(node: &'m Node, key: &str) -> Option<Number<'m>> {
     (found.setting.is_some() || node.image.family != Family::Debezium).then_some(found)
 }
 
-fn too_high(brokers: &Brokers<'_>, factor: usize, set: &[(&Node, &Setting, i64)]) -> Option<Diagnostic> {
+fn too_high(
+    cx: &Context<'_>,
+    brokers: &Brokers<'_>,
+    factor: usize,
+    set: &[(&Node, &Setting, i64)],
+) -> Option<Diagnostic> {
     let (key, severity, effect) = FACTORS.get(factor)?;
-    let (first, setting, value) = set.first()?;
+    let (_, setting, value) = set.first()?;
+    let (advice, fix) = advice(cx, brokers, set.iter().map(|(node, ..)| *node), &[*key]);
     let message = format!("{key} is {value}, but the cluster has {}", brokers.describe());
     let mut finding = Diagnostic::at(Code::KL310, setting.place(), message)
         .label(format!("needs {value} brokers"))
         .severity(*severity)
-        .help(format!("{effect} {}", advice(brokers, first, &[*key])))
+        .help(format!("{effect} {advice}"))
+        .fix_if(fix)
         .key(*key);
     for (node, setting, value) in set {
         finding = finding.node(&node.name).related_value(setting.place(), format!("{value} on {node}"));
@@ -169,6 +180,7 @@ fn too_high(brokers: &Brokers<'_>, factor: usize, set: &[(&Node, &Setting, i64)]
 
 /// One finding for all factors that are missing. `transactions` looks for a program that needs them.
 fn not_set(
+    cx: &Context<'_>,
     brokers: &Brokers<'_>,
     unset: &[(usize, Vec<&Node>)],
     transactions: impl FnOnce() -> Option<Span>,
@@ -204,10 +216,12 @@ fn not_set(
         join_names(&keys),
         brokers.describe()
     );
+    let (advice, fix) = advice(cx, brokers, brokers.nodes.iter().copied(), &keys);
     let mut finding = Diagnostic::new(Code::KL310, first.anchor, message)
         .label(format!("{} uses the default", first.name))
         .severity(*severity)
-        .help(format!("{effect} {}", advice(brokers, first, &keys)));
+        .help(format!("{effect} {advice}"))
+        .fix_if(fix);
     for key in keys {
         finding = finding.key(key);
     }
@@ -218,18 +232,35 @@ fn not_set(
     Some(finding)
 }
 
-/// What to set, under the names that the user has to write.
-fn advice(brokers: &Brokers<'_>, node: &Node, keys: &[&str]) -> String {
-    let mut names: Vec<String> = keys.iter().map(|key| spelled(node, key)).collect();
-    // Up to 3.6, transactions need this many replicas in sync even if there are fewer (KAFKA-15583).
+/// What to set on those of `nodes` whose factors are too high, and the fix.
+fn advice<'m>(
+    cx: &Context<'_>,
+    brokers: &Brokers<'_>,
+    nodes: impl Iterator<Item = &'m Node>,
+    keys: &[&str],
+) -> (String, Option<Fix>) {
     const IN_SYNC: &str = "transaction.state.log.min.isr";
-    let must_match = node.versions.meets(VersionSet::before((3, 7, 0)));
-    let is_high = number(node, IN_SYNC).is_some_and(|n| n.value > i64::from(brokers.count));
-    if keys.contains(&TRANSACTIONS) && must_match && is_high {
-        names.push(spelled(node, IN_SYNC));
-    }
-    let on = if brokers.nodes.len() > 1 { " on every broker" } else { "" };
-    format!("Set {} to {}{on}.", join_names(&names), brokers.count)
+    let count = i64::from(brokers.count);
+    let of_node = |node: &'m Node| {
+        let is_high = |key: &&str| factor(node, key).is_some_and(|factor| factor.value > count);
+        let high = Vec::from_iter(keys.iter().copied().filter(is_high));
+        let mut all = Assignments::numbers(node, &high, count);
+        // Transactions would otherwise stop with the first broker, or up to 3.6 never work (KAFKA-15583).
+        let in_sync = (count - 1).max(1);
+        let matters = count > 1 || node.versions.meets(VersionSet::before((3, 7, 0)));
+        let is_strict = |n: Number<'_>| n.value > in_sync && (matters || n.setting.is_some());
+        if high.contains(&TRANSACTIONS) && number(node, IN_SYNC).is_some_and(is_strict) {
+            all.set(IN_SYNC, in_sync.to_string());
+        }
+        (!high.is_empty()).then_some(all)
+    };
+    let all = Vec::from_iter(nodes.filter_map(of_node));
+    let advice = match all.as_slice() {
+        [] => String::new(),
+        [one] => one.sentence(cx),
+        [first, ..] => format!("On every broker, {}.", first.lines(cx)),
+    };
+    (advice, Assignments::fix_all(cx, &all))
 }
 
 fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Diagnostic {
@@ -242,4 +273,5 @@ fn of_topic(brokers: &Brokers<'_>, topic: &Topic, replicas: &Text) -> Diagnostic
             "Kafka does not create the topic (InvalidReplicationFactorException). {set} {}.",
             brokers.count
         ))
+        .replacing(replicas.slice().trim(), brokers.count)
 }

@@ -7,7 +7,9 @@
 pub(crate) mod unusable;
 
 use super::channels::{Channel, known};
+use crate::rules::assignments::Assignments;
 use crate::rules::containers::jvm;
+use crate::rules::key_spelling::spelled;
 use crate::rules::prelude::*;
 use knowledge::kafka::class::{self, Found};
 use knowledge::kafka::jaas;
@@ -95,7 +97,7 @@ fn look(cx: &OneNode<'_>, channel: &Channel<'_>) -> Vec<Diagnostic> {
     }
     if let Some(first) = missing.first() {
         let given = given(channel.node);
-        let finding = absent(channel, &missing, first, given);
+        let finding = absent(cx, channel, &missing, first, given);
         match given {
             Given::No => out.extend(refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding)),
             // A node with logins in its settings is unlikely to have a JAAS file too. A unit may have overrides that are not here.
@@ -128,7 +130,8 @@ fn kerberos_by_default(channel: &Channel<'_>, wanted: &Wanted<'_>) -> Option<Dia
         channel.name
     );
     let help = format!(
-        "Kafka stops with \"No serviceName defined\". Set {key} to the mechanism of the login module, such as PLAIN."
+        "Kafka stops with \"No serviceName defined\". Set {} to the mechanism of the login module, such as PLAIN.",
+        spelled(node, key)
     );
     let finding = Diagnostic::at(Code::KL702, channel.place, message)
         .label(format!("{key} is not set and defaults to GSSAPI"));
@@ -157,7 +160,13 @@ fn has_logins(node: &Node) -> bool {
     node.settings.iter().any(|s| s.key().ends_with(LOGIN))
 }
 
-fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, given: Given) -> Diagnostic {
+fn absent(
+    cx: &Context<'_>,
+    channel: &Channel<'_>,
+    missing: &[Wanted<'_>],
+    first: &Wanted<'_>,
+    given: Given,
+) -> Diagnostic {
     let mechanisms: Vec<&str> = missing.iter().map(|w| w.mechanism).collect();
     let node = &channel.node.name;
     let message =
@@ -170,14 +179,14 @@ fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, giv
     let mut finding = Diagnostic::at(Code::KL702, channel.place, message)
         .label(format!("{key} is not set"))
         .help(format!(
-            "Kafka stops if a mechanism of a listener has no login. Set {key}, or choose another mechanism in {}.{unless}",
-            first.by.map_or(first.key, |by| by.key())
+            "Kafka stops if a mechanism of a listener has no login. {}{unless}",
+            advice(cx, channel, missing, first)
         ))
         .key(key);
     for wanted in missing {
         finding = match wanted.by {
             Some(by) => {
-                finding.related_value(by.place(), format!("asks for {}", wanted.mechanism)).key(by.key())
+                finding.related_value(by.place(), format!("enables {}", wanted.mechanism)).key(by.key())
             }
             None => finding
                 .related(channel.node.anchor, format!("{} is not set and defaults to GSSAPI", wanted.key))
@@ -190,6 +199,33 @@ fn absent(channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>, giv
             .related_value(setting.name.slice(), "ignored: the key must name a listener and a mechanism");
     }
     finding
+}
+
+/// The lines for the `missing` logins, as far as they only need a user and a password.
+fn advice(cx: &Context<'_>, channel: &Channel<'_>, missing: &[Wanted<'_>], first: &Wanted<'_>) -> String {
+    let node = channel.node;
+    let key = |wanted: &Wanted<'_>| channel.own_key(&format!("{}.{LOGIN}", wanted.mechanism.to_lowercase()));
+    let login = |wanted: &Wanted<'_>| {
+        let module = match wanted.mechanism {
+            "PLAIN" => "plain.Plain",
+            "SCRAM-SHA-256" | "SCRAM-SHA-512" => "scram.Scram",
+            _ => return None,
+        };
+        let users = if wanted.mechanism == "PLAIN" && channel.opened { " user_USER=\"…\"" } else { "" };
+        let options = format!("username=\"USER\" password=\"…\"{users}");
+        Some((
+            key(wanted),
+            format!("org.apache.kafka.common.security.{module}LoginModule required {options};"),
+        ))
+    };
+    let Some(logins) = missing.iter().map(login).collect::<Option<Vec<_>>>() else {
+        let names = Vec::from_iter(missing.iter().map(|wanted| spelled(node, &key(wanted))));
+        let chosen_in = first.by.map_or_else(|| spelled(node, first.key), |by| by.name.as_str().to_owned());
+        return format!("Set {}, or choose another mechanism in {chosen_in}.", join_names(&names));
+    };
+    let mut all = Assignments::of(node);
+    logins.into_iter().for_each(|(key, value)| all.sketch(&key, value));
+    format!("With a user and its password filled in, {}.", all.lines(cx))
 }
 
 /// A login that Kafka cannot read, or whose module does not exist.

@@ -142,6 +142,7 @@ fn judge(
         let comma =
             if text.ends_with(',') { text.rfind(',') } else { text.find(",,").or_else(|| text.find(',')) };
         let place = comma.map_or(place, |at| slice.range(at..at + 1));
+        let without_gaps = Vec::from_iter(list::filled(slice).map(Slice::as_str));
         let finding = Diagnostic::at(Code::KL202, place, format!("the list {key} has an empty element"))
             .label("remove this comma")
             .help(if refusing.within(VersionSet::since((4, 2, 0))) {
@@ -149,7 +150,8 @@ fn judge(
             } else {
                 "Kafka refuses to start if this list has an empty element. Remove the extra comma."
             })
-            .key(key);
+            .key(key)
+            .fix_if(comma.and_then(|_| Fix::replace(slice, without_gaps.join(","))).map(Fix::safe));
         return Some((refusing, finding));
     }
     let mut shown: String = value.trim().chars().take(LONGEST_SHOWN).collect();

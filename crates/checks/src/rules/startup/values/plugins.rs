@@ -48,18 +48,19 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 fn look(node: &Node, setting: &Setting, kind: &str, name: Slice<'_>, text: &str) -> Option<Diagnostic> {
     let key = setting.key();
     let other = KEYS.iter().find(|(_, other)| is(text, other)).map(|(key, _)| *key);
-    let (why, help) = match other {
+    let (why, help, right) = match other {
         Some(own) if own == key => return None,
-        Some(own) => (format!("is not a class for {key}"), format!("Set it in {own} instead.")),
+        Some(own) => (format!("is not a class for {key}"), format!("Set it in {own} instead."), None),
         None => {
             let meant = meant(text, kind)?;
-            ("is a class that Kafka does not have".to_owned(), format!("Write {meant}."))
+            ("is a class that Kafka does not have".to_owned(), format!("Write {meant}."), Some(meant))
         }
     };
     let finding = Diagnostic::at(Code::KL505, name, format!("the value `{text}` of {key} {why}"))
         .label("not such a class")
         .help(format!("Kafka creates an object of this class when it starts, and stops. {help}"))
-        .key(key);
+        .key(key)
+        .fix_if(right.and_then(|right| Fix::replace(name, right)));
     refusal(node, VersionSet::all(), RefusedBy::Broker, finding)
 }
 

@@ -27,7 +27,7 @@ fn without_certificates(cluster: &StrimziCluster, listeners: &[StrimziListener])
         .filter(|_| cluster.super_users.iter().all(|user| user.as_str().starts_with("CN=")))?;
     let name = user.known()?.strip_prefix("CN=").filter(|name| !name.contains(','))?;
     let message = format!(
-        "the super user CN={name} is the name of a certificate, but no listener of {} asks for one",
+        "the super user CN={name} is the name of a certificate, but no listener of {} requires one",
         cluster.name
     );
     let finding = Diagnostic::at(Code::KL705, user.slice(), message)

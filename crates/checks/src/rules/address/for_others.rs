@@ -1,0 +1,30 @@
+//! The advice of KL221: a listener that advertises localhost gets an address that others can reach, and the host keeps its own.
+
+use crate::rules::assignments::Assignments;
+use crate::rules::listener_plan::{Entry, ListenerPlan};
+use crate::rules::new_lines;
+use crate::rules::prelude::*;
+
+/// The sentences that make `advertised` lead to `host`, and the fix. `None` if only the user can work that out.
+pub(super) fn advice<'m>(
+    cx: &Context<'m>,
+    node: &'m Node,
+    advertised: &AdvertisedListener<'m>,
+    host: &str,
+) -> Option<(String, Option<Fix>)> {
+    // Each node needs an address of its own.
+    if new_lines::sharing(cx, node, advertised.setting).next().is_some() {
+        return None;
+    }
+    let mut plan = ListenerPlan::of(cx, node)?;
+    if plan.advertised.is_none() {
+        let entry = |a: &AdvertisedListener<'_>| {
+            Some(Entry::new(a.listener.name, a.listener.host()?, a.listener.port()?))
+        };
+        plan.advertised = Some(node.advertised_listeners().iter().map(entry).collect::<Option<_>>()?);
+    }
+    plan.advertise(advertised.listener.name, host)?;
+    let mut all = Assignments::of(node);
+    plan.assign(&mut all);
+    Some((all.sentence(cx), all.fix(cx)))
+}
