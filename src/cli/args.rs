@@ -468,6 +468,7 @@ impl Color {
 pub(super) enum FailOn {
     Error,
     Warning,
+    #[value(alias = "hint")]
     Info,
     Never,
 }

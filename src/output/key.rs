@@ -263,7 +263,7 @@ fn change(scope: Scope, key: &str, before: Option<&Step>, step: &Step) -> String
                 if again {
                     "added again"
                 } else if first {
-                    "exists, perhaps since an earlier release"
+                    "already exists"
                 } else {
                     "added"
                 }

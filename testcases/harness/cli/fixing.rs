@@ -21,7 +21,10 @@ fn fixing(c: &mut Complaints) {
     c.check(before.has("KL501"), || before.list());
     let args = ["--fix", "--unsafe-fixes"];
     let first = run::run(&folder, &args);
-    c.has(&first.err, &["Fixed 1 finding"]);
+    c.has(
+        &first.err,
+        &["Fixed 1 finding", "\n  server.properties: KL501 rename it to advertised.listeners\n"],
+    );
     let new = fs::read_to_string(folder.join("server.properties")).unwrap();
     c.equal("the file", &old.replace("Advertised.Listeners", "advertised.listeners"), &new);
     let after = json(&run::run(&folder, &["--format", "json"]));
@@ -80,7 +83,7 @@ fn service(id: u8, voters: &[u8], more: &str) -> String {
     )
 }
 
-/// The fixes for these files, as `safety: message`.
+/// The fixes for these files, as `safety: message`. Most have too few brokers for the default factors, which is beside the point.
 fn offered(files: &[(&str, &str)]) -> Vec<String> {
     let mut memory = reading::source::MemoryFiles::default();
     for (name, text) in files {
@@ -90,6 +93,7 @@ fn offered(files: &[(&str, &str)]) -> Vec<String> {
     report
         .diagnostics
         .iter()
+        .filter(|d| d.code != engine::diagnostic::Code::KL310)
         .flat_map(|d| &d.fixes)
         .map(|fix| format!("{:?}: {}", fix.safety, fix.message))
         .collect()
@@ -200,7 +204,7 @@ fn left_out(c: &mut Complaints) {
         (with_zookeeper, "switch k1 from ZooKeeper to KRaft"),
     ] {
         fs::write(folder.join("compose.yml"), format!("services:\n{service}")).unwrap();
-        let ran = run::run(&folder, &["--diff", "--unsafe-fixes"]);
+        let ran = run::run(&folder, &["--diff", "--unsafe-fixes", "--ignore", "KL310"]);
         c.check(ran.out.is_empty() && ran.err.contains(why), || format!("{why}: {}{}", ran.out, ran.err));
     }
 }

@@ -78,7 +78,8 @@ fn mendable(name: &str) -> (PathBuf, String) {
     let text = "# gr\u{fc}n\r\nnode.id=1\r\nprocess.roles=broker,controller\r\n\
         listeners=PLAINTEXT://:9092,CONTROLLER://:9093\r\ncontroller.listener.names=CONTROLLER\r\n\
         controller.quorum.voters=1@a:9093\r\nAdvertised.Listeners=PLAINTEXT://a:9092\r\n\
-        log.dirs=/data\r\nssl.key.password=Pa55w0rdOfNobody"
+        offsets.topic.replication.factor=1\r\ntransaction.state.log.replication.factor=1\r\n\
+        transaction.state.log.min.isr=1\r\nlog.dirs=/data\r\nssl.key.password=Pa55w0rdOfNobody"
         .to_owned();
     fs::write(folder.join("server.properties"), &text).unwrap();
     (folder, text)

@@ -81,8 +81,7 @@ fn stdin_fix(c: &mut Complaints) {
         c.has(&ran.err, &["Fixed 1 finding"]);
     }
     // What no fix corrects is reported where the text is not.
-    let alone = "offsets.topic.replication.factor=1\r\ntransaction.state.log.replication.factor=1\r\ntransaction.state.log.min.isr=1\r\n";
-    let spoil = |text: &str| format!("{alone}{}", text.replace("=1@a", "=2@a"));
+    let spoil = |text: &str| text.replace("=1@a", "=2@a");
     let broken = spoil(&old);
     let ran = piped(&folder, &["-", "--fix", "--unsafe-fixes", "--format", "concise"], &broken);
     c.equal("a text that stays broken", &spoil(&new), &ran.out);

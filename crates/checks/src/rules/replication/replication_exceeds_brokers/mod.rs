@@ -245,12 +245,16 @@ fn advice<'m>(
         let is_high = |key: &&str| factor(node, key).is_some_and(|factor| factor.value > count);
         let high = Vec::from_iter(keys.iter().copied().filter(is_high));
         let mut all = Assignments::numbers(node, &high, count);
-        // Transactions would otherwise stop with the first broker, or up to 3.6 never work (KAFKA-15583).
+        // Writes would otherwise stop with the first broker, or up to 3.6 never work (KAFKA-15583).
         let in_sync = (count - 1).max(1);
         let matters = count > 1 || node.versions.meets(VersionSet::before((3, 7, 0)));
         let is_strict = |n: Number<'_>| n.value > in_sync && (matters || n.setting.is_some());
         if high.contains(&TRANSACTIONS) && number(node, IN_SYNC).is_some_and(is_strict) {
             all.set(IN_SYNC, in_sync.to_string());
+        }
+        let follows = high.contains(&OFFSETS) || high.contains(&DEFAULT);
+        if follows && number(node, "min.insync.replicas").is_some_and(is_strict) {
+            all.set("min.insync.replicas", in_sync.to_string());
         }
         (!high.is_empty()).then_some(all)
     };
