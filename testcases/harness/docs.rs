@@ -16,6 +16,8 @@ use std::process::Command;
 
 use super::cli::empty;
 use super::{Complaints, Test, case, run, trial};
+use engine::diagnostic::code::META;
+use engine::kafka::version::{Release, VersionSet};
 use libtest_mimic::Trial;
 
 pub(super) fn trials() -> Vec<Trial> {
@@ -23,6 +25,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("links lead somewhere in the repository", repository_links),
         ("every page is in the summary", summary),
         ("the README shows a finding of its example", readme_example),
+        ("the README counts rules and releases", readme_figures),
         ("every key of kraftlint.toml is documented", keys),
         ("every command and option is documented", options),
         ("every format is documented", formats),
@@ -205,7 +208,7 @@ fn book_links(c: &mut Complaints) {
     let there: BTreeSet<String> = pages.iter().map(name).filter(|n| n != "SUMMARY.md").collect();
     c.equal("pages in the summary of the book", &there, &listed);
     let rules = there.iter().filter(|n| n.starts_with("rules/KL")).count();
-    c.equal("pages of rules", &engine::diagnostic::code::META.len(), &rules);
+    c.equal("pages of rules", &META.len(), &rules);
     for page in pages.iter().filter(|p| name(p).starts_with("rules/KL")) {
         let text = fs::read_to_string(page).unwrap();
         c.check(text.starts_with("# ") && !text.contains("<!--"), || {
@@ -255,6 +258,17 @@ fn readme_example(c: &mut Complaints) {
     });
     let excerpt = format!("```text\n{place}    ...\n{}\n```\n", help.trim_end());
     generated("README.md", "example", &excerpt, c);
+}
+
+fn readme_figures(c: &mut Complaints) {
+    let (rules, with_fix) = (META.len(), META.iter().filter(|meta| meta.fix.is_some()).count());
+    let releases: Vec<&str> = VersionSet::all().iter().map(Release::name).collect();
+    let (count, first, last) = (releases.len(), releases[0], releases[releases.len() - 1]);
+    let figures = format!(
+        "- **Rules:** {rules}, of which {with_fix} can offer a fix (`kraftlint rules`).\n\
+         - **Kafka:** all {count} releases from {first} to {last}. The tests [compare its verdicts](docs/src/parity.md) with those of each release.\n"
+    );
+    generated("README.md", "figures", &figures, c);
 }
 
 fn summary(c: &mut Complaints) {

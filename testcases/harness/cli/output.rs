@@ -50,7 +50,10 @@ fn hints(c: &mut Complaints) {
         (&["--format", "concise"], 0),
     ] {
         let ran = run::run(&folder, args);
-        c.check(ran.out.contains("hint[KL008]"), || format!("{args:?}: {}{}", ran.out, ran.err));
+        let severity = if args.contains(&"concise") { "info" } else { "hint" };
+        c.check(ran.out.contains(&format!("{severity}[KL008]")), || {
+            format!("{args:?}: {}{}", ran.out, ran.err)
+        });
         c.equal(&format!("exit code with {args:?}"), &code, &ran.code);
     }
 }

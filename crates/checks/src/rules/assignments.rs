@@ -3,6 +3,7 @@
 use super::key_spelling::spelled;
 use super::new_lines::{self, Sample};
 use super::notation::Notation;
+use super::platform::wording::of_operator;
 use super::prelude::*;
 use knowledge::image::variable;
 use knowledge::spelling::is_near;
@@ -101,10 +102,11 @@ impl<'m> Assignments<'m> {
     /// `add these lines: …`, each in backticks. Outputs with room for it show them one below the other.
     pub(super) fn lines(&self, cx: &Context<'_>) -> String {
         let sample = Sample::of_node(cx, self.node);
+        let operator = of_operator(self.node);
         let usual = match &sample {
             Some(sample) => sample.notation,
             None if self.node.entry.is_some() => cx.wording(self.node.process).notation,
-            None => Notation::PROPERTY,
+            None => operator.map_or(Notation::PROPERTY, |operator| operator.notation),
         };
         let line = |(key, value): &(String, String)| {
             let own = self
@@ -131,9 +133,10 @@ impl<'m> Assignments<'m> {
             let (outer, old) = (published.published?.start, published.target.start);
             Some(format!("publish \"{outer}:{target}\" in place of \"{outer}:{old}\", and "))
         });
+        let place = operator.map(|operator| format!("under {}, ", operator.settings));
         format!(
             "{}{what}: {}",
-            port.unwrap_or_default(),
+            port.or(place).unwrap_or_default(),
             Vec::from_iter(self.values.iter().map(line)).join(", ")
         )
     }

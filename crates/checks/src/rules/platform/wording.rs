@@ -2,7 +2,7 @@
 
 use crate::rules::join_names;
 use crate::rules::notation::Notation;
-use model::Platform;
+use model::{Node, Operator, Platform};
 
 /// The words of one platform.
 pub(crate) struct Wording {
@@ -66,4 +66,34 @@ pub(crate) fn wording(platform: &Platform) -> &'static Wording {
         Platform::DockerRun | Platform::Ansible | Platform::Dockerfile => &DOCKER_RUN,
         Platform::Kubernetes(_) => &KUBERNETES,
     }
+}
+
+/// The words of an operator, which writes the files of its nodes itself.
+pub(crate) struct OperatorWording {
+    /// Where its resource has the settings of Kafka.
+    pub(crate) settings: &'static str,
+    /// How they are written there.
+    pub(crate) notation: Notation,
+    /// How a listener gets a login.
+    pub(crate) login: &'static str,
+}
+
+const STRIMZI: OperatorWording = OperatorWording {
+    settings: "spec.kafka.config",
+    notation: Notation::Mapping { quotes_numbers: false },
+    login: "Give the listener `tls: true` and `authentication: {type: scram-sha-512}`, and each client a KafkaUser.",
+};
+
+const CONFLUENT: OperatorWording = OperatorWording {
+    settings: "spec.configOverrides.server",
+    notation: Notation::Assignment { after: "- ", quote: None },
+    login: "Set `tls` and `authentication` for it under spec.listeners.",
+};
+
+/// The words of the operator that runs `node`, if one does.
+pub(crate) fn of_operator(node: &Node) -> Option<&'static OperatorWording> {
+    Some(match node.member.as_ref()?.operator {
+        Operator::Strimzi => &STRIMZI,
+        Operator::Confluent => &CONFLUENT,
+    })
 }

@@ -2,6 +2,7 @@
 
 use super::listener_without_users::enables;
 use crate::rules::key_spelling::spelled;
+use crate::rules::platform::wording::of_operator;
 use crate::rules::prelude::*;
 use model::is_local;
 
@@ -70,6 +71,8 @@ fn without_login(cx: &OneNode<'_>, listener: &Listener<'_>) -> Option<Diagnostic
         }
         _ => return None,
     };
+    let help = of_operator(node)
+        .map_or(help, |operator| format!("Whoever connects can read, write and delete. {}", operator.login));
     let message = format!("{name} of {} has no login, and is open to {who}", node.title());
     Some(Diagnostic::at(Code::KL708, listener.entry, message).label(protocol).help(help))
 }

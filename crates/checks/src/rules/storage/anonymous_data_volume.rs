@@ -17,7 +17,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
     let mut lost: Vec<(&Node, Dir, &'static str)> = Vec::new();
     let mut kept: Option<&Node> = None;
-    for node in cx.nodes(cluster) {
+    // An operator mounts the storage that its resource names.
+    for node in cx.nodes(cluster).filter(|node| node.member.is_none()) {
         if matches!(node.image.family, Family::Wurstmeister | Family::Debezium) || !node.is_kraft() {
             continue;
         }
