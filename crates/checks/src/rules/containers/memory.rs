@@ -34,7 +34,7 @@ pub(crate) fn of_programs(cx: &WholeRun<'_>, out: &mut Sink) {
         let heap = heap(set.known()?)?;
         (most <= heap).then(|| {
             let usual = format!("Linux kills it when the heap fills up (exit code 137). Raise the limit to at least {}, or lower -Xmx.", shown(heap.saturating_add(512 * MEBIBYTE)));
-            too_large(&program.title(), heap, (limit, most)).related_text(set, "the heap alone").help(help((limit, most), usual)).key(&variable)
+            too_large(&program.title(), heap, (limit, most)).related_text(set, "the heap alone").help(help((limit, most), usual)).fix_if(in_mebibytes((limit, most))).key(&variable)
         })
     }));
 }
@@ -68,7 +68,7 @@ fn default_of_worker(
         Diagnostic::at(Code::KL615, limit.slice(), message)
             .label("the limit for the whole container")
             .related(process.name.span(), "KAFKA_HEAP_OPTS is not set; the default heap is 2 GiB")
-            .help(help((limit, most), usual.to_owned()))
+            .help(help((limit, most), usual.to_owned())).fix_if(in_mebibytes((limit, most)))
             .key("KAFKA_HEAP_OPTS")
     })
 }
@@ -119,7 +119,7 @@ fn judge(cx: &OneNode<'_>, node: &Node) -> Option<Diagnostic> {
     let usual = format!(
         "Kafka starts, and Linux kills it later, when the heap fills up (exit code 137). Raise the limit to at least {enough}{smaller}."
     );
-    Some(finding.help(help((limit, most), usual)))
+    Some(finding.help(help((limit, most), usual)).fix_if(in_mebibytes((limit, most))))
 }
 
 fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Diagnostic {
@@ -182,6 +182,12 @@ fn help((limit, most): (&Text, u64), usual: String) -> String {
         ),
         None => usual,
     }
+}
+
+/// The fix for such a limit.
+fn in_mebibytes((limit, most): (&Text, u64)) -> Option<Fix> {
+    let number = limit.as_str().strip_suffix('m').filter(|_| most < 1024)?;
+    Fix::replace(limit.slice(), format!("{number}Mi"))
 }
 
 /// `1.5 GiB`, `768 MiB`.

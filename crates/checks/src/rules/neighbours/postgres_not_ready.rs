@@ -52,6 +52,7 @@ fn without_plugin(connector: &Connector, image: &Text) -> Option<Diagnostic> {
         .label(label)
         .related_text(image, "only has pgoutput")
         .help("Its task fails with `could not access file \"decoderbufs\"`. Set plugin.name to pgoutput.")
+        .fix_if(connector.settings.get(PLUGIN).and_then(|plugin| Fix::replace(plugin.slice(), "pgoutput")))
         .key(PLUGIN);
     Some(finding)
 }

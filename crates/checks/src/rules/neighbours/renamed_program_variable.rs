@@ -68,6 +68,9 @@ fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Optio
     let is_set = |name: &str| process.variable(name).is_some();
     // Both names together serve several releases.
     let mut old = process.environment.iter().filter_map(|v| Some((&v.name, new(v.name.as_str())?)));
+    let fix = Fix::replace_all(
+        old.clone().filter(|(_, right)| !is_set(right)).map(|(name, right)| (name.slice(), right)),
+    );
     let (first, right) = old.find(|(_, right)| !is_set(right))?;
     let is_new = is_ahead(renamed);
     let mut finding = Diagnostic::at(
@@ -81,7 +84,8 @@ fn finding(neighbour: &Neighbour, process: &Process, renamed: &Renamed) -> Optio
     } else {
         "This release ignores the old name without a message, and uses its default. Write the new name, or use an older release."
     })
-    .key(first.as_str());
+    .key(first.as_str())
+    .fix_if(fix);
     for (name, _) in old.filter(|(_, right)| !is_set(right)).take(4) {
         finding = finding.related(name.span(), "not read either");
     }

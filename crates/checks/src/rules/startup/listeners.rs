@@ -251,6 +251,16 @@ pub(super) fn not_as_compared(name: Slice<'_>, listener: &Listener<'_>) -> Diagn
         .fix_if(Fix::replace(name, listener.name).map(Fix::safe))
 }
 
+/// The fix that takes `listener` out of its list, if that has others.
+fn without(listener: &Listener<'_>) -> Option<Fix> {
+    let whole = listener.entry.text().slice().trim();
+    let others = Vec::from_iter(
+        list::filled(whole).filter(|entry| entry.bounds() != listener.entry.bounds()).map(Slice::as_str),
+    );
+    let fix = Fix::replace(whole, others.join(",")).filter(|_| !others.is_empty())?;
+    Some(Fix { message: format!("remove {}", listener.entry), ..fix.safe() })
+}
+
 /// KL212.
 pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Diagnostic {
     let message = format!("{node} is only a broker, but opens the controller listener {}", listener.name);
@@ -262,6 +272,7 @@ pub(super) fn opens_controllers(node: &Node, listener: &Listener<'_>) -> Diagnos
              controller.listener.names: the broker needs it to reach the controllers.",
         )
         .keys([LISTENERS, CONTROLLERS, ROLES])
+        .fix_if(without(listener).filter(|_| node.advertised().is_none_or(|(_, all)| all.named(listener.name).is_none())))
 }
 
 /// KL213.
@@ -296,6 +307,7 @@ pub(super) fn advertises_controllers(node: &Node, listener: &Listener<'_>) -> Di
         .label("not for clients")
         .help("Up to 3.8, Kafka refuses to start if a broker advertises this listener, because clients must not use it. Remove the entry.")
         .keys([ADVERTISED, CONTROLLERS, ROLES])
+        .fix_if(without(listener))
 }
 
 /// KL224.

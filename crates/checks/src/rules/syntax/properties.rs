@@ -95,6 +95,10 @@ fn split(cx: &Context<'_>, document: &Document, property: &Property) -> Option<D
                 "The rest of the line becomes the value of an unknown key, which is ignored. Write {whole}."
             ))
             .key(key)
+            .fix_if(property.value.edit(0..rest.len(), "").map(|rest| {
+                let edit = Edit { span: property.key.span().cover(rest.span), replacement: whole.clone() };
+                Fix { safety: Safety::Unsafe, message: format!("write {whole}"), edits: vec![edit] }
+            }))
     })
 }
 

@@ -186,11 +186,20 @@ fn unset_variable(spans: &[Span], name: &str) -> Option<Diagnostic> {
 /// A `$` that was probably meant literally. The message does not quote the text, which may be part of a password.
 fn dollar(spans: &[Span], name: &str) -> Option<Diagnostic> {
     let (first, rest) = spans.split_first()?;
+    let doubled = |span: &Span| Edit {
+        span: Span::new(span.file, span.range().start..span.range().start),
+        replacement: "$".to_owned(),
+    };
     let message = "the `$` in this value starts a variable that has no value, so this part is lost";
     let finding = Diagnostic::new(Code::KL008, *first, message)
         .label("becomes empty")
         .help("Write `$$` for a dollar sign that is part of the value.")
-        .key(name);
+        .key(name)
+        .fix(Fix {
+            safety: Safety::Unsafe,
+            message: "write `$$`".to_owned(),
+            edits: spans.iter().map(doubled).collect(),
+        });
     Some(with_places(finding, *first, rest))
 }
 

@@ -182,7 +182,8 @@ fn name_of_other_project(
         .related_value(entry, "the listener in this project")
         .help(format!(
             "The client cannot resolve the name. To use the broker of this project, write {address}."
-        ));
+        ))
+        .replacing(connection.asked, &address);
     Some(finding)
 }
 

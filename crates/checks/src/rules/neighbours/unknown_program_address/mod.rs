@@ -106,8 +106,14 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
         }
         _ => return None,
     };
-    let process = match cx.model.process(own)?.name.as_str() {
-        name if host != whole => whole.replacen(&format!("//{host}"), &format!("//{name}"), 1),
+    let name = cx.model.process(own)?.name.as_str();
+    let right = if host == whole {
+        name.to_owned()
+    } else {
+        whole.replacen(&format!("//{host}"), &format!("//{name}"), 1)
+    };
+    let process = match name {
+        _ if host != whole => right.clone(),
         name if name.contains('_') => {
             format!("{}, and give the service this `hostname`", name.replace('_', "-"))
         }
@@ -118,6 +124,7 @@ fn unreachable(cx: &Context<'_>, from: &Neighbour, to: &Neighbour, group: &Group
     let finding = Diagnostic::at(Code::KL814, setting.place(), message)
         .label(label)
         .help(format!("{} Set {} to {process}.", group.unreachable, setting.name))
+        .fix_if(Fix::replace(setting.place(), right).filter(|_| !name.contains('_')))
         .key(setting.name.as_str());
     Some(finding)
 }

@@ -71,6 +71,7 @@ fn by_luck(
             .help(format!(
                 "Docker gives out addresses in the order in which containers start, so the voter is gone after a restart. Write {name} instead."
             ))
+            .replacing(voter.address.host, name)
             .severity(Severity::Warning)
             .key("controller.quorum.voters")
             .node(&list.node.name),
@@ -179,7 +180,11 @@ fn finding(
                 "this voter is never reached. The others still form a majority, but tolerate fewer failures."
             }
         ))
-        .key("controller.quorum.voters");
+        .key("controller.quorum.voters")
+        .fix_if(
+            Fix::replace_all(entries.iter().map(|(_, voter)| (voter.address.host, process)))
+                .filter(|_| !is_apart),
+        );
     for name in process.instance.container_name().into_iter().chain(process.instance.hostname()) {
         finding = finding.related_text(name, "another name of this service");
     }
