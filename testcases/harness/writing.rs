@@ -56,7 +56,7 @@ fn one_of_three(c: &mut Complaints) {
         c.equal("files", &vec!["server.properties".to_owned()], &left(&folder.join("a")));
     }
     locked(false);
-    let ran = run::run(&folder, &["--fix", "--unsafe-fixes"]);
+    let ran = run::run(&folder, &["--fix", "--unsafe-fixes", "--select", "KL501"]);
     c.has(&ran.err, &["Fixed 3 findings"]);
     c.check(read().iter().all(|text| text.contains("\nnum.partitions=1\n")), || format!("{:?}", read()));
 }

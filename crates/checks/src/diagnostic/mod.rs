@@ -64,14 +64,22 @@ impl Fix {
     pub(crate) fn replace_all<'t>(
         all: impl IntoIterator<Item = (Slice<'t>, impl std::fmt::Display)>,
     ) -> Option<Fix> {
-        let mut fixes = all.into_iter().map(|(old, new)| Fix::replace(old, new));
-        let mut whole = fixes.next()??;
-        for fix in fixes {
-            whole.edits.extend(fix?.edits);
+        let fixes: Vec<Fix> =
+            all.into_iter().map(|(old, new)| Fix::replace(old, new)).collect::<Option<_>>()?;
+        Fix::of(fixes.first()?.message.clone(), fixes.into_iter().flat_map(|fix| fix.edits))
+    }
+
+    /// An unsafe fix with each of `edits` once. There is none without edits, or if two differ in the same place.
+    pub(crate) fn of(message: String, edits: impl IntoIterator<Item = Edit>) -> Option<Fix> {
+        let (mut known, mut once) = (reading::hash::HashMap::default(), Vec::new());
+        for edit in edits {
+            match known.insert(edit.span, edit.replacement.clone()) {
+                None => once.push(edit),
+                Some(other) if other != edit.replacement => return None,
+                Some(_) => {}
+            }
         }
-        whole.edits.sort_by_key(|edit| edit.span);
-        whole.edits.dedup();
-        Some(whole)
+        (!once.is_empty()).then_some(Fix { safety: Safety::Unsafe, message, edits: once })
     }
 
     /// Proposes it as safe. It only stays so if no effective value of a node or client that starts changes.

@@ -186,17 +186,11 @@ impl<'m> Assignments<'m> {
 
     /// One fix for several nodes, which may share their lines.
     pub(super) fn fix_all(cx: &Context<'_>, all: &[Assignments<'_>]) -> Option<Fix> {
-        let mut edits = Vec::new();
-        for one in all {
-            edits.extend(one.edits(cx)?);
-        }
-        edits.sort_by_key(|edit| edit.span);
-        edits.dedup();
-        let is_apart = edits.iter().zip(edits.iter().skip(1)).all(|(a, b)| a.span != b.span);
+        let edits: Vec<Vec<Edit>> = all.iter().map(|one| one.edits(cx)).collect::<Option<_>>()?;
         let keys = all.iter().flat_map(|one| &one.values).map(|(key, _)| key.as_str());
         let mut seen = HashSet::default();
         let message = format!("set {}", join_names(&Vec::from_iter(keys.filter(|key| seen.insert(*key)))));
-        (is_apart && !edits.is_empty()).then_some(Fix { safety: Safety::Unsafe, message, edits })
+        Fix::of(message, edits.into_iter().flatten())
     }
 
     /// The fix that gives each of `nodes` the same number for `keys`.
