@@ -34,7 +34,7 @@ pub(super) enum Command {
     Check(Box<Check>),
     /// Show what a change of the files does to the running clusters, and how to roll it out
     Changes(Box<Changes>),
-    /// Show the clusters: their nodes, settings and connections, and how many nodes may fail
+    /// Show whether each cluster forms and what may fail, then its settings and connections
     Show(Box<Show>),
     /// Draw the clusters and their clients, with the findings marked
     Graph(Box<Graph>),
@@ -189,9 +189,12 @@ pub(super) struct Graph {
     #[command(flatten)]
     pub(super) reading: Reading,
 
-    /// Output format: a Mermaid diagram for Markdown, or an SVG file
-    #[arg(long, value_enum, default_value_t = GraphFormat::Mermaid, help_heading = "Output")]
-    pub(super) format: GraphFormat,
+    /// Output format: a Mermaid diagram for Markdown, or an SVG file [default: svg if FILE ends with .svg, else mermaid]
+    #[arg(long, value_enum, help_heading = "Output")]
+    pub(super) format: Option<GraphFormat>,
+    /// Write the picture to FILE instead of standard output
+    #[arg(short = 'o', long, value_name = "FILE", help_heading = "Output")]
+    pub(super) output_file: Option<String>,
 }
 
 #[derive(Debug, Subcommand)]
@@ -274,8 +277,8 @@ pub(super) struct Upgrade {
     pub(super) reading: Reading,
 
     /// Output format
-    #[arg(long, value_enum, default_value_t = UpgradeFormat::Text, help_heading = "Output")]
-    pub(super) format: UpgradeFormat,
+    #[arg(long, value_enum, default_value_t = TextOrJson::Text, help_heading = "Output")]
+    pub(super) format: TextOrJson,
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
     pub(super) color: Color,
@@ -293,6 +296,9 @@ pub(super) struct Lsp {
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct List {
+    /// Output format
+    #[arg(long, value_enum, default_value_t = TextOrJson::Text)]
+    pub(super) format: TextOrJson,
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
     pub(super) color: Color,
@@ -441,7 +447,7 @@ pub(super) enum GraphFormat {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum UpgradeFormat {
+pub(super) enum TextOrJson {
     Text,
     Json,
 }

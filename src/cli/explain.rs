@@ -97,7 +97,7 @@ pub(super) fn knows(name: &str) -> bool {
 /// The rule that `name` means.
 fn one_rule(name: &str) -> Option<Code> {
     let same = |known: &str| known.eq_ignore_ascii_case(name);
-    META.iter().find(|m| same(m.id) || same(m.name)).map(|m| m.code)
+    META.iter().find(|m| same(m.id) || same(m.name) || m.id.strip_prefix("KL") == Some(name)).map(|m| m.code)
 }
 
 /// One line, with what was probably meant.
@@ -138,6 +138,7 @@ mod tests {
     #[test]
     fn rules_go_by_code_and_name() {
         assert_eq!(one_rule("kl101"), Some(Code::KL101));
+        assert_eq!(one_rule("101"), Some(Code::KL101));
         assert_eq!(one_rule("Duplicate-Node-Id"), Some(Code::KL101));
         let error = |name| unknown(name).to_string();
         assert_eq!(

@@ -2,6 +2,7 @@
 
 use super::args::{Graph, GraphFormat, RuleArgs};
 use super::check::nothing_found;
+use super::write::{self, Change};
 use super::{Failure, Outcome, print, read};
 use crate::output::picture;
 use engine::settings::Detail;
@@ -13,8 +14,14 @@ pub(super) fn run(args: &Graph) -> Result<Outcome, Failure> {
     if report.node_count() + report.client_count() == 0 {
         return Ok(nothing_found(&input, &report));
     }
-    print(|out| match args.format {
-        GraphFormat::Mermaid => picture::mermaid(&report, out),
-        GraphFormat::Svg => picture::svg(&report, out),
-    })
+    let is_svg = args.output_file.as_ref().is_some_and(|file| file.to_ascii_lowercase().ends_with(".svg"));
+    let draw = match args.format.unwrap_or(if is_svg { GraphFormat::Svg } else { GraphFormat::Mermaid }) {
+        GraphFormat::Mermaid => picture::mermaid,
+        GraphFormat::Svg => picture::svg,
+    };
+    let Some(path) = &args.output_file else { return print(|out| draw(&report, out)) };
+    let mut new = Vec::new();
+    draw(&report, &mut new).map_err(|e| Failure(format!("cannot write the picture: {e}")))?;
+    write::files(&[Change { path, old: None, new: &new }])?;
+    Ok(Outcome::Clean)
 }

@@ -38,7 +38,7 @@ use clap::{CommandFactory as _, FromArgMatches as _};
 
 use crate::output::text::{Audience, tame};
 use crate::output::{self, rules};
-use args::{Args, Color, Command};
+use args::{Args, Color, Command, TextOrJson};
 use engine::diagnostic::Code;
 
 /// Why a command failed, in one line without a line end.
@@ -127,7 +127,10 @@ fn run(args: Args) -> Result<Outcome, Failure> {
         Some(Command::Explain(args)) => explain::run(&args),
         Some(Command::Upgrade(args)) => upgrade::run(&args),
         Some(Command::Lsp(args)) => lsp::run(args.render),
-        Some(Command::Rules(list)) => print(|out| rules::table(list.color.wanted(), out)),
+        Some(Command::Rules(list)) => print(|out| match list.format {
+            TextOrJson::Text => rules::table(list.color.wanted(), out),
+            TextOrJson::Json => rules::json(out),
+        }),
         Some(Command::Completions(args)) => {
             write::stdout(&completions::run(&args))?;
             Ok(Outcome::Clean)

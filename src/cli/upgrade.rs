@@ -1,6 +1,6 @@
 //! `kraftlint upgrade`: read, compare, write.
 
-use super::args::{RuleArgs, Upgrade, UpgradeFormat};
+use super::args::{RuleArgs, TextOrJson, Upgrade};
 use super::check::{nothing_found, options};
 use super::{Failure, Outcome, print, read, releases};
 use crate::output;
@@ -25,8 +25,8 @@ pub(super) fn run(args: &Upgrade) -> Result<Outcome, Failure> {
         )));
     }
     print(|out| match args.format {
-        UpgradeFormat::Json => output::upgrade_json(&upgrade, out),
-        UpgradeFormat::Text => output::upgrade::write(&upgrade, &options(args.color.wanted(), false), out),
+        TextOrJson::Json => output::upgrade_json(&upgrade, out),
+        TextOrJson::Text => output::upgrade::write(&upgrade, &options(args.color.wanted(), false), out),
     })?;
     Ok(if upgrade.fails() { Outcome::Findings } else { Outcome::Clean })
 }

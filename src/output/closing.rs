@@ -86,7 +86,7 @@ pub(crate) fn not_checked(report: &Report, width: usize) -> String {
 }
 
 /// `Found 1 error, 2 warnings in 5 places`. Good news only holds for its `scope`.
-fn found(faults: &[&Fault<'_>], scope: &str) -> String {
+pub(super) fn found(faults: &[&Fault<'_>], scope: &str) -> String {
     let of = |severity| {
         let same = || faults.iter().filter(move |f| f.first.severity == severity);
         let (n, places) = (same().count(), same().map(|f| 1 + f.others.len()).sum::<usize>());

@@ -135,7 +135,8 @@ impl<'v, 'r> Page<'v, 'r> {
             }
             lines.push(line);
         }
-        let more = fault.others.len() - lines.len() + fault.first.labels().skip(snippet::MOST_LABELS).count();
+        let drawn = super::drawn_labels(fault.first).take(snippet::MOST_LABELS).count();
+        let more = fault.others.len() - lines.len() + fault.first.labels().count() - drawn;
         if more > 0 {
             lines.push(format!("{}; `--format concise` lists all", count(more, "more place")));
         }

@@ -12,7 +12,7 @@ use super::{Views, plain, summary, text};
 use crate::upgrade::{self, Kind, Upgrade};
 use engine::diagnostic::{Diagnostic, Fix, Label, Meta, Safety, Severity, mask};
 use engine::kafka::version::VersionSet;
-use engine::report::{Client, Cluster, Connection, Evidence, Node, Report, Setting, Tolerance};
+use engine::report::{Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance};
 use reading::source::Span;
 
 /// The program's home page.
@@ -79,6 +79,8 @@ struct JsonCluster<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     tools: Option<Vec<JsonTool<'a>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    formation: Option<JsonFormation<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     tolerance: Option<JsonTolerance<'a>>,
 }
 
@@ -124,6 +126,20 @@ struct NodeVerdict {
     version: &'static str,
     starts: Option<bool>,
     config: &'static str,
+}
+
+#[derive(Serialize)]
+struct JsonFormation<'a> {
+    forms: &'static str,
+    summary: &'a str,
+    obstacles: Vec<JsonObstacle<'a>>,
+}
+
+#[derive(Serialize)]
+struct JsonObstacle<'a> {
+    code: &'static str,
+    severity: &'static str,
+    nodes: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -403,6 +419,7 @@ fn cluster<'a>(
                 .map(|t| JsonTool { name: &t.name, connections: connections(&t.connections, report) })
                 .collect()
         }),
+        formation: cluster.formation.as_ref().filter(|_| settings.is_some()).map(formation),
         tolerance: cluster.tolerance.as_ref().filter(|_| settings.is_some()).map(tolerance),
     }
 }
@@ -447,6 +464,19 @@ fn node<'a>(node: &'a Node, report: &'a Report, settings: Option<(bool, &Views<'
 /// A list of addresses, which may include a URL with a password.
 fn list(texts: Option<&[String]>) -> Option<Vec<Cow<'_, str>>> {
     texts.map(|texts| texts.iter().map(|text| mask::mask_lines(text)).collect())
+}
+
+fn formation(formation: &Formation) -> JsonFormation<'_> {
+    let obstacles = formation.obstacles.iter().map(|obstacle| JsonObstacle {
+        code: obstacle.code.id(),
+        severity: obstacle.severity.name(),
+        nodes: &obstacle.nodes,
+    });
+    JsonFormation {
+        forms: formation.forms.name(),
+        summary: &formation.summary,
+        obstacles: obstacles.collect(),
+    }
 }
 
 fn tolerance(tolerance: &Tolerance) -> JsonTolerance<'_> {

@@ -175,6 +175,7 @@ fn of_scope(scope: Scope, key: &str, page: &Page<'_>, out: &mut String) {
         }
         return;
     };
+    catalog::description(scope, key).into_iter().for_each(|text| page.line(out, 2, text));
     page.line(out, 2, &now(key, last));
     if let Some(change) = zookeeper {
         page.line(out, 2, &format!("Only used in ZooKeeper mode: {}.", change.why));
@@ -342,7 +343,8 @@ pub(crate) fn in_release(key: &str, releases: VersionSet) -> Option<String> {
     } else {
         String::new()
     };
-    Some(format!("{} (Kafka {}).{deprecated}", now(own, def), release.name()))
+    let does = catalog::description(scope, own).map(|text| format!("{text} ")).unwrap_or_default();
+    Some(format!("{does}{} (Kafka {}).{deprecated}", now(own, def), release.name()))
 }
 
 /// The link to its documentation for the newest of `releases`.

@@ -20,6 +20,7 @@ pub mod key;
 mod line_hash;
 pub mod log;
 mod markdown;
+mod marks;
 mod page;
 pub mod picture;
 pub(crate) mod plan;
@@ -34,6 +35,7 @@ mod steps;
 mod summary;
 pub mod text;
 pub mod upgrade;
+mod verdict;
 mod wrap;
 mod xml;
 
@@ -48,6 +50,7 @@ use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity};
 use engine::path_base::PathBase;
 use engine::report::Report;
 use line_hash::LineHashes;
+use reading::hash::HashSet;
 use reading::source::{File, FileId, Sources, Span};
 use text::is_control;
 
@@ -165,6 +168,15 @@ pub(crate) fn lines(diagnostic: &Diagnostic, others: impl IntoIterator<Item = St
         lines.push(plain(&diagnostic.help).into_owned());
     }
     lines.join("\n")
+}
+
+/// The labels of a finding that are drawn. Of many nodes that are only there for comparison, two are enough.
+fn drawn_labels(diagnostic: &Diagnostic) -> impl Iterator<Item = (&Label, bool)> {
+    let shown = if diagnostic.compared.len() > 4 { 2 } else { diagnostic.compared.len() };
+    let places = || diagnostic.compared.iter().map(|(_, place)| *place);
+    let mut left_out: HashSet<Span> = places().skip(shown).collect();
+    places().take(shown).for_each(|place| _ = left_out.remove(&place));
+    diagnostic.labels().filter(move |(label, _)| !left_out.contains(&label.span))
 }
 
 /// The files of a report, with what the outputs ask of them again and again.

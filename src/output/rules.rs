@@ -28,6 +28,24 @@ pub fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
     Ok(())
 }
 
+/// Writes the same list for machines.
+///
+/// # Errors
+/// If writing to `out` fails.
+pub fn json(out: &mut dyn io::Write) -> io::Result<()> {
+    let rules = META.iter().map(|meta| {
+        serde_json::json!({
+            "code": meta.id,
+            "name": meta.name,
+            "summary": meta.summary,
+            "severity": meta.severity.name(),
+            "effect": meta.effect.name(),
+            "fix": meta.fix.map(|safety| if safety == engine::diagnostic::Safety::Safe { "safe" } else { "unsafe" }),
+        })
+    });
+    super::text::json(&rules.collect::<Vec<_>>(), true, out)
+}
+
 /// Writes the page of `code`.
 ///
 /// # Errors

@@ -1,14 +1,17 @@
-//! What each node really runs with, and where that is set: the text of `kraftlint show`.
+//! Whether each cluster forms, what each node really runs with, and where that is set: the text of `kraftlint show`.
 
 use std::io;
 
+use super::marks::Marks;
 use super::text::{Audience, tamed};
-use super::{BOLD, DIM, Options, RESET, Views, plain};
-use engine::diagnostic::Severity;
-use engine::report::{Cluster, Connection, Evidence, Node, Report, Setting, Tolerance};
+use super::verdict::{self, Verdict};
+use super::{BOLD, DIM, Options, RESET, Views, paint, plain};
+use engine::report::{Connection, Evidence, Node, Obstacle, Report, Setting};
 use engine::rules::join_names;
-use reading::hash::HashMap;
-use reading::source::{FileId, Span};
+use reading::source::Span;
+
+/// The colour of good news.
+const GOOD: &str = "\x1b[1;32m";
 
 /// A longer value does not push the origins of the others to the right.
 const WIDEST: usize = 60;
@@ -24,25 +27,23 @@ pub fn write(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wr
 fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let (bold, dim, off) = if options.color { (BOLD, DIM, RESET) } else { ("", "", "") };
-    let faults = Faults::new(report);
+    let (marks, verdicts) = (Marks::new(report), verdict::all(report));
     let connections = |all: &[Connection], out: &mut dyn io::Write| {
         all.iter().try_for_each(|connection| {
             let (route, at) = (route(connection), place(&views, connection.span));
-            let codes = faults.at(report.sources.origin(connection.span)).join(", ");
-            let see = if codes.is_empty() { codes } else { format!("; {bold}see {codes}{off}") };
+            let mark = marks.at([connection.span]);
+            let see = mark.map(|mark| format!("; {bold}see {mark}{off}")).unwrap_or_default();
             writeln!(out, "    {}{see}   {dim}{at}{off}", plain(&route))
         })
     };
-    for (i, cluster) in report.clusters.iter().enumerate() {
+    for (i, (cluster, verdict)) in report.clusters.iter().zip(verdicts.iter()).enumerate() {
         if i > 0 {
             writeln!(out)?;
         }
-        writeln!(out, "{bold}{}{off}", heading(cluster))?;
+        writeln!(out, "{bold}{}{off}", plain(&verdict::title(cluster)))?;
+        verdict.iter().try_for_each(|verdict| write_verdict(verdict, options.color, out))?;
         for line in &cluster.evidence {
-            writeln!(out, "  {dim}{}{off}", plain(line))?;
-        }
-        for line in cluster.tolerance.iter().flat_map(tolerance) {
-            writeln!(out, "  {dim}{}{off}", plain(&line))?;
+            writeln!(out, "  {dim}why these nodes: {}{off}", plain(line))?;
         }
         for doubt in &cluster.doubts {
             let subject = doubt.subject.as_ref().map(|subject| format!(" ({subject})")).unwrap_or_default();
@@ -76,32 +77,18 @@ fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wri
     Ok(())
 }
 
-/// The places of errors and warnings, by file.
-struct Faults(HashMap<FileId, Vec<(Span, &'static str)>>);
-
-impl Faults {
-    fn new(report: &Report) -> Faults {
-        let mut places: HashMap<_, Vec<_>> = HashMap::default();
-        for finding in report.diagnostics.iter().filter(|d| d.severity > Severity::Info) {
-            for (label, _) in finding.labels() {
-                places.entry(label.span.file).or_default().push((label.span, finding.code.id()));
-            }
-        }
-        Faults(places)
+/// Whether the cluster forms, what keeps it from that, and what may fail.
+fn write_verdict(verdict: &Verdict<'_>, color: bool, out: &mut dyn io::Write) -> io::Result<()> {
+    let (on, off) = if color { (verdict.severity.map_or(GOOD, paint), RESET) } else { ("", "") };
+    writeln!(out, "  {on}{}{off}", plain(verdict.summary))?;
+    for Obstacle { code, severity, nodes } in verdict.obstacles {
+        let nodes = if nodes.is_empty() { String::new() } else { format!(": {}", join_names(nodes)) };
+        writeln!(out, "    {}[{}] {}{}", severity.name(), code.id(), code.name(), plain(&nodes))?;
     }
-
-    /// The codes of those that point to an address.
-    fn at(&self, address: Span) -> Vec<&'static str> {
-        let all = self.0.get(&address.file).into_iter().flatten();
-        let there = all.filter(|(span, _)| span.start < address.end && address.start < span.end);
-        let mut codes: Vec<_> = there.map(|(_, code)| *code).collect();
-        codes.sort_unstable();
-        codes.dedup();
-        codes
-    }
+    verdict.lines.iter().try_for_each(|line| writeln!(out, "  {}", plain(line)))
 }
 
-/// `asks kafka:9094 with SASL_SSL and PLAIN as ann, meets EXTERNAL of kafka (PLAINTEXT), is sent to localhost:19094`.
+/// `connects to kafka:9094 with SASL_SSL and PLAIN as ann, listener EXTERNAL of kafka (PLAINTEXT), then to localhost:19094`.
 pub(super) fn route(connection: &Connection) -> String {
     let part = |before: &str, text: Option<&str>, after: &str| {
         text.map_or_else(String::new, |text| format!("{before}{text}{after}"))
@@ -114,50 +101,15 @@ pub(super) fn route(connection: &Connection) -> String {
     let sent_to = Some(connection.sent_to.join(", ")).filter(|all| !all.is_empty());
     [
         part("", connection.purpose, ": "),
-        format!("asks {}", connection.asked),
+        format!("connects to {}", connection.asked),
         part(" with ", speaks, ""),
         part(" and ", connection.mechanism.as_deref().filter(|_| speaks.is_some()), ""),
         part(" as ", connection.user.as_deref(), ""),
-        part(", meets ", answer.as_deref(), ""),
+        part(", listener ", answer.as_deref(), ""),
         part(" (", connection.protocol.as_deref(), ")"),
-        part(", is sent to ", sent_to.as_deref(), ""),
+        part(", then to ", sent_to.as_deref(), ""),
     ]
     .concat()
-}
-
-/// What still works if nodes fail, a line for each number of them.
-pub(super) fn tolerance(of: &Tolerance) -> Vec<String> {
-    if of.nodes == 1 {
-        return vec!["a single node: if it fails, everything stops".to_owned()];
-    }
-    let down = |number: usize, all: usize, what: &str| match (number, all) {
-        (_, 1) => format!("if the only {what} fails"),
-        (0 | 1, _) => format!("if 1 of {all} {what}s fails"),
-        _ => format!("if {number} of {all} {what}s fail"),
-    };
-    let quorum = if of.controllers_may_fail == 0 { "stops" } else { "still works" };
-    let mut lines =
-        vec![format!("{}, the quorum {quorum}", down(of.controllers_may_fail, of.controllers, "controller"))];
-    let mut numbers: Vec<usize> = of.brokers_may_fail.iter().map(|m| m.number).collect();
-    numbers.sort_unstable();
-    numbers.dedup();
-    for number in numbers.into_iter().rev() {
-        let uses = of.brokers_may_fail.iter().filter(|m| m.number == number);
-        let uses: Vec<&str> = uses.map(|m| m.what.as_str()).collect();
-        let s = if matches!(uses.as_slice(), [only] if only.starts_with("topic ")) { "s" } else { "" };
-        let result = if number == 0 { format!("stop{s}, all or in part") } else { format!("still work{s}") };
-        let uses = join_names(&uses);
-        lines.push(format!("{}, {uses} {result}", down(number, of.brokers, "broker")));
-    }
-    lines
-}
-
-fn heading(cluster: &Cluster) -> String {
-    if cluster.nodes.is_empty() {
-        return "clients of clusters that are not here".to_owned();
-    }
-    let open = if cluster.lacks_nodes() { " (not all of its nodes are here)" } else { "" };
-    plain(&format!("cluster {}{open}", cluster.name)).into_owned()
 }
 
 pub(super) fn about(node: &Node) -> String {
@@ -238,7 +190,8 @@ mod tests {
     use super::super::tests::{find, two_hosts};
     use super::*;
     use engine::kafka::version::VersionSet;
-    use engine::report::Config;
+    use engine::report::{Cluster, Config};
+    use reading::source::FileId;
 
     #[test]
     fn origins_are_in_one_column() {
@@ -254,6 +207,7 @@ mod tests {
         report.clusters.push(Cluster {
             name: "hosts".into(),
             complete: false,
+            formation: None,
             tolerance: None,
             tools: vec![],
             doubts: vec![],

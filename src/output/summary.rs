@@ -31,7 +31,7 @@ pub fn summary(report: &Report) -> String {
 }
 
 /// `; not fully checked: chart/Chart.yaml`; nothing if all was read and there are nodes.
-fn not_checked(report: &Report) -> String {
+pub(super) fn not_checked(report: &Report) -> String {
     let mut out = String::new();
     if report.node_count() == 0 && report.diagnostics.iter().all(|d| d.severity == Severity::Info) {
         out.push_str("; no Kafka node was found, so no cluster was checked");
@@ -52,7 +52,7 @@ pub(super) fn noun(severity: Severity) -> &'static str {
 }
 
 /// What was read: files, clusters with their nodes, clients.
-fn checked(report: &Report) -> String {
+pub(super) fn checked(report: &Report) -> String {
     let mut out = count(files(report), "file");
     let clusters: Vec<_> = report.clusters.iter().filter(|c| !c.nodes.is_empty()).collect();
     if !clusters.is_empty() {

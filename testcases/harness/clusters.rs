@@ -8,8 +8,8 @@ use super::view::text;
 use super::{Complaints, docs, recorded, trial};
 use engine::diagnostic::Severity;
 use engine::kafka::version::VersionSet;
-use engine::report::Report;
-use engine::settings::Settings;
+use engine::report::{Forms, Report};
+use engine::settings::{Detail, Settings};
 use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 use serde_json::Value;
@@ -29,6 +29,7 @@ fn replay(case: &Value, complaints: &mut Complaints) {
     for (release, outcome) in case["outcomes"].as_object().unwrap() {
         let works = outcome["works"] == true;
         for (is_whole, report) in lint(case, release) {
+            verdict(&report, outcome, unseen, complaints);
             let errors = report.diagnostics.iter().any(|d| d.severity == Severity::Error);
             let fault = text(&case["fault"]);
             let wrong = match works {
@@ -43,6 +44,22 @@ fn replay(case: &Value, complaints: &mut Complaints) {
     }
 }
 
+/// What `show` says first agrees with what the nodes did.
+fn verdict(report: &Report, outcome: &Value, unseen: bool, complaints: &mut Complaints) {
+    let states = || outcome["nodes"].as_object().unwrap().values().map(text);
+    let all_ran = states().all(|state| matches!(state, "runs" | "switched off"));
+    let has_broker = outcome["clients"]["any client"] != "no broker runs";
+    for formation in report.clusters.iter().filter_map(|cluster| cluster.formation.as_ref()) {
+        let is_right = match formation.forms {
+            Forms::Yes => all_ran || unseen,
+            Forms::NotFully => !all_ran,
+            Forms::No => !has_broker,
+            Forms::Unknown => true,
+        };
+        complaints.check(is_right, || format!("{} But: {outcome}\n{}", formation.summary, list(report)));
+    }
+}
+
 /// As a user would run it, and also with `--one-cluster`, because all nodes are here.
 fn lint(case: &Value, release: &str) -> Vec<(bool, Report)> {
     let mut files = MemoryFiles::default();
@@ -52,7 +69,7 @@ fn lint(case: &Value, release: &str) -> Vec<(bool, Report)> {
     }
     let has =
         |part: &str| texts.iter().any(|(path, content)| path.contains(part) || text(content).contains(part));
-    let mut settings = Settings::new();
+    let mut settings = Settings { detail: Detail::Settings, ..Settings::new() };
     // Paths in scripts name the release of a machine.
     settings.kafka_version = (!has("/opt/kafka_")).then(|| VersionSet::parse(release));
     // The recorder writes in a transaction, which no file shows. In production, kraftlint assumes that somebody does.

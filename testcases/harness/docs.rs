@@ -23,6 +23,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("links lead somewhere in the repository", repository_links),
         ("every page is in the summary", summary),
         ("the README shows a finding of its example", readme_example),
+        ("the README shows the picture of its example", readme_picture),
         ("every key of kraftlint.toml is documented", keys),
         ("every command and option is documented", options),
         ("every format is documented", formats),
@@ -255,6 +256,19 @@ fn readme_example(c: &mut Complaints) {
     });
     let excerpt = format!("```text\n{place}    ...\n{}\n```\n", help.trim_end());
     generated("README.md", "example", &excerpt, c);
+}
+
+fn readme_picture(c: &mut Complaints) {
+    let drawn = run::run(&case::root(), &["graph", "--format", "svg", "examples/three-hosts"]).out;
+    let file = case::root().join("docs/src/three-hosts.svg");
+    if is_update() {
+        fs::write(&file, &drawn).unwrap();
+    }
+    let is_current =
+        fs::read_to_string(&file).is_ok_and(|old| old.replace("\r\n", "\n") == drawn.replace("\r\n", "\n"));
+    c.check(is_current, || {
+        "docs/src/three-hosts.svg is out of date; UPDATE_DOCS=1 cargo test rewrites it".to_owned()
+    });
 }
 
 fn summary(c: &mut Complaints) {

@@ -41,6 +41,7 @@ mod tolerance;
 mod transformations;
 mod unread;
 mod unrelated;
+mod verdict_first;
 mod verdicts;
 mod view;
 mod writing;
@@ -65,6 +66,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(shell::trials());
     trials.extend(storage::trials());
     trials.extend(tolerance::trials());
+    trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());
     let subjects = subject::all(&cases, &pages);
     trials.extend(order::trials(&subjects));

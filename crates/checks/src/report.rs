@@ -90,7 +90,9 @@ pub struct Cluster {
     pub clients: Vec<Client>,
     /// The scripts and containers that run a tool against it. Only for `show`.
     pub tools: Vec<Tool>,
-    /// How many nodes may fail; `None` if not all of them are known. Only for `show`.
+    /// Whether it forms; `None` if it has no nodes. Only for `show`.
+    pub formation: Option<Formation>,
+    /// How many nodes may fail once it has formed; `None` if not all of them are known. Only for `show`.
     pub tolerance: Option<Tolerance>,
     /// Why the deployments of its nodes and clients may differ from the files, in the order of their places. Only for `show`.
     pub doubts: Vec<Doubt>,
@@ -110,6 +112,55 @@ pub struct Tool {
     pub name: String,
     /// Its connections, each of them once.
     pub connections: Vec<Connection>,
+}
+
+/// Whether the nodes of a cluster start and find each other, and what keeps them from it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Formation {
+    /// The answer.
+    pub forms: Forms,
+    /// The same in one sentence, with the reason.
+    pub summary: String,
+    /// The number of voters, if it is known.
+    pub voters: Option<usize>,
+    /// Errors first. They include those that the user ignores.
+    pub obstacles: Vec<Obstacle>,
+}
+
+/// Does a cluster form?
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Forms {
+    /// Nothing in the files keeps a node out.
+    Yes,
+    /// At least one node stays out. The others may form a cluster.
+    NotFully,
+    /// It gets no quorum, or no broker.
+    No,
+    /// A warning speaks against it, or the files do not show enough.
+    Unknown,
+}
+
+impl Forms {
+    /// The name used in JSON.
+    pub fn name(self) -> &'static str {
+        match self {
+            Forms::Yes => "yes",
+            Forms::NotFully => "not-fully",
+            Forms::No => "no",
+            Forms::Unknown => "unknown",
+        }
+    }
+}
+
+/// The findings of one rule that keep nodes from starting or from joining.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Obstacle {
+    /// The rule.
+    pub code: Code,
+    /// An error is certain, a warning is not.
+    pub severity: Severity,
+    /// The nodes that are at fault.
+    pub nodes: Vec<String>,
 }
 
 /// How many nodes of a cluster may fail before something stops.
@@ -263,7 +314,7 @@ pub struct Client {
     pub connections: Vec<Connection>,
 }
 
-/// An address that a client or node asks, and what it meets there.
+/// An address to which a client or node connects, and what answers there.
 #[derive(Debug, Clone)]
 pub struct Connection {
     /// The address.

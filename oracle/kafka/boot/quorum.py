@@ -1,10 +1,19 @@
-"""Dynamic quorums whose first voters are named when the storage is formatted."""
+"""Ids that do not fit together, and dynamic quorums whose first voters are named when the storage is formatted."""
 
-from case import Case
+from case import CLUSTER_ID, Case
 from login import DYNAMIC, INITIAL, formatted
-from shapes import three
+from shapes import pair, three
+
+FORMAT = "kafka-storage.sh format -t {} -c server.properties\n"
 
 CASES = [
+    Case(
+        "cluster-id-differs",
+        "the broker is formatted with another cluster id than its controller",
+        pair() | {"kafka-a/format.sh": FORMAT.format(CLUSTER_ID), "kafka-b/format.sh": FORMAT.format("x" + CLUSTER_ID[1:])},
+        "KL130 kafka-b/format.sh",
+        releases=("3.9.2",),
+    ),
     Case("initial-controllers", "all three are formatted with the same list", formatted(three(DYNAMIC), INITIAL)),
     Case(
         "initial-controllers-broker-port",

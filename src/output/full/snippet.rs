@@ -14,7 +14,7 @@ use miette::{
 };
 
 use super::super::wrap::{TAB, columns, wrap};
-use super::super::{Options, View, Views, is_control, plain};
+use super::super::{Options, View, Views, drawn_labels, is_control, plain};
 use engine::diagnostic::{Diagnostic, Severity};
 use reading::source::FileId;
 
@@ -118,7 +118,7 @@ impl Snippet {
         // The primary label's file first, then the others as the labels name them.
         let mut files: Vec<(FileId, BTreeMap<usize, Vec<Mark>>)> = Vec::new();
         for (label, primary) in
-            d.labels().take(MOST_LABELS).filter(|(label, _)| !views.sources.is_whole_file(label.span))
+            drawn_labels(d).take(MOST_LABELS).filter(|(label, _)| !views.sources.is_whole_file(label.span))
         {
             let Some(view) = views.get(label.span.file) else { continue };
             let (line, column) = view.position(label.span.start);

@@ -1,26 +1,31 @@
-//! One page for people who did not run the program: a picture of each cluster, the findings with their source lines, and what each node runs
-//! with. It needs no network and runs no scripts. Its markup is also valid XML, so that tests can read it.
+//! One page for people who did not run the program: for each cluster its verdict, a picture, the findings with their source lines, and what
+//! each node runs with. It needs no network and runs no scripts. Its markup is also valid XML, so that tests can read it.
 
 mod source;
 
+use std::cmp::Reverse;
 use std::io;
 
+use super::closing::found;
 use super::full::sections::{Fault, Section, sections};
-use super::json::url;
-use super::picture::{self, Drawing, Kind, Picture};
-use super::summary::{noun, summary};
-use super::xml::{escape, text};
-use super::{Views, show};
+use super::picture::{self, Picture, Size};
+use super::summary::{checked, left_out, not_checked, noun};
+use super::verdict::{self, Verdict};
+use super::xml::text;
+use super::{Views, capital, show};
 use crate::output::text::{Audience, tamed};
-use engine::cluster::{ClusterRef, Ref as _};
+use engine::cluster::Ref as _;
 use engine::diagnostic::Severity;
-use engine::report::{Client, Cluster, Node, Report};
+use engine::report::{Client, Cluster, Node, Obstacle, Report};
+use engine::rules::join_names;
+use reading::hash::{HashMap, HashSet};
 
-/// Pictures have one column where the page is narrower than this; see `page.css`.
 const HEAD: &str = concat!(
     "<meta charset=\"utf-8\"/>\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n",
     "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src 'unsafe-inline'\"/>\n",
 );
+
+const OTHER_FILES: &str = "Files of no cluster, or of several";
 
 /// Other places of a fault that are listed.
 const MOST_PLACES: usize = 20;
@@ -34,91 +39,76 @@ struct Page<'r> {
     views: Views<'r>,
 }
 
+/// What the page has about one cluster.
+struct Part<'p> {
+    id: usize,
+    cluster: &'p Cluster,
+    verdict: Option<&'p Verdict<'p>>,
+    picture: &'p Picture,
+    faults: &'p [Fault<'p>],
+}
+
+impl Part<'_> {
+    /// The class of what shows its verdict.
+    fn tone(&self) -> &'static str {
+        self.verdict.map_or("hint", |verdict| verdict.severity.map_or("good", noun))
+    }
+}
+
 impl Page<'_> {
     fn write(&self, out: &mut dyn io::Write) -> io::Result<()> {
-        let summary = text(&summary(self.report));
-        writeln!(
-            out,
-            "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n{HEAD}<title>kraftlint: {summary}</title>"
-        )?;
-        writeln!(out, "<style>\n{}{}</style>\n</head>\n<body>", include_str!("page.css"), Drawing::style())?;
-        writeln!(out, "<header>\n<h1>kraftlint</h1>\n<p>{summary}</p>\n</header>\n<main>")?;
-        let mut sections = sections(self.report, true);
-        let mut clusters: Vec<_> = self.report.clusters.entries().collect();
-        // Those with the worst findings first.
-        let rank = |at: ClusterRef| sections.iter().position(|s| s.cluster == Some(at)).unwrap_or(usize::MAX);
-        clusters.sort_by_key(|(at, _)| rank(*at));
-        self.contents(&clusters, &sections, out)?;
-        if let Some(at) = sections.iter().position(|section| section.cluster.is_none()) {
-            writeln!(out, "<section>\n<h2>Files of no cluster, or of several</h2>")?;
-            self.findings(&sections.remove(at).faults, out)?;
+        let report = self.report;
+        let (sections, verdicts, pictures) =
+            (sections(report, true), verdict::all(report), picture::all(report));
+        let faults: HashMap<_, _> = sections.iter().map(|s| (s.cluster, s.faults.as_slice())).collect();
+        let parts = report.clusters.entries().zip(verdicts.iter()).zip(&pictures);
+        let parts = parts.map(|(((at, cluster), verdict), picture)| {
+            let faults = faults.get(&Some(at)).copied().unwrap_or_default();
+            Part { id: at.position(), cluster, verdict: verdict.as_ref(), picture, faults }
+        });
+        let mut parts: Vec<Part<'_>> = parts.collect();
+        parts.sort_by_key(|part| {
+            let verdict = part.verdict.and_then(|verdict| verdict.severity).filter(|s| *s > Severity::Info);
+            Reverse((verdict, part.faults.first().map(|fault| fault.first.severity)))
+        });
+
+        self.head(&sections, out)?;
+        let others = faults.get(&None);
+        contents(&parts, others.copied(), out)?;
+        parts.iter().try_for_each(|part| self.cluster(part, out))?;
+        if let Some(faults) = others {
+            writeln!(out, "<section id=\"other\">\n<h2>{OTHER_FILES}</h2>")?;
+            self.findings("other", faults, out)?;
             writeln!(out, "</section>")?;
         }
-        for (at, cluster) in clusters {
-            let section = sections.iter().find(|section| section.cluster == Some(at));
-            self.cluster(at, cluster, section.map_or(&[], |section| &section.faults), out)?;
-        }
+        writeln!(out, "<p class=\"dim\">Checked {}</p>", text(&checked(report)))?;
         writeln!(out, "</main>\n</body>\n</html>")
     }
 
-    /// Links to the clusters, if there are several.
-    fn contents(
-        &self,
-        clusters: &[(ClusterRef, &Cluster)],
-        sections: &[Section<'_>],
-        out: &mut dyn io::Write,
-    ) -> io::Result<()> {
-        if clusters.len() < 2 {
-            return Ok(());
-        }
-        writeln!(out, "<ul>")?;
-        for (at, cluster) in clusters {
-            let faults = sections.iter().filter(|s| s.cluster == Some(*at)).flat_map(|s| &s.faults);
-            let severities: Vec<Severity> = faults.map(|fault| fault.first.severity).collect();
-            let count = |severity: Severity| {
-                let number = severities.iter().filter(|s| **s == severity).count();
-                (number > 0).then(|| super::count(number, noun(severity)))
-            };
-            let counts: Vec<String> =
-                [Severity::Error, Severity::Warning].into_iter().filter_map(count).collect();
-            let (id, title) = (at.position(), text(&picture::title(cluster)));
-            writeln!(
-                out,
-                "<li><a href=\"#c{id}\">{title}</a> <span class=\"dim\">{}</span></li>",
-                counts.join(", ")
-            )?;
-        }
-        writeln!(out, "</ul>")
+    fn head(&self, sections: &[Section<'_>], out: &mut dyn io::Write) -> io::Result<()> {
+        let faults: Vec<&Fault<'_>> = sections.iter().flat_map(|section| &section.faults).collect();
+        let found =
+            text(&format!("{}{}{}", found(&faults, ""), left_out(self.report), not_checked(self.report)));
+        writeln!(
+            out,
+            "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n{HEAD}<title>kraftlint: {found}</title>"
+        )?;
+        writeln!(out, "<style>\n{}{}</style>\n</head>\n<body>", include_str!("page.css"), picture::STYLE)?;
+        writeln!(out, "<header>\n<h1>kraftlint</h1>\n<p>{found}</p>\n</header>\n<main>")
     }
 
-    fn cluster(
-        &self,
-        at: ClusterRef,
-        cluster: &Cluster,
-        faults: &[Fault<'_>],
-        out: &mut dyn io::Write,
-    ) -> io::Result<()> {
-        let picture = Picture::of(cluster, self.report, &self.views);
-        writeln!(out, "<section id=\"c{}\">\n<h2>{}</h2>", at.position(), text(&picture.title))?;
-        let anchor = |name: &str| {
-            let names = cluster.nodes.iter().map(|n| &n.name).chain(cluster.clients.iter().map(|c| &c.name));
-            names.into_iter().position(|known| known == name).map(|i| format!("c{}-{i}", at.position()))
-        };
-        let link = |card: &super::picture::Card| {
-            (card.kind != Kind::MissingVoter).then(|| anchor(&card.name)).flatten().map(|id| format!("#{id}"))
-        };
-        writeln!(out, "<div class=\"drawing\">")?;
-        Drawing { columns: None, link: &link }.write(&picture, "wide", out)?;
-        Drawing { columns: Some(1), link: &link }.write(&picture, "narrow", out)?;
-        writeln!(out, "</div>")?;
-        let tolerance: Vec<String> = cluster.tolerance.iter().flat_map(show::tolerance).collect();
-        if !tolerance.is_empty() {
-            writeln!(out, "<h3>If nodes fail</h3>\n<ul>")?;
-            tolerance.iter().try_for_each(|line| writeln!(out, "<li>{}</li>", text(line)))?;
-            writeln!(out, "</ul>")?;
-        }
+    fn cluster(&self, part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+        let Part { id, cluster, picture, faults, .. } = part;
+        writeln!(out, "<section id=\"c{id}\">\n<h2>{}</h2>", text(&capital(&picture.title)))?;
+        write_verdict(part, out)?;
+        let names = cluster.nodes.iter().map(|n| &n.name).chain(cluster.clients.iter().map(|c| &c.name));
+        let places: HashMap<&str, usize> = names.map(String::as_str).zip(0..).collect();
+        let anchor = |name: &str| places.get(name).map(|i| format!("c{id}-{i}"));
+        let link = |name: &str| anchor(name).map(|anchor| format!("#{anchor}"));
+        picture::inline(picture, Size::Wide, &link, out)?;
+        picture::inline(picture, Size::Narrow, &link, out)?;
         writeln!(out, "<h3>Findings</h3>")?;
-        self.findings(faults, out)?;
+        self.findings(&format!("c{id}"), faults, out)?;
         if !cluster.nodes.is_empty() {
             writeln!(out, "<h3>Settings of each node</h3>")?;
         }
@@ -132,25 +122,33 @@ impl Page<'_> {
     }
 
     /// Errors and warnings, then the hints, which are folded.
-    fn findings(&self, faults: &[Fault<'_>], out: &mut dyn io::Write) -> io::Result<()> {
+    fn findings(&self, section: &str, faults: &[Fault<'_>], out: &mut dyn io::Write) -> io::Result<()> {
         let (hints, others): (Vec<_>, Vec<_>) =
             faults.iter().partition(|f| f.first.severity == Severity::Info);
         if others.is_empty() {
             writeln!(out, "<p>No errors and no warnings.</p>")?;
         }
-        others.into_iter().try_for_each(|fault| self.fault(fault, out))?;
+        let mut seen = HashSet::default();
+        let mut write = |fault: &Fault<'_>, out: &mut dyn io::Write| {
+            // The verdict links to the first finding of a rule.
+            let code = fault.first.code;
+            let id =
+                if seen.insert(code) { format!(" id=\"{section}-{}\"", code.id()) } else { String::new() };
+            self.fault(fault, &id, out)
+        };
+        others.into_iter().try_for_each(|fault| write(fault, out))?;
         if !hints.is_empty() {
             writeln!(out, "<details>\n<summary>{}</summary>", super::count(hints.len(), "hint"))?;
-            hints.into_iter().try_for_each(|fault| self.fault(fault, out))?;
+            hints.into_iter().try_for_each(|fault| write(fault, out))?;
             writeln!(out, "</details>")?;
         }
         Ok(())
     }
 
-    fn fault(&self, fault: &Fault<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    fn fault(&self, fault: &Fault<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
         let d = fault.first;
-        let (severity, url) = (noun(d.severity), url(d.code.meta()));
-        writeln!(out, "<article class=\"{severity}\">\n<h4><b>{severity}</b> {}</h4>", text(&d.message))?;
+        let severity = noun(d.severity);
+        writeln!(out, "<article class=\"{severity}\"{id}>\n<h4><b>{severity}</b> {}</h4>", text(&d.message))?;
         source::write(d, &self.views, out)?;
         if !fault.others.is_empty() {
             let places =
@@ -166,8 +164,8 @@ impl Page<'_> {
         if !d.help.is_empty() {
             writeln!(out, "<p>{}</p>", text(&d.help))?;
         }
-        let rule = format!("{} {}", d.code.id(), text(d.rule_name()));
-        writeln!(out, "<p class=\"dim\"><a href=\"{}\">{rule}</a></p>\n</article>", escape(&url))
+        let (code, name) = (d.code.id(), text(d.rule_name()));
+        writeln!(out, "<p class=\"dim\">{code} {name}: <code>kraftlint explain {code}</code></p>\n</article>")
     }
 
     fn node(&self, id: &str, node: &Node, out: &mut dyn io::Write) -> io::Result<()> {
@@ -209,4 +207,38 @@ impl Page<'_> {
         }
         writeln!(out, "</ul>\n</details>")
     }
+}
+
+/// The verdict on each cluster with a link to it, if the page has several parts.
+fn contents(parts: &[Part<'_>], others: Option<&[Fault<'_>]>, out: &mut dyn io::Write) -> io::Result<()> {
+    if parts.len() + usize::from(others.is_some()) < 2 {
+        return Ok(());
+    }
+    let counts = |faults: &[Fault<'_>]| found(&faults.iter().collect::<Vec<_>>(), "");
+    writeln!(out, "<ul class=\"contents\">")?;
+    for part in parts {
+        let (id, tone, title) = (part.id, part.tone(), text(&capital(&part.picture.title)));
+        let verdict = part.verdict.map(|verdict| text(verdict.summary)).unwrap_or_default();
+        write!(out, "<li class=\"{tone}\"><a href=\"#c{id}\">{title}</a> <b>{verdict}</b> ")?;
+        writeln!(out, "<span class=\"dim\">{}</span></li>", counts(part.faults))?;
+    }
+    if let Some(counts) = others.map(counts) {
+        writeln!(out, "<li><a href=\"#other\">{OTHER_FILES}</a> <span class=\"dim\">{counts}</span></li>")?;
+    }
+    writeln!(out, "</ul>")
+}
+
+fn write_verdict(part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+    let Some(verdict) = part.verdict else { return Ok(()) };
+    writeln!(out, "<div class=\"verdict {}\">\n<p><b>{}</b></p>\n<ul>", part.tone(), text(verdict.summary))?;
+    for Obstacle { code, nodes, .. } in verdict.obstacles {
+        let mut rule = format!("{} {}", code.id(), code.name());
+        if part.faults.iter().any(|fault| fault.first.code == *code) {
+            rule = format!("<a href=\"#c{}-{}\">{rule}</a>", part.id, code.id());
+        }
+        let nodes = if nodes.is_empty() { String::new() } else { format!(": {}", text(&join_names(nodes))) };
+        writeln!(out, "<li>{rule}{nodes}</li>")?;
+    }
+    verdict.lines.iter().try_for_each(|line| writeln!(out, "<li>{}</li>", text(line)))?;
+    writeln!(out, "</ul>\n</div>")
 }

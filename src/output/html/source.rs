@@ -4,7 +4,7 @@ use std::io;
 use std::ops::Range;
 
 use super::text;
-use crate::output::{View, Views};
+use crate::output::{View, Views, drawn_labels};
 use engine::diagnostic::{Diagnostic, Label, mask};
 
 /// Labels beyond these are counted.
@@ -14,7 +14,7 @@ const MOST_LABELS: usize = 8;
 const LONGEST: usize = 160;
 
 pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-    for (label, is_first) in d.labels().take(MOST_LABELS) {
+    for (label, is_first) in drawn_labels(d).take(MOST_LABELS) {
         let Some(view) = views.get(label.span.file) else { continue };
         let place = text(&views.place(label.span));
         let what =
@@ -25,7 +25,7 @@ pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) 
             lines(view, d, label, is_first)
         )?;
     }
-    match d.related.len().saturating_sub(MOST_LABELS - 1) {
+    match d.labels().count() - drawn_labels(d).take(MOST_LABELS).count() {
         0 => Ok(()),
         more => writeln!(out, "<p class=\"dim\">and {}</p>", crate::output::count(more, "more place")),
     }

@@ -1,30 +1,71 @@
-//! Places the cards of a picture: rows of clients, brokers and controllers, from top to bottom. Links run in the gaps between them, so
-//! that they never cross a card.
+//! Places the cards of a picture in bands from top to bottom: clients, brokers and the quorum. All bands have the same columns, and lines
+//! run in the gaps between rows and columns, so that they never cross a card.
 
-use super::{Kind, Picture};
+use std::ops::Range;
 
-pub(super) const CARD: i32 = 236;
-const LINE: i32 = 16;
-/// Between two columns: room for links and the frame of a host.
-const GAP: i32 = 48;
-/// From a card to the frame of its host, at the side and at the top, where its name is.
-pub(super) const FRAME: i32 = 18;
-const FRAME_TOP: i32 = 26;
-/// Between two links.
-const LANE: i32 = 6;
-/// More links share the lanes.
-const LANES: usize = 8;
-/// A host with more nodes gets rows of its own.
-const TALLEST: usize = 3;
+use super::{Card, Kind, Picture};
 
+/// From the border of a card to its text, and from one line of it to the next.
+pub(super) const PADDING: i32 = 8;
+pub(super) const LINE: i32 = 15;
+/// Between two columns, and from the cards to the border of their band.
+pub(super) const GAP: i32 = 20;
+/// Between two rows, and between two with a line.
+const ROW_GAP: i32 = 12;
+const LINE_GAP: i32 = 24;
+/// Above the first row of a band, for its name.
+const HEAD: i32 = 32;
+const BAND_GAP: i32 = 20;
+/// The lines of a client run in one of a few lanes, this far from each other.
+const LANES: usize = 3;
+const LANE: i32 = 4;
+
+/// For which screen a picture is.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(in crate::output) enum Size {
+    /// Cards say everything.
+    Wide,
+    /// For a phone: cards only say who they are, and what is wrong.
+    Narrow,
+}
+
+impl Size {
+    /// The most that a picture and a card may measure.
+    fn widest(self) -> (i32, i32) {
+        match self {
+            Size::Wide => (1120, 340),
+            Size::Narrow => (390, 165),
+        }
+    }
+
+    /// What a card says between its title and its mark.
+    pub(super) fn lines(self, card: &Card) -> &[String] {
+        match self {
+            Size::Wide => &card.lines,
+            Size::Narrow => std::slice::from_ref(&card.brief),
+        }
+    }
+}
+
+/// The corners of a line.
+pub(super) type Line = Vec<(i32, i32)>;
+
+#[derive(Default)]
 pub(super) struct Layout {
     pub(super) width: i32,
     pub(super) height: i32,
     /// One for each card.
     pub(super) cards: Vec<Rect>,
-    pub(super) frames: Vec<(String, Rect)>,
-    /// The corners of each link.
-    pub(super) links: Vec<Vec<(i32, i32)>>,
+    /// With the kind of their first card.
+    pub(super) bands: Vec<(Kind, Rect)>,
+    /// One for each link.
+    pub(super) links: Vec<Line>,
+    /// The line that joins the controllers.
+    pub(super) bus: Vec<Line>,
+    /// From each card of the quorum, by its index, to that line.
+    pub(super) stubs: Vec<(usize, Line)>,
+    /// From the brokers to the quorum.
+    pub(super) registration: Option<Line>,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -35,199 +76,197 @@ pub(super) struct Rect {
     pub(super) height: i32,
 }
 
-/// Cards one below the other.
-type Cell = Vec<usize>;
+impl Rect {
+    fn middle(self) -> i32 {
+        self.x + self.width / 2
+    }
 
-struct Host {
-    name: Option<String>,
-    cards: Vec<usize>,
+    fn bottom(self) -> i32 {
+        self.y + self.height
+    }
 }
 
-pub(super) fn layout(picture: &Picture, columns: usize) -> Layout {
-    let (rows, hosts) = rows(picture, columns.max(1));
-    let row_of =
-        |card: usize| rows.iter().position(|row| row.iter().flatten().any(|c| *c == card)).unwrap_or(0);
-    // Each link uses the gap below its client, and the one above its node.
-    let mut used = vec![0; rows.len() + 1];
-    let mut lane = |gap: usize| {
-        let used = used.get_mut(gap).map(|used| std::mem::replace(used, *used + 1));
-        i32::try_from(used.unwrap_or(0) % LANES).unwrap_or(0) * LANE
+/// About how wide `text` is in a font of `pixels`. No font is at hand, so this errs on the wide side.
+pub(super) fn text_width(text: &str, pixels: i32) -> i32 {
+    let percent = |c: char| match c {
+        'i' | 'j' | 'l' | '.' | ',' | ':' | '/' | '(' | ')' | ' ' | '-' => 35,
+        'f' | 'r' | 't' | 'I' => 42,
+        'm' | 'w' | 'M' | 'W' | '@' => 98,
+        'A'..='Z' => 70,
+        c if c.is_ascii() => 64,
+        _ => 100,
     };
-    let routes: Vec<_> = picture
-        .links
-        .iter()
-        .map(|link| {
-            let (below, above) = (row_of(link.from) + 1, row_of(link.to));
-            let first = lane(below);
-            (below, above, first, if above == below { first } else { lane(above) })
-        })
-        .collect();
-    let margin =
-        if routes.iter().any(|(below, above, ..)| below != above) { GAP + LANE * 8 } else { GAP / 2 };
-    let (mut y, mut tops, mut cards) = (0, Vec::new(), vec![Rect::default(); picture.cards.len()]);
-    for (row, used) in rows.iter().zip(&used) {
-        tops.push(y + 10);
-        let has_name = row
-            .iter()
-            .flatten()
-            .any(|c| hosts.iter().any(|h| h.name.is_some() && h.cards.first() == Some(c)));
-        let frame = if has_name { FRAME_TOP } else { 0 };
-        y += 20 + LANE * i32::try_from((*used).min(LANES)).unwrap_or(0) + frame;
-        let mut lowest = y;
-        let mut x = margin;
-        for cell in row {
-            let mut top = y;
-            for card in cell {
-                let lines = picture.cards.get(*card).map_or(0, |card| card.lines.len());
-                let height = 34 + LINE * i32::try_from(lines).unwrap_or(0);
-                if let Some(place) = cards.get_mut(*card) {
-                    *place = Rect { x, y: top, width: CARD, height };
-                }
-                top += height + FRAME / 2;
-            }
-            lowest = lowest.max(top);
-            x += CARD + GAP;
-        }
-        y = lowest;
-    }
-    let widest = rows.iter().map(Vec::len).max().unwrap_or(0);
-    let width = margin + (CARD + GAP) * i32::try_from(widest).unwrap_or(0);
-    let place = |card: usize| cards.get(card).copied().unwrap_or_default();
-    let top = |gap: usize| tops.get(gap).copied().unwrap_or(0);
-    let links =
-        picture.links.iter().zip(routes).enumerate().map(|(i, (link, (below, above, first, last)))| {
-            let (from, to) = (place(link.from), place(link.to));
-            let (start, entry) = (from.x + from.width / 2 + first, to.x - 8 - last / 4);
-            let (out, into) = (top(below) + first, top(above) + last);
-            let mut corners = vec![(start, from.y + from.height), (start, out)];
-            if below != above {
-                let side = margin - GAP + FRAME - LANE * i32::try_from(i % LANES).unwrap_or(0);
-                corners.extend([(side, out), (side, into)]);
-            }
-            corners.extend([(entry, into), (entry, to.y + 18), (to.x, to.y + 18)]);
-            corners
-        });
-    let frames =
-        hosts.into_iter().filter_map(|host| Some((host.name?, frame(host.cards.into_iter().map(place))?)));
-    Layout { width, height: y + FRAME, links: links.collect(), frames: frames.collect(), cards }
+    text.chars().map(percent).fold(0, i32::saturating_add).saturating_mul(pixels) / 100
 }
 
-fn frame(cards: impl Iterator<Item = Rect>) -> Option<Rect> {
-    let around = cards.reduce(|a, b| {
-        let (x, y) = (a.x.min(b.x), a.y.min(b.y));
-        let (right, bottom) = ((a.x + a.width).max(b.x + b.width), (a.y + a.height).max(b.y + b.height));
-        Rect { x, y, width: right - x, height: bottom - y }
-    })?;
-    Some(Rect {
-        x: around.x - FRAME,
-        y: around.y - FRAME_TOP,
-        width: around.width + FRAME + FRAME / 2,
-        height: around.height + FRAME_TOP + FRAME / 2,
-    })
+/// Font sizes, as in `picture.css`; bold text counts as larger.
+pub(super) const TITLE_FONT: i32 = 15;
+pub(super) const LINE_FONT: i32 = 11;
+pub(super) const MARK_FONT: i32 = 12;
+
+fn int(n: usize) -> i32 {
+    i32::try_from(n).unwrap_or(0)
 }
 
-/// The rows, and the hosts with their cards. A host is in one column, or has rows of its own.
-fn rows(picture: &Picture, columns: usize) -> (Vec<Vec<Cell>>, Vec<Host>) {
-    let mut hosts: Vec<Host> = Vec::new();
-    for (i, card) in picture.cards.iter().enumerate() {
-        match hosts.iter_mut().find(|host| card.host.is_some() && host.name == card.host) {
-            Some(host) => host.cards.push(i),
-            None => hosts.push(Host { name: card.host.clone(), cards: vec![i] }),
+pub(super) fn layout(picture: &Picture, size: Size) -> Layout {
+    let bands = bands(picture);
+    let (columns, card_width) = columns(picture, &bands, size);
+    let width = GAP + (card_width + GAP) * int(columns);
+    let mut layout = Layout { width, ..Layout::default() };
+    let mut y = 0;
+    for band in bands {
+        let cards = picture.cards.get(band.clone()).unwrap_or_default();
+        let kind = cards.first().map(|card| card.kind).unwrap_or_default();
+        let top = y;
+        y += HEAD + picture.shared(kind).map_or(0, |_| LINE);
+        for row in cards.chunks(columns) {
+            let lines =
+                row.iter().map(|card| size.lines(card).len() + usize::from(card.mark.is_some())).max();
+            let height = 30 + LINE * int(lines.unwrap_or(0));
+            let place =
+                |column| Rect { x: GAP + (card_width + GAP) * int(column), y, width: card_width, height };
+            layout.cards.extend((0..row.len()).map(place));
+            y += height + if kind == Kind::Broker { ROW_GAP } else { LINE_GAP };
         }
-    }
-    let kind = |card: &usize| picture.cards.get(*card).map(|card| card.kind);
-    let mut rows: Vec<Vec<Cell>> = Vec::new();
-    let mut last: Option<Kind> = None;
-    for host in &hosts {
-        let is_wide = host.cards.len() > TALLEST;
-        let cells: Vec<Cell> =
-            if is_wide { host.cards.iter().map(|c| vec![*c]).collect() } else { vec![host.cards.clone()] };
-        for (i, cell) in cells.into_iter().enumerate() {
-            let now = cell.first().and_then(kind);
-            let is_new = now != last || is_wide && i == 0;
-            match rows.last_mut().filter(|row| !is_new && row.len() < columns) {
-                Some(row) => row.push(cell),
-                None => rows.push(vec![cell]),
+        if kind.is_in_quorum() {
+            if let Some((Kind::Broker, brokers)) = layout.bands.last() {
+                let x = GAP + card_width / 2;
+                layout.registration = Some(vec![(x, brokers.bottom()), (x, top)]);
             }
-            last = now;
+            layout.join(band, columns);
         }
-        if is_wide {
-            last = None;
-        }
+        layout.bands.push((kind, Rect { x: 0, y: top, width, height: y - top }));
+        y += BAND_GAP;
     }
-    (rows, hosts)
+    layout.height = (y - BAND_GAP).max(0);
+    layout.links = picture.links.iter().map(|link| layout.route(link.from, link.to)).collect();
+    layout
+}
+
+/// The indexes of the cards in each band.
+fn bands(picture: &Picture) -> Vec<Range<usize>> {
+    let mut start = 0;
+    let bands = picture.cards.chunk_by(|a, b| a.kind.min(Kind::Controller) == b.kind.min(Kind::Controller));
+    let range = |cards: &[Card]| {
+        start += cards.len();
+        start - cards.len()..start
+    };
+    bands.map(range).collect()
+}
+
+/// How many columns there are, and how wide: as many as fit, but no more than it takes for that number of rows.
+fn columns(picture: &Picture, bands: &[Range<usize>], size: Size) -> (usize, i32) {
+    let (most, widest_card) = size.widest();
+    let wanted = picture.cards.iter().map(|card| {
+        let lines = size.lines(card).iter().map(|line| text_width(line, LINE_FONT));
+        lines.fold(text_width(&card.title, TITLE_FONT), i32::max)
+    });
+    let wanted = wanted.max().unwrap_or(0).saturating_add(2 * PADDING).clamp(80, widest_card);
+    let fit = usize::try_from((most - GAP) / (wanted + GAP)).unwrap_or(1).max(1);
+    let largest = bands.iter().map(Range::len).max().unwrap_or(1);
+    let columns = largest.div_ceil(largest.div_ceil(fit));
+    // The name of a band and the legend need about as much room as a phone has.
+    let (least, _) = Size::Narrow.widest();
+    (columns, wanted.max((least - GAP) / int(columns) - GAP))
+}
+
+impl Layout {
+    /// Joins the cards of the quorum: a line below each row, and one at the right from row to row.
+    fn join(&mut self, band: Range<usize>, columns: usize) {
+        let cards = self.cards.get(band.clone()).unwrap_or_default();
+        let (Some(first), Some(last), true) = (cards.first(), cards.last(), cards.len() > 1) else { return };
+        let below = |card: &Rect| card.bottom() + LINE_GAP * 3 / 5;
+        let end = if cards.len() > columns { self.width - GAP / 2 } else { last.middle() };
+        for card in cards.iter().step_by(columns) {
+            self.bus.push(vec![(card.middle(), below(card)), (end, below(card))]);
+        }
+        if cards.len() > columns {
+            self.bus.push(vec![(end, below(first)), (end, below(last))]);
+        }
+        let stub = |card: &Rect| vec![(card.middle(), card.bottom()), (card.middle(), below(card))];
+        self.stubs = band.zip(cards.iter().map(stub)).collect();
+    }
+
+    /// From below a client to the left side of a node.
+    fn route(&self, client: usize, node: usize) -> Line {
+        let place = |card: usize| self.cards.get(card).copied().unwrap_or_default();
+        let (from, to, lane) = (place(client), place(node), LANE * int(client % LANES));
+        let (across, down, entry) = (from.bottom() + 8 + lane, to.x - 9 - lane, to.y + 12 + 2 * lane);
+        vec![
+            (from.middle(), from.bottom()),
+            (from.middle(), across),
+            (down, across),
+            (down, entry),
+            (to.x, entry),
+        ]
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Card, Link};
+    use super::super::Link;
     use super::*;
 
-    /// `nodes` nodes, `a_host` of them on each host, and clients that ask all over the cluster.
-    fn picture(nodes: usize, a_host: usize) -> Picture {
-        let card = |kind, host| Card {
-            kind,
-            name: String::new(),
-            title: String::new(),
-            lines: vec![String::new(); 3],
-            mark: None,
-            host,
-        };
+    /// Clients that connect all over the cluster.
+    fn picture(brokers: usize, controllers: usize, name: &str) -> Picture {
+        let nodes = brokers + controllers;
         let clients = nodes / 4 + 1;
-        let mut cards: Vec<Card> = (0..clients).map(|_| card(Kind::Client, None)).collect();
-        for i in 0..nodes {
-            let kind = if i * 5 < nodes * 4 { Kind::Broker } else { Kind::Controller };
-            cards.push(card(kind, Some(format!("host{}", i / a_host))));
-        }
+        let kinds = [(Kind::Client, clients), (Kind::Broker, brokers), (Kind::Controller, controllers)];
+        let card =
+            |kind| Card { kind, title: name.to_owned(), lines: vec![name.repeat(3); 3], ..Card::default() };
+        let cards = kinds.into_iter().flat_map(|(kind, n)| (0..n).map(move |_| card(kind))).collect();
         let link = |i: usize| Link {
             from: i % clients,
             to: clients + i * 7 % nodes,
             text: String::new(),
             is_broken: false,
         };
-        Picture { title: String::new(), cards, links: (0..clients * 3).map(link).collect() }
+        Picture { cards, links: (0..clients * 3).map(link).collect(), ..Picture::default() }
     }
 
     fn meets(a: &Rect, b: &Rect) -> bool {
-        a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+        a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.bottom() && b.y < a.bottom()
     }
 
     #[test]
-    fn nothing_covers_a_card() {
-        for nodes in [1, 3, 12, 60] {
-            for (a_host, columns) in [(1, 1), (1, 3), (2, 4), (3, 6), (60, 1), (60, 5)] {
-                let picture = picture(nodes, a_host);
-                let layout = layout(&picture, columns);
-                let page = Rect { x: 0, y: 0, width: layout.width, height: layout.height };
+    fn everything_fits_and_nothing_covers_a_card() {
+        for (brokers, controllers) in [(0, 1), (0, 3), (1, 0), (12, 3), (53, 7)] {
+            for (name, size) in
+                [("k", Size::Wide), ("broker11", Size::Narrow), (&"long".repeat(30), Size::Wide)]
+            {
+                let layout = layout(&picture(brokers, controllers, name), size);
+                let case = format!("{brokers} {controllers} {name} {size:?}");
+                assert!(layout.width <= size.widest().0, "{case}");
                 for (i, card) in layout.cards.iter().enumerate() {
-                    let is_inside =
-                        card.x > 0 && card.x + card.width < page.width && card.y + card.height < page.height;
-                    assert!(is_inside, "{nodes} {a_host} {columns}: card {i}");
                     assert!(
-                        !layout.cards.iter().skip(i + 1).any(|other| meets(card, other)),
-                        "{nodes} {a_host} {columns}: card {i}"
+                        card.x + card.width < layout.width && card.bottom() < layout.height,
+                        "{case}: {i}"
                     );
+                    assert!(!layout.cards.iter().skip(i + 1).any(|other| meets(card, other)), "{case}: {i}");
                 }
-                for corners in &layout.links {
+                let stubs = layout.stubs.iter().map(|(_, stub)| stub);
+                for corners in layout.links.iter().chain(&layout.bus).chain(stubs) {
                     for ((x1, y1), (x2, y2)) in corners.iter().zip(corners.iter().skip(1)) {
-                        let (x, y) = (*x1.min(x2), *y1.min(y2));
-                        let line = Rect { x, y, width: (x1 - x2).abs(), height: (y1 - y2).abs() };
-                        let line = Rect { width: line.width.max(1), height: line.height.max(1), ..line };
-                        let touched = layout.cards.iter().filter(|card| {
-                            // It may end at the border.
-                            let inner = Rect {
-                                x: card.x + 1,
-                                y: card.y + 1,
-                                width: card.width - 2,
-                                height: card.height - 2,
-                            };
-                            meets(&line, &inner)
-                        });
-                        assert_eq!(touched.count(), 0, "{nodes} {a_host} {columns}: {corners:?}");
-                        assert!(x >= 0, "{nodes} {a_host} {columns}: {corners:?}");
+                        // A line may end at a border.
+                        let line = Rect {
+                            x: *x1.min(x2),
+                            y: *y1.min(y2),
+                            width: (x1 - x2).abs(),
+                            height: (y1 - y2).abs(),
+                        };
+                        assert!(
+                            line.x > 0 && !layout.cards.iter().any(|card| meets(&line, card)),
+                            "{case}: {corners:?}"
+                        );
                     }
                 }
             }
         }
+    }
+
+    #[test]
+    fn fifteen_nodes_fit_on_the_screen_of_a_phone() {
+        let layout = layout(&picture(12, 3, "broker11"), Size::Narrow);
+        assert!(layout.height < 640, "{}", layout.height);
     }
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use super::{Card, Kind, Picture};
+use crate::output::marks::Mark;
 use crate::output::plain;
 use engine::diagnostic::Severity;
 
@@ -12,7 +13,9 @@ const ROWS: usize = 8;
 
 pub(super) fn write(picture: &Picture, out: &mut dyn io::Write) -> io::Result<()> {
     // A title has no codes for characters.
-    let title: String = plain(&picture.title).chars().map(|c| if is_safe(c) { c } else { '?' }).collect();
+    let verdict = picture.verdict.as_ref().map(|(verdict, _)| format!(" - {verdict}")).unwrap_or_default();
+    let title = format!("{}{verdict}", picture.title);
+    let title: String = plain(&title).chars().map(|c| if is_safe(c) { c } else { '?' }).collect();
     writeln!(out, "```mermaid\n---\ntitle: \"{title}\"\n---\nflowchart LR")?;
     let mut hosts: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
     for (i, card) in picture.cards.iter().enumerate() {
@@ -28,10 +31,29 @@ pub(super) fn write(picture: &Picture, out: &mut dyn io::Write) -> io::Result<()
         }
         writeln!(out, "  end")?;
     }
-    for link in &picture.links {
-        let arrow = if link.is_broken { "-. \"" } else { "-- \"" };
-        let end = if link.is_broken { "\" .->" } else { "\" -->" };
-        writeln!(out, "  n{} {arrow}{}{end} n{}", link.from, text(&link.text), link.to)?;
+    for (i, (kind, mark)) in picture.shared.iter().enumerate() {
+        let (who, severity) =
+            (if *kind == Kind::Broker { "brokers" } else { "controllers" }, mark.severity().name());
+        writeln!(out, "  s{i}>\"all {who}<br>{severity}: {mark}\"]:::{severity}")?;
+    }
+    let mut broken = Vec::new();
+    for (i, link) in picture.links.iter().enumerate() {
+        let (arrow, end) = if link.is_broken { ("-.", ".->") } else { ("--", "-->") };
+        writeln!(out, "  n{} {arrow} \"{}\" {end} n{}", link.from, text(&link.text), link.to)?;
+        broken.extend(link.is_broken.then(|| i.to_string()));
+    }
+    let quorum: Vec<_> =
+        picture.cards.iter().enumerate().filter(|(_, card)| card.kind.is_in_quorum()).collect();
+    if quorum.len() > 1 {
+        writeln!(out, "  quorum[[\"{}\"]]", text(&picture.quorum))?;
+        for ((i, card), number) in quorum.into_iter().zip(picture.links.len()..) {
+            let is_dashed = card.is_out || card.kind == Kind::MissingVoter;
+            writeln!(out, "  n{i} {} quorum", if is_dashed { "-.-" } else { "===" })?;
+            broken.extend(card.is_out.then(|| number.to_string()));
+        }
+    }
+    if !broken.is_empty() {
+        writeln!(out, "  linkStyle {} stroke:#d1242f,stroke-width:2px", broken.join(","))?;
     }
     // Invisible links put many nodes into several columns.
     let first = picture.cards.iter().take_while(|card| card.kind == Kind::Client).count();
@@ -46,8 +68,8 @@ pub(super) fn write(picture: &Picture, out: &mut dyn io::Write) -> io::Result<()
 
 fn node(i: usize, card: &Card) -> String {
     let mut label = format!("<b>{}</b>", text(&card.title));
-    let mark = card.mark.iter().map(|(_, findings)| findings);
-    for line in card.lines.iter().chain(mark) {
+    let mark = card.mark.as_ref().map(|mark| format!("{}: {mark}", mark.severity().name()));
+    for line in card.lines.iter().chain(&mark) {
         label.push_str("<br>");
         label.push_str(&text(line));
     }
@@ -56,9 +78,9 @@ fn node(i: usize, card: &Card) -> String {
         Kind::Controller => ("{{", "}}"),
         Kind::Broker | Kind::MissingVoter => ("[", "]"),
     };
-    let class = match (card.kind, &card.mark) {
+    let class = match (card.kind, card.mark.as_ref().map(Mark::severity)) {
         (Kind::MissingVoter, _) => ":::missing",
-        (_, Some((Severity::Error, _))) => ":::error",
+        (_, Some(Severity::Error)) => ":::error",
         (_, Some(_)) => ":::warning",
         (_, None) => "",
     };

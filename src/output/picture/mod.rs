@@ -1,4 +1,4 @@
-//! A cluster as a picture: cards for its nodes, voters and clients, and links from each client to the nodes that answer it.
+//! A cluster as a picture: cards for its clients, brokers and controllers, and links from each client to the nodes that answer it.
 //!
 //! This module decides what is in the picture. `layout` places it, `svg` and `mermaid` draw it.
 
@@ -6,56 +6,79 @@ mod layout;
 mod mermaid;
 mod svg;
 
+use std::collections::BTreeSet;
 use std::io;
 
-use super::{Views, count};
+use super::Views;
+use super::marks::{Mark, Marks};
+use super::verdict::{self, Verdict};
 use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
 use engine::report::{Client, Cluster, Connection, Node, Report};
+use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 
-pub(super) use svg::Drawing;
+pub(super) use layout::Size;
+pub(super) use svg::{STYLE, inline};
 
 /// Lines of a card about its listeners or servers; the others are counted.
 const MOST_LINES: usize = 4;
 
 /// One cluster.
+#[derive(Default)]
 pub(super) struct Picture {
     pub(super) title: String,
-    /// Clients first, then brokers, controllers and voters without a node.
-    pub(super) cards: Vec<Card>,
-    pub(super) links: Vec<Link>,
+    /// Whether the cluster forms, and how bad that is.
+    verdict: Option<(String, Option<Severity>)>,
+    /// What its controllers are called together.
+    quorum: String,
+    /// In the order of their kinds.
+    cards: Vec<Card>,
+    /// The findings that all nodes of a kind have. Their cards do not repeat them, so that the odd one stands out.
+    shared: Vec<(Kind, Mark)>,
+    links: Vec<Link>,
 }
 
-pub(super) struct Card {
-    pub(super) kind: Kind,
+#[derive(Default)]
+struct Card {
+    kind: Kind,
     /// The name of a node or client in the report.
-    pub(super) name: String,
+    name: String,
     /// The same without its host or folder.
-    pub(super) title: String,
-    pub(super) lines: Vec<String>,
-    /// The worst finding, and how many there are.
-    pub(super) mark: Option<(Severity, String)>,
-    pub(super) host: Option<String>,
+    title: String,
+    /// What a small card says in place of its `lines`.
+    brief: String,
+    lines: Vec<String>,
+    mark: Option<Mark>,
+    host: Option<String>,
+    /// True if an error may keep it out of the cluster.
+    is_out: bool,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Kind {
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    #[default]
     Client,
-    /// Also one that is a controller too.
     Broker,
+    /// Also one that is a broker too.
     Controller,
     /// A voter that no node in the files matches.
     MissingVoter,
 }
 
+impl Kind {
+    fn is_in_quorum(self) -> bool {
+        self >= Kind::Controller
+    }
+}
+
 /// From a client to a node, as indexes of their cards.
-pub(super) struct Link {
-    pub(super) from: usize,
-    pub(super) to: usize,
+struct Link {
+    from: usize,
+    to: usize,
     /// The listener that answers.
-    pub(super) text: String,
-    pub(super) is_broken: bool,
+    text: String,
+    is_broken: bool,
 }
 
 /// Writes every cluster as a diagram for Markdown.
@@ -76,59 +99,91 @@ pub fn svg(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     tamed(Audience::Xml, out, |out| svg::file(&all(report), out))
 }
 
-fn all(report: &Report) -> Vec<Picture> {
-    let views = Views::new(&report.sources);
-    report.clusters.iter().map(|cluster| Picture::of(cluster, report, &views)).collect()
+/// One for each cluster.
+pub(super) fn all(report: &Report) -> Vec<Picture> {
+    let (views, marks, verdicts) = (Views::new(&report.sources), Marks::new(report), verdict::all(report));
+    let clusters = report.clusters.iter().zip(verdicts.iter());
+    clusters.map(|(cluster, verdict)| Picture::of(cluster, verdict.as_ref(), &marks, &views)).collect()
 }
 
 impl Picture {
-    pub(super) fn of(cluster: &Cluster, report: &Report, views: &Views<'_>) -> Picture {
+    fn shared(&self, kind: Kind) -> Option<&Mark> {
+        self.shared.iter().find(|(of, _)| *of == kind).map(|(_, mark)| mark)
+    }
+
+    fn of(cluster: &Cluster, verdict: Option<&Verdict<'_>>, marks: &Marks<'_>, views: &Views<'_>) -> Picture {
         let mut nodes: Vec<&Node> = cluster.nodes.iter().collect();
         nodes.sort_by_key(|node| (kind(node), node.id));
-        let clients = cluster.clients.iter().map(|client| of_client(client, report));
-        let mut cards: Vec<Card> = clients.collect();
-        cards.extend(nodes.iter().map(|node| of_node(node, report, views)));
+        let has_hosts = nodes.windows(2).any(|pair| matches!(pair, [a, b] if a.host != b.host));
+        let errors = verdict.iter().flat_map(|v| v.obstacles).filter(|o| o.severity == Severity::Error);
+        let out: HashSet<&String> = errors.flat_map(|obstacle| &obstacle.nodes).collect();
+        let mut cards: Vec<Card> = cluster.clients.iter().map(|client| of_client(client, marks)).collect();
+        cards.extend(nodes.iter().map(|node| Card {
+            mark: marks.of_node(&node.name),
+            is_out: out.contains(&node.name),
+            ..of_node(node, has_hosts, views)
+        }));
+        let shared =
+            [Kind::Broker, Kind::Controller].map(|kind| Some((kind, take_shared(&mut cards, kind)?)));
         cards.extend(missing_voters(cluster));
-        let first = cluster.clients.len();
-        let mut links: Vec<Link> = Vec::new();
-        for (from, client) in cluster.clients.iter().enumerate() {
-            for connection in &client.connections {
-                let Some((name, listener)) = &connection.answer else { continue };
-                let Some(to) = nodes.iter().position(|node| node.name == *name).map(|at| at + first) else {
-                    continue;
-                };
-                let is_broken = worst(report, connection) > Some(Severity::Info);
-                match links.iter_mut().find(|link| link.from == from && link.to == to) {
-                    Some(link) => link.is_broken |= is_broken,
-                    None => links.push(Link { from, to, text: listener.clone(), is_broken }),
-                }
-            }
+        let places: HashMap<&str, usize> =
+            nodes.iter().map(|node| node.name.as_str()).zip(cluster.clients.len()..).collect();
+        let clients = cluster.clients.iter().enumerate();
+        Picture {
+            title: verdict::title(cluster),
+            verdict: verdict.map(|verdict| (verdict.summary.to_owned(), verdict.severity)),
+            quorum: match cluster.formation.as_ref().and_then(|formation| formation.voters) {
+                Some(1) => "Quorum: 1 voter".to_owned(),
+                Some(voters) => format!("Quorum: {} of {voters} voters must be up", voters / 2 + 1),
+                None => "Quorum".to_owned(),
+            },
+            links: clients.flat_map(|(from, client)| links(from, client, &places, marks)).collect(),
+            cards,
+            shared: shared.into_iter().flatten().collect(),
         }
-        Picture { title: title(cluster), cards, links }
     }
 }
 
-/// What a cluster is called above its picture.
-pub(super) fn title(cluster: &Cluster) -> String {
-    match (cluster.nodes.is_empty(), !cluster.lacks_nodes()) {
-        (true, _) => "clients of clusters that are not here".to_owned(),
-        (false, true) if cluster.name == "cluster" => cluster.name.clone(),
-        (false, true) => format!("cluster {}", cluster.name),
-        (false, false) => format!("cluster {} (not all of its nodes are here)", cluster.name),
+/// Takes from the cards of a kind the findings that all of them have, if they are more than two.
+fn take_shared(cards: &mut [Card], kind: Kind) -> Option<Mark> {
+    let mut cards: Vec<&mut Card> = cards.iter_mut().filter(|card| card.kind == kind).collect();
+    let marks = cards.iter().map(|card| card.mark.clone());
+    let shared = marks.reduce(|a, b| a?.and(&b?))?.filter(|_| cards.len() > 2)?;
+    for card in &mut cards {
+        card.mark = card.mark.take().and_then(|mark| mark.without(&shared));
     }
+    Some(shared)
+}
+
+/// One link to each node that answers the client.
+fn links(from: usize, client: &Client, places: &HashMap<&str, usize>, marks: &Marks<'_>) -> Vec<Link> {
+    // A finding points to one address, but whichever broker answers on that listener sends the client to the same ones.
+    let route = |c: &Connection| Some((c.answer.as_ref()?.1.clone(), c.speaks.clone()));
+    let marked = client.connections.iter().filter(|connection| marks.at([connection.span]).is_some());
+    let broken: HashSet<_> = marked.filter_map(route).collect();
+    let mut links: Vec<Link> = Vec::new();
+    for connection in &client.connections {
+        let Some((node, listener)) = &connection.answer else { continue };
+        let Some(to) = places.get(node.as_str()).copied() else { continue };
+        let is_broken = route(connection).is_some_and(|route| broken.contains(&route));
+        match links.iter_mut().find(|link| link.to == to) {
+            Some(link) => link.is_broken |= is_broken,
+            None => links.push(Link { from, to, text: listener.clone(), is_broken }),
+        }
+    }
+    links
 }
 
 fn kind(node: &Node) -> Kind {
-    let is_controller =
-        node.roles.as_ref().is_some_and(|roles| roles.iter().all(|role| role == "controller"));
-    if is_controller && node.roles.as_ref().is_some_and(|roles| !roles.is_empty()) {
-        Kind::Controller
-    } else {
-        Kind::Broker
-    }
+    if node.roles.iter().flatten().any(|role| role == "controller") { Kind::Controller } else { Kind::Broker }
 }
 
-fn of_node(node: &Node, report: &Report, views: &Views<'_>) -> Card {
+/// `has_hosts` says whether the nodes of its cluster are on several.
+fn of_node(node: &Node, has_hosts: bool, views: &Views<'_>) -> Card {
+    let value = |key: &str| {
+        let setting = node.settings.iter().find(|setting| setting.key == key)?;
+        Some(mask::mask_lines(&views.value(key, &setting.value, setting.span)).into_owned())
+    };
     let id = node.id.map_or("id not known".to_owned(), |id| format!("id {id}"));
     let roles = match node.roles.as_deref() {
         None => "roles not known".to_owned(),
@@ -137,92 +192,80 @@ fn of_node(node: &Node, report: &Report, views: &Views<'_>) -> Card {
     };
     let is_voter = node.voters.iter().flatten().any(|voter| voter_id(voter) == node.id && node.id.is_some());
     let mut lines = vec![format!("{id}, {roles}{}", if is_voter { ", voter" } else { "" })];
-    let setting = node.settings.iter().find(|s| s.key == "advertised.listeners");
-    let advertised = setting.map(|s| views.value(&s.key, &s.value, s.span)).unwrap_or_default();
+    let host = node.host.as_ref().filter(|_| has_hosts);
+    let place =
+        [host.map(|host| format!("on {host}")), value("broker.rack").map(|rack| format!("rack {rack}"))];
+    lines.extend(place.into_iter().flatten().reduce(|host, rack| format!("{host}, {rack}")));
+
+    let advertised = value("advertised.listeners").unwrap_or_default();
+    let protocols = value("listener.security.protocol.map").unwrap_or_default();
     let listeners = node.listeners.iter().flatten().map(|listener| {
         let (name, address) = listener.split_once("://").unwrap_or((listener, ""));
-        let others = advertised.split(',').filter_map(|entry| entry.trim().split_once("://"));
-        let told = others.filter(|(other, _)| *other == name).map(|(_, address)| address).next();
-        mask::mask_lines(&format!("{name} {}", told.unwrap_or(address))).into_owned()
+        let protocol = entry(&protocols, name, ":").filter(|protocol| *protocol != name);
+        let protocol = protocol.map(|protocol| format!(" ({protocol})")).unwrap_or_default();
+        let address = entry(&advertised, name, "://").unwrap_or(address);
+        mask::mask_lines(&format!("{name} {address}{protocol}")).into_owned()
     });
     lines.extend(few(listeners.collect()));
     let of_host = node.host.as_ref().map(|host| format!("{host}/"));
-    let title = of_host.and_then(|host| node.name.strip_prefix(&host)).unwrap_or(&node.name).to_owned();
-    let about = report.diagnostics.iter().filter(|d| d.nodes.contains(&node.name)).map(|d| d.severity);
     Card {
         kind: kind(node),
         name: node.name.clone(),
-        title,
+        title: of_host.and_then(|host| node.name.strip_prefix(&host)).unwrap_or(&node.name).to_owned(),
+        brief: host.map_or(id.clone(), |host| format!("{id}, {}", path::file_name(host))),
         lines,
-        mark: mark(about),
         host: node.host.clone(),
+        ..Card::default()
     }
 }
 
-fn of_client(client: &Client, report: &Report) -> Card {
-    let mut asked: Vec<String> = Vec::new();
+/// What a list such as `A:x,B:y` has for the listener `name`.
+fn entry<'l>(list: &'l str, name: &str, separator: &str) -> Option<&'l str> {
+    list.split(',').find_map(|entry| entry.trim().strip_prefix(name)?.strip_prefix(separator))
+}
+
+fn of_client(client: &Client, marks: &Marks<'_>) -> Card {
+    let mut addresses: Vec<String> = Vec::new();
     for connection in &client.connections {
         let unknown = if connection.answer.is_none() { " (no match)" } else { "" };
-        let line = format!("asks {}{unknown}", mask::mask_lines(&connection.asked));
-        if !asked.contains(&line) {
-            asked.push(line);
+        let line = format!("to {}{unknown}", mask::mask_lines(&connection.asked));
+        if !addresses.contains(&line) {
+            addresses.push(line);
         }
     }
-    let about = client.connections.iter().filter_map(|connection| worst(report, connection));
     let folder = path::parent(&client.name);
     let what =
         if folder.is_empty() { client.kind.to_owned() } else { format!("{} in {folder}", client.kind) };
-    let lines = std::iter::once(what).chain(few(asked)).collect();
     Card {
         kind: Kind::Client,
         name: client.name.clone(),
         title: path::file_name(&client.name).to_owned(),
-        lines,
-        mark: mark(about),
-        host: None,
+        brief: client.kind.to_owned(),
+        lines: std::iter::once(what).chain(few(addresses)).collect(),
+        mark: marks.at(client.connections.iter().map(|connection| connection.span)),
+        ..Card::default()
     }
 }
 
+/// In a complete cluster, a voter whose id no node has is a node with the wrong id.
 fn missing_voters(cluster: &Cluster) -> Vec<Card> {
-    let mut voters: Vec<&String> =
+    let ids: HashSet<i64> = cluster.nodes.iter().filter_map(|node| node.id).collect();
+    let voters: BTreeSet<&String> =
         cluster.nodes.iter().flat_map(|node| node.voters.iter().flatten()).collect();
-    voters.sort();
-    voters.dedup();
-    let has_node =
-        |voter: &str| cluster.nodes.iter().any(|node| node.id.is_some() && node.id == voter_id(voter));
-    let missing = voters.into_iter().filter(|voter| !has_node(voter));
-    missing
-        .map(|voter| Card {
-            kind: Kind::MissingVoter,
-            name: String::new(),
-            title: mask::mask_lines(voter).into_owned(),
-            lines: vec!["a voter without a node here".to_owned()],
-            mark: None,
-            host: None,
-        })
-        .collect()
+    let is_missing =
+        |voter: &&String| !cluster.complete && voter_id(voter).is_none_or(|id| !ids.contains(&id));
+    let card = |voter: &String| Card {
+        kind: Kind::MissingVoter,
+        title: mask::mask_lines(voter).into_owned(),
+        brief: "no node here".to_owned(),
+        lines: vec!["a voter without a node here".to_owned()],
+        ..Card::default()
+    };
+    voters.into_iter().filter(is_missing).map(card).collect()
 }
 
 fn voter_id(voter: &str) -> Option<i64> {
     voter.split_once('@')?.0.trim().parse().ok()
-}
-
-/// The severity of the worst finding at the address that is asked.
-fn worst(report: &Report, connection: &Connection) -> Option<Severity> {
-    let asked = report.sources.origin(connection.span);
-    let is_there = |d: &&engine::diagnostic::Diagnostic| {
-        d.labels()
-            .any(|(l, _)| l.span.file == asked.file && l.span.start < asked.end && asked.start < l.span.end)
-    };
-    report.diagnostics.iter().filter(is_there).map(|d| d.severity).max()
-}
-
-/// `2 errors`, without those that are less serious.
-fn mark(findings: impl Iterator<Item = Severity>) -> Option<(Severity, String)> {
-    let findings: Vec<Severity> = findings.filter(|severity| *severity > Severity::Info).collect();
-    let worst = *findings.iter().max()?;
-    let number = findings.iter().filter(|severity| **severity == worst).count();
-    Some((worst, count(number, worst.name())))
 }
 
 fn few(mut lines: Vec<String>) -> Vec<String> {

@@ -14,6 +14,10 @@ fn rules(c: &mut Complaints) {
     let told: Vec<&str> = ran.out.lines().filter_map(|l| l.split_whitespace().next()).collect();
     let known: Vec<&str> = engine::diagnostic::code::META.iter().map(|m| m.id).collect();
     c.equal("rules", &known, &told);
+    let listed = super::json(&run::run(&empty("rules"), &["rules", "--format", "json"])).0;
+    let codes: Vec<_> =
+        listed.as_array().into_iter().flatten().filter_map(|rule| rule["code"].as_str()).collect();
+    c.equal("rules as JSON", &known, &codes);
 }
 
 fn explain_key(c: &mut Complaints) {
@@ -30,6 +34,7 @@ fn explain_key(c: &mut Complaints) {
         &by_key.out,
         &[
             "Server\n",
+            "The number of milliseconds to keep a log file",
             "(LONG)",
             "server.properties:4",
             "60000",

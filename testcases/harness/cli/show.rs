@@ -66,6 +66,9 @@ fn show_json(c: &mut Complaints) {
     for cluster in clusters.as_array_mut().into_iter().flatten() {
         let tolerance = cluster.as_object_mut().and_then(|c| c.remove("tolerance")).unwrap_or_default();
         c.equal("controllers that may fail", &Some(1), &tolerance["controllers_may_fail"].as_u64());
+        let formation = cluster.as_object_mut().and_then(|c| c.remove("formation")).unwrap_or_default();
+        c.equal("forms", &"not-fully", &text(&formation["forms"]));
+        c.equal("its obstacle", &"KL101", &text(&formation["obstacles"][0]["code"]));
         let tools = cluster.as_object_mut().and_then(|c| c.remove("tools")).unwrap_or_default();
         c.equal("tools", &Some(0), &tools.as_array().map(Vec::len));
     }
@@ -82,7 +85,7 @@ fn show_connections(c: &mut Complaints) {
                    EVENTS: kafka:9092\n";
     fs::write(folder.join("compose.yml"), compose).unwrap();
     let ran = run::run(&folder, &["show"]);
-    let line = "asks kafka:9092, meets PLAINTEXT of kafka (PLAINTEXT), is sent to localhost:9092";
+    let line = "connects to kafka:9092, listener PLAINTEXT of kafka (PLAINTEXT), then to localhost:9092";
     c.has(&ran.out, &[line]);
     let shown = json(&run::run(&folder, &["show", "--format", "json"]));
     let connection = &shown.0["clusters"][0]["clients"][0]["connections"][0];
@@ -219,5 +222,7 @@ fn graph(c: &mut Complaints) {
     );
     let svg = run::run(&folder, &["graph", "--format", "svg"]).out;
     c.check(svg.starts_with("<svg ") && svg.contains(">brokerbox</text>"), || svg.clone());
+    run::run(&folder, &["graph", "-o", "kafka.svg"]);
+    c.equal("the file of -o", &svg, &fs::read_to_string(folder.join("kafka.svg")).unwrap_or_default());
     c.equal("exit code without Kafka", &3, &run::run(&empty("graph-empty"), &["graph"]).code);
 }

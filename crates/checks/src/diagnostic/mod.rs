@@ -16,6 +16,7 @@ use crate::path_base::PathBase;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use model::ClusterRef;
+use reading::hash::HashSet;
 use reading::source::{FileId, Sources, Span, path};
 use reading::text::{Slice, Text};
 
@@ -84,6 +85,8 @@ pub struct Diagnostic {
     pub nodes: Vec<String>,
     /// The same with the name of its workload for each pod, if there are pods. Settings and baselines know these names.
     pub workloads: Vec<String>,
+    /// Those of them that are not at fault, but only compared with the others; each with the place of its value.
+    pub compared: Vec<(String, Span)>,
     /// Kafka keys concerned; the first is the one under the primary label.
     pub keys: Vec<String>,
     /// The name of the user's own rule that it breaks (KL904).
@@ -147,6 +150,7 @@ impl Diagnostic {
             client: None,
             nodes: Vec::new(),
             workloads: Vec::new(),
+            compared: Vec::new(),
             keys: Vec::new(),
             policy: None,
             fixes: Vec::new(),
@@ -294,6 +298,12 @@ impl Diagnostic {
     /// given.
     fn owner(&self) -> Option<&str> {
         self.workloads.first().or(self.nodes.first()).map(|name| path::file_name(name))
+    }
+
+    /// The nodes concerned, without those that are only [compared](Diagnostic::compared) with them.
+    pub fn at_fault(&self) -> impl Iterator<Item = &str> {
+        let compared: HashSet<&str> = self.compared.iter().map(|(name, _)| name.as_str()).collect();
+        self.nodes.iter().map(String::as_str).filter(move |name| !compared.contains(name))
     }
 
     /// Every label, the primary one first.

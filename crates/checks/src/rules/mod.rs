@@ -17,6 +17,7 @@ mod context;
 mod existing_data;
 mod files;
 mod filled_in;
+mod formation;
 mod health;
 mod identity;
 mod image;
@@ -26,6 +27,7 @@ mod links;
 mod neighbours;
 mod new_lines;
 mod numbers;
+mod odd_ones;
 mod outside;
 mod passed_secrets;
 mod platform;
@@ -146,7 +148,7 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Settings) -> Revision {
     let mut found = check::search(&CHECKS, &loaded, settings);
     let of_change = before.map(|before| check::search_changes(&CHECKS, before, &loaded, settings));
-    let clusters = report::clusters(&loaded, &found, settings.detail);
+    let mut clusters = report::clusters(&loaded, &found, settings.detail);
     let Loaded { mut sources, notes, comments, model, clusters: groups } = loaded;
     if !found.is_empty() || before.is_some() || settings.detail >= Detail::Settings {
         hide_passed_secrets(&model, &mut sources);
@@ -157,6 +159,12 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
     consequences::silence(&mut found, &sources);
     filled_in::silence(&mut found, &model, &sources);
     let health = health.with_causes(&found, &sources);
+    odd_ones::find(&mut found, &model, &sources);
+    if settings.detail >= Detail::Settings {
+        for (cluster, formation) in clusters.iter_mut().zip(formation::of(&model, &groups, &found)) {
+            cluster.formation = formation;
+        }
+    }
     existing_data::warn(&mut found);
     samples::explain(&mut found, &model);
     // These say nothing about the files alone, and have their own advice about data.

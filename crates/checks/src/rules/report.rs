@@ -91,6 +91,7 @@ pub(super) fn clusters(
                 .collect(),
             clients: clients(cluster),
             tools: routes.as_ref().map(|routes| routes.of_tools(cluster)).unwrap_or_default(),
+            formation: None,
             tolerance: (wanted >= Detail::Settings).then(|| tolerance::of(model, cluster)).flatten(),
             doubts: if wanted >= Detail::Settings { doubts(model, cluster) } else { Vec::new() },
         })

@@ -257,7 +257,6 @@ fn finding(
         "The broker still finds the leader, but the lists should be the same on every node. Remove the entry if that controller does \
          not exist; otherwise add it to the other lists."
     } else if severity == Severity::Warning {
-        finding = finding.effect(Effect::Misbehaves, None);
         "This works only if both names lead to the same node, which the files do not show. Write each voter the same way on every \
          node."
     } else {

@@ -62,14 +62,10 @@ fn difference(key: &str, brokers: &[&Node]) -> Option<Diagnostic> {
     if values.len() < 2 {
         return None;
     }
-    let says = values.iter().map(|(text, all)| {
-        let names: Vec<&str> = all.iter().map(|v| v.node.name.as_str()).collect();
-        format!("{text} on {}", join_names(&names))
-    });
-    let message = format!(
-        "brokers of one cluster have different values of {key}: {}",
-        join_names(&says.collect::<Vec<_>>())
-    );
+    let written =
+        odd.iter().chain(values.values().flatten()).find_map(|v| v.setting).map_or(key, Setting::key);
+    let others = values.values().filter(|all| !std::ptr::eq(*all, odd));
+    let message = message(written, [odd].into_iter().chain(others).map(Vec::as_slice).collect());
     let mut finding = match first.setting {
         Some(setting) => Diagnostic::at(Code::KL314, setting.place(), message)
             .label(format!("differs on {}", first.node.name)),
@@ -80,13 +76,52 @@ fn difference(key: &str, brokers: &[&Node]) -> Option<Diagnostic> {
         .help("Which value counts depends on the broker that handles a request or leads a partition. Set the same value on every broker.")
         .key(key);
     for value in values.values().flatten() {
-        let (name, text) = (&value.node.name, &value.text);
+        let (name, text) = (&value.node.name, shown(written, &value.text));
         finding = match value.setting {
             Some(setting) => finding.node(name).related_value(setting.place(), format!("{text} on {name}")),
             None => finding.node(name).related(value.node.anchor, format!("{text} on {name}, by default")),
         };
     }
     Some(finding)
+}
+
+/// `broker7 has num.partitions=1, but the other 11 brokers have 6`: the smallest group first.
+fn message(key: &str, mut groups: Vec<&[Value<'_>]>) -> String {
+    groups.sort_by_key(|group| group.len());
+    let last = groups.len() - 1;
+    let said = groups.iter().enumerate().filter_map(|(i, group)| {
+        let names: Vec<&str> = group.iter().map(|value| value.node.name.as_str()).collect();
+        let who = match names.len() {
+            1 => format!("{} has", join_names(&names)),
+            n if i == last && n > 2 => format!("the other {n} brokers have"),
+            _ => format!("{} have", join_names(&names)),
+        };
+        let default = if group.iter().all(|value| value.setting.is_none()) { " by default" } else { "" };
+        let key_once = if i == 0 { format!("{key}=") } else { String::new() };
+        Some(format!("{who} {key_once}{}{default}", shown(key, &group.first()?.text)))
+    });
+    let said: Vec<String> = said.collect();
+    let (first, others) = said.split_at(1);
+    format!("{}, but {}", first.concat(), join_names(others))
+}
+
+/// A value in the unit of `key`, if it can be written so.
+fn shown(key: &str, text: &str) -> String {
+    match (text.parse::<i64>(), milliseconds(key)) {
+        (Ok(time), Some(unit)) if time > 0 && time % unit == 0 => (time / unit).to_string(),
+        (Ok(time), Some(_)) if time > 0 => format!("{time} ms"),
+        _ => text.to_owned(),
+    }
+}
+
+/// The unit of a key that sets the retention time.
+fn milliseconds(key: &str) -> Option<i64> {
+    match key {
+        RETENTION => Some(1),
+        "log.retention.minutes" => Some(60_000),
+        "log.retention.hours" => Some(3_600_000),
+        _ => None,
+    }
 }
 
 /// The setting that counts for `key`.
@@ -105,11 +140,7 @@ fn value<'m>(node: &'m Node, key: &str) -> Option<Value<'m>> {
         None => node.lookup(key).known()?,
     };
     let text = if key == RETENTION {
-        let unit = match found.map_or("log.retention.hours", Setting::key) {
-            RETENTION => 1,
-            "log.retention.minutes" => 60_000,
-            _ => 3_600_000,
-        };
+        let unit = milliseconds(found.map_or("log.retention.hours", Setting::key))?;
         text.parse::<i64>().ok()?.saturating_mul(unit).max(-1).to_string()
     } else {
         text.to_lowercase()

@@ -93,6 +93,7 @@ fn short_fetch(node: &Node) -> Option<Diagnostic> {
     let message = format!("{node} gives up the leader of the quorum after {timeout} ms without an answer");
     let finding = Diagnostic::at(Code::KL405, setting.place(), message)
         .label("the leader may take 500 ms to answer")
+        .effect(Effect::CannotJoin, None)
         .help("The controllers elect a leader again and again, and brokers may not be able to register. Remove the setting; its default is 2000.");
     Some(finding.node(&node.name).key(KEY))
 }

@@ -24,6 +24,11 @@ pub(super) struct Channel<'n> {
 }
 
 impl<'n> Channel<'n> {
+    /// What follows if no connection works here.
+    pub(super) fn failure(&self) -> Effect {
+        if self.to_controllers { Effect::CannotJoin } else { Effect::Misbehaves }
+    }
+
     /// The channels of a node whose settings are all known. Listeners with an unknown protocol are left out, and so are nodes that only
     /// speak PLAINTEXT.
     pub(super) fn of(node: &'n Node) -> Vec<Channel<'n>> {

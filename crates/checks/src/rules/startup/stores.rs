@@ -82,7 +82,7 @@ fn no_key_store(channel: &Channel<'_>) -> Option<Diagnostic> {
         return refusal(channel.node, VersionSet::all(), RefusedBy::Broker, finding);
     }
     let finding = finding.node(&channel.node.name).severity(Severity::Warning);
-    Some(finding.effect(Effect::Misbehaves, None))
+    Some(finding.effect(channel.failure(), None))
 }
 
 /// Java only reads private keys in PKCS#8.
@@ -115,7 +115,7 @@ fn mixed_up_stores(channel: &Channel<'_>) -> Option<Diagnostic> {
         .node(&channel.node.name)
         .key(location.key())
         .severity(Severity::Warning);
-    Some(finding.effect(Effect::Misbehaves, None))
+    Some(finding.effect(channel.failure(), None))
 }
 
 /// A trust store that Java opens, but in which it finds no certificates.
@@ -142,7 +142,7 @@ fn unread_trust_store(channel: &Channel<'_>) -> Option<Diagnostic> {
         .node(&channel.node.name)
         .key(location.key())
         .severity(Severity::Warning);
-    Some(finding.effect(Effect::Misbehaves, None))
+    Some(finding.effect(channel.failure(), None))
 }
 
 /// A setting and what is wrong with it, as a phrase that follows its key.

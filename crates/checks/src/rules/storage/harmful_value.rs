@@ -6,6 +6,7 @@ struct Harmful {
     key: &'static str,
     is_harmful: fn(&str, &Node) -> bool,
     severity: Severity,
+    effect: Effect,
     help: &'static str,
 }
 
@@ -14,6 +15,7 @@ const VALUES: [Harmful; 8] = [
         key: "log.roll.ms",
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|time| (1..1000).contains(&time)),
         severity: Severity::Warning,
+        effect: Effect::Misbehaves,
         help: "The unit is milliseconds, so nearly each write starts a new segment, until the broker runs out of open files. For an hour, \
                write 3600000.",
     },
@@ -22,6 +24,7 @@ const VALUES: [Harmful; 8] = [
         // The header of a batch of records has 61 bytes (`DefaultRecordBatch.RECORD_BATCH_OVERHEAD`).
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|bytes| (0..=61).contains(&bytes)),
         severity: Severity::Error,
+        effect: Effect::Misbehaves,
         help: "The unit is bytes, and even an empty message is larger, so every write fails (RecordTooLargeException). For 10 MiB, write 10485760.",
     },
     Harmful {
@@ -29,6 +32,7 @@ const VALUES: [Harmful; 8] = [
         // -1 stands for this very setting.
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|factor| factor < 1),
         severity: Severity::Error,
+        effect: Effect::Misbehaves,
         help: "Kafka cannot create topics that do not name their own factor (InvalidReplicationFactorException). Set it to 1 or more.",
     },
     Harmful {
@@ -36,12 +40,14 @@ const VALUES: [Harmful; 8] = [
         // Later releases refuse it (KL505).
         is_harmful: |value, node| value == "0" && node.versions.within(VersionSet::before((4, 2, 0))),
         severity: Severity::Error,
+        effect: Effect::Misbehaves,
         help: "The broker never copies messages from the leaders, so none of its replicas gets in sync. Remove the setting.",
     },
     Harmful {
         key: "log.cleaner.enable",
         is_harmful: |value, _| value.eq_ignore_ascii_case("false"),
         severity: Severity::Warning,
+        effect: Effect::Misbehaves,
         help: "Compacted topics grow without limit. One of them is __consumer_offsets, which the broker reads completely after each start. \
                Remove the setting.",
     },
@@ -49,6 +55,7 @@ const VALUES: [Harmful; 8] = [
         key: "log.cleanup.policy",
         is_harmful: |value, _| value.split(',').any(|policy| policy.trim() == "compact"),
         severity: Severity::Warning,
+        effect: Effect::Misbehaves,
         help: "This is the default of all topics. They reject messages without a key (InvalidRecordException). First set cleanup.policy on the \
                topics that need compaction, or Kafka deletes their old messages; then remove this setting.",
     },
@@ -56,6 +63,7 @@ const VALUES: [Harmful; 8] = [
         key: "offsets.retention.minutes",
         is_harmful: |value, _| value.parse::<i64>().is_ok_and(|minutes| (1..60).contains(&minutes)),
         severity: Severity::Warning,
+        effect: Effect::Misbehaves,
         help: "A consumer group that stops for longer loses its position, and then skips messages or reads all of them again. The default is \
                10080, a week.",
     },
@@ -67,6 +75,7 @@ const VALUES: [Harmful; 8] = [
                 && node.settings.get("max.connections.per.ip.overrides").is_none()
         },
         severity: Severity::Error,
+        effect: Effect::CannotJoin,
         help: "A combined node opens several connections to its own controller, so it never registers and stops. Allow at least 100.",
     },
 ];
@@ -87,6 +96,7 @@ fn finding(node: &Node, setting: &Setting, harmful: &Harmful) -> Option<Diagnost
         Diagnostic::at(Code::KL321, setting.place(), format!("{node} sets {} to {value}", harmful.key))
             .label("valid, but harmful")
             .severity(harmful.severity)
+            .effect(harmful.effect, None)
             .help(harmful.help)
             .key(harmful.key)
     })

@@ -10,12 +10,14 @@ use std::sync::OnceLock;
 
 use reading::hash::HashMap;
 
+mod descriptions;
 mod extra;
 mod key_changes;
 mod letter_bag;
 mod nearest;
 pub mod units;
 
+pub use descriptions::description;
 pub use extra::{is_extra, is_of_mechanism, strip_listener_prefix, why_extra};
 pub use key_changes::{ChangeKind, KeyChange, deprecated_in, key_changes, unchanged_in};
 pub use nearest::{Nearest, nearest, nearest_of_mechanism, similar};

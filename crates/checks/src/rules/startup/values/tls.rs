@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             .setting(IDENTIFICATION)
             .filter(|s| connects && known(node, s).is_some_and(is_no_algorithm))
         {
-            let effect = if channel.to_controllers { Effect::CannotJoin } else { Effect::Misbehaves };
+            let effect = channel.failure();
             found.push(
                 identification(setting)
                     .related_value(channel.place, "connects here")

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,11 +36,9 @@ public final class DumpConfigs {
     public static void main(String[] args) throws Exception {
         PrintStream out = new PrintStream(args[0], StandardCharsets.UTF_8);
         Map<String, int[]> constants = constants();
-        dump(out, "server", serverDef(), constants);
-        dump(out, "topic", topicDef(), constants);
-        dump(out, "producer", staticDef("org.apache.kafka.clients.producer.ProducerConfig"), constants);
-        dump(out, "consumer", staticDef("org.apache.kafka.clients.consumer.ConsumerConfig"), constants);
-        dump(out, "admin", staticDef("org.apache.kafka.clients.admin.AdminClientConfig"), constants);
+        for (Map.Entry<String, Object> scope : scopes().entrySet()) {
+            dump(out, scope.getKey(), scope.getValue(), constants);
+        }
         if (out.checkError()) {
             throw new IOException("could not write " + args[0]);
         }
@@ -49,6 +48,17 @@ public final class DumpConfigs {
     }
 
     // ---- where each ConfigDef is kept ------------------------------------------------------------------------
+
+    /** The ConfigDef of each scope. */
+    static Map<String, Object> scopes() throws Exception {
+        Map<String, Object> scopes = new LinkedHashMap<>();
+        scopes.put("server", serverDef());
+        scopes.put("topic", topicDef());
+        scopes.put("producer", staticDef("org.apache.kafka.clients.producer.ProducerConfig"));
+        scopes.put("consumer", staticDef("org.apache.kafka.clients.consumer.ConsumerConfig"));
+        scopes.put("admin", staticDef("org.apache.kafka.clients.admin.AdminClientConfig"));
+        return scopes;
+    }
 
     private static Object serverDef() throws Exception {
         return fromClasses("kafka.server.KafkaConfig$", "kafka.server.KafkaConfig",
@@ -215,7 +225,7 @@ public final class DumpConfigs {
         return counts[0] > 0 && counts[1] == 0 || doc != null && DEPRECATED_DOC.matcher(doc).find();
     }
 
-    private static Object get(Object owner, String field) throws Exception {
+    static Object get(Object owner, String field) throws Exception {
         return owner.getClass().getField(field).get(owner);
     }
 

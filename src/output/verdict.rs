@@ -1,0 +1,91 @@
+//! What `show`, the HTML page and the picture say first about a cluster: whether it forms, and what may fail.
+
+use super::count;
+use crate::members::Members;
+use engine::cluster::{ClusterRef, Table};
+use engine::diagnostic::{Code, Severity};
+use engine::report::{Cluster, Forms, Obstacle, Report, Tolerance};
+use engine::rules::join_names;
+use std::collections::BTreeSet;
+
+/// The verdict on one cluster.
+pub(super) struct Verdict<'r> {
+    /// Whether it forms, in one sentence.
+    pub(super) summary: &'r str,
+    /// How bad that is; `None` if it forms and has no errors.
+    pub(super) severity: Option<Severity>,
+    pub(super) obstacles: &'r [Obstacle],
+    /// Its other errors, and what still works if nodes fail.
+    pub(super) lines: Vec<String>,
+}
+
+/// The verdict on each cluster that has nodes.
+pub(super) fn all(report: &Report) -> Table<ClusterRef, Option<Verdict<'_>>> {
+    let members = Members::new(report);
+    let mut errors: Table<ClusterRef, BTreeSet<Code>> = vec![BTreeSet::new(); report.clusters.len()].into();
+    for error in report.diagnostics.iter().filter(|d| d.severity == Severity::Error) {
+        let known = members.cluster(error, report).and_then(|at| errors.get_mut(at));
+        known.into_iter().for_each(|known| _ = known.insert(error.code));
+    }
+    report.clusters.iter().zip(errors.iter()).map(|(cluster, errors)| of(cluster, errors)).collect()
+}
+
+fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> {
+    let formation = cluster.formation.as_ref()?;
+    let obstacles = formation.obstacles.as_slice();
+    let others = errors.iter().filter(|code| obstacles.iter().all(|obstacle| obstacle.code != **code));
+    let others: Vec<String> = others.map(|code| format!("{} {}", code.id(), code.name())).collect();
+    let mut lines = Vec::new();
+    if !others.is_empty() {
+        let but = if formation.forms == Forms::Yes { "But it has" } else { "It also has" };
+        lines.push(format!("{but} errors: {}.", join_names(&others)));
+    }
+    // What is broken today survives no failure.
+    if obstacles.is_empty() && others.is_empty() {
+        lines.extend(cluster.tolerance.iter().flat_map(tolerance));
+    }
+    let severity = match formation.forms {
+        Forms::No | Forms::NotFully => Some(Severity::Error),
+        _ if !obstacles.is_empty() || !others.is_empty() => Some(Severity::Warning),
+        Forms::Unknown => Some(Severity::Info),
+        Forms::Yes => None,
+    };
+    Some(Verdict { summary: &formation.summary, severity, obstacles, lines })
+}
+
+/// What a cluster is called above its verdict.
+pub(super) fn title(cluster: &Cluster) -> String {
+    let open = if cluster.lacks_nodes() { " (not all of its nodes are here)" } else { "" };
+    match cluster.name.as_str() {
+        _ if cluster.nodes.is_empty() => "clients of clusters that are not here".to_owned(),
+        "cluster" => format!("cluster of {}{open}", count(cluster.nodes.len(), "node")),
+        name => format!("cluster {name}{open}"),
+    }
+}
+
+/// What still works if nodes fail, a line for each number of them.
+fn tolerance(of: &Tolerance) -> Vec<String> {
+    if of.nodes == 1 {
+        return vec!["It is a single node: if it fails, everything stops.".to_owned()];
+    }
+    let down = |number: usize, all: usize, what: &str| match (number, all) {
+        (_, 1) => format!("If the only {what} fails"),
+        (0 | 1, _) => format!("If 1 of {all} {what}s fails"),
+        _ => format!("If {number} of {all} {what}s fail"),
+    };
+    let quorum = if of.controllers_may_fail == 0 { "stops" } else { "still works" };
+    let mut lines = vec![format!(
+        "{}, the quorum {quorum}.",
+        down(of.controllers_may_fail, of.controllers, "controller")
+    )];
+    let numbers: BTreeSet<usize> = of.brokers_may_fail.iter().map(|m| m.number).collect();
+    for number in numbers.into_iter().rev() {
+        let uses = of.brokers_may_fail.iter().filter(|m| m.number == number);
+        let uses: Vec<&str> = uses.map(|m| m.what.as_str()).collect();
+        let s = if matches!(uses.as_slice(), [only] if only.starts_with("topic ")) { "s" } else { "" };
+        let result = if number == 0 { format!("stop{s}, all or in part") } else { format!("still work{s}") };
+        let uses = join_names(&uses);
+        lines.push(format!("{}, {uses} {result}.", down(number, of.brokers, "broker")));
+    }
+    lines
+}
