@@ -45,7 +45,7 @@ pub(super) enum Command {
     Init(Init),
     /// Write an example to try: three hosts with mistakes
     Example(Example),
-    /// Explain a rule, a Kafka key or a line of a log
+    /// Explain a rule, a Kafka key or a log
     Explain(Box<Explain>),
     /// Show what a Kafka upgrade would change for these files
     Upgrade(Box<Upgrade>),
@@ -257,9 +257,9 @@ pub(super) struct Init {
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Explain {
-    /// A rule (KL101, duplicate-node-id), a Kafka key (log.dirs, KAFKA_LOG_DIRS), or a line of a log in quotes; - reads a
-    /// log from standard input
-    #[arg(value_name = "RULE|KEY|LINE")]
+    /// A rule (KL101, duplicate-node-id), a Kafka key (log.dirs, KAFKA_LOG_DIRS), or a log: a file, a line in quotes, or - for
+    /// standard input
+    #[arg(value_name = "RULE|KEY|LOG")]
     pub(super) what: String,
     #[command(flatten)]
     pub(super) reading: Reading,

@@ -1,18 +1,21 @@
-//! What the rules' pages say about the lines of a log, and where the files have what they describe: the text of `kraftlint explain LINE`.
+//! The faults in a log, and where the files have their causes: the text of `kraftlint explain LOG`.
 
 use std::io;
 
 use super::text::{Audience, tamed};
 use super::wrap::wrap;
-use super::{BOLD, DIM, Options, RESET, Views, concise, plain};
-use engine::diagnostic::{Diagnostic, mask};
+use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
+use engine::diagnostic::{Code, mask};
 use engine::report::Report;
-use engine::rules::log::KnownLine;
+use engine::rules::log::{KnownLine, without_colours};
 
 /// A long log has more lines than anybody wants to read about.
-const MOST_LINES: usize = 5;
+const MOST_LINES: usize = 3;
+const MOST_FINDINGS: usize = 3;
+/// Of a longer line, only the start and the end are shown; in characters.
+const LONGEST_LINE: usize = 400;
 
-/// Writes about the `known` lines of `log`, first about those that the findings of `report` explain.
+/// Writes about the first of the `known` lines of `log`.
 ///
 /// # Errors
 /// If writing to `out` fails.
@@ -23,60 +26,89 @@ pub fn write(
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
-    let mut known: Vec<&KnownLine> = known.iter().collect();
-    known.sort_by_key(|line| found(report, line).next().is_none());
     tamed(Audience::People, out, |out| {
         for (i, line) in known.iter().take(MOST_LINES).enumerate() {
             if i > 0 {
                 writeln!(out)?;
             }
-            about(log, line, report, options, out)?;
+            quote(log, line, options, out)?;
+            about(line, report, options, out)?;
         }
         match known.len().saturating_sub(MOST_LINES) {
             0 => Ok(()),
-            1 => writeln!(out, "\n1 more line is known."),
-            more => writeln!(out, "\n{more} more lines are known."),
+            more => writeln!(out, "\nThe log has {}. Fix these first.", count(more, "more fault")),
         }
     })
 }
 
-/// The findings that explain a line.
-fn found<'r>(report: &'r Report, line: &'r KnownLine) -> impl Iterator<Item = &'r Diagnostic> {
-    report.diagnostics.iter().filter(|d| line.rules.contains(&d.code))
+/// The line itself, and for an unknown error the exception below it.
+fn quote(log: &str, line: &KnownLine, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    let (bold, off) = if options.color { (BOLD, RESET) } else { ("", "") };
+    let mut lines = log.lines().skip(line.number);
+    let first = lines.next();
+    let exception = lines.next().filter(|next| line.rules.is_empty() && next.contains("Exception: "));
+    for text in first.into_iter().chain(exception) {
+        let text = plain(&without_colours(text)).into_owned();
+        for part in wrap(&shortened(&mask::mask_message(text.trim())), options.width) {
+            writeln!(out, "{bold}{part}{off}")?;
+        }
+    }
+    Ok(())
 }
 
-fn about(
-    log: &str,
-    line: &KnownLine,
-    report: &Report,
-    options: &Options,
-    out: &mut dyn io::Write,
-) -> io::Result<()> {
-    let (bold, dim, off) = if options.color { (BOLD, DIM, RESET) } else { ("", "", "") };
-    let text = plain(log.lines().nth(line.number).unwrap_or("")).into_owned();
-    for part in wrap(&mask::mask_message(text.trim()), options.width) {
-        writeln!(out, "{bold}{part}{off}")?;
+fn shortened(text: &str) -> String {
+    let length = text.chars().count();
+    if length <= LONGEST_LINE {
+        return text.to_owned();
     }
-    let views = Views::new(&report.sources);
-    let mut is_found = false;
-    for finding in found(report, line) {
-        if !is_found {
-            writeln!(out, "\n  In your files:\n")?;
+    let (start, end) = (text.chars().take(LONGEST_LINE / 2), text.chars().skip(length - LONGEST_LINE / 2));
+    start.chain(" ... ".chars()).chain(end).collect()
+}
+
+fn about(line: &KnownLine, report: &Report, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    let (dim, off) = if options.color { (DIM, RESET) } else { ("", "") };
+    if line.rules.is_empty() {
+        return writeln!(out, "\n  The cause of this error is not known.");
+    }
+    let over = if line.is_over { " The node has started since, so this may be solved." } else { "" };
+    for (i, part) in
+        wrap(format!("{}{over}", line.meaning).trim(), options.width.saturating_sub(2).max(24)).enumerate()
+    {
+        if !part.is_empty() {
+            writeln!(out, "{}  {part}", if i == 0 { "\n" } else { "" })?;
         }
-        is_found = true;
-        write!(out, "  ")?;
+    }
+    let mut found: Vec<_> = report.diagnostics.iter().filter(|d| line.confirmed.contains(&d.code)).collect();
+    found.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    let views = Views::new(&report.sources);
+    for (i, finding) in found.iter().take(MOST_FINDINGS).enumerate() {
+        write!(out, "{}  ", if i == 0 { "\n  In your files:\n\n" } else { "" })?;
         concise::line(finding, &views, options, out)?;
     }
-    writeln!(out, "\n  {}\n", if is_found { "All usual causes:" } else { "Usual causes:" })?;
-    let width = options.width.saturating_sub(9).max(24);
-    for rule in &line.rules {
-        for (i, part) in wrap(rule.meta().summary, width).enumerate() {
-            writeln!(out, "  {:5}  {part}", if i == 0 { rule.id() } else { "" })?;
+    if found.len() > MOST_FINDINGS {
+        writeln!(out, "  and {} more", found.len() - MOST_FINDINGS)?;
+    }
+    let others: Vec<Code> =
+        line.rules.iter().filter(|rule| !line.confirmed.contains(rule)).copied().collect();
+    let heading = match (found.is_empty(), line.is_symptom) {
+        (true, true) => Some(
+            "The cause is not known: neither this line nor your files show it. It is often one of these:",
+        ),
+        (true, false) => Some("Usual causes:"),
+        (false, false) if !others.is_empty() => Some("Other usual causes:"),
+        (false, _) => None,
+    };
+    if let Some(heading) = heading {
+        writeln!(out, "\n  {heading}\n")?;
+        for rule in &others {
+            for (i, part) in wrap(rule.meta().summary, options.width.saturating_sub(9).max(24)).enumerate() {
+                writeln!(out, "  {:5}  {part}", if i == 0 { rule.id() } else { "" })?;
+            }
         }
     }
-    let first = found(report, line).next().map(|d| d.code).or(line.rules.first().copied());
-    match first {
-        Some(rule) => writeln!(out, "\n  {dim}What to do: kraftlint explain {}{off}", rule.id()),
-        None => Ok(()),
-    }
+    let Some(rule) = found.first().map(|finding| finding.code).or(others.first().copied()) else {
+        return Ok(());
+    };
+    let or = if found.is_empty() && others.len() > 1 { ", or another of these" } else { "" };
+    writeln!(out, "\n  {dim}What to do: kraftlint explain {}{or}{off}", rule.id())
 }

@@ -61,7 +61,7 @@ fn verdict(report: &Report, outcome: &Value, unseen: bool, complaints: &mut Comp
 }
 
 /// As a user would run it, and also with `--one-cluster`, because all nodes are here.
-fn lint(case: &Value, release: &str) -> Vec<(bool, Report)> {
+pub(super) fn lint(case: &Value, release: &str) -> Vec<(bool, Report)> {
     let mut files = MemoryFiles::default();
     let texts = case["files"].as_object().unwrap();
     for (path, content) in texts {

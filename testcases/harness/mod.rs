@@ -17,6 +17,7 @@ mod hostile;
 mod images;
 mod invariants;
 mod library;
+mod logs;
 mod lsp;
 mod markers;
 mod order;
@@ -65,6 +66,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     #[cfg(target_os = "linux")]
     trials.extend(shell::trials());
     trials.extend(storage::trials());
+    trials.extend(logs::trials());
     trials.extend(tolerance::trials());
     trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());

@@ -5,8 +5,13 @@ use std::fs;
 use super::{Test, cluster, empty, piped, refused};
 use crate::harness::{Complaints, run};
 
-pub(super) const TESTS: &[(&str, Test)] =
-    &[("rules", rules), ("explain", explain), ("explain a key", explain_key), ("explain a log", explain_log)];
+pub(super) const TESTS: &[(&str, Test)] = &[
+    ("rules", rules),
+    ("explain", explain),
+    ("explain a key", explain_key),
+    ("explain a log", explain_log),
+    ("explain a log file", explain_file),
+];
 
 fn rules(c: &mut Complaints) {
     let ran = run::run(&empty("rules"), &["rules"]);
@@ -106,4 +111,32 @@ fn explain_log(c: &mut Complaints) {
     refused(&run::run(&bare, &["explain", "bad value of log.dirs found"]), "`kraftlint explain log.dirs`", c);
     refused(&run::run(&folder, &["explain", "nothing is known about this"]), "error in your files", c);
     refused(&run::run(&folder, &["explain", "Unable", "to", "register"]), "put a line of a log in quotes", c);
+}
+
+fn explain_file(c: &mut Complaints) {
+    let folder = cluster("explain-file", "KL101");
+    let explain = |name: &str, bytes: &[u8]| {
+        fs::write(folder.join(name), bytes).unwrap();
+        run::run(&folder, &["explain", name])
+    };
+    let start = "[03:04:05] INFO the loader is still catching up because we still don't know the high water mark yet\r\n";
+    let healthy = explain("kafka.log", start.repeat(9).as_bytes());
+    c.equal("a healthy log", &(0, ""), &(healthy.code, healthy.out.as_str()));
+    c.has(&healthy.err, &["No errors and no known faults in these 9 lines"]);
+
+    let log = format!("\u{feff}{start}[03:04:06] ERROR Another broker is registered with that broker id\r\n");
+    let utf16: Vec<u8> = log.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let broken = explain("from-powershell", &utf16).out;
+    c.check(broken.starts_with("[03:04:06] ERROR") && broken.contains("error[KL101]"), || broken.clone());
+
+    let log = format!(
+        "{start}[03:04:06] ERROR Error while accepting connection\njava.io.IOException: Too many open files\n"
+    );
+    let unknown = explain("kafka.log", log.as_bytes());
+    c.equal("exit code for an unknown error", &2, &unknown.code);
+    c.has(&unknown.out, &["Too many open files", "not known"]);
+    c.lacks(&unknown.out, &["KL"]);
+
+    refused(&explain("kafka.log.gz", b"\x1f\x8b\x08"), "is compressed", c);
+    refused(&run::run(&folder, &["explain", "gone.log"]), "cannot read gone.log", c);
 }
