@@ -1,10 +1,13 @@
-# The hook, built by cargo. Without a Rust toolchain: dist/pre-commit/.
-# A cluster is more than the staged files: the whole repository is read whenever a file that may configure one changes.
+# A cluster is more than the staged files, so the whole repository is read. pre-commit does not count a deleted file as a change, so
+# the hooks always run; `files` only counts for those who set `always_run: false`.
+
+# Built by cargo.
 - id: kraftlint
   name: kraftlint
   description: Check the Apache Kafka clusters (KRaft) that this repository configures
   entry: kraftlint --allow-empty
   language: rust
+  always_run: true
   files: |-
     (?ix)(
       \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|json|dockerfile)
@@ -13,12 +16,35 @@
     )$
   pass_filenames: false
   require_serial: true
-# pre-commit does not count a deleted file as a change, so this one always runs.
 - id: kraftlint-changes
   name: kraftlint changes
   description: Check what this commit does to the running Apache Kafka clusters
   entry: kraftlint changes --since HEAD --allow-empty
   language: rust
+  always_run: true
+  pass_filenames: false
+  require_serial: true
+
+# The same with the kraftlint that is in PATH.
+- id: kraftlint-system
+  name: kraftlint
+  description: Check the Apache Kafka clusters (KRaft) that this repository configures
+  entry: kraftlint --allow-empty
+  language: system
+  always_run: true
+  files: |-
+    (?ix)(
+      \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|json|dockerfile)
+      | (^|/)(\.env|dockerfile|containerfile)(\.[^/]*)?
+      | (^|/)(kraftlint\.toml|(gnu)?makefile|(user[-_]?data|cloud-config|cloud-init)(\.txt)?)
+    )$
+  pass_filenames: false
+  require_serial: true
+- id: kraftlint-changes-system
+  name: kraftlint changes
+  description: Check what this commit does to the running Apache Kafka clusters
+  entry: kraftlint changes --since HEAD --allow-empty
+  language: system
   always_run: true
   pass_filenames: false
   require_serial: true

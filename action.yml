@@ -30,7 +30,7 @@ inputs:
     description: Where to run. Annotations work only from the top of the repository
     default: .
   version:
-    description: "Release to run, such as 1.2.3 (default: the release of this action)"
+    description: "Release to download from the repository of this action, such as 1.2.3 (default: none; cargo builds the revision of this action)"
     default: ""
 runs:
   using: composite
@@ -39,6 +39,7 @@ runs:
       shell: bash
       env:
         KRAFTLINT_VERSION: ${{ inputs.version }}
+        KRAFTLINT_RELEASES: ${{ env.KRAFTLINT_RELEASES || format('{0}/{1}/releases/download', github.server_url, github.action_repository) }}
       run: '"$GITHUB_ACTION_PATH/dist/action/install"'
     - name: Run kraftlint
       shell: bash

@@ -1,19 +1,22 @@
-# A job for GitLab CI/CD that shows the findings in the merge request (Code Quality report):
+# A job for GitLab CI/CD that shows the findings in the merge request (Code Quality report). Copy this file into your repository:
 #
 #   include:
-#     - remote: https://raw.githubusercontent.com/kraftlint/kraftlint/v0.1.0/dist/gitlab-ci.yml
+#     - local: ci/kraftlint.yml
+#   variables:
+#     KRAFTLINT_REPOSITORY: the address from which you clone kraftlint
+#     KRAFTLINT_REVISION: a commit, if you do not want the newest
 #
-# To configure it, set the variables below in your own `kraftlint:` job.
-# The report: https://docs.gitlab.com/ci/testing/code_quality/
+# The job builds kraftlint, unless you give it an `image` that has kraftlint and git. Set that, and the variables below, in your own
+# `kraftlint:` job. The report: https://docs.gitlab.com/ci/testing/code_quality/
 kraftlint:
   stage: test
-  image: python:3-alpine
+  image: rust:1
   variables:
-    KRAFTLINT_VERSION: "0.1.0"
     KRAFTLINT_PATHS: .
     KRAFTLINT_ARGS: ""
+  before_script:
+    - command -v kraftlint || cargo install --locked --git "${KRAFTLINT_REPOSITORY:?}" ${KRAFTLINT_REVISION:+--rev $KRAFTLINT_REVISION} kraftlint
   script:
-    - pip install --quiet --no-cache-dir "kraftlint==$KRAFTLINT_VERSION"
     - kraftlint $KRAFTLINT_ARGS --output gitlab=gl-code-quality-report.json -- $KRAFTLINT_PATHS
   artifacts:
     # Upload the report even if the job fails because of findings.
@@ -31,8 +34,6 @@ kraftlint:
   rules:
     - if: $CI_MERGE_REQUEST_DIFF_BASE_SHA
   script:
-    - apk add --quiet --no-cache git
-    - pip install --quiet --no-cache-dir "kraftlint==$KRAFTLINT_VERSION"
     - git fetch --quiet --depth=1 origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
     - kraftlint changes --since FETCH_HEAD --format markdown $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS > kraftlint-plan.md || true
     - kraftlint changes --since FETCH_HEAD $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS

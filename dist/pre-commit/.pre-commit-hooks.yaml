@@ -1,10 +1,10 @@
-# The hook from a wheel, which needs no compiler.
-# The staged files may be only part of a cluster, so a change to any possible configuration file checks the whole repository.
+# The hooks of the repository, installed from a wheel that you have built and put where pip finds it.
 - id: kraftlint
   name: kraftlint
   description: Check the Apache Kafka clusters (KRaft) that this repository configures
   entry: kraftlint --allow-empty
   language: python
+  always_run: true
   files: |-
     (?ix)(
       \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|json|dockerfile)
@@ -13,7 +13,6 @@
     )$
   pass_filenames: false
   require_serial: true
-# pre-commit does not count a deleted file as a change, so this one always runs.
 - id: kraftlint-changes
   name: kraftlint changes
   description: Check what this commit does to the running Apache Kafka clusters

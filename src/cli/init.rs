@@ -14,13 +14,6 @@ use engine::diagnostic::Code;
 use engine::report::{Cluster, Report};
 use reading::source::path;
 
-/// Where the JSON schema of the settings is published, for editors.
-const SCHEMA: &str = concat!(
-    "https://raw.githubusercontent.com/kraftlint/kraftlint/v",
-    env!("CARGO_PKG_VERSION"),
-    "/dist/kraftlint.schema.json"
-);
-
 pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     let target = path::join(&args.folder, NAME);
     if Path::new(&target).exists() {
@@ -36,8 +29,7 @@ pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
 
 /// The file. Keys come before tables, so that each line can be uncommented by itself.
 fn text(report: &Report, folder: &str) -> String {
-    let mut out =
-        format!("#:schema {SCHEMA}\n# Settings for kraftlint. Nothing is set yet: remove a `#` to set it.\n");
+    let mut out = "# Settings for kraftlint. Nothing is set yet: remove a `#` to set it.\n".to_owned();
     let mut part = |comment: &str, lines: &[String]| {
         out.push('\n');
         for line in comment.lines() {

@@ -15,12 +15,12 @@ use engine::kafka::version::VersionSet;
 use engine::report::{Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance};
 use reading::source::Span;
 
-/// The program's home page.
-pub(super) const HOME: &str = "https://github.com/kraftlint/kraftlint";
+/// Names the program where a format has a field for an address. It has no home page, so this is not a link.
+pub(super) const PROGRAM_URN: &str = "urn:kraftlint:program";
 
-/// The page of a rule.
-pub(super) fn url(meta: &Meta) -> String {
-    format!("{HOME}/blob/main/rules/{}-{}.md", meta.id, meta.name)
+/// The same for a rule.
+pub(super) fn urn(meta: &Meta) -> String {
+    format!("urn:kraftlint:rules:{}-{}", meta.id, meta.name)
 }
 
 #[derive(Serialize)]
@@ -550,7 +550,7 @@ pub(super) fn diagnostic<'a>(d: &'a Diagnostic, report: &'a Report, views: &View
         refused_by: d.refused_by.map(engine::diagnostic::RefusedBy::name),
         message: plain(&d.message),
         help: plain(&d.help),
-        url: url(meta),
+        url: urn(meta),
         cluster: d.cluster.and_then(|i| report.clusters.get(i)).map(|c| c.name.as_str()),
         nodes: &d.nodes,
         keys: &d.keys,
@@ -681,7 +681,7 @@ mod tests {
             r#""diagnostics":[{"code":"KL101","name":"duplicate-node-id","severity":"error","effect":"cannot-join","#,
             r#""refused_by":null,"message":"kafka-1 and kafka-2 both have node.id 1","#,
             r#""help":"Give each node an id of its own.","#,
-            r#""url":"https://github.com/kraftlint/kraftlint/blob/main/rules/KL101-duplicate-node-id.md","#,
+            r#""url":"urn:kraftlint:rules:KL101-duplicate-node-id","#,
             r#""cluster":"hosts","nodes":["host1/kafka"],"keys":["node.id"],"fingerprint":"00000000000000ab","#,
             r#""labels":[{"file":"host1/compose.yml","start":57,"end":58,"line":4,"column":22,"end_line":4,"end_column":23,"#,
             r#""message":"kafka-1","primary":true},{"file":"host2/server.properties","start":18,"end":19,"line":2,"column":9,"#,

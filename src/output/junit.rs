@@ -11,7 +11,6 @@ use reading::hash::HashMap;
 use std::collections::BTreeSet;
 use std::io;
 
-use super::json::url;
 use super::xml::escape;
 use super::{Views, plain};
 use engine::diagnostic::{Diagnostic, Severity};
@@ -108,7 +107,7 @@ fn test(
     if !d.help.is_empty() {
         writeln!(out, "{}", escape(&plain(&d.help)))?;
     }
-    writeln!(out, "{}</{kind}>\n    </testcase>", url(d.code.meta()))
+    writeln!(out, "More: kraftlint explain {}</{kind}>\n    </testcase>", d.code.id())
 }
 
 #[cfg(test)]
@@ -134,7 +133,7 @@ mod tests {
              <testcase name=\"KL101 duplicate-node-id: kafka-1 and kafka-2 both have node.id 1\" classname=\"host1/compose_yml\">\n      \
              <failure type=\"error\" message=\"kafka-1 and kafka-2 both have node.id 1\">\
              host1/compose.yml:4:22: kafka-1\nhost2/server.properties:2:9: kafka-2\nGive each node an id of its own.\n\
-             https://github.com/kraftlint/kraftlint/blob/main/rules/KL101-duplicate-node-id.md</failure>\n    \
+             More: kraftlint explain KL101</failure>\n    \
              </testcase>\n  </testsuite>\n  \
              <testsuite name=\"a&amp;b\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\">\n    \
              <testcase name=\"no findings\" classname=\"a&amp;b\"/>\n  </testsuite>\n</testsuites>\n"

@@ -5,7 +5,6 @@
 
 use std::io;
 
-use super::json::url;
 use super::steps::{Help, how_to_accept};
 use super::summary::{noun, summary};
 use super::{Views, count, plain};
@@ -66,7 +65,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
 pub(super) fn item(d: &Diagnostic, views: &Views<'_>) -> String {
     let meta = d.code.meta();
     let message = plain(&d.message);
-    let mut out = format!("- **[{}]({})** {}: {}\n", meta.id, url(meta), d.rule_name(), inline(&message));
+    let mut out = format!("- **{}** {}: {}\n", meta.id, d.rule_name(), inline(&message));
     for (label, _) in d.labels() {
         let text = plain(&label.message);
         let colon = if text.is_empty() { "" } else { ": " };
@@ -170,7 +169,7 @@ mod tests {
         assert_eq!(
             render(&two_hosts(), Format::Markdown),
             "### kraftlint: 1 error\n\n#### Errors\n\n\
-             - **[KL101](https://github.com/kraftlint/kraftlint/blob/main/rules/KL101-duplicate-node-id.md)** duplicate-node-id: \
+             - **KL101** duplicate-node-id: \
              kafka-1 and kafka-2 both have node.id 1\n  \
              - `host1/compose.yml:4:22`: kafka-1\n  \
              - `host2/server.properties:2:9`: kafka-2\n  \

@@ -8,12 +8,14 @@ use std::io;
 
 use serde::Serialize;
 
-use super::json::{HOME, url};
 use super::markdown::inline;
 use super::{Views, concise, lines, plain, text};
 use engine::diagnostic::{Diagnostic, Edit, Label, Safety, Severity};
 use engine::report::Report;
 use reading::source::Span;
+
+/// reviewdog makes a link of any other `url`.
+const NO_LINK: &str = "";
 
 #[derive(Serialize)]
 struct DiagnosticResult<'a> {
@@ -45,7 +47,7 @@ struct RdfDiagnostic<'a> {
 #[derive(Serialize)]
 struct Code<'a> {
     value: &'a str,
-    url: String,
+    url: &'static str,
 }
 
 #[derive(Serialize)]
@@ -81,7 +83,7 @@ struct Suggestion<'a> {
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let result = DiagnosticResult {
-        source: Source { name: "kraftlint", url: HOME },
+        source: Source { name: "kraftlint", url: NO_LINK },
         diagnostics: report.diagnostics.iter().map(|d| diagnostic(d, report, &views)).collect(),
     };
     text::json(&result, true, out)
@@ -96,7 +98,7 @@ fn diagnostic<'a>(d: &'a Diagnostic, report: &'a Report, views: &Views<'_>) -> R
             Severity::Warning => "WARNING",
             Severity::Info => "INFO",
         },
-        code: Code { value: d.rule(), url: url(d.code.meta()) },
+        code: Code { value: d.rule(), url: NO_LINK },
         suggestions: suggestion(d, views)
             .map(|e| Suggestion { range: range(e.span, views), text: &e.replacement })
             .into_iter()

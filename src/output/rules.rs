@@ -71,7 +71,7 @@ pub fn explain(code: Code, options: &Options, out: &mut dyn io::Write) -> io::Re
         writeln!(out)?;
         page::write(&body, options, out)?;
     }
-    writeln!(out, "\n{}", super::json::url(meta))
+    Ok(())
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use std::io;
 
 use serde_json::{Map, Value, json};
 
-use super::json::{HOME, url};
+use super::json::{PROGRAM_URN, urn};
 use super::{Views, lines, plain, text};
 use crate::pages;
 use engine::diagnostic::{Code, Diagnostic, Label, Severity};
@@ -32,7 +32,7 @@ pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> 
             "tool": { "driver": {
                 "name": "kraftlint",
                 "semanticVersion": env!("CARGO_PKG_VERSION"),
-                "informationUri": HOME,
+                "informationUri": PROGRAM_URN,
                 "rules": codes.iter().map(|c| rule(*c)).collect::<Vec<_>>(),
             } },
             "columnKind": "unicodeCodePoints",
@@ -57,11 +57,27 @@ fn rule(code: Code) -> Value {
         "name": meta.name,
         "shortDescription": { "text": meta.summary },
         "fullDescription": { "text": meta.summary },
-        "help": { "text": meta.summary, "markdown": pages::prose(meta.code) },
-        "helpUri": url(meta),
+        "help": { "text": meta.summary, "markdown": without_local_links(pages::prose(meta.code)) },
+        "helpUri": urn(meta),
         "defaultConfiguration": { "level": level(meta.severity) },
         "properties": { "tags": ["kafka", meta.effect.name()] },
     })
+}
+
+/// A page without its links to other files of the repository, which lead nowhere from a log.
+fn without_local_links(page: &str) -> String {
+    let mut parts = page.split("](");
+    let mut out = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        match (out.rfind('['), part.split_once(')')) {
+            (Some(start), Some((target, rest))) if target.contains(".md") && !target.contains("://") => {
+                out.remove(start);
+                out.push_str(rest);
+            }
+            _ => out.extend(["](", part]),
+        }
+    }
+    out
 }
 
 /// `KL101`, or `KL904/three-copies`: what follows the id of a rule names a part of it (SARIF 2.1.0, 3.27.5).

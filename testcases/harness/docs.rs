@@ -159,7 +159,7 @@ fn follow(paths: &[PathBuf], top: &Path, c: &mut Complaints) {
     for path in paths {
         let document = read(path);
         for (line, link) in &document.links {
-            if ["https://", "http://", "mailto:"].iter().any(|scheme| link.starts_with(scheme)) {
+            if ["https://", "http://", "file://", "mailto:"].iter().any(|scheme| link.starts_with(scheme)) {
                 continue;
             }
             links += 1;

@@ -161,7 +161,7 @@ fn links(c: &mut Complaints) {
     let out = run::run(&folder, &["--format", "markdown"]).out;
     c.has(&out, &["x.example"]);
     for line in out.lines() {
-        // The remaining text, without code and links to our own pages.
+        // The remaining text, without code.
         let mut rest = String::new();
         for (i, part) in line.split('`').enumerate().filter(|(i, _)| i % 2 == 0) {
             rest.push_str(if i > 0 { " " } else { "" });
@@ -170,7 +170,6 @@ fn links(c: &mut Complaints) {
         while let (Some(from), Some(to)) = (rest.find("<code>"), rest.find("</code>")) {
             rest.replace_range(from..to + 7, "");
         }
-        let rest = rest.replace("](https://github.com/kraftlint/kraftlint/", "");
         c.check(!rest.contains("://") && !rest.contains("www.") && !rest.contains('@'), || line.to_owned());
     }
 }

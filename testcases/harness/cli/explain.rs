@@ -64,17 +64,7 @@ fn explain(c: &mut Complaints) {
     let by_code = run::run(&folder, &["explain", "kl101"]);
     c.equal("exit code", &0, &by_code.code);
     c.equal("by name", &by_code.out, &run::run(&folder, &["explain", "duplicate-node-id"]).out);
-    c.has(
-        &by_code.out,
-        &[
-            "KL101",
-            "duplicate-node-id",
-            "error",
-            "cannot-join",
-            "What it finds",
-            "rules/KL101-duplicate-node-id.md",
-        ],
-    );
+    c.has(&by_code.out, &["KL101", "duplicate-node-id", "error", "cannot-join", "What it finds"]);
     refused(&run::run(&folder, &["explain", "duplicate-nod-id"]), "did you mean `duplicate-node-id`?", c);
     for meta in engine::diagnostic::code::META {
         let ran = run::run(&folder, &["explain", meta.id]);

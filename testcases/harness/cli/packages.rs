@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use super::{Test, empty};
-use crate::harness::{Complaints, case};
+use crate::harness::{Complaints, case, run};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("python -m kraftlint", python_module),
@@ -13,6 +13,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("the pre-commit hooks agree", hooks),
     ("the pre-commit hook runs for configuration files", hook_files),
     ("a release of this version may begin", release),
+    ("nothing links to a home page or a release", no_dead_links),
 ];
 
 /// The module of the wheel, installed as `pip install --target` does.
@@ -68,17 +69,21 @@ fn packages(c: &mut Complaints) {
     }
 }
 
-/// Both ways to use pre-commit have the same hooks and version.
+/// All ways to use pre-commit have the same hooks and version, and they run if a commit only deletes files.
 fn hooks(c: &mut Complaints) {
     let read = |path: &str| fs::read_to_string(case::root().join(path)).unwrap();
-    let hook = |path: &str| {
+    let hooks = |path: &str, language: &str, suffix: &str| {
         let mut hooks: Vec<serde_yaml::Mapping> = serde_yaml::from_str(&read(path)).unwrap();
-        let languages = Vec::from_iter(hooks.iter_mut().map(|hook| hook.remove("language")));
-        (hooks, languages)
+        hooks.retain_mut(|hook| hook.remove("language").is_some_and(|own| own == language));
+        for hook in &mut hooks {
+            hook["id"] = hook["id"].as_str().and_then(|id| id.strip_suffix(suffix)).unwrap().into();
+        }
+        hooks
     };
-    let (built, wheel) = (hook(".pre-commit-hooks.yaml"), hook("dist/pre-commit/.pre-commit-hooks.yaml"));
-    c.check(built.0 == wheel.0, || format!("{:?} is not {:?}", built.0, wheel.0));
-    c.check(built.1 != wheel.1, || "both are built in one way".to_owned());
+    let built = hooks(".pre-commit-hooks.yaml", "rust", "");
+    c.check(built.len() == 2 && built.iter().all(|hook| hook["always_run"] == true), || format!("{built:?}"));
+    c.equal("for an installed program", &built, &hooks(".pre-commit-hooks.yaml", "system", "-system"));
+    c.equal("from a wheel", &built, &hooks("dist/pre-commit/.pre-commit-hooks.yaml", "python", ""));
     let version = env!("CARGO_PKG_VERSION");
     let project = read("dist/pre-commit/pyproject.toml");
     for wanted in [format!("version = \"{version}\""), format!("kraftlint=={version}")] {
@@ -107,4 +112,28 @@ fn release(c: &mut Complaints) {
     let complaint = String::from_utf8_lossy(&ran.stderr);
     // This is checked last. Its section only gets its number at the release.
     c.check(ran.status.success() || complaint.contains("CHANGELOG.md"), || complaint.to_string());
+}
+
+/// kraftlint has no home page and no published release, so nothing may link to one.
+fn no_dead_links(c: &mut Complaints) {
+    let folder = super::cluster("no-dead-links", "KL101");
+    let formats =
+        ["full", "json", "sarif", "github", "gitlab", "junit", "checkstyle", "rdjson", "markdown", "html"];
+    let mut texts = formats.map(|format| run::run(&folder, &["--format", format]).out).to_vec();
+    texts.extend(
+        [["explain", "KL101"], ["help", "check"], ["init", "."]].map(|args| run::run(&folder, &args).out),
+    );
+    texts.push(fs::read_to_string(folder.join("kraftlint.toml")).unwrap());
+    let templates = [
+        "action.yml",
+        "dist/action/install",
+        "dist/gitlab-ci.yml",
+        "Cargo.toml",
+        "editors/vscode/package.json",
+    ];
+    texts.extend(templates.map(|name| fs::read_to_string(case::root().join(name)).unwrap()));
+    for word in texts.iter().flat_map(|text| text.split([' ', '\n', '"'])) {
+        let is_dead = word.contains("://") && word.contains("kraftlint") || word.contains("kraftlint==");
+        c.check(!is_dead, || word.to_owned());
+    }
 }
