@@ -17,6 +17,8 @@
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions.
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
 //!
+//! `cargo bench --bench speed -- editor` only prints what an edit costs the language server.
+//!
 //! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
 //! NEW is the build of this checkout.
 //!
@@ -26,6 +28,7 @@
 
 #![allow(clippy::indexing_slicing, clippy::print_stdout)]
 
+mod editor;
 mod growth;
 mod inputs;
 
@@ -77,8 +80,9 @@ fn main() -> Outcome<()> {
             against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
         ["changes", "--bench"] => changes(),
+        ["editor", "--bench"] => edits(),
         arguments if arguments.contains(&"--bench") => {
-            compare().and_then(|()| changes()).and_then(|()| grow(FEW_NODES)).and_then(|()| render())
+            compare().and_then(|()| changes()).and_then(|()| edits()).and_then(|()| grow(FEW_NODES)).and_then(|()| render())
         }
         _ => Ok(()),
     }
@@ -254,6 +258,32 @@ fn changes() -> Outcome<()> {
     Ok(())
 }
 
+/// Prints the cost of an edit in the language server, as a part of a whole check: a session with edits, less one without.
+fn edits() -> Outcome<()> {
+    const EDITS: u32 = 100;
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/editor");
+    let least = |arguments: [&str; 2], input: &[u8]| -> Outcome<f64> {
+        let runs =
+            (0..3).map(|_| Ok(ms(measure_with(kraftlint, &arguments.map(OsStr::new), &folder, input)?.cpu)));
+        Ok(runs.collect::<Outcome<Vec<_>>>()?.into_iter().fold(f64::INFINITY, f64::min))
+    };
+    println!("\nuser + system time in ms, lowest of 3 runs, for one of {EDITS} edits\n");
+    println!("{:<44} {:>9} {:>8} {:>7}", "edit", "check", "edit", "ratio");
+    for (name, faulty) in [("3,000, clean", false), ("3,000, finding in each", true)] {
+        inputs::write(&folder, 1_000, faulty)?;
+        fs::write(folder.join("mkdocs.yml"), "site_name: ours\nport: 168\n")?;
+        let check = least(["--format", "concise"], &[])?;
+        for (what, file) in [("a node", "0500/host1/compose.yml"), ("another file", "mkdocs.yml")] {
+            let session = |edits| least(["lsp", "--stdio"], &editor::session(&folder, file, edits)?);
+            let edit = (session(EDITS)? - session(0)?) / f64::from(EDITS);
+            println!("{:<44} {check:>9.1} {edit:>8.2} {:>7.3}", format!("{name}: {what}"), edit / check);
+        }
+    }
+    println!("\nTarget: at most 0.1.");
+    Ok(())
+}
+
 /// Prints the cost of an old and a new build.
 fn against(programs: [PathBuf; 2], folders: &[&str]) -> Outcome<()> {
     let lint = [OsStr::new("--format"), OsStr::new("concise"), OsStr::new(".")];
@@ -343,12 +373,19 @@ struct Usage {
 
 /// Runs `program` in `folder`, with its output in a file, as in CI.
 fn measure(program: &Path, arguments: &[&OsStr], folder: &Path) -> Outcome<Usage> {
+    measure_with(program, arguments, folder, &[])
+}
+
+/// The same with this standard input.
+fn measure_with(program: &Path, arguments: &[&OsStr], folder: &Path, input: &[u8]) -> Outcome<Usage> {
+    let given = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench-input");
+    fs::write(&given, input)?;
     let output = || File::create(Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench-output"));
     let start = Instant::now();
     let mut child = Command::new(program)
         .args(arguments)
         .current_dir(folder)
-        .stdin(Stdio::null())
+        .stdin(File::open(given)?)
         .stdout(output()?)
         .stderr(Stdio::null())
         .spawn()?;

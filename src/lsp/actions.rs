@@ -1,13 +1,13 @@
 //! Quick fixes, and comments that ignore a finding.
 
+use super::check::Check;
 use super::editor::Editor;
 use super::findings::finding;
-use super::folder::Folder;
+use crate::fix;
 use crate::output::{capital, plain};
-use crate::{fix, ignore};
 use engine::diagnostic::{Diagnostic, Safety};
 use gen_lsp_types::{CodeAction, CodeActionKind, CodeActionParams, Range, WorkspaceEdit};
-use reading::source::{FileId, Overlay, Span};
+use reading::source::{FileId, Span};
 use serde_json::{Value, json};
 
 /// The kind of the action that applies all safe fixes; a part of `source.fixAll`.
@@ -17,8 +17,8 @@ pub(super) const FIX_ALL: &str = "source.fixAll.kraftlint";
 const MOST_TRIALS: usize = 8;
 
 /// The actions that `params` ask for.
-pub(super) fn find(editor: &Editor, folder: &Folder, params: &CodeActionParams) -> Vec<CodeAction> {
-    let sources = &folder.report.sources;
+pub(super) fn find(editor: &Editor, check: &Check, params: &CodeActionParams) -> Vec<CodeAction> {
+    let sources = &check.report.sources;
     let name = editor.name(&params.text_document.uri);
     let Some(file) = name.and_then(|name| sources.find(&name)) else { return Vec::new() };
     let is_wanted = |kind: &str| {
@@ -29,29 +29,29 @@ pub(super) fn find(editor: &Editor, folder: &Folder, params: &CodeActionParams) 
     };
     let mut actions = Vec::new();
     if is_wanted(CodeActionKind::QuickFix.as_str()) {
-        actions = for_findings(editor, folder, file, params.range);
+        actions = for_findings(editor, check, file, params.range);
     }
     if is_wanted(FIX_ALL) {
-        actions.extend(fix_all(editor, folder, file));
+        actions.extend(fix_all(editor, check, file));
     }
     actions
 }
 
 /// Every action for the findings with a label in `range` of the file.
-fn for_findings(editor: &Editor, folder: &Folder, file: FileId, range: Range) -> Vec<CodeAction> {
-    let sources = &folder.report.sources;
+fn for_findings(editor: &Editor, check: &Check, file: FileId, range: Range) -> Vec<CodeAction> {
+    let sources = &check.report.sources;
     let text = sources.file(file);
     let start = editor.encoding.offset(text, range.start);
     let end = editor.encoding.offset(text, range.end);
     let touches = |span: Span| span.file == file && span.start <= end && start <= span.end;
     let here = |d: &&Diagnostic| d.labels().any(|(label, _)| touches(label.span));
     let mut actions = Vec::new();
-    let findings: Vec<&Diagnostic> = folder.report.diagnostics.iter().filter(here).collect();
+    let findings: Vec<&Diagnostic> = check.report.diagnostics.iter().filter(here).collect();
     let mut trials = 0..MOST_TRIALS;
     for d in &findings {
         for fix in &d.fixes {
             let is_safe = fix.safety == Safety::Safe;
-            if !is_safe && (trials.next().is_none() || folder.is_harmed_by(editor, d)) {
+            if !is_safe && (trials.next().is_none() || check.is_harmed_by(editor, d)) {
                 continue;
             }
             let risk = if is_safe { "" } else { " (may change how the cluster behaves)" };
@@ -59,19 +59,19 @@ fn for_findings(editor: &Editor, folder: &Folder, file: FileId, range: Range) ->
                 title: format!("{}{risk}", capital(&plain(&fix.message))),
                 is_preferred: Some(is_safe),
                 edit: Some(editor.changes(sources, &fix.edits)),
-                ..quick_fix(d, editor, folder)
+                ..quick_fix(d, editor, check)
             });
         }
     }
     for d in findings {
         let mut action = CodeAction {
             title: format!("Ignore {} ({}) here", d.code.id(), d.code.name()),
-            data: Some(json!({ "root": folder.root, "ignore": format!("{:016x}", d.fingerprint) })),
-            ..quick_fix(d, editor, folder)
+            data: Some(json!({ "file": sources.name(file), "ignore": format!("{:016x}", d.fingerprint) })),
+            ..quick_fix(d, editor, check)
         };
         // It takes several checks, so the editor should only ask when the user chooses it.
         if !editor.resolves_actions {
-            action.edit = ignore(editor, folder, d);
+            action.edit = ignore(editor, check, d);
         }
         if editor.resolves_actions || action.edit.is_some() {
             actions.push(action);
@@ -80,44 +80,43 @@ fn for_findings(editor: &Editor, folder: &Folder, file: FileId, range: Range) ->
     actions
 }
 
-fn quick_fix(d: &Diagnostic, editor: &Editor, folder: &Folder) -> CodeAction {
+fn quick_fix(d: &Diagnostic, editor: &Editor, check: &Check) -> CodeAction {
     CodeAction {
         kind: Some(CodeActionKind::QuickFix),
-        diagnostics: Some(vec![finding(d, &folder.report.sources, editor)]),
+        diagnostics: Some(vec![finding(d, &check.report.sources, editor)]),
         ..CodeAction::default()
     }
 }
 
 /// Adds the changes to an action that the user chose.
-pub(super) fn resolve(editor: &Editor, folders: &[Folder], mut action: CodeAction) -> CodeAction {
+pub(super) fn resolve<'c>(
+    editor: &Editor,
+    check_of: impl Fn(&str) -> Option<&'c Check>,
+    mut action: CodeAction,
+) -> CodeAction {
     let field = |name| action.data.as_ref().and_then(|data| data.get(name)).and_then(Value::as_str);
-    let folder = folders.iter().find(|folder| Some(folder.root.as_str()) == field("root"));
+    let check = field("file").and_then(check_of);
     let is_it = |d: &&Diagnostic| Some(format!("{:016x}", d.fingerprint).as_str()) == field("ignore");
-    let edit = folder.and_then(|folder| {
-        let d = folder.report.diagnostics.iter().find(is_it)?;
-        ignore(editor, folder, d)
-    });
+    let edit = check.and_then(|check| ignore(editor, check, check.report.diagnostics.iter().find(is_it)?));
     action.edit = action.edit.or(edit);
     action
 }
 
 /// A comment that ignores `d`, if one works.
-fn ignore(editor: &Editor, folder: &Folder, d: &Diagnostic) -> Option<WorkspaceEdit> {
-    let disk = folder.input.disk();
-    let edits = ignore::one(&folder.report, &folder.input, &Overlay::new(&disk, editor.texts()), d)?;
-    Some(editor.changes(&folder.report.sources, &edits))
+fn ignore(editor: &Editor, check: &Check, d: &Diagnostic) -> Option<WorkspaceEdit> {
+    Some(editor.changes(&check.report.sources, &check.ignore(editor, d)?))
 }
 
 /// All safe fixes of a file at once, which editors can apply when they save it.
-fn fix_all(editor: &Editor, folder: &Folder, file: FileId) -> Option<CodeAction> {
+fn fix_all(editor: &Editor, check: &Check, file: FileId) -> Option<CodeAction> {
     let is_own =
         |d: &Diagnostic| d.fixes.iter().flat_map(|fix| &fix.edits).all(|edit| edit.span.file == file);
-    let plan = fix::plan_for(&folder.report, false, is_own);
+    let plan = fix::plan_for(&check.report, false, is_own);
     let edits: Vec<_> = plan.files.into_iter().flat_map(|(_, edits)| edits).collect();
     (!edits.is_empty()).then(|| CodeAction {
         title: "Apply all safe fixes of kraftlint".to_owned(),
         kind: Some(CodeActionKind::Custom(FIX_ALL.into())),
-        edit: Some(editor.changes(&folder.report.sources, &edits)),
+        edit: Some(editor.changes(&check.report.sources, &edits)),
         ..CodeAction::default()
     })
 }

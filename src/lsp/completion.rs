@@ -6,7 +6,7 @@ use gen_lsp_types::{
 
 use super::context::{self, Context, Form};
 use super::cursor::Cursor;
-use super::editor::Editor;
+use super::editor::{Editor, Texts};
 use crate::output::key;
 use engine::cluster::{DocumentKind, Model, Node};
 use engine::diagnostic::{Secrets, mask};
@@ -28,20 +28,20 @@ struct Choice {
 pub(super) fn complete(cursor: &Cursor<'_>) -> Vec<CompletionItem> {
     let file = cursor.text();
     if let Some((start, choices)) = variables(cursor) {
-        return items(cursor.editor, file, start..cursor.offset as usize, choices, "");
+        return items(cursor.editor, file, start..cursor.offset as usize, choices, None);
     }
     let Some(context) = context::at(file, cursor.offset as usize) else { return Vec::new() };
-    let (sources, model) = (cursor.sources(), &cursor.folder.model);
+    let (sources, model) = (cursor.sources(), &cursor.check.model);
     let find = |sources, model| place(&context, file.name(), sources, model);
     let choices = match find(sources, model) {
         Some(place) => place.choices(&context),
         None => {
             // Half a word may hide the node, so the files are read without this line.
-            let (report, model) = cursor.folder.lint(without_line(cursor));
+            let (report, model) = cursor.check.lint(without_line(cursor));
             find(&report.sources, &model).unwrap_or_default().choices(&context)
         }
     };
-    let behind = if context.key.is_none() && context.is_at_end { context.form.separator() } else { "" };
+    let behind = context.key.is_none().then(|| if context.is_at_end { context.form.separator() } else { "" });
     items(cursor.editor, file, context.start..cursor.offset as usize, choices, behind)
 }
 
@@ -64,7 +64,7 @@ fn variables(cursor: &Cursor<'_>) -> Option<(usize, Vec<Choice>)> {
     Some((start, cursor.variables().iter().map(choice).collect()))
 }
 
-fn without_line(cursor: &Cursor<'_>) -> reading::hash::HashMap<String, Vec<u8>> {
+fn without_line(cursor: &Cursor<'_>) -> Texts {
     let (file, mut texts) = (cursor.text(), cursor.editor.texts());
     let line = file.line_of(cursor.offset);
     let start = file.lines().get(line).map_or(0, |start| *start as usize);
@@ -201,18 +201,18 @@ impl Place<'_> {
     }
 }
 
-/// The items that replace the bytes `typed`; `behind` follows each.
+/// The items that replace the bytes `typed`; `behind` follows each if they are keys.
 fn items(
     editor: &Editor,
     file: &File,
     typed: std::ops::Range<usize>,
     choices: Vec<Choice>,
-    behind: &str,
+    behind: Option<&str>,
 ) -> Vec<CompletionItem> {
     let cut = |offset: usize| u32::try_from(offset).unwrap_or(u32::MAX);
     let position = |offset| editor.encoding.position(file, cut(offset));
     let range = gen_lsp_types::Range { start: position(typed.start), end: position(typed.end) };
-    let is_key = !behind.is_empty();
+    let (is_key, behind) = (behind.is_some(), behind.unwrap_or_default());
     let item = |(i, choice): (usize, Choice)| CompletionItem {
         kind: Some(if is_key { CompletionItemKind::Property } else { CompletionItemKind::Value }),
         detail: Some(choice.about).filter(|about| !about.is_empty()),

@@ -23,6 +23,8 @@ pub(super) enum Form {
     Mapping,
     /// `- KEY=value`
     List,
+    /// `- name: KEY` and `value: value` in a manifest of Kubernetes.
+    Manifest,
     /// `KEY=value` of an env file.
     EnvFile,
     /// `key=value` of a property file.
@@ -32,7 +34,11 @@ pub(super) enum Form {
 impl Form {
     /// What is between key and value.
     pub(super) fn separator(self) -> &'static str {
-        if self == Form::Mapping { ": " } else { "=" }
+        match self {
+            Form::Mapping => ": ",
+            Form::Manifest => "",
+            Form::List | Form::EnvFile | Form::Properties => "=",
+        }
     }
 }
 
@@ -50,6 +56,10 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
         Role::Yaml => {
             let above = file.text(0..line_start);
             let lines: Vec<&str> = above.lines().collect();
+            if let Some((key, word)) = variable_of_container(&lines, &before) {
+                let (key, start) = (key.map(str::to_owned), offset - last_word(word).len());
+                return Some(Context { form: Form::Manifest, service: None, key, start, is_at_end });
+            }
             let service = environment(&lines, &before)?;
             let is_item = before.trim_start().starts_with('-');
             (if is_item { Form::List } else { Form::Mapping }, service)
@@ -65,10 +75,28 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
         Some((key, value)) => (Some(key.trim().trim_matches(['"', '\''])), value),
         None => (None, typed),
     };
-    // Of a list, the last element.
-    let word = word.rsplit([',', ' ', '"', '\'']).next().unwrap_or("");
-    let start = offset - word.len();
+    let start = offset - last_word(word).len();
     Some(Context { form, service, key: key.map(str::to_owned), start, is_at_end })
+}
+
+/// Of a list, the last element.
+fn last_word(typed: &str) -> &str {
+    typed.rsplit([',', ' ', '"', '\'']).next().unwrap_or("")
+}
+
+/// If the line that starts with `before` is a `name` or a `value` in the `env` of a container: for a value its variable, and what is typed.
+fn variable_of_container<'t>(above: &[&'t str], before: &'t str) -> Option<(Option<&'t str>, &'t str)> {
+    let field = |line: &'t str| line.trim_start_matches([' ', '-']).split_once(':');
+    let (name, typed) = field(before).filter(|(_, typed)| !typed.is_empty())?;
+    match (name, parents(above, before).as_slice()) {
+        ("name", ["env", ..]) => Some((None, typed)),
+        ("value", ["- name", "env", ..]) => {
+            let (_, variable) =
+                above.iter().rev().filter_map(|line| field(line)).find(|(name, _)| *name == "name")?;
+            Some((variable.split_whitespace().next().map(|name| name.trim_matches(['"', '\''])), typed))
+        }
+        _ => None,
+    }
 }
 
 /// `.env`, `kafka.env`, `.env.prod`
@@ -126,6 +154,8 @@ mod tests {
     fn tells_keys_from_values() {
         let compose =
             |line: &str| format!("services:\n  kafka:\n    image: x\n    environment:\n{line}\n  b:\n");
+        let pod =
+            |line: &str| format!("containers:\n- name: kafka\n  env:\n  - name: B\n    value: c\n  {line}");
         let kafka = || Some("kafka".to_owned());
         for (name, text, expected) in [
             ("c.yml", compose("      KAFKA_|"), Some((Form::Mapping, kafka(), None, "KAFKA_"))),
@@ -136,6 +166,9 @@ mod tests {
             ("c.yml", compose("      # KAFKA_|"), None),
             ("c.yml", compose("    KAFKA_|"), None),
             ("c.yml", "x-env: &env\n  KAFKA_|".to_owned(), Some((Form::Mapping, None, None, "KAFKA_"))),
+            ("k.yml", pod("- name: KAFKA_|"), Some((Form::Manifest, None, None, "KAFKA_"))),
+            ("k.yml", pod("- name: A\n    value: \"b,c|"), Some((Form::Manifest, None, Some("A"), "c"))),
+            ("k.yml", pod("ports:\n  - name: a|"), None),
             ("server.properties", "a=1\r\nlog.d|".to_owned(), Some((Form::Properties, None, None, "log.d"))),
             ("a/.env", "A=|".to_owned(), Some((Form::EnvFile, None, Some("A"), ""))),
             ("start.sh", "A=|".to_owned(), None),

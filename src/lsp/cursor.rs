@@ -1,7 +1,7 @@
 //! What is at one place of a file: the settings, the variable and the word.
 
+use super::check::Check;
 use super::editor::Editor;
-use super::folder::Folder;
 use engine::cluster::Deployment;
 use engine::cluster::{Node, Setting};
 use reading::dotenv;
@@ -9,17 +9,17 @@ use reading::source::{File, FileId, Sources, Span};
 use reading::text::{Slice, Text};
 
 /// A place in a file, and everything that is known about the files.
-#[derive(Debug, Clone, Copy)]
+#[derive(Clone, Copy)]
 pub(super) struct Cursor<'s> {
     pub(super) editor: &'s Editor,
-    pub(super) folder: &'s Folder,
+    pub(super) check: &'s Check,
     pub(super) file: FileId,
     pub(super) offset: u32,
 }
 
 impl<'s> Cursor<'s> {
     pub(super) fn sources(&self) -> &'s Sources {
-        &self.folder.report.sources
+        &self.check.report.sources
     }
 
     pub(super) fn text(&self) -> &'s File {
@@ -38,17 +38,17 @@ impl<'s> Cursor<'s> {
 
     /// The settings of nodes that are here, by name or value. Several nodes may share one.
     pub(super) fn settings(&self) -> Vec<(&'s Node, &'s Setting)> {
-        let nodes = self.folder.model.nodes.iter();
+        let nodes = self.check.model.nodes.iter();
         let all = nodes.flat_map(|node| node.settings.iter().map(move |setting| (node, setting)));
         all.filter(|(_, s)| self.is_on(s.name.span()) || self.is_on_part(s.value.slice())).collect()
     }
 
     /// The nodes of the same cluster, with `node` itself.
     pub(super) fn cluster_of(&self, node: &Node) -> Vec<&'s Node> {
-        let mut clusters = self.folder.report.clusters.iter();
+        let mut clusters = self.check.report.clusters.iter();
         let cluster = clusters.find(|cluster| cluster.nodes.iter().any(|n| n.name == node.name));
         let nodes = cluster.into_iter().flat_map(|cluster| &cluster.nodes);
-        nodes.filter_map(|n| self.folder.model.nodes.iter().find(|known| known.name == n.name)).collect()
+        nodes.filter_map(|n| self.check.model.nodes.iter().find(|known| known.name == n.name)).collect()
     }
 
     /// The key or name here: letters, digits and what may be between them.
@@ -84,7 +84,7 @@ impl<'s> Cursor<'s> {
         let file = self.file;
         let reads =
             move |p: &&Deployment| p.files.contains(&file) || p.processes.iter().any(|s| s.file == file);
-        self.folder.model.deployments.iter().filter(reads)
+        self.check.model.deployments.iter().filter(reads)
     }
 
     /// Every variable that the `.env` files for this file set, with its value as written. The last one of a name counts.

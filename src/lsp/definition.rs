@@ -23,11 +23,11 @@ fn variable(cursor: &Cursor<'_>) -> Option<Span> {
 
 /// A bootstrap server of a client: the listener that answers there.
 fn listener_of_client(cursor: &Cursor<'_>) -> Option<Span> {
-    let clients = cursor.folder.report.clusters.iter().flat_map(|cluster| &cluster.clients);
+    let clients = cursor.check.report.clusters.iter().flat_map(|cluster| &cluster.clients);
     let mut connections = clients.flat_map(|client| &client.connections);
     let connection = connections.find(|connection| cursor.is_on(connection.span))?;
     let (node, listener) = connection.answer.as_ref()?;
-    let node = cursor.folder.model.nodes.iter().find(|known| known.name == *node)?;
+    let node = cursor.check.model.nodes.iter().find(|known| known.name == *node)?;
     listener_named(node, listener)
 }
 
@@ -50,7 +50,7 @@ fn of_setting(cursor: &Cursor<'_>, node: &Node, setting: &Setting) -> Vec<Span> 
             let on = servers.iter().find(|server| cursor.is_on_part(server.entry));
             let Some(address) = on.and_then(|server| server.address) else { return Vec::new() };
             let Some(host) = address.host.known() else { return Vec::new() };
-            let model = &cursor.folder.model;
+            let model = &cursor.check.model;
             let Resolved::Node(node) = model.resolve(node, host) else { return Vec::new() };
             let listeners = node.listeners().map(|(_, listeners)| listeners);
             let with_port = |port| listeners.and_then(|all| all.iter().find(|l| l.port() == Some(port)));

@@ -12,6 +12,9 @@ use engine::diagnostic::Edit;
 use reading::hash::HashMap;
 use reading::source::{Content, Sources, Span, path};
 
+/// The contents of some files, by name.
+pub(super) type Texts = HashMap<String, Vec<u8>>;
+
 /// See the module's documentation.
 #[derive(Debug, Default)]
 pub(super) struct Editor {
@@ -22,6 +25,8 @@ pub(super) struct Editor {
     pub(super) shows_related: bool,
     /// It asks for the changes of an action when the user chooses it.
     pub(super) resolves_actions: bool,
+    /// It prefers plain text to Markdown.
+    pub(super) wants_plain_text: bool,
     /// It tells of files that other programs change.
     pub(super) watches_files: bool,
     /// By name.
@@ -43,7 +48,9 @@ impl Editor {
         let can = |pointer: &str| params.pointer(&format!("/capabilities/{pointer}"));
         let is_set = |pointer: &str| can(pointer).and_then(Value::as_bool).unwrap_or_default();
         let resolved = can("textDocument/codeAction/resolveSupport/properties").and_then(Value::as_array);
+        let formats = can("textDocument/hover/contentFormat").and_then(Value::as_array);
         Editor {
+            wants_plain_text: formats.and_then(|all| all.first()).is_some_and(|first| first == "plaintext"),
             encoding: Encoding::chosen(can("general/positionEncodings")),
             shows_related: is_set("textDocument/publishDiagnostics/relatedInformation"),
             resolves_actions: resolved.is_some_and(|all| all.iter().any(|property| property == "edit")),
@@ -81,7 +88,7 @@ impl Editor {
     }
 
     /// The open documents as they would be on disk.
-    pub(super) fn texts(&self) -> HashMap<String, Vec<u8>> {
+    pub(super) fn texts(&self) -> Texts {
         self.documents.iter().map(|(name, document)| (name.clone(), document.saved())).collect()
     }
 

@@ -1,8 +1,9 @@
 //! What a key or a variable is, and what it is set to, when the pointer rests on it.
 
-use gen_lsp_types::{Contents, Hover, MarkupContent, MarkupKind};
+use gen_lsp_types::{Contents, Hover};
 
 use super::cursor::Cursor;
+use super::markup::{self, Block};
 use crate::key_names::one_key;
 use crate::output::{key, plain};
 use engine::cluster::Node;
@@ -16,27 +17,28 @@ const MOST_ROWS: usize = 12;
 pub(super) fn hover(cursor: &Cursor<'_>) -> Option<Hover> {
     let (span, text) = variable(cursor).or_else(|| about_key(cursor))?;
     Some(Hover {
-        contents: Contents::MarkupContent(MarkupContent { kind: MarkupKind::Markdown, value: text }),
+        contents: Contents::MarkupContent(markup::write(&text, cursor.editor.wants_plain_text)),
         range: Some(cursor.editor.encoding.range(cursor.sources(), span)),
     })
 }
 
 /// `${NAME}`: its value, and where that is set.
-fn variable(cursor: &Cursor<'_>) -> Option<(Span, String)> {
+fn variable(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
     let (span, name) = cursor.variable()?;
     let variables = cursor.variables();
     let text = match variables.iter().rev().find(|(known, _)| known.as_str() == name) {
         Some((_, value)) => {
             let place = place(cursor, value.place());
             let shown = Secrets::new(cursor.sources()).value(&name, value.as_str(), &value.slice().spans());
-            format!("{}\n\nSet in {place}", code(&format!("{name}={shown}")))
+            let lines = format!("{name}={shown}").lines().map(str::to_owned).collect();
+            vec![Block::Code(lines), Block::Text(format!("Set in {place}"))]
         }
-        None => format!("{}\n\nNo `.env` file sets this variable.", code(&name)),
+        None => vec![Block::Code(vec![name]), Block::Text("No .env file sets this variable.".to_owned())],
     };
     Some((span, text))
 }
 
-fn about_key(cursor: &Cursor<'_>) -> Option<(Span, String)> {
+fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
     let settings = cursor.settings();
     let word = cursor.word();
     let name = cursor.sources().text(word).into_owned();
@@ -51,35 +53,19 @@ fn about_key(cursor: &Cursor<'_>) -> Option<(Span, String)> {
     let nodes: Vec<&Node> = settings.iter().map(|(node, _)| *node).collect();
     let releases = nodes.iter().fold(VersionSet::NONE, |all, node| all.or(node.versions));
     let releases = if releases.is_empty() { VersionSet::all() } else { releases };
-    let mut text = format!("**{}**", plain(&key));
-    if let Some(what) = key::in_release(&key, releases) {
-        text.push_str(&format!("\n\n{}", plain(&what)));
-    }
-    let here = key::here(&key, &cursor.folder.report, &cursor.folder.model);
+    let mut text = vec![Block::Title(key.clone())];
+    text.extend(key::in_release(&key, releases).map(Block::Text));
+    let here = key::here(&key, &cursor.check.report, &cursor.check.model);
     // The nodes that the pointer is on come first.
     let (first, rest): (Vec<_>, Vec<_>) =
         here.set.iter().partition(|(who, _)| nodes.iter().any(|node| node.name == *who));
     let rows: Vec<String> = first.iter().chain(&rest).map(|(who, what)| format!("{who}: {what}")).collect();
     if !rows.is_empty() {
-        text.push_str(&format!(
-            "\n\n{}",
-            code(&rows.iter().take(MOST_ROWS).cloned().collect::<Vec<_>>().join("\n"))
-        ));
+        text.push(Block::Code(rows.into_iter().take(MOST_ROWS).collect()));
     }
-    for line in &here.unset {
-        text.push_str(&format!("\n\n{}", plain(line)));
-    }
-    if let Some(link) = key::link(&key, releases) {
-        text.push_str(&format!("\n\n[Kafka's documentation]({link})"));
-    }
+    text.extend(here.unset.iter().cloned().map(Block::Text));
+    text.extend(key::link(&key, releases).map(|link| Block::Link("Kafka's documentation", link)));
     Some((span, text))
-}
-
-/// A block in which no character has a meaning.
-fn code(text: &str) -> String {
-    let lines: Vec<_> = text.lines().map(plain).collect();
-    let text = lines.join("\n").replace("```", "'''");
-    format!("```text\n{text}\n```")
 }
 
 fn place(cursor: &Cursor<'_>, span: Span) -> String {

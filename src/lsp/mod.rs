@@ -4,6 +4,8 @@
 //! command line. [`serve`] needs no terminal and no disk of its own; `cli` starts it.
 
 mod actions;
+mod addresses;
+mod check;
 mod completion;
 mod context;
 mod cursor;
@@ -12,8 +14,10 @@ mod editor;
 mod findings;
 mod folder;
 mod hover;
+mod markup;
 mod message;
 mod position;
+mod region;
 mod rename;
 mod server;
 mod uri;
@@ -51,7 +55,7 @@ pub(crate) fn serve(
             // Several changes are checked together.
             Some(pause) => match inbox.recv_timeout(pause) {
                 Err(RecvTimeoutError::Timeout) => {
-                    server.check()?;
+                    server.use_pause()?;
                     continue;
                 }
                 next => next.ok(),

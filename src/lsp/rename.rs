@@ -171,11 +171,11 @@ fn new_error(cursor: &Cursor<'_>, edits: &[Edit]) -> Option<Diagnostic> {
         let file = cursor.sources().file(id);
         texts.insert(file.name().to_owned(), fix::apply(file, &edits));
     }
-    let (report, _) = cursor.folder.lint(texts);
+    let (report, _) = cursor.check.lint(texts);
     let errors = |report: &Report, d: &Diagnostic| {
         report.diagnostics.iter().filter(|o| o.code == d.code && o.severity == Severity::Error).count()
     };
-    let before = &cursor.folder.report;
+    let before = &cursor.check.report;
     let mut all = report.diagnostics.iter().filter(|d| d.severity == Severity::Error);
     all.find(|d| errors(&report, d) > errors(before, d)).cloned()
 }

@@ -1,6 +1,6 @@
 //! The state of a session, and the answer to each message.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use std::time::{Duration, Instant};
 
@@ -10,11 +10,12 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
+use super::check::Check;
 use super::cursor::Cursor;
 use super::editor::Editor;
 use super::folder::Folder;
 use super::message::{self, Fault, Message};
-use super::{actions, completion, definition, findings, hover, rename, uri};
+use super::{actions, completion, definition, hover, rename, uri};
 use crate::input::Input;
 use reading::source::path;
 
@@ -23,6 +24,9 @@ const QUICK: Duration = Duration::from_millis(50);
 
 /// The longest pause to wait for.
 const LONGEST_PAUSE: Duration = Duration::from_secs(1);
+
+/// After a file is saved, the whole folder is checked once the user pauses for this long.
+const AFTER_SAVING: Duration = Duration::from_secs(2);
 
 /// Gives the server access to folders.
 pub(crate) trait Opener {
@@ -46,10 +50,14 @@ pub(super) struct Server<'a> {
     roots: Vec<String>,
     /// Those of them that can be read.
     folders: Vec<Folder>,
-    /// The findings that the editor shows, by URI.
+    /// The findings that the editor shows, by the name of their file.
     shown: BTreeMap<String, Vec<Diagnostic>>,
     /// Something changed since the last check.
     is_stale: bool,
+    /// The files that were edited since then.
+    edited: BTreeSet<String>,
+    /// A file was saved, and the whole check that follows is still to come.
+    is_saved: bool,
     /// How long the last check took.
     took: Duration,
 }
@@ -95,6 +103,8 @@ impl<'a> Server<'a> {
             folders: Vec::new(),
             shown: BTreeMap::new(),
             is_stale: false,
+            edited: BTreeSet::new(),
+            is_saved: false,
             took: Duration::ZERO,
         }
     }
@@ -107,7 +117,22 @@ impl<'a> Server<'a> {
     /// How long to wait for more changes before a check; `None` if there is nothing to check.
     pub(super) fn pause(&self) -> Option<Duration> {
         let pause = if self.took <= QUICK { Duration::ZERO } else { self.took.min(LONGEST_PAUSE) };
-        self.is_stale.then_some(pause)
+        self.is_stale.then_some(pause).or(self.is_saved.then_some(AFTER_SAVING))
+    }
+
+    /// Does what has waited for the [`Server::pause`].
+    pub(super) fn use_pause(&mut self) -> io::Result<()> {
+        if self.is_stale {
+            return self.check();
+        }
+        self.is_saved = false;
+        // Without a watcher, this is also when the changes of other programs are seen.
+        for folder in
+            self.folders.iter_mut().filter(|folder| folder.has_parts() || !self.editor.watches_files)
+        {
+            folder.check_all(&self.editor);
+        }
+        self.publish()
     }
 
     /// Tells of a message that cannot be read.
@@ -157,11 +182,11 @@ impl<'a> Server<'a> {
             }),
             "textDocument/codeAction" => parsed::<gen_lsp_types::CodeActionParams>(params).map(|params| {
                 let name = self.editor.name(&params.text_document.uri);
-                let folder = name.and_then(|name| self.folder_of(&name));
-                json!(folder.map(|folder| actions::find(&self.editor, folder, &params)))
+                let check = name.and_then(|name| self.check_of(&name));
+                json!(check.map(|check| actions::find(&self.editor, check, &params)))
             }),
             "codeAction/resolve" => parsed::<CodeAction>(params)
-                .map(|action| json!(actions::resolve(&self.editor, &self.folders, action))),
+                .map(|action| json!(actions::resolve(&self.editor, |name| self.check_of(name), action))),
             _ => Err((Fault::MethodNotFound, format!("kraftlint does not know `{method}`"))),
         })
     }
@@ -171,18 +196,18 @@ impl<'a> Server<'a> {
         let place: TextDocumentPositionParams = parsed(params.clone())?;
         let name = self.editor.name(&place.text_document.uri);
         let found = name.and_then(|name| {
-            let folder = self.folder_of(&name)?;
-            Some((folder, folder.report.sources.find(&name)?))
+            let check = self.check_of(&name)?;
+            Some((check, check.report.sources.find(&name)?))
         });
-        let Some((folder, file)) = found else { return Ok(Value::Null) };
-        let offset = self.editor.encoding.offset(folder.report.sources.file(file), place.position);
-        ask(&Cursor { editor: &self.editor, folder, file, offset }, &params)
+        let Some((check, file)) = found else { return Ok(Value::Null) };
+        let offset = self.editor.encoding.offset(check.report.sources.file(file), place.position);
+        ask(&Cursor { editor: &self.editor, check, file, offset }, &params)
     }
 
-    /// The folder whose check has read the file called `name`.
-    fn folder_of(&self, name: &str) -> Option<&Folder> {
-        let read = |folder: &&Folder| folder.report.sources.find(name).is_some();
-        self.folders.iter().find(|f| f.holds(name) && read(f)).or_else(|| self.folders.iter().find(read))
+    /// The check that has read the file called `name`; if several have, that of its own folder.
+    fn check_of(&self, name: &str) -> Option<&Check> {
+        let own = self.folders.iter().filter(|folder| folder.holds(name));
+        own.chain(&self.folders).find_map(|folder| folder.check_of(name))
     }
 
     fn initialize(&mut self, params: &Value) -> Value {
@@ -237,7 +262,8 @@ impl<'a> Server<'a> {
                 Ok(about) => self.document(method, about),
                 Err((_, why)) => self.tell(&format!("{method}: {why}")),
             },
-            "workspace/didChangeWatchedFiles" | "workspace/didChangeConfiguration" => self.open_folders(),
+            "workspace/didChangeWatchedFiles" => self.files_changed(&params),
+            "workspace/didChangeConfiguration" => self.open_folders(),
             "workspace/didChangeWorkspaceFolders" => {
                 let of = |list: &str| -> Vec<String> {
                     let all = params.pointer(&format!("/event/{list}")).and_then(Value::as_array);
@@ -262,13 +288,14 @@ impl<'a> Server<'a> {
         let About { document: Document { uri, text }, changes } = about;
         let Some(name) = self.editor.name(&uri) else { return Ok(()) };
         self.is_stale = true;
+        self.edited.insert(name.clone());
         match method {
             "textDocument/didOpen" => {
                 // A file outside of the workspace is checked by itself.
                 let is_known = self.folders.iter().any(|folder| folder.holds(&name));
-                if !is_known && self.opener.open(&name).is_ok() {
+                if !is_known && let Ok(input) = self.opener.open(&name) {
                     self.roots.push(name.clone());
-                    self.open_folders()?;
+                    self.folders.push(Folder::new(&name, input));
                 }
                 let folder = self.folders.iter().find(|folder| folder.holds(&name));
                 let disk = folder.map(|folder| folder.saved(&name)).unwrap_or_default();
@@ -285,7 +312,26 @@ impl<'a> Server<'a> {
                 self.folders.retain(|folder| folder.root != name);
             }
             _ if is_setting(&name) => return self.open_folders(),
-            _ => {}
+            _ => self.is_saved = true,
+        }
+        Ok(())
+    }
+
+    /// Files have changed on the disk.
+    fn files_changed(&mut self, params: &Value) -> io::Result<()> {
+        /// The `type` of a change that neither creates nor deletes its file.
+        const CHANGED: i64 = 2;
+        for change in params.get("changes").and_then(Value::as_array).into_iter().flatten() {
+            let name =
+                change.get("uri").and_then(Value::as_str).and_then(|uri| self.editor.name(&uri.into()));
+            let is_minded =
+                |name: &String| is_setting(name) || self.folders.iter().any(|folder| folder.minds(name));
+            let Some(name) = name.filter(is_minded) else { continue };
+            if is_setting(&name) || change.get("type").is_none_or(|kind| kind != CHANGED) {
+                return self.open_folders();
+            }
+            (self.is_stale, self.is_saved) = (true, true);
+            self.edited.insert(name);
         }
         Ok(())
     }
@@ -313,9 +359,8 @@ impl<'a> Server<'a> {
         if !self.editor.watches_files {
             return Ok(());
         }
-        let patterns =
-            ["**/*.{yml,yaml,properties,env,sh,service,conf}", "**/{.env,kraftlint.toml,Dockerfile}"];
-        let watchers = patterns.map(|pattern| json!({ "globPattern": pattern }));
+        // A file of any name may be mounted, sourced or searched. In some editors, `*` does not match a leading dot.
+        let watchers = ["**/*", "**/.*"].map(|pattern| json!({ "globPattern": pattern }));
         let method = "workspace/didChangeWatchedFiles";
         let registration =
             json!({ "id": "files", "method": method, "registerOptions": { "watchers": watchers } });
@@ -323,36 +368,33 @@ impl<'a> Server<'a> {
         self.send(&message::call(Some(1), "client/registerCapability", params))
     }
 
-    /// Checks all folders and shows what is new.
-    pub(super) fn check(&mut self) -> io::Result<()> {
+    /// Checks what has changed.
+    fn check(&mut self) -> io::Result<()> {
         self.is_stale = false;
-        let started = Instant::now();
-        let mut found: BTreeMap<String, Vec<Diagnostic>> = BTreeMap::new();
-        for folder in &mut self.folders {
-            folder.check(&self.editor);
-            for (name, finding) in findings::of(&folder.report, &self.editor) {
-                let known = found.entry(self.editor.uri(name).0).or_default();
-                // One folder may be inside another.
-                if !known.contains(&finding) {
-                    known.push(finding);
-                }
-            }
-        }
+        let (started, edited) = (Instant::now(), std::mem::take(&mut self.edited));
+        self.folders.iter_mut().for_each(|folder| folder.check(&edited, &self.editor));
         self.took = started.elapsed();
-        for uri in self.shown.keys() {
-            found.entry(uri.clone()).or_default();
+        self.publish()
+    }
+
+    /// Sends the findings of the files in which they are not what the editor shows.
+    fn publish(&mut self) -> io::Result<()> {
+        let mut found: BTreeMap<&String, Vec<&Diagnostic>> =
+            self.shown.keys().map(|name| (name, Vec::new())).collect();
+        for (name, findings) in self.folders.iter().flat_map(Folder::findings) {
+            let known = found.entry(name).or_default();
+            // One folder may be inside another.
+            let new: Vec<&Diagnostic> = findings.iter().filter(|finding| !known.contains(finding)).collect();
+            known.extend(new);
         }
-        for (uri, diagnostics) in &found {
-            if self.shown.get(uri) != Some(diagnostics) {
-                let diagnostics = diagnostics.clone();
-                let params =
-                    PublishDiagnosticsParams { uri: uri.as_str().into(), version: None, diagnostics };
-                let message = message::call(None, "textDocument/publishDiagnostics", params);
-                message::write(self.output, &message)?;
-            }
+        found.retain(|name, now| !self.shown.get(*name).into_iter().flatten().eq(now.iter().copied()));
+        let changed: Vec<(String, Vec<Diagnostic>)> =
+            found.into_iter().map(|(name, now)| (name.clone(), now.into_iter().cloned().collect())).collect();
+        for (name, diagnostics) in changed {
+            let params = PublishDiagnosticsParams { uri: self.editor.uri(&name), version: None, diagnostics };
+            message::write(self.output, &message::call(None, "textDocument/publishDiagnostics", &params))?;
+            self.shown.insert(name, params.diagnostics);
         }
-        found.retain(|_, diagnostics| !diagnostics.is_empty());
-        self.shown = found;
         Ok(())
     }
 
@@ -379,7 +421,7 @@ pub(crate) fn crash(output: &mut dyn Write, why: &str) -> io::Result<()> {
 }
 
 fn is_setting(name: &str) -> bool {
-    matches!(path::file_name(name), "kraftlint.toml" | "kraftlint-baseline.json")
+    matches!(path::file_name(name), "kraftlint.toml" | "kraftlint-baseline.json" | ".gitignore" | ".ignore")
 }
 
 fn parsed<T: DeserializeOwned>(params: Value) -> Result<T, (Fault, String)> {

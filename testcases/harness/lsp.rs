@@ -21,6 +21,10 @@ pub(super) fn trials() -> Vec<Trial> {
         ("completion in a broken file", completion),
         ("variables and their file", variables),
         ("a byte order mark and wide characters", encodings),
+        ("completion in a manifest", manifest),
+        ("text in a hover stays text", hover_text),
+        ("a large folder has the findings of a whole check", large),
+        ("an edit in a large folder reads only its cluster", only_its_cluster),
         ("a file outside of the workspace", outside),
         ("mistakes in the settings are told", settings),
         ("bad messages do not end the session", bad_messages),
@@ -110,6 +114,13 @@ impl Session {
     fn open(&mut self, name: &str, text: &str) {
         let document = json!({ "uri": self.uri(name), "languageId": "yaml", "version": 1, "text": text });
         self.tell("textDocument/didOpen", json!({ "textDocument": document }));
+    }
+
+    /// Changes an open file, and waits for the check.
+    fn change(&mut self, name: &str, text: &str) {
+        let params = json!({ "textDocument": { "uri": self.uri(name), "version": 2 }, "contentChanges": [{ "text": text }] });
+        self.tell("textDocument/didChange", params);
+        self.ask("textDocument/hover", Value::Null);
     }
 
     /// Asks about the place of `|` in `at`, which is a part of `text`.
@@ -482,4 +493,135 @@ fn bad_messages(c: &mut Complaints) {
     let told = talk.told.join("\n");
     c.has(&told, &["not valid JSON-RPC", "70000000 bytes"]);
     c.equal("exit code", &0, &talk.code);
+}
+
+fn manifest(c: &mut Complaints) {
+    let text = "apiVersion: v1\nkind: Pod\nmetadata: {name: kafka}\nspec:\n  containers:\n    - name: kafka\n      image: apache/kafka:4.1.0\n      \
+                env:\n        - name: KAFKA_PROCESS_ROLES\n          value: bro\n        - name: KAFKA_NUM_PAR\n";
+    let folder = empty("lsp-manifest");
+    fs::write(folder.join("pod.yaml"), text).unwrap();
+    let mut session = Session::new(&folder);
+    let name = session.ask_at("completion", "pod.yaml", text, "KAFKA_NUM_PAR|");
+    let value = session.ask_at("completion", "pod.yaml", text, "value: bro|");
+    let talk = session.end();
+    c.has(&talk.result(name).to_string(), &[r#""newText":"KAFKA_NUM_PARTITIONS""#]);
+    c.has(&talk.result(value).to_string(), &[r#""newText":"broker""#]);
+}
+
+fn hover_text(c: &mut Complaints) {
+    let text = "process.roles=broker\nnode.id=1\na.[text](page)<i>=1\n";
+    for (format, wanted) in [("markdown", r"**a.\[text\](page)\<i\>**"), ("plaintext", "a.[text](page)<i>\n")]
+    {
+        let capabilities = json!({ "textDocument": { "hover": { "contentFormat": [format] } } });
+        let folder = empty("lsp-hover-text");
+        fs::write(folder.join("server.properties"), text).unwrap();
+        let mut session = Session::with(&folder, capabilities);
+        let hover = session.ask_at("hover", "server.properties", text, "[te|xt]");
+        let talk = session.end();
+        let contents = &talk.result(hover)["contents"];
+        c.equal("kind", &json!(format), &contents["kind"]);
+        c.check(contents["value"].as_str().is_some_and(|text| text.starts_with(wanted)), || {
+            contents.to_string()
+        });
+    }
+}
+
+/// Twenty healthy clusters of three hosts, a client of one of them, a script, and two files that have nothing to do with Kafka.
+fn many_clusters(name: &str) -> PathBuf {
+    let folder = fs::canonicalize(empty(name)).unwrap();
+    let first =
+        fs::read_to_string(super::case::root().join("examples/three-hosts/host1/compose.yml")).unwrap();
+    let mut files = vec![
+        (
+            "apps/shop/producer.properties".to_owned(),
+            "bootstrap.servers=10.0.3.11:9092\nacks=all\n".to_owned(),
+        ),
+        ("site/compose.yml".to_owned(), "services:\n  web:\n    image: nginx:1.27\n".to_owned()),
+        ("mkdocs.yml".to_owned(), "site_name: ours\n".to_owned()),
+        (
+            "c4/topics.sh".to_owned(),
+            "kafka-topics.sh --bootstrap-server 10.0.4.11:9092 --create --topic a --replication-factor 3\n"
+                .to_owned(),
+        ),
+    ];
+    for (cluster, host) in (0..20).flat_map(|cluster| (1..=3).map(move |host| (cluster, host))) {
+        let text = first
+            .replace("NODE_ID: 1", &format!("NODE_ID: {host}"))
+            .replace("//192.168.10.11", &format!("//192.168.10.1{host}"));
+        files.push((
+            format!("c{cluster}/host{host}/compose.yml"),
+            text.replace("192.168.10.", &format!("10.0.{cluster}.")),
+        ));
+    }
+    for (name, text) in files {
+        fs::create_dir_all(folder.join(&name).parent().unwrap()).unwrap();
+        fs::write(folder.join(name), text).unwrap();
+    }
+    folder
+}
+
+/// After each series of edits, the editor shows what a new session finds in the saved files.
+fn large(c: &mut Complaints) {
+    const CLIENT: &str = "apps/shop/producer.properties";
+    let service = "nginx:1.27\n    environment:\n      EVENTS: 10.0.9.11:9093";
+    let series: [&[(&str, &str, &str)]; 8] = [
+        &[
+            ("c1/host2/compose.yml", "NODE_ID: 2", "NODE_ID: 1"),
+            ("c2/host1/compose.yml", "CLUSTER_ID: q", "CLUSTER_ID: x"),
+        ],
+        &[
+            ("c1/host2/compose.yml", "NODE_ID: 2", "NODE_ID: 1"),
+            ("c1/host1/compose.yml", "NODE_ID: 1", "NODE_ID: 2"),
+        ],
+        &[("c1/host2/compose.yml", "services:", "services: [")],
+        &[(
+            "c3/host1/compose.yml",
+            "KAFKA_LOG_DIRS",
+            "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:SSL,CONTROLLER:PLAINTEXT\n      KAFKA_LOG_DIRS",
+        )],
+        &[(CLIENT, "acks=all", "acks=1"), (CLIENT, "10.0.3.11:9092", "10.0.7.11:9093")],
+        &[("c4/topics.sh", "factor 3", "factor 4")],
+        &[
+            ("mkdocs.yml", "ours", "yours"),
+            ("site/compose.yml", "1.27", "1.28"),
+            ("site/compose.yml", "nginx:1.28", service),
+        ],
+        &[("c5/host3/compose.yml", "10.0.5.", "10.0.6.")],
+    ];
+    for edits in series {
+        let folder = many_clusters("lsp-large");
+        let (mut session, mut texts) = (Session::new(&folder), BTreeMap::new());
+        for (name, old, new) in edits {
+            let text = texts.entry(name).or_insert_with(|| {
+                let text = fs::read_to_string(folder.join(name)).unwrap();
+                session.open(name, &text);
+                session.change(name, &text);
+                text
+            });
+            *text = text.replace(old, new);
+            session.change(name, text);
+        }
+        let mut shown = session.end().shown;
+        shown.retain(|_, found| !found.is_empty());
+        texts.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
+        let wanted = Session::new(&folder).end().shown;
+        c.check(!wanted.is_empty(), || format!("{edits:?} break nothing"));
+        c.equal(&format!("{edits:?}"), &wanted, &shown);
+    }
+}
+
+/// A hover lists the nodes that the last check has read.
+fn only_its_cluster(c: &mut Complaints) {
+    const NAME: &str = "c1/host2/compose.yml";
+    let folder = many_clusters("lsp-only-its-cluster");
+    let text = fs::read_to_string(folder.join(NAME)).unwrap();
+    let mut session = Session::new(&folder);
+    session.open(NAME, &text);
+    let before = session.ask_at("hover", NAME, &text, "KAFKA_|NODE_ID");
+    session.change(NAME, &text.replace("NODE_ID: 2", "NODE_ID: 1"));
+    let after = session.ask_at("hover", NAME, &text, "KAFKA_|NODE_ID");
+    let talk = session.end();
+    c.has(&talk.result(before).to_string(), &["c0/host1/kafka: 1"]);
+    c.has(&talk.result(after).to_string(), &["c1/host1/kafka: 1", "c1/host2/kafka: 1"]);
+    c.lacks(&talk.result(after).to_string(), &["c0/"]);
 }

@@ -8,7 +8,12 @@ const FILES = [
     scheme: "file",
     language,
   })),
-  { scheme: "file", pattern: "**/{*.properties,*.env,.env*,*.service,*.container,*.conf,kraftlint.toml}" },
+  ...[
+    "**/*.{properties,env,service,container,conf,cfg,json,j2,tpl,tmpl,tftpl,mk,dockerfile}",
+    "**/{.env,Dockerfile,Containerfile,user-data,user_data}*",
+    "**/{Makefile,makefile,GNUmakefile,kraftlint.toml}",
+    "**/*.{py,js,mjs,cjs,ts,go,java,kt,cs,rb,php,rs}",
+  ].map((pattern) => ({ scheme: "file", pattern })),
 ];
 
 let client: LanguageClient | undefined;

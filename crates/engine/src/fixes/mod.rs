@@ -1,7 +1,6 @@
 //! What happens to the fixes that rules propose: which are safe, which do harm, and which fit together. Nothing here writes a file.
 
 mod harm;
-mod nearby;
 mod plan;
 mod references;
 mod safety;

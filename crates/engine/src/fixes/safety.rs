@@ -3,7 +3,6 @@
 //! A value may only change if it is the reason why its program does not start. Such a node may still have data, so the values that decide
 //! what becomes of the data may never change.
 
-use super::nearby::Nearby;
 use super::{ReportInput, plan};
 use crate::cluster;
 use checks::diagnostic::{Edit, Safety};
@@ -14,7 +13,7 @@ use knowledge::kafka::data_keys;
 use model::Model;
 use model::effective::{self, Entry, Program};
 use reading::hash::{HashMap, HashSet};
-use reading::source::{FileId, Overlay, Sources, Span};
+use reading::source::{FileId, Filtered, Overlay, Sources, Span, path};
 
 /// Which fixes lose their status if a trial fails. All are tried together, and the rest again, so there are at most three trials.
 #[derive(Clone, Copy)]
@@ -69,7 +68,9 @@ fn trial(
     let is_edited = |program: &Program<'_>| program.files.iter().any(|file| edited.contains(file));
     let before = effective::programs(model, sources);
     let needed: HashSet<&FileId> = before.iter().filter(|p| is_edited(p)).flat_map(|p| &p.files).collect();
-    let nearby = Nearby::new(run.files, needed.into_iter().map(|file| sources.name(*file)));
+    let folders: HashSet<&str> =
+        needed.into_iter().flat_map(|file| path::folders_above(sources.name(*file))).collect();
+    let nearby = Filtered::new(run.files, |name| folders.contains(path::parent(name)));
     let settings = Settings { detail: Detail::Names, renderer: None, ..run.settings.clone() };
     let loaded = cluster::load(&Overlay::new(&nearby, plan.texts(sources)), run.roots, &settings);
     let (new_report, new_model, new_health) = rules::examine(loaded, &settings);

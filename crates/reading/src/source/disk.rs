@@ -112,7 +112,8 @@ impl Files for DiskFiles {
         if !local(&root).is_dir() {
             return (discovery::candidate(&root, true).into_iter().collect(), Vec::new());
         }
-        Search::new(self).below(&root)
+        let mut known = self.discovered.lock().unwrap_or_else(PoisonError::into_inner);
+        known.entry(root).or_insert_with_key(|root| Search::new(self).below(root)).clone()
     }
 
     fn target(&self, name: &str) -> Option<String> {

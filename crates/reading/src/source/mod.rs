@@ -9,6 +9,7 @@ mod discovery;
 mod disk;
 mod elsewhere;
 mod excluded;
+mod filtered;
 mod git;
 mod glob;
 mod ignore;
@@ -33,6 +34,7 @@ pub use discovery::{
 };
 pub use elsewhere::Elsewhere;
 pub use excluded::Excluded;
+pub use filtered::Filtered;
 pub use git::GitFiles;
 pub use glob::Glob;
 pub use memory::MemoryFiles;

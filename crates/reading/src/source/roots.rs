@@ -8,7 +8,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use super::excluded::Excluded;
 use super::names::local;
 use super::walk::Listing;
-use super::{Kind, ReadError, ignore, path};
+use super::{Candidate, Kind, ReadError, ignore, path};
 use crate::hash::HashMap;
 
 /// The disk, within the roots of this run.
@@ -16,6 +16,8 @@ use crate::hash::HashMap;
 pub struct DiskFiles {
     pub(super) roots: Vec<PathBuf>,
     pub(super) folders: Mutex<HashMap<String, Folder>>,
+    /// What discovery found below each root, so that asking again costs no second walk.
+    pub(super) discovered: Mutex<HashMap<String, Discovered>>,
     /// Links that discovery found, and their targets, if those were found as well.
     pub(super) links: Mutex<HashMap<String, String>>,
     /// git's ignore files, by the real path of their folder.
@@ -40,6 +42,7 @@ impl DiskFiles {
         DiskFiles {
             roots,
             folders: Mutex::default(),
+            discovered: Mutex::default(),
             links: Mutex::default(),
             ignores: Mutex::default(),
             reads: Arc::default(),
@@ -126,6 +129,9 @@ impl DiskFiles {
         self.roots.iter().any(|r| real.starts_with(r))
     }
 }
+
+/// The candidates, and what could not be opened.
+pub(super) type Discovered = (Vec<Candidate>, Vec<(String, ReadError)>);
 
 /// What is known about a folder.
 #[derive(Debug)]

@@ -1,0 +1,87 @@
+//! One run of the linter, over a whole folder or a region of it, with what the editor shows of it.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use super::editor::{Editor, Texts};
+use super::findings;
+use super::region::Region;
+use crate::input::{Given, Input};
+use engine::cluster::Model;
+use engine::diagnostic::{Diagnostic, Edit};
+use engine::fixes;
+use engine::report::Report;
+use engine::rules::Health;
+use reading::source::{Files, Filtered, Overlay};
+
+/// What a check reads.
+#[derive(Clone)]
+pub(super) struct View {
+    pub(super) input: Rc<Input>,
+    /// It keeps the lists of folders, so that only a whole check walks through them.
+    pub(super) disk: Rc<Given>,
+    /// `None` for the whole folder.
+    pub(super) region: Option<Rc<Region>>,
+}
+
+impl View {
+    pub(super) fn whole(input: &Rc<Input>) -> View {
+        View { input: Rc::clone(input), disk: Rc::new(input.disk()), region: None }
+    }
+
+    /// Gives `read` the files, with `texts` in place of some.
+    fn with<T>(&self, texts: Texts, read: impl FnOnce(&dyn Files) -> T) -> T {
+        let all = Overlay::new(&*self.disk, texts);
+        match self.region.as_deref() {
+            Some(region) => read(&Filtered::new(&all, |name| region.sees(name))),
+            None => read(&all),
+        }
+    }
+}
+
+/// See the module's documentation.
+pub(super) struct Check {
+    pub(super) view: View,
+    pub(super) report: Report,
+    pub(super) model: Model,
+    health: Health,
+    /// By the name of their file.
+    pub(super) findings: BTreeMap<String, Vec<gen_lsp_types::Diagnostic>>,
+}
+
+impl Check {
+    pub(super) fn new(view: View, texts: Texts, editor: &Editor) -> Check {
+        let (report, model, health) = view.with(texts, |files| view.input.lint_for_fixes(files));
+        let mut by_file: BTreeMap<String, Vec<_>> = BTreeMap::new();
+        for (name, finding) in findings::of(&report, editor) {
+            by_file.entry(name.to_owned()).or_default().push(finding);
+        }
+        Check { view, report, model, health, findings: by_file }
+    }
+
+    /// Is it the one that counts for the file called `name`?
+    pub(super) fn owns(&self, name: &str) -> bool {
+        self.view.region.as_ref().is_none_or(|region| region.has(name))
+    }
+
+    /// The same again, with other `texts` for some files.
+    pub(super) fn lint(&self, texts: Texts) -> (Report, Model) {
+        self.view.with(texts, |files| self.view.input.lint_files(files))
+    }
+
+    /// Would the fix of `finding` make things worse?
+    pub(super) fn is_harmed_by(&self, editor: &Editor, finding: &Diagnostic) -> bool {
+        let mut texts = editor.texts();
+        texts.extend(
+            fixes::plan_for(&self.report, true, |d| std::ptr::eq(d, finding)).texts(&self.report.sources),
+        );
+        let (_, model, health) = self.view.with(texts, |files| self.view.input.lint_for_fixes(files));
+        fixes::harm((&self.model, &self.health), (&model, &health), finding.severity).is_some()
+    }
+
+    /// A comment that ignores `finding`, if one works.
+    pub(super) fn ignore(&self, editor: &Editor, finding: &Diagnostic) -> Option<Vec<Edit>> {
+        self.view
+            .with(editor.texts(), |files| crate::ignore::one(&self.report, &self.view.input, files, finding))
+    }
+}
