@@ -22,7 +22,7 @@ const FEW_FILES: usize = 50;
 const FEW_CHANGES: usize = 16;
 
 /// A file that has a part in no cluster only gets one with such a word, or with an address.
-const WORDS: [&str; 4] = ["kafka", "broker", "bootstrap", "process.roles"];
+const WORDS: [&str; 2] = ["kafka", "bootstrap"];
 
 /// See the module's documentation.
 pub(super) struct Folder {

@@ -10,7 +10,8 @@ CASES = [
     Case(
         "cluster-id-differs",
         "the broker is formatted with another cluster id than its controller",
-        pair() | {"kafka-a/format.sh": FORMAT.format(CLUSTER_ID), "kafka-b/format.sh": FORMAT.format("x" + CLUSTER_ID[1:])},
+        pair()
+        | {"kafka-a/format.sh": FORMAT.format(CLUSTER_ID), "kafka-b/format.sh": FORMAT.format("x" + CLUSTER_ID[1:])},
         "KL130 kafka-b/format.sh",
         releases=("3.9.2",),
     ),

@@ -108,10 +108,18 @@ impl<'m> Members<'m> {
             nodes.sort_by_key(|node| !node.is_controller());
             nodes.drain(..nodes.len().min(1));
         } else if finding.effect == Effect::CannotJoin {
-            // Several nodes may share a mistake about one of them, and a controller that turns a broker away keeps running.
-            let all = || finding.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied());
-            let broker = all().find(|node| !node.is_controller()).filter(|_| !nodes.is_empty());
-            nodes = broker.or(nodes.first().copied()).into_iter().collect();
+            // Several nodes may share a mistake about one controller. But a controller that turns a broker away keeps running.
+            let mut all = finding.nodes.iter().filter_map(|name| self.nodes.get(name.as_str()).copied());
+            let one = match nodes.as_slice() {
+                [only] if only.is_controller() && finding.compared.len() <= 1 => {
+                    all.find(|node| !node.is_controller()).or(Some(*only))
+                }
+                several if finding.nodes.len() == 2 => {
+                    several.iter().min_by_key(|node| node.is_controller()).copied()
+                }
+                several => several.iter().min_by_key(|node| !node.is_controller()).copied(),
+            };
+            nodes = one.into_iter().collect();
         }
         nodes.into_iter().map(|node| node.name.as_str()).collect()
     }
