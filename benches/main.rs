@@ -81,9 +81,11 @@ fn main() -> Outcome<()> {
         }
         ["changes", "--bench"] => changes(),
         ["editor", "--bench"] => edits(),
-        arguments if arguments.contains(&"--bench") => {
-            compare().and_then(|()| changes()).and_then(|()| edits()).and_then(|()| grow(FEW_NODES)).and_then(|()| render())
-        }
+        arguments if arguments.contains(&"--bench") => compare()
+            .and_then(|()| changes())
+            .and_then(|()| edits())
+            .and_then(|()| grow(FEW_NODES))
+            .and_then(|()| render()),
         _ => Ok(()),
     }
 }

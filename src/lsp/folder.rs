@@ -116,11 +116,13 @@ impl Folder {
     pub(super) fn check(&mut self, names: &BTreeSet<String>, editor: &Editor) {
         let names: Vec<&String> =
             names.iter().filter(|name| self.holds(name) || self.check_of(name).is_some()).collect();
-        let is_large = self.whole.as_ref().is_some_and(|whole| whole.report.sources.len() > FEW_FILES);
+        // What a chart or an overlay makes of a value cannot be told from its text.
+        let has_regions = self.input.settings.renderer.is_none()
+            && self.whole.as_ref().is_some_and(|whole| whole.report.sources.len() > FEW_FILES);
         let is_done = match names.as_slice() {
             [] => self.whole.is_some(),
             _ => {
-                is_large
+                has_regions
                     && names.len() <= FEW_CHANGES
                     && names.iter().all(|name| self.check_near(name, editor).is_some())
             }

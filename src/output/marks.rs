@@ -7,11 +7,11 @@ use std::fmt;
 use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::report::Report;
 use reading::hash::HashMap;
-use reading::source::{FileId, Span};
+use reading::source::{FileId, Sources, Span};
 
 /// The errors and warnings of a report, by node and by place.
-#[derive(Default)]
 pub(super) struct Marks<'r> {
+    sources: &'r Sources,
     nodes: HashMap<&'r str, Vec<&'r Diagnostic>>,
     places: HashMap<FileId, Vec<(Span, &'r Diagnostic)>>,
 }
@@ -22,7 +22,8 @@ pub(super) struct Mark(BTreeSet<(Reverse<Severity>, Code)>);
 
 impl<'r> Marks<'r> {
     pub(super) fn new(report: &'r Report) -> Marks<'r> {
-        let mut marks = Marks::default();
+        let mut marks =
+            Marks { sources: &report.sources, nodes: HashMap::default(), places: HashMap::default() };
         for finding in report.diagnostics.iter().filter(|d| d.severity > Severity::Info) {
             for node in finding.at_fault() {
                 marks.nodes.entry(node).or_default().push(finding);
@@ -41,7 +42,7 @@ impl<'r> Marks<'r> {
 
     /// The findings that point to one of these places.
     pub(super) fn at(&self, places: impl IntoIterator<Item = Span>) -> Option<Mark> {
-        let there = places.into_iter().flat_map(|place| {
+        let there = places.into_iter().map(|place| self.sources.origin(place)).flat_map(|place| {
             let all = self.places.get(&place.file).into_iter().flatten();
             all.filter(move |(span, _)| span.start < place.end && place.start < span.end)
         });

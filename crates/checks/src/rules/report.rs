@@ -86,6 +86,9 @@ pub(super) fn clusters(
                 .filter_map(|n| model.nodes.get(*n))
                 .map(|n| report::Node {
                     connections: routes.as_ref().map(|routes| routes.of_node(cluster, n)).unwrap_or_default(),
+                    host: (wanted > Detail::Names && !model.is_pod(n) && n.member.is_none())
+                        .then(|| host(n))
+                        .flatten(),
                     ..node(sources, n, refused.get(n.name.as_str()).copied().unwrap_or_default(), wanted)
                 })
                 .collect(),
@@ -202,7 +205,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     };
     let unset = |key: &str| node.lookup(key).is_unset().then(Vec::new);
     report::Node {
-        host: host(node),
         releases_from: node.evidence.iter().map(evidence).collect(),
         image: node.image.family.name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {

@@ -79,6 +79,7 @@ fn merged(mut group: Vec<Diagnostic>, pods: &Pods<'_>, model: &Model) -> Option<
     }
     for other in rest {
         other.nodes.iter().for_each(|name| first.add_node(name));
+        first.compared.retain(|(name, _)| other.at_fault().all(|own| own != name));
         // A fix for one pod would break the others.
         first.fixes.retain(|fix| other.fixes.iter().any(|same| same.edits == fix.edits));
     }
