@@ -32,7 +32,7 @@ pub(super) fn run(args: &Completions) -> Vec<u8> {
 fn with_rules(command: Command) -> Command {
     let rules = || META.iter().map(|meta| PossibleValue::new(meta.id).help(meta.name));
     let complete = |arg: Arg| match value_name(&arg) {
-        "RULES" | "RULE|KEY|LINE" => arg.value_parser(PossibleValuesParser::new(rules())),
+        "RULES" | "RULE|KEY|LOG" => arg.value_parser(PossibleValuesParser::new(rules())),
         _ => arg,
     };
     command.mut_args(complete).mut_subcommands(with_rules)
@@ -158,10 +158,8 @@ fn values(arg: &Arg, word: &str, described: &Command) -> Found {
             let comma = if others.is_empty() { "" } else { "," };
             rules(last).map(|(rule, meaning)| (format!("{others}{comma}{rule}"), meaning)).collect()
         }
-        "RULE|KEY|LINE" if word.starts_with(|c: char| c.is_lowercase()) => {
-            rules(word).chain(keys()).collect()
-        }
-        "RULE|KEY|LINE" => rules(word).collect(),
+        "RULE|KEY|LOG" if word.starts_with(|c: char| c.is_lowercase()) => rules(word).chain(keys()).collect(),
+        "RULE|KEY|LOG" => rules(word).collect(),
         "V" | "V|V1..V2" => {
             let mut releases: Vec<Release> = VersionSet::all().iter().collect();
             releases.reverse();

@@ -6,6 +6,7 @@ mod baseline;
 pub mod code;
 pub(crate) mod grades;
 pub mod mask;
+pub(crate) mod odd_ones;
 mod secrets;
 mod suppression;
 pub(crate) mod trace;

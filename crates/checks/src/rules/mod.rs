@@ -27,7 +27,6 @@ mod links;
 mod neighbours;
 mod new_lines;
 mod numbers;
-mod odd_ones;
 mod outside;
 mod passed_secrets;
 mod platform;
@@ -58,7 +57,7 @@ pub(crate) use refusal::refusal_of_client;
 pub use revision::Revision;
 
 use crate::diagnostic::code::{self, Code};
-use crate::diagnostic::{self, Diagnostic, Severity, Suppressions, trace};
+use crate::diagnostic::{self, Diagnostic, Severity, Suppressions, odd_ones, trace};
 use crate::report::{Report, Suppressed};
 use crate::settings::{Detail, Settings};
 use check::Check;

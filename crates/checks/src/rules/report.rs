@@ -86,9 +86,7 @@ pub(super) fn clusters(
                 .filter_map(|n| model.nodes.get(*n))
                 .map(|n| report::Node {
                     connections: routes.as_ref().map(|routes| routes.of_node(cluster, n)).unwrap_or_default(),
-                    host: (wanted > Detail::Names && !model.is_pod(n) && n.member.is_none())
-                        .then(|| host(n))
-                        .flatten(),
+                    host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
                     ..node(sources, n, refused.get(n.name.as_str()).copied().unwrap_or_default(), wanted)
                 })
                 .collect(),
@@ -221,15 +219,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         verdicts,
         settings: settings(node, wanted),
         ..named
-    }
-}
-
-fn host(node: &Node) -> Option<String> {
-    match &node.stack {
-        Stack::Host(name) => Some(name.clone()),
-        _ if node.process.is_none() && node.machine().is_none() => None,
-        _ => Some(path::parent(&node.name))
-            .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
     }
 }
 

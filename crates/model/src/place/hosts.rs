@@ -9,8 +9,20 @@ use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::hash::HashSet;
+use reading::source::path;
 
 impl Model {
+    /// What people call the host of a node; `None` if the files do not show it, as for a pod.
+    pub fn host_label(&self, node: &Node) -> Option<String> {
+        match &node.stack {
+            _ if self.is_pod(node) || node.member.is_some() => None,
+            Stack::Host(name) => Some(name.clone()),
+            _ if node.process.is_none() && node.machine().is_none() => None,
+            _ => Some(path::parent(&node.name))
+                .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
+        }
+    }
+
     /// Is the node on a network that may have containers of other projects?
     pub fn on_shared_network(&self, node: &Node) -> bool {
         node.process.is_some_and(|at| self.joins_other_deployments(at))

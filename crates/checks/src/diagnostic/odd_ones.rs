@@ -4,11 +4,13 @@
 
 use std::collections::BTreeMap;
 
-use super::prelude::*;
-use reading::source::Sources;
+use super::Diagnostic;
+use model::{Model, Node};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{FileId, Sources, Span};
 
 /// Fills [`Diagnostic::compared`].
-pub(super) fn find(found: &mut Sink, model: &Model, sources: &Sources) {
+pub(crate) fn find(found: &mut [Diagnostic], model: &Model, sources: &Sources) {
     let nodes: HashMap<&str, &Node> = model.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
     for finding in found.iter_mut().filter(|finding| finding.nodes.len() > 1) {
         let own: Vec<&Node> =
