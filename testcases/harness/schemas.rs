@@ -272,7 +272,7 @@ fn markdown(comment: &str, json: &View, c: &mut Complaints) {
     c.check(comment.chars().count() <= 65_536, || {
         format!("markdown: {} characters", comment.chars().count())
     });
-    let items = comment.lines().filter(|l| l.starts_with("- **[KL")).count();
+    let items = comment.lines().filter(|l| l.starts_with("- **KL")).count();
     if !comment.contains("left out here") {
         c.equal("markdown items", &json.diagnostics().len(), &items);
     }
