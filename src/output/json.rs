@@ -12,15 +12,15 @@ use super::{Views, plain, summary, text};
 use crate::upgrade::{self, Kind, Upgrade};
 use engine::diagnostic::{Diagnostic, Fix, Label, Meta, Severity, mask};
 use engine::kafka::version::VersionSet;
-use engine::report::{Client, Cluster, Connection, Evidence, Node, Report, Setting, Tolerance};
+use engine::report::{Client, Cluster, Connection, Evidence, Formation, Node, Report, Setting, Tolerance};
 use reading::source::Span;
 
-/// The program's home page.
-pub(super) const HOME: &str = "https://github.com/kraftlint/kraftlint";
+/// Names the program where a format has a field for an address. It has no home page, so this is not a link.
+pub(super) const PROGRAM_URN: &str = "urn:kraftlint:program";
 
-/// The page of a rule.
-pub(super) fn url(meta: &Meta) -> String {
-    format!("{HOME}/blob/main/rules/{}-{}.md", meta.id, meta.name)
+/// The same for a rule.
+pub(super) fn urn(meta: &Meta) -> String {
+    format!("urn:kraftlint:rules:{}-{}", meta.id, meta.name)
 }
 
 #[derive(Serialize)]
@@ -79,6 +79,8 @@ struct JsonCluster<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     tools: Option<Vec<JsonTool<'a>>>,
     #[serde(skip_serializing_if = "Option::is_none")]
+    formation: Option<JsonFormation<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     tolerance: Option<JsonTolerance<'a>>,
 }
 
@@ -124,6 +126,20 @@ struct NodeVerdict {
     version: &'static str,
     starts: Option<bool>,
     config: &'static str,
+}
+
+#[derive(Serialize)]
+struct JsonFormation<'a> {
+    forms: &'static str,
+    summary: &'a str,
+    obstacles: Vec<JsonObstacle<'a>>,
+}
+
+#[derive(Serialize)]
+struct JsonObstacle<'a> {
+    code: &'static str,
+    severity: &'static str,
+    nodes: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -403,6 +419,7 @@ fn cluster<'a>(
                 .map(|t| JsonTool { name: &t.name, connections: connections(&t.connections, report) })
                 .collect()
         }),
+        formation: cluster.formation.as_ref().filter(|_| settings.is_some()).map(formation),
         tolerance: cluster.tolerance.as_ref().filter(|_| settings.is_some()).map(tolerance),
     }
 }
@@ -447,6 +464,19 @@ fn node<'a>(node: &'a Node, report: &'a Report, settings: Option<(bool, &Views<'
 /// A list of addresses, which may include a URL with a password.
 fn list(texts: Option<&[String]>) -> Option<Vec<Cow<'_, str>>> {
     texts.map(|texts| texts.iter().map(|text| mask::mask_lines(text)).collect())
+}
+
+fn formation(formation: &Formation) -> JsonFormation<'_> {
+    let obstacles = formation.obstacles.iter().map(|obstacle| JsonObstacle {
+        code: obstacle.code.id(),
+        severity: obstacle.severity.name(),
+        nodes: &obstacle.nodes,
+    });
+    JsonFormation {
+        forms: formation.forms.name(),
+        summary: &formation.summary,
+        obstacles: obstacles.collect(),
+    }
 }
 
 fn tolerance(tolerance: &Tolerance) -> JsonTolerance<'_> {
@@ -520,7 +550,7 @@ pub(super) fn diagnostic<'a>(d: &'a Diagnostic, report: &'a Report, views: &View
         refused_by: d.refused_by.map(engine::diagnostic::RefusedBy::name),
         message: plain(&d.message),
         help: plain(&d.help),
-        url: url(meta),
+        url: urn(meta),
         cluster: d.cluster.and_then(|i| report.clusters.get(i)).map(|c| c.name.as_str()),
         nodes: &d.nodes,
         keys: &d.keys,
@@ -650,7 +680,7 @@ mod tests {
             r#""diagnostics":[{"code":"KL101","name":"duplicate-node-id","severity":"error","effect":"cannot-join","#,
             r#""refused_by":null,"message":"kafka-1 and kafka-2 both have node.id 1","#,
             r#""help":"Give each node an id of its own.","#,
-            r#""url":"https://github.com/kraftlint/kraftlint/blob/main/rules/KL101-duplicate-node-id.md","#,
+            r#""url":"urn:kraftlint:rules:KL101-duplicate-node-id","#,
             r#""cluster":"hosts","nodes":["host1/kafka"],"keys":["node.id"],"fingerprint":"00000000000000ab","#,
             r#""labels":[{"file":"host1/compose.yml","start":57,"end":58,"line":4,"column":22,"end_line":4,"end_column":23,"#,
             r#""message":"kafka-1","primary":true},{"file":"host2/server.properties","start":18,"end":19,"line":2,"column":9,"#,

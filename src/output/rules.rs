@@ -34,6 +34,24 @@ pub fn table(color: bool, out: &mut dyn io::Write) -> io::Result<()> {
     Ok(())
 }
 
+/// Writes the same list for machines.
+///
+/// # Errors
+/// If writing to `out` fails.
+pub fn json(out: &mut dyn io::Write) -> io::Result<()> {
+    let rules = META.iter().map(|meta| {
+        serde_json::json!({
+            "code": meta.id,
+            "name": meta.name,
+            "summary": meta.summary,
+            "severity": meta.severity.name(),
+            "effect": meta.effect.name(),
+            "fix": meta.fix.map(|safety| if safety == engine::diagnostic::Safety::Safe { "safe" } else { "unsafe" }),
+        })
+    });
+    super::text::json(&rules.collect::<Vec<_>>(), true, out)
+}
+
 /// Writes the page of `code`.
 ///
 /// # Errors
@@ -59,7 +77,7 @@ pub fn explain(code: Code, options: &Options, out: &mut dyn io::Write) -> io::Re
         writeln!(out)?;
         page::write(&body, options, out)?;
     }
-    writeln!(out, "\n{}", super::json::url(meta))
+    Ok(())
 }
 
 #[cfg(test)]

@@ -26,6 +26,7 @@ pub(super) fn trials() -> Vec<Trial> {
         ("every page is in the summary", summary),
         ("the README shows a finding of its example", readme_example),
         ("the README counts rules and releases", readme_figures),
+        ("the README shows the picture of its example", readme_picture),
         ("every key of kraftlint.toml is documented", keys),
         ("every command and option is documented", options),
         ("every format is documented", formats),
@@ -161,7 +162,7 @@ fn follow(paths: &[PathBuf], top: &Path, c: &mut Complaints) {
     for path in paths {
         let document = read(path);
         for (line, link) in &document.links {
-            if ["https://", "http://", "mailto:"].iter().any(|scheme| link.starts_with(scheme)) {
+            if ["https://", "http://", "file://", "mailto:"].iter().any(|scheme| link.starts_with(scheme)) {
                 continue;
             }
             links += 1;
@@ -269,6 +270,19 @@ fn readme_figures(c: &mut Complaints) {
          - **Kafka:** all {count} releases from {first} to {last}. The tests [compare its verdicts](docs/src/parity.md) with those of each release.\n"
     );
     generated("README.md", "figures", &figures, c);
+}
+
+fn readme_picture(c: &mut Complaints) {
+    let drawn = run::run(&case::root(), &["graph", "--format", "svg", "examples/three-hosts"]).out;
+    let file = case::root().join("docs/src/three-hosts.svg");
+    if is_update() {
+        fs::write(&file, &drawn).unwrap();
+    }
+    let is_current =
+        fs::read_to_string(&file).is_ok_and(|old| old.replace("\r\n", "\n") == drawn.replace("\r\n", "\n"));
+    c.check(is_current, || {
+        "docs/src/three-hosts.svg is out of date; UPDATE_DOCS=1 cargo test rewrites it".to_owned()
+    });
 }
 
 fn summary(c: &mut Complaints) {

@@ -17,6 +17,7 @@ mod hostile;
 mod images;
 mod invariants;
 mod library;
+mod logs;
 mod lsp;
 mod markers;
 mod order;
@@ -41,6 +42,7 @@ mod tolerance;
 mod transformations;
 mod unread;
 mod unrelated;
+mod verdict_first;
 mod verdicts;
 mod view;
 mod writing;
@@ -64,7 +66,9 @@ pub(crate) fn trials() -> Vec<Trial> {
     #[cfg(target_os = "linux")]
     trials.extend(shell::trials());
     trials.extend(storage::trials());
+    trials.extend(logs::trials());
     trials.extend(tolerance::trials());
+    trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());
     let subjects = subject::all(&cases, &pages);
     trials.extend(order::trials(&subjects));

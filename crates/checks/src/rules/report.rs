@@ -86,11 +86,13 @@ pub(super) fn clusters(
                 .filter_map(|n| model.nodes.get(*n))
                 .map(|n| report::Node {
                     connections: routes.as_ref().map(|routes| routes.of_node(cluster, n)).unwrap_or_default(),
+                    host: (wanted > Detail::Names).then(|| model.host_label(n)).flatten(),
                     ..node(sources, n, refused.get(n.name.as_str()).copied().unwrap_or_default(), wanted)
                 })
                 .collect(),
             clients: clients(cluster),
             tools: routes.as_ref().map(|routes| routes.of_tools(cluster)).unwrap_or_default(),
+            formation: None,
             tolerance: (wanted >= Detail::Settings).then(|| tolerance::of(model, cluster)).flatten(),
             doubts: if wanted >= Detail::Settings { doubts(model, cluster) } else { Vec::new() },
         })
@@ -201,7 +203,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     };
     let unset = |key: &str| node.lookup(key).is_unset().then(Vec::new);
     report::Node {
-        host: host(node),
         releases_from: node.evidence.iter().map(evidence).collect(),
         image: node.image.family.name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
@@ -218,15 +219,6 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
         verdicts,
         settings: settings(node, wanted),
         ..named
-    }
-}
-
-fn host(node: &Node) -> Option<String> {
-    match &node.stack {
-        Stack::Host(name) => Some(name.clone()),
-        _ if node.process.is_none() && node.machine().is_none() => None,
-        _ => Some(path::parent(&node.name))
-            .map(|folder| if folder.is_empty() { "one host" } else { folder }.to_owned()),
     }
 }
 
