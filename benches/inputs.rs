@@ -21,6 +21,44 @@ pub(crate) fn write(folder: &Path, clusters: usize, faulty: bool) -> io::Result<
     Ok(())
 }
 
+/// Writes an inventory with `hosts` nodes, of which three are controllers, and a playbook that puts their files into `out`.
+pub(crate) fn write_playbook(folder: &Path, hosts: usize) -> io::Result<()> {
+    const TEMPLATE: &str = "\
+{% set is_controller = 'controllers' in group_names %}
+process.roles=broker{{ ',controller' if is_controller }}
+node.id={{ groups.all.index(inventory_hostname) + 1 }}
+controller.quorum.voters={% for host in groups.controllers %}{{ loop.index }}@{{ hostvars[host].address }}:9093{{ ',' if not loop.last }}{% endfor %}
+
+controller.listener.names=CONTROLLER
+listeners=PLAINTEXT://{{ address }}:9092{{ ',CONTROLLER://:9093' if is_controller }}
+{% for key, value in settings | dictsort %}
+{{ key }}={{ value }}
+{% endfor %}
+";
+    const VARIABLES: &str = "\
+address: '{{ inventory_hostname }}.example.net'
+ansible_pipelining: true
+ansible_python_interpreter: '{{ ansible_playbook_python }}'
+settings: {log.dirs: /var/lib/kafka, default.replication.factor: 3, min.insync.replicas: 2, log.retention.hours: 72}
+";
+    const PLAY: &str = "\
+- hosts: all
+  gather_facts: false
+  tasks:
+    - template: {src: server.properties.j2, dest: '{{ playbook_dir }}/out/{{ inventory_hostname }}.properties'}
+";
+    let mut folder = Folder::new(folder)?;
+    folder.write("hosts.ini", &format!("[controllers]\nkafka[1:3]\n[brokers]\nkafka[4:{hosts}]\n"))?;
+    [
+        ("server.properties.j2", TEMPLATE),
+        ("group_vars/all.yml", VARIABLES),
+        ("site.yml", PLAY),
+        ("out/.keep", ""),
+    ]
+    .into_iter()
+    .try_for_each(|(name, text)| folder.write(name, text))
+}
+
 /// The compose file of one host. Each host has a different mistake: a misspelt key, a wrong address in the
 /// voter list, or a client that connects to the controllers.
 fn compose(cluster: usize, host: usize, faulty: bool) -> String {

@@ -16,6 +16,7 @@
 //!
 //! `cargo bench --bench speed -- changes` only prints what it costs to compare two revisions.
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
+//! `-- ansible` does the same for a row that compares 100 hosts with `ansible-playbook`, which renders their files on this machine.
 //!
 //! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
 //! NEW is the build of this checkout.
@@ -72,14 +73,17 @@ fn main() -> Outcome<()> {
             grow(nodes.first().and_then(|n| n.parse().ok()).unwrap_or(FEW_NODES))
         }
         ["render", "--bench"] => render(),
+        ["ansible", "--bench"] => ansible(),
         ["against", old, rest @ .., "--bench"] => {
             let (new, folders) = rest.split_first().unwrap_or((&env!("CARGO_BIN_EXE_kraftlint"), &[]));
             against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
         ["changes", "--bench"] => changes(),
-        arguments if arguments.contains(&"--bench") => {
-            compare().and_then(|()| changes()).and_then(|()| grow(FEW_NODES)).and_then(|()| render())
-        }
+        arguments if arguments.contains(&"--bench") => compare()
+            .and_then(|()| changes())
+            .and_then(|()| grow(FEW_NODES))
+            .and_then(|()| render())
+            .and_then(|()| ansible()),
         _ => Ok(()),
     }
 }
@@ -328,6 +332,27 @@ fn render() -> Outcome<()> {
         of(|t| t.1 / t.0)
     );
     println!("\nTarget: a ratio of at most 1.2.");
+    Ok(())
+}
+
+/// Checks 100 hosts, and lets Ansible write their files. That takes long, so it runs once.
+fn ansible() -> Outcome<()> {
+    let Some(ansible) = on_path("ansible-playbook") else {
+        println!("\nAnsible is not measured: ansible-playbook is not in PATH.");
+        return Ok(());
+    };
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/ansible");
+    inputs::write_playbook(&folder, 100)?;
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let turns = (0..RUNS).map(|_| measure(kraftlint, &["--format", "concise"].map(OsStr::new), &folder));
+    let own = ms(median(turns.collect::<Outcome<_>>()?).cpu);
+    let arguments = ["--connection", "local", "--inventory", "hosts.ini", "site.yml"];
+    let theirs = ms(measure(&ansible, &arguments.map(OsStr::new), &folder)?.cpu);
+    // Otherwise it has failed.
+    fs::metadata(folder.join("out/kafka100.properties"))?;
+    println!("\n{:<36} {:>9} {:>9} {:>7}", "user + system time in ms", "ansible", "kraftlint", "ratio");
+    println!("{:<36} {theirs:>9.1} {own:>9.1} {:>7.0}", "100 hosts with one template", theirs / own);
+    println!("\nTarget: a ratio of at least 20.");
     Ok(())
 }
 

@@ -55,7 +55,7 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
             (if is_item { Form::List } else { Form::Mapping }, service)
         }
         _ if is_env_file(file.name()) => (Form::EnvFile, None),
-        Role::Properties => (Form::Properties, None),
+        Role::Properties if !is_for_ansible(file.name()) => (Form::Properties, None),
         _ => return None,
     };
     let typed = before.trim_start();
@@ -72,6 +72,13 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
 }
 
 /// `.env`, `kafka.env`, `.env.prod`
+/// An inventory, or a template of something else. Their lines look like properties.
+fn is_for_ansible(name: &str) -> bool {
+    let has_folder = name.split('/').any(|part| matches!(part, "inventory" | "inventories"));
+    let has_end = [".ini", "hosts", ".j2", ".template"].iter().any(|end| name.ends_with(end));
+    (has_folder || has_end) && !name.contains(".properties")
+}
+
 pub(super) fn is_env_file(name: &str) -> bool {
     let name = reading::source::path::file_name(name);
     name.starts_with(".env") || name.ends_with(".env")

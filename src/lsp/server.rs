@@ -313,8 +313,11 @@ impl<'a> Server<'a> {
         if !self.editor.watches_files {
             return Ok(());
         }
-        let patterns =
-            ["**/*.{yml,yaml,properties,env,sh,service,conf}", "**/{.env,kraftlint.toml,Dockerfile}"];
+        let patterns = [
+            "**/*.{yml,yaml,properties,env,sh,service,conf,j2,ini,template}",
+            "**/{.env,.env.*,kraftlint.toml,Dockerfile,*hosts}",
+            "**/{inventory,inventories,group_vars,host_vars}/**",
+        ];
         let watchers = patterns.map(|pattern| json!({ "globPattern": pattern }));
         let method = "workspace/didChangeWatchedFiles";
         let registration =

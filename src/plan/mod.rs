@@ -113,7 +113,9 @@ impl<'r> Plan<'r> {
 
     /// Those of its clusters, then the others.
     pub(crate) fn all_findings(&self) -> impl Iterator<Item = &'r Diagnostic> {
-        self.clusters.iter().flat_map(|cluster| &cluster.findings).chain(&self.findings).copied()
+        let mut seen = BTreeSet::new();
+        let all = self.clusters.iter().flat_map(|cluster| &cluster.findings).chain(&self.findings).copied();
+        all.filter(move |d| seen.insert(std::ptr::from_ref(*d)))
     }
 }
 

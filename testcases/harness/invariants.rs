@@ -11,6 +11,7 @@ use serde::Deserialize as _;
 pub(super) fn trials() -> Vec<Trial> {
     vec![
         trial("invariants::only yaml names the YAML parser", |c| only(&["granit"], &["yaml/"], c)),
+        trial("invariants::only jinja names minijinja", |c| only(&["minijinja"], &["jinja/"], c)),
         trial("invariants::only full names miette", |c| only(&["miette"], &["output/full/snippet.rs"], c)),
         trial("invariants::only source and cli touch the outside", |c| {
             let outside = [

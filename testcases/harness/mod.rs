@@ -1,6 +1,7 @@
 //! One module for each kind of test, and shared code.
 
 mod adoption;
+mod ansible;
 mod case;
 mod cases;
 mod cli;
@@ -54,6 +55,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     let mut trials = vec![trial("discovery", discovery)];
     trials.extend(cases::trials(&cases));
     trials.extend(pages::trials(&pages, &cases));
+    trials.extend(ansible::trials());
     trials.extend(clients::trials());
     trials.extend(clusters::trials());
     trials.extend(rollouts::trials());

@@ -13,10 +13,11 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let mut reader = Reader::new(files, *options, Names::new(&normalised));
     let mut found = discover::files(&mut reader, roots);
-    let Platforms { mut model, manifests, mut other_files } = platform::read(&mut reader, &found.files);
-    // A property file or a script that was rendered into a manifest is not also run on a host.
+    let Platforms { mut model, manifests, mut other_files, templates, unused_inventories } =
+        platform::read(&mut reader, &found.files);
+    // A property file or a script that was rendered is not also run as it is.
     for files in [&mut found.files, &mut other_files] {
-        files.retain(|(_, file)| !manifests.rendered.inputs.contains(file));
+        files.retain(|(_, file)| !manifests.rendered.inputs.contains(file) && !templates.contains(file));
     }
 
     // Containers come before hosts: a file that a container mounts or runs is not also run on a host.
@@ -47,7 +48,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.paths = paths::find(&mut reader, &model);
     model.scripts.downloads = release::downloads(&reader, &model);
     let notes = reader.log.take_notes();
-    model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &notes);
+    model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &unused_inventories, &notes);
 
     // A node that names no release runs that of its cluster.
     let clusters = group::clusters(&reader, &mut model, &scripts);

@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::application::Outgoing;
 use crate::doubt::Doubt;
+use crate::host::Host;
 use crate::instance::{Endpoint, EndpointKind, Instance, Networking, Workload};
 use crate::kubernetes::resources::Resources;
 use knowledge::image::dockerfile::{self, Built};
@@ -68,6 +69,8 @@ pub struct Deployment {
     pub home: Option<String>,
     /// A chart or an overlay made it. Then its folder may not exist, and only names it: `chart/values-dev`.
     pub is_made: bool,
+    /// The machine for which its files were filled in.
+    pub host: Option<Arc<Host>>,
     /// The files that define it, in the order in which they are read.
     pub files: Vec<FileId>,
     /// The files with the variables that were filled into them.

@@ -4,6 +4,7 @@ use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use crate::entry::Entry;
+use crate::host::Host;
 use crate::jaas_file::JaasFile;
 use crate::kubernetes::operator::Member;
 use crate::saved::Invisible;
@@ -131,6 +132,10 @@ pub struct Node {
     pub process: Option<ProcessRef>,
     /// Its place in the cluster, if an operator makes it.
     pub member: Option<Box<Member>>,
+    /// The machine for which a template was filled in to make it.
+    pub host: Option<Arc<Host>>,
+    /// With a host: the name that the nodes of that template share.
+    pub template: Option<String>,
     /// Its settings.
     pub settings: KafkaSettings,
     /// Why there may be more settings.
@@ -262,6 +267,8 @@ impl Node {
             evidence: Vec::new(),
             process: None,
             member: None,
+            host: None,
+            template: None,
             settings: KafkaSettings::default(),
             incomplete: None,
             cluster_ids: Vec::new(),

@@ -21,15 +21,15 @@ impl Model {
         self.process_of(node)?.instance.ordinal
     }
 
-    /// Is it one of the nodes that a workload or an operator makes of one text?
+    /// Is it one of the nodes that a workload, an operator or an inventory makes of one text?
     pub fn is_numbered(&self, node: &Node) -> bool {
-        node.member.is_some() || self.ordinal(node).is_some()
+        node.member.is_some() || node.host.is_some() || self.ordinal(node).is_some()
     }
 
-    /// Its name without its number: `shop/kafka` for `shop/kafka-0`. With an operator, the name of the cluster.
+    /// Its name without its number: `shop/kafka` for `shop/kafka-0`. With an operator, the name of the cluster, and on a host, that of its template.
     pub fn workload_name<'n>(&self, node: &'n Node) -> &'n str {
-        if let Some(member) = &node.member {
-            return &member.cluster;
+        if let Some(name) = node.member.as_ref().map(|member| &member.cluster).or(node.template.as_ref()) {
+            return name;
         }
         let numbered = self.ordinal(node).and(node.name.rsplit_once('-'));
         numbered.map_or(&node.name, |(name, _)| name)

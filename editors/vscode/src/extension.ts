@@ -9,6 +9,8 @@ const FILES = [
     language,
   })),
   { scheme: "file", pattern: "**/{*.properties,*.env,.env*,*.service,*.container,*.conf,kraftlint.toml}" },
+  { scheme: "file", pattern: "**/{*.yml,*.j2,*.ini,*.template,*hosts}" },
+  { scheme: "file", pattern: "**/{inventory,inventories,group_vars,host_vars}/**" },
 ];
 
 let client: LanguageClient | undefined;

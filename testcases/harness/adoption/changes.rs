@@ -19,6 +19,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("changes: the verdict says what is unknown", unknown),
     ("changes: before the first commit", first_commit),
     ("changes: with a mistake", mistakes),
+    ("changes: another order of the inventory", reordered),
+    ("changes: a role of two inventories", shared_role),
 ];
 
 const VOTERS: &str = "controller.quorum.voters=2@k2:9093,3@k3:9093,4@k4:9093";
@@ -174,4 +176,44 @@ fn mistakes(c: &mut Complaints) {
     commit(&folder);
     git(&clone, &["clone", "--quiet", "--depth=1", &format!("file://{}", folder.display()), "."]);
     refused(&run::run(&clone, &["changes", "--since", "HEAD~1"]), "this clone is shallow", c);
+}
+
+/// A template that counts the hosts gives them other ids.
+fn reordered(c: &mut Complaints) {
+    let folder = empty("changes-reordered");
+    let template = format!(
+        "process.roles=broker\nnode.id={{{{ groups.brokers.index(inventory_hostname) + 11 }}}}\n{VOTERS}\n\
+         controller.listener.names=CONTROLLER\nlisteners=PLAINTEXT://{{{{ inventory_hostname }}}}:9092\nlog.dirs=/var/lib/kafka\n"
+    );
+    run::write(&folder, "server.properties.j2", template);
+    run::write(
+        &folder,
+        "site.yml",
+        "- hosts: brokers\n  tasks:\n    - template: src=server.properties.j2 dest=/etc/kafka/\n",
+    );
+    run::write(&folder, "hosts", "[brokers]\nfir\nelm\noak\n");
+    git(&folder, &["init", "--quiet"]);
+    commit(&folder);
+    edit(&folder.join("hosts"), "fir\nelm", "elm\nfir");
+    let ran = run::run(&folder, &["changes"]);
+    c.equal("exit code", &1, &ran.code);
+    c.has(&ran.out, &["node-id-changed", "fir", "elm"]);
+}
+
+/// Each cluster gets its own verdict.
+fn shared_role(c: &mut Complaints) {
+    let (example, folder) = (case::root().join("examples/ansible"), empty("changes-shared-role"));
+    for file in case::files_below(&example) {
+        run::write(&folder, file.strip_prefix(&example).unwrap(), fs::read(&file).unwrap());
+    }
+    edit(&folder.join("inventories/production/hosts.ini"), "13 kafka_node_id=2", "13 kafka_node_id=3");
+    git(&folder, &["init", "--quiet"]);
+    commit(&folder);
+    edit(&folder.join("roles/kafka/defaults/main.yml"), "4.1.0", "4.0.0");
+    let out = run::run(&folder, &["changes"]).out;
+    c.has(&out, &["10.0.1.11:9092", "10.0.2.11:9092"]);
+    c.lacks(&out, &["rolling restart"]);
+    commit(&folder);
+    edit(&folder.join("roles/kafka/templates/server.properties.j2"), "replicas=2", "replicas=two");
+    c.lacks(&run::run(&folder, &["changes"]).out, &["rolling restart"]);
 }

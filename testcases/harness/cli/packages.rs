@@ -89,7 +89,8 @@ fn hooks(c: &mut Complaints) {
 /// pre-commit searches each name with Python's `re`.
 fn hook_files(c: &mut Complaints) {
     const READ: &str = "a/compose.YML .env a/.env.prod kafka.env server.properties start.sh kafka.service kafka.container Makefile \
-        a/Dockerfile Dockerfile.dev server.properties.j2 jaas.conf sink.json a/user-data kraftlint.toml";
+        a/Dockerfile Dockerfile.dev server.properties.j2 jaas.conf sink.json a/user-data kraftlint.toml \
+        hosts a/kafka_hosts inventory.ini inventories/live group_vars/all production server.properties.template";
     const SEARCH: &str = "import re, sys; print(*filter(re.compile(sys.argv[1]).search, sys.argv[2:]))";
     let hooks = fs::read_to_string(case::root().join(".pre-commit-hooks.yaml")).unwrap();
     let hooks: serde_yaml::Value = serde_yaml::from_str(&hooks).unwrap();

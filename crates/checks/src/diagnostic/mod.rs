@@ -164,6 +164,11 @@ impl Diagnostic {
         diagnostic
     }
 
+    /// What a change does to one cluster is never merged with what it does to another: each has its own steps.
+    pub(crate) fn changed_cluster(&self) -> Option<ClusterRef> {
+        self.cluster.filter(|_| self.code.is_about_change())
+    }
+
     fn add_uses(&mut self, value: Slice<'_>) {
         for usage in value.uses() {
             self.push_related(usage.span, format!("used here through {}", usage.name));
@@ -317,7 +322,10 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
     });
     // Nodes that share a value (through an anchor or a variable) share the finding about it.
     diagnostics.dedup_by(|a, b| {
-        let same = a.rule() == b.rule() && a.primary.span == b.primary.span && says_the_same(a, b);
+        let same = a.rule() == b.rule()
+            && a.primary.span == b.primary.span
+            && a.changed_cluster() == b.changed_cluster()
+            && says_the_same(a, b);
         if same {
             for node in a.nodes.drain(..) {
                 if !b.nodes.contains(&node) {

@@ -1,4 +1,4 @@
-//! Moves findings from the manifests that Helm and Kustomize have printed to the files that the user can edit.
+//! Moves findings from rendered manifests and templates to the files that the user can edit.
 
 use super::{Diagnostic, Label, Secrets, mask, secrets};
 use reading::hash::HashMap;
@@ -11,7 +11,10 @@ const LONGEST: usize = 100;
 /// The label of the values file or the overlay.
 const VARIANT: &str = "rendered with this file";
 
-/// Is it in a manifest that a tool has printed?
+/// Of more variables in a value, as of those in a list, no single one is to blame.
+const MOST_VARIABLES: usize = 3;
+
+/// Is it in a manifest that a tool has printed, or in the result of a template?
 pub(crate) fn is_rendered(span: Span, sources: &Sources) -> bool {
     sources.file(span.file).rendering().is_some()
 }
@@ -36,6 +39,28 @@ pub(crate) fn hide_sources_of_secrets(sources: &mut Sources) {
     hidden.into_iter().for_each(|span| sources.hide(span));
 }
 
+/// Points to the variables in the value of a finding, as in `{{ host }}:{{ port }}`: the fault may be in one of them.
+pub(crate) fn add_variables(finding: &mut Diagnostic, sources: &Sources) {
+    let whole = finding.primary.span;
+    let (Some(rendering), place) = (sources.file(whole.file).rendering(), sources.origin(whole)) else {
+        return;
+    };
+    let first = rendering.origins.partition_point(|one| one.rendered.start < whole.start);
+    let inside = rendering.origins.iter().skip(first).take_while(|one| one.rendered.start < whole.end);
+    let (mut parts, mut end) = (Vec::new(), 0);
+    for one in inside
+        .filter(|one| one.rendered != whole && whole.contains(one.rendered) && !place.contains(one.source))
+    {
+        if one.through.is_some() && one.rendered.start >= end && parts.len() <= MOST_VARIABLES {
+            parts.push(one.rendered);
+            end = one.rendered.end;
+        }
+    }
+    if parts.len() <= MOST_VARIABLES && !sources.text(whole).contains(',') {
+        parts.into_iter().for_each(|part| finding.push_related(part, "a part of it"));
+    }
+}
+
 /// Gives each label its origin and its rendered value. No fix edits a rendered place, which other releases may share.
 pub(crate) fn to_origins(found: &mut [Diagnostic], sources: &Sources) {
     let secrets = Secrets::new(sources);
@@ -45,6 +70,7 @@ pub(crate) fn to_origins(found: &mut [Diagnostic], sources: &Sources) {
         secrets::clean(d, &secrets);
         let primary = rendering(d.primary.span);
         let through = primary.and_then(|own| own.at(d.primary.span)?.through);
+        let through = through.filter(|through| !sources.origin(d.primary.span).contains(*through));
         let variant = d.labels().find_map(|(label, _)| rendering(label.span)?.variant);
         d.primary = traced(&d.primary, sources, &secrets);
         for label in std::mem::take(&mut d.related) {
@@ -90,8 +116,9 @@ pub(crate) fn merge(found: &mut Vec<Diagnostic>, is_rendered: impl Fn(&str) -> b
             continue;
         };
         let message = d.message.replace(&path::child(path::parent(node), ""), "");
-        let at =
-            *firsts.entry((d.rule().to_owned(), d.severity, d.primary.span, message)).or_insert(merged.len());
+        let at = *firsts
+            .entry((d.rule().to_owned(), d.severity, d.primary.span, d.changed_cluster(), message))
+            .or_insert(merged.len());
         match merged.get_mut(at) {
             Some(first) => {
                 d.nodes.iter().for_each(|node| first.add_node(node));

@@ -2,6 +2,7 @@
 
 use super::prelude::*;
 use crate::diagnostic::code::{Cause, Code, Near};
+use crate::diagnostic::trace;
 use reading::source::Sources;
 
 /// Drops the findings that only follow from others.
@@ -10,6 +11,19 @@ pub(super) fn silence(found: &mut Sink, sources: &Sources) {
     for severity in [Severity::Info, Severity::Warning, Severity::Error] {
         hide(found, sources, severity);
     }
+    hide_repeated_voters(found, sources);
+}
+
+/// If a template makes the voter list of the ids of the nodes, an id that is used twice is also listed twice.
+fn hide_repeated_voters(found: &mut Sink, sources: &Sources) {
+    let start = |span: Span| sources.origin(Span { end: span.start + 1, ..span });
+    let twice = found.iter().filter(|d| d.code == Code::KL101 && d.severity == Severity::Error);
+    let ids: HashSet<Span> = twice.flat_map(Diagnostic::labels).map(|(label, _)| start(label.span)).collect();
+    found.retain(|d| {
+        d.code != Code::KL112
+            || !trace::is_rendered(d.primary.span, sources)
+            || !ids.contains(&start(d.primary.span))
+    });
 }
 
 /// Drops the findings of this severity that follow from one that is at least as severe.

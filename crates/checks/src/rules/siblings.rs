@@ -1,6 +1,7 @@
-//! The pods of a workload have one text in the files, so a fault that they share is reported once.
+//! The pods of a workload, and the hosts of a template, have one text in the files, so a fault that they share is reported once.
 
 use super::prelude::*;
+use crate::diagnostic::trace;
 use reading::source::Sources;
 
 type Pods<'m> = HashMap<&'m str, &'m Node>;
@@ -22,9 +23,12 @@ pub(super) fn merge(found: &mut Sink, model: &Model, sources: &Sources) {
             finding.workloads = finding.nodes.iter().map(workload).collect();
         }
         let at = finding.nodes.first().and_then(pod).map_or(groups.len(), |pod| {
-            // Each pod has its own entry in a list of voters.
-            let line = sources.line(finding.primary.span);
-            let kind = (finding.rule().to_owned(), line, finding.keys.first().cloned());
+            // Each pod has its own entry in a list of voters, and each host its own rendered file.
+            let span =
+                if pod.host.is_some() { sources.origin(finding.primary.span) } else { finding.primary.span };
+            let line = sources.line(span);
+            let kind =
+                (finding.rule().to_owned(), line, finding.keys.first().cloned(), finding.changed_cluster());
             // If one pod has it twice, these are two faults.
             let time: &mut usize = times.entry((pod.at, kind.clone())).or_default();
             *time += 1;
@@ -36,6 +40,11 @@ pub(super) fn merge(found: &mut Sink, model: &Model, sources: &Sources) {
         }
     }
     found.extend(groups.into_iter().filter_map(|group| merged(group, &pods, model)));
+    let is_on_host = |name: &String| pods.get(name.as_str()).is_some_and(|node| node.host.is_some());
+    found
+        .iter_mut()
+        .filter(|finding| finding.nodes.iter().any(is_on_host))
+        .for_each(|finding| trace::add_variables(finding, sources));
 }
 
 /// The most severe finding of the group, with the nodes of all. If each pod has it in the same words, it speaks of the workload.
@@ -45,6 +54,8 @@ fn merged(mut group: Vec<Diagnostic>, pods: &Pods<'_>, model: &Model) -> Option<
     let Some(own) = pod(group.first()?) else { return group.pop() };
     let has_all = match own.member {
         Some(_) => group.len() > 1,
+        // The name of a host says more than that of its template.
+        None if own.host.is_some() => false,
         None => model.replicas(own) == u32::try_from(group.len()).ok(),
     };
     let is_only = group.len() == 1;
@@ -74,8 +85,9 @@ fn merged(mut group: Vec<Diagnostic>, pods: &Pods<'_>, model: &Model) -> Option<
         first.message = format!("{}; the same goes for {}", first.message, join_names(&others));
     }
     if !has_same_help {
+        let what = if own.host.is_some() { "values" } else { "name and id" };
         first.help =
-            format!("{} That is for {own}: each of the others needs its own name and id.", first.help).into();
+            format!("{} That is for {own}: each of the others needs its own {what}.", first.help).into();
     }
     for other in rest {
         other.nodes.iter().for_each(|name| first.add_node(name));

@@ -46,6 +46,13 @@ pub(super) fn read(
         unknown_image: container.reference().filter(|_| is_guessed).map(Text::span),
         image_known,
         process: Some(at),
+        host: deployment.host.clone(),
+        template: deployment.host.as_ref().map(|_| {
+            path::child(
+                path::parent(reader.names.below_root(reader.sources.name(process.file))),
+                process.name.as_str(),
+            )
+        }),
         // Few nodes have more.
         cluster_ids: Vec::with_capacity(1),
         stack: stack(process, at, deployment),

@@ -101,7 +101,7 @@ fn samples(nodes: &Table<NodeRef, Node>, free: &[NodeRef]) -> HashSet<NodeRef> {
     files().filter(is_sample).map(|node| node.at).collect()
 }
 
-/// The nodes of each release or overlay, and those of each step of a migration, if several hosts have a folder for it: `host1/step-2` and
+/// The nodes of each release, overlay or inventory, and those of each step of a migration, if several hosts have a folder for it: `host1/step-2` and
 /// `host2/step-2`. All other nodes come first.
 fn stages(model: &Model, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef>> {
     let nodes = &model.nodes;
@@ -114,14 +114,34 @@ fn stages(model: &Model, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef
     for folder in free.iter().filter_map(|n| folder(*n)) {
         copies.entry(path::file_name(folder)).or_default().insert(folder);
     }
-    let mut stages: BTreeMap<(Option<&str>, Option<&str>), Vec<NodeRef>> = BTreeMap::new();
+    let divided = divided_inventories(model);
+    let mut stages: BTreeMap<_, Vec<NodeRef>> = BTreeMap::new();
     for n in free {
+        let host = nodes.get(n).and_then(|node| node.host.as_deref());
+        let inventory =
+            host.map(|host| (&host.inventory, divided.contains(&host.inventory).then_some(&host.groups)));
         let stage =
             folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
         let maker = nodes.get(n).and_then(|node| model.deployment_of(node.process)?.maker());
-        stages.entry((maker, stage)).or_default().push(n);
+        stages.entry((inventory, maker, stage)).or_default().push(n);
     }
     stages.into_values()
+}
+
+/// The inventories with several clusters whose voters are unknown: controllers in different groups have the same id.
+fn divided_inventories(model: &Model) -> HashSet<&String> {
+    let is_open =
+        |node: &&Node| node.is_controller() && view::quorum(node).is_none_or(|list| list.known().is_none());
+    let mut groups = HashMap::default();
+    let open = model
+        .nodes
+        .iter()
+        .filter(|node| node.host.is_some())
+        .filter(is_open)
+        .filter_map(|node| node.host.as_deref().zip(node.id()));
+    let clashing = open
+        .filter(|(host, id)| *groups.entry((&host.inventory, *id)).or_insert(&host.groups) != &host.groups);
+    clashing.map(|(host, _)| &host.inventory).collect()
 }
 
 fn cluster(nodes: Vec<NodeRef>, why: String, declared: bool) -> Cluster {

@@ -6,7 +6,7 @@ use std::fmt;
 use std::ops::Range;
 
 use super::members::Nodes;
-use super::view::Token;
+use super::view::{self, Token};
 use crate::shared::prelude::*;
 use model::DeploymentRef;
 
@@ -46,9 +46,12 @@ impl<'m> Scopes<'m> {
         let mut units: BTreeMap<(Option<DeploymentRef>, &str), Vec<NodeRef>> = BTreeMap::new();
         for n in free {
             let Some(node) = all.nodes.get(*n) else { continue };
-            let unit = match node.process {
-                Some(at) => (Some(at.deployment), ""),
-                None => (None, node.name.as_str()),
+            let is_open = || view::quorum(node).is_some_and(|list| list.known().is_none());
+            let unit = match (node.process, &node.host) {
+                // Without addresses, only the inventory shows that brokers belong to a single controller.
+                (_, Some(host)) if is_open() => (None, host.inventory.as_str()),
+                (Some(at), _) => (Some(at.deployment), ""),
+                (None, _) => (None, node.name.as_str()),
             };
             units.entry(unit).or_default().push(*n);
         }

@@ -106,6 +106,8 @@ enum Common<'m> {
     List(Option<DeploymentRef>, Vec<Cow<'m, str>>),
     /// The same with unknown parts.
     OpenList(DeploymentRef, Vec<Cow<'m, str>>),
+    /// A list of voters or bootstrap servers with unknown parts, in the folder of an inventory.
+    OfInventory(&'m str, &'m str),
     /// The ids of the voters, sorted.
     Ids(Vec<i32>),
     /// These ids, by their number, in one project.
@@ -217,6 +219,11 @@ impl<'m> Viewer<'m> {
             }
         }
         view.keys.extend(view.entries.iter().filter_map(|e| e.outside));
+        if let Some((host, list)) =
+            node.host.as_ref().zip(quorum(node)).filter(|(_, list)| list.known().is_none())
+        {
+            view.keys.push(self.numbers.of(Common::OfInventory(&host.inventory, list.as_str())));
+        }
         view
     }
 
@@ -297,6 +304,12 @@ impl<'m> Viewer<'m> {
             view.gives.extend(found.into_iter().map(Token::Address));
         }
     }
+}
+
+/// Its list of voters or bootstrap servers.
+pub(crate) fn quorum(node: &Node) -> Option<&Text> {
+    let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
+    keys.iter().find_map(|key| node.settings.get(key)).map(|setting| &setting.value)
 }
 
 /// The ports that a node opens, or may open, for its quorum.

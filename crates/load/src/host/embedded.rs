@@ -5,11 +5,10 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::starts;
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use crate::shared::{owner, standalone, template};
+use crate::shared::{owner, standalone, starts, template};
 use knowledge::script::{Edit, HereDocument, PossibleEdits, Reach, Shell};
 use model::Document;
 use reading::container::Gap;

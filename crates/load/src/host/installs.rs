@@ -1,7 +1,7 @@
 //! Scripts that set up nodes on a machine: they write or change a property file, and then format and start Kafka with it.
 
-use super::starts;
 use crate::shared::prelude::*;
+use crate::shared::starts;
 use crate::shared::{commands, edited, owner, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::script::{Disk, Edit, File, Format, PossibleEdits, ServerStart, Shell};

@@ -20,6 +20,13 @@ pub(crate) fn scripts(
 ) -> Vec<ScriptFile> {
     let mut out = formats;
     let projects = script_files::projects(model, &reader.sources);
+    // A script that fills in one of these has its nodes already.
+    let templates =
+        model.nodes.iter().filter(|node| node.host.is_some()).filter_map(|node| node.files.first());
+    let templates =
+        BTreeSet::from_iter(templates.map(|file| path::file_name(reader.sources.name(*file)).to_owned()));
+    let templates =
+        Vec::from_iter(templates.iter().map(String::as_str).filter(|name| !name.ends_with(".j2")));
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script) {
         let content = reader.sources.file(*file).content().clone();
         let parsed = reader.script(*file);
@@ -51,7 +58,10 @@ pub(crate) fn scripts(
         }
         model.topics.extend(script.topics.iter().filter_map(|topic| Topic::of(topic, &folder, None)));
         reader.log.comments.extend(parsed.comments.iter().copied());
-        if script::is_shell_script(&candidate.path) && !reader.in_containers.contains(file) {
+        if script::is_shell_script(&candidate.path)
+            && !reader.in_containers.contains(file)
+            && !reader.says(*file, &templates)
+        {
             follow(reader, model, &script::text_of(*file, content.bytes()), &mut script);
         }
         out.push(ScriptFile { folder, script });
@@ -73,7 +83,7 @@ pub(crate) fn scripts(
         {
             reader.log.note(&candidate.path, true, "commands for Kafka");
         }
-        let edits = ansible::edits(reader, *file);
+        let edits = ansible::containers::edits(reader, *file);
         if !edits.is_empty() {
             script = Some(Commands { possible_edits: edits, ..Commands::default() });
         }

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use crate::shared::standalone;
+use crate::shared::starts::change;
 use knowledge::kafka::placeholder;
 use knowledge::script::{Edit, PossibleEdits, ServerStart};
 use model::{JaasFile, Known, Table};
@@ -159,27 +160,12 @@ fn in_script(reader: &Reader<'_>, start: &ServerStart, path: &str) -> Option<Tex
     (reader.code(start.span.file).as_str().matches(path).count() == 2).then_some(document.text)
 }
 
-/// Applies the overrides with which a node is started. If they differ between commands, the value is unknown.
-pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
-    for start in starts {
-        for (key, value) in &start.overrides {
-            let same = |other: &&ServerStart| {
-                other.value(key.as_str()).is_some_and(|v| v.as_str() == value.as_str())
-            };
-            let value = if starts.iter().all(same) { value.clone() } else { Text::hole(value.span()) };
-            node.settings.set(Setting::new(key.clone(), value, Origin::Override));
-        }
-        node.starts.push((*start).clone());
-    }
-    node.known = Known::default();
-}
-
 /// The nodes of property files, by path.
 struct Files(BTreeMap<String, NodeRef>);
 
 impl Files {
     fn new(nodes: &Table<NodeRef, Node>, sources: &Sources) -> Files {
-        let alone = nodes.iter().filter(|n| n.process.is_none());
+        let alone = nodes.iter().filter(|n| n.process.is_none() && n.host.is_none());
         Files(alone.filter_map(|n| Some((sources.name(*n.files.first()?).to_owned(), n.at))).collect())
     }
 

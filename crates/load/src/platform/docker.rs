@@ -13,6 +13,7 @@ pub(crate) fn deployment(platform: Platform, project: Project) -> Deployment {
     let processes = services.into_iter().map(process).collect();
     Deployment {
         is_made: false,
+        host: None,
         platform,
         name,
         folder,

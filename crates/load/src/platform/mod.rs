@@ -3,43 +3,83 @@
 pub(crate) mod ansible;
 mod docker;
 pub(crate) mod docker_run;
+mod env_files;
 mod gitlab;
 mod job;
 pub(crate) mod kubernetes;
 mod lone_dockerfiles;
+mod machines;
 mod workflows;
 
+use std::collections::BTreeMap;
+
 use crate::shared::prelude::*;
+use ansible::Applied;
 use kubernetes::Manifests;
 use model::Platform;
-use reading::compose;
+use reading::compose::{self, Project};
+use reading::source::role_of;
 
 /// What the platforms have found.
 pub(crate) struct Platforms {
-    /// It only has deployments yet, and the nodes of operators.
+    /// It only has deployments yet, and the nodes of operators and hosts.
     pub(crate) model: Model,
     /// The objects of Kubernetes, and their overlays.
     pub(crate) manifests: Manifests,
     /// The files that are not for Compose.
     pub(crate) other_files: Vec<(Candidate, FileId)>,
+    /// The files that were filled in for hosts.
+    pub(crate) templates: HashSet<FileId>,
+    /// The inventories that gave no node.
+    pub(crate) unused_inventories: Vec<Span>,
 }
 
 /// Reads the deployments in `files`.
 pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Platforms {
     let mut model = Model::default();
-    model.deployments = of_compose(reader, files).into();
-    let used = model.files_of_deployments();
+    // Ansible comes first: its templates may have the names of finished files.
+    let Applied { mut machines, used: of_ansible, unused: unused_inventories } = ansible::read(reader, files);
+    let mut templates = machines.templates(&reader.sources);
+    let rest = Vec::from_iter(
+        files.iter().filter(|(_, file)| !templates.contains(file) && !of_ansible.contains_key(file)).cloned(),
+    );
+    let mut projects = of_compose(reader, &rest);
+    let of_env_files = env_files::read(reader, &mut projects, &rest);
+    templates.extend(of_env_files.nodes.iter().map(|(node, _)| node.anchor.file));
+    machines.append(of_env_files);
+    let filled = templates.iter().map(|file| (*file, "a template, filled in for each host"));
+    BTreeMap::from_iter(of_ansible.into_iter().chain(filled))
+        .into_iter()
+        .for_each(|(file, what)| note(reader, file, what));
+    model.deployments =
+        projects.into_iter().map(|project| docker::deployment(Platform::Compose, project)).collect();
+    machines.add_to(&mut model);
+
+    let mut used = model.files_of_deployments();
+    used.extend(&templates);
     let other_files: Vec<_> = files.iter().filter(|(_, file)| !used.contains(file)).cloned().collect();
     open_drop_ins(reader, &other_files);
     let of_workflows = workflows::deployments(reader, files);
-    let of_ansible = ansible::deployments(reader, &other_files);
+    let of_tasks = ansible::containers::deployments(reader, &other_files);
     for deployment in
-        docker_run::deployments(reader, &other_files).into_iter().chain(of_workflows).chain(of_ansible)
+        docker_run::deployments(reader, &other_files).into_iter().chain(of_workflows).chain(of_tasks)
     {
         model.deployments.push(deployment);
     }
     let manifests = kubernetes::read(reader, &mut model, &other_files);
-    Platforms { model, manifests, other_files }
+    Platforms { model, manifests, other_files, templates, unused_inventories }
+}
+
+/// Records that a template or a file of Ansible was used, with its comments if one of them may be for kraftlint.
+fn note(reader: &mut Reader<'_>, file: FileId, what: &str) {
+    let source = reader.sources.file(file);
+    let comments = match role_of(source.name()) {
+        _ if !source.may_have_directive() => Vec::new(),
+        Some(Role::Yaml) => reader.yaml(file).comments().to_vec(),
+        _ => script::comment_lines(file, source.bytes()),
+    };
+    reader.log.note(source.name(), true, what);
+    reader.log.comments.extend(comments);
 }
 
 /// Adds the images that no deployment builds and no node may run, and returns the number of the first one. `named`: the Dockerfiles that the
@@ -52,7 +92,7 @@ pub(crate) fn add_lone_images(reader: &mut Reader<'_>, model: &mut Model, named:
     first
 }
 
-fn of_compose(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Vec<Deployment> {
+fn of_compose(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Vec<Project> {
     let yaml: Vec<(FileId, bool)> =
         files.iter().filter(|(c, _)| c.role == Role::Yaml).map(|(c, f)| (*f, c.named)).collect();
     let found = compose::projects(reader.files, &mut reader.sources, &yaml, reader.options.compose);
@@ -63,7 +103,7 @@ fn of_compose(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Vec<Dep
         reader.log.note(reader.sources.name(file), true, what);
     }
     reader.log.comments.extend(found.comments);
-    found.projects.into_iter().map(|project| docker::deployment(Platform::Compose, project)).collect()
+    found.projects
 }
 
 /// Opens the files in `NAME.service.d` beside each unit.

@@ -18,6 +18,7 @@ pub(crate) mod references;
 pub(crate) mod settings_files;
 pub(crate) mod signs;
 pub(crate) mod standalone;
+pub(crate) mod starts;
 pub(crate) mod template;
 pub(crate) mod tool_settings;
 pub(crate) mod value;

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use crate::shared::reader::has_any;
 use knowledge::kafka::mention;
+use reading::source::path;
 
 /// Settings that only a server has.
 const KEYS: [&str; 8] = [
@@ -39,6 +40,17 @@ impl<'t> Line<'t> {
         let (key, value) = self.text.trim_start_matches(['-', ' ']).split_once([':', '='])?;
         let bare = |text: &'t str| text.trim_matches([' ', '\t', '"', '\'', ',']);
         Some((bare(key), bare(value)))
+    }
+
+    /// The names after each `$`, if it has a setting of a server.
+    pub(crate) fn variables_for_server(self) -> impl Iterator<Item = &'t str> {
+        let is_for_server = self.text.contains('$')
+            && (["CLUSTER_ID", "BROKER_ID", "broker.id"].iter().any(|name| self.text.contains(name))
+                || self.server_keys().next().is_some());
+        let uses = self.text.split('$').skip(1).filter(move |_| is_for_server);
+        uses.filter_map(|rest| {
+            rest.trim_start_matches('{').split(|c: char| !c.is_ascii_alphanumeric() && c != '_').next()
+        })
     }
 
     /// The settings of a server that it names, as keys or as variables.
@@ -106,4 +118,42 @@ pub(crate) fn names_server(reference: &str) -> bool {
     let is_plain = |word: &str| WORDS.contains(&word) || word.bytes().all(|byte| byte.is_ascii_digit());
     matches!(name.as_str(), "cp-helm-charts" | "cp-server")
         || says_kafka(&name) && name.split(['-', '_', '.']).all(is_plain)
+}
+
+/// `.env.node1`, `node1.env` or `env/node1`
+pub(crate) fn is_env_file(file: &str) -> bool {
+    let name = path::file_name(file);
+    name.split(['.', '-', '_']).any(|word| word == "env")
+        || !name.contains('.') && matches!(path::file_name(path::parent(file)), "env" | "envs")
+}
+
+/// Is it only there to be copied, by its name?
+pub(crate) fn is_sample(file: &str) -> bool {
+    const WORDS: [&str; 9] = ["example", "sample", "template", "tpl", "j2", "dist", "bak", "old", "md"];
+    path::file_name(file).split(['.', '-', '_']).any(|word| WORDS.contains(&word))
+}
+
+/// Is this the name of a stage, such as `dev` or `production`?
+pub(crate) fn is_stage(name: &str) -> bool {
+    const STAGES: [&str; 18] = [
+        "dev",
+        "develop",
+        "development",
+        "local",
+        "test",
+        "testing",
+        "ci",
+        "qa",
+        "uat",
+        "stage",
+        "staging",
+        "stg",
+        "preprod",
+        "prod",
+        "production",
+        "prd",
+        "live",
+        "sandbox",
+    ];
+    STAGES.iter().any(|stage| name.eq_ignore_ascii_case(stage))
 }

@@ -1,14 +1,17 @@
 //! What property files outside containers configure: nodes, clients, formatted directories. [`super::owner`]
 //! determines which program a file is for.
 
+use std::sync::Arc;
+
 use super::program::Inside;
+use super::reader::Reader;
 use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
 use knowledge::kafka::version::VersionSet;
 use knowledge::kafka::{placeholder, provider};
-use model::{Client, ClientKind, Meta, Node, gap};
+use model::{Client, ClientKind, Host, Meta, Node, Stack, gap};
 use reading::container::Gap;
 use reading::properties::Properties;
-use reading::source::{FileId, Span};
+use reading::source::{FileId, Span, path};
 use reading::text::Text;
 
 /// The settings of a file, each with the `value` that its text stands for.
@@ -73,6 +76,21 @@ pub(crate) fn node(
         settings: settings(properties, if to_fill.is_some() { placeholder::unknown } else { Text::clone }),
         incomplete: incomplete(properties, to_fill),
         ..Node::new(name, anchor(file, properties), folder, versions)
+    }
+}
+
+/// The node of a template as one on `host`, after which it is named. `own` is its name among several there.
+pub(crate) fn on_host(reader: &Reader<'_>, node: Node, host: &Arc<Host>, own: Option<&str>) -> Node {
+    let (names, template) = (reader.names, reader.sources.template_of(node.anchor.file));
+    let name = own.map_or_else(|| host.folder.clone(), |own| path::child(&host.folder, own));
+    Node {
+        name: names.below_root(&name).to_owned(),
+        template: Some(names.of_file(reader.sources.name(template))),
+        files: vec![template],
+        folder: host.folder.clone(),
+        stack: Stack::Host(names.below_root(&host.machine).to_owned()),
+        host: Some(Arc::clone(host)),
+        ..node
     }
 }
 

@@ -6,18 +6,6 @@ use super::{open_where, signs};
 use crate::shared::prelude::*;
 use model::{Form, Unread};
 
-/// `.env.node1`, `node1.env` or `env/node1`
-pub(super) fn is_env_file(file: &str) -> bool {
-    let name = path::file_name(file);
-    name.split(['.', '-', '_']).any(|word| word == "env")
-        || !name.contains('.') && matches!(path::file_name(path::parent(file)), "env" | "envs")
-}
-
-fn is_sample(file: &str) -> bool {
-    const WORDS: [&str; 9] = ["example", "sample", "template", "tpl", "j2", "dist", "bak", "old", "md"];
-    path::file_name(file).split(['.', '-', '_']).any(|word| WORDS.contains(&word))
-}
-
 /// Those with a variable for a node, or for one of the `others`.
 pub(super) fn find(
     reader: &mut Reader<'_>,
@@ -36,21 +24,9 @@ pub(super) fn find(
     for file in
         users.into_iter().map(|file| reader.sources.file(file)).filter(|file| file.bytes().contains(&b'$'))
     {
-        let lines = signs::lines(file.bytes()).filter(|line| line.text.contains('$'));
-        for line in
-            lines.filter(|line| line.text.contains("CLUSTER_ID") || line.server_keys().next().is_some())
-        {
-            for rest in line.text.split('$').skip(1) {
-                let name = rest
-                    .trim_start_matches('{')
-                    .split(|c: char| !c.is_ascii_alphanumeric() && c != '_')
-                    .next();
-                let folder = path::parent(file.name());
-                used.extend(
-                    [folder, path::parent(folder)]
-                        .map(|folder| (folder.to_owned(), name.unwrap_or("").to_owned())),
-                );
-            }
+        let folder = path::parent(file.name());
+        for name in signs::lines(file.bytes()).flat_map(signs::Line::variables_for_server) {
+            used.extend([folder, path::parent(folder)].map(|folder| (folder.to_owned(), name.to_owned())));
         }
     }
     let variable = |file: &str, text: &[u8]| -> Option<Range<usize>> {
@@ -62,7 +38,7 @@ pub(super) fn find(
                 .then(|| line.place(name))
         })
     };
-    let wanted = |file: &str| is_env_file(file) && !is_sample(file) && is_unused(file);
+    let wanted = |file: &str| signs::is_env_file(file) && !signs::is_sample(file) && is_unused(file);
     let files = open_where(reader, wanted, |file, text| variable(file, text).is_some());
     let place = |file: FileId| {
         Some(Span::new(file, variable(reader.sources.name(file), reader.sources.file(file).bytes())?))

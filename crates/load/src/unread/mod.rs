@@ -26,12 +26,13 @@ const TEMPLATES: [&str; 10] =
 const OTHER_TOOLS: [&str; 10] =
     ["tf", "hcl", "nomad", "jsonnet", "libsonnet", "cue", "nix", "pp", "sls", "bicep"];
 
-/// Finds all of it. `candidates` are the files that are not for Compose.
+/// Finds all of it. `candidates` are the files that are not for Compose, and `inventories` those that gave no node.
 pub(crate) fn find(
     reader: &mut Reader<'_>,
     model: &Model,
     candidates: &[(Candidate, FileId)],
     manifests: &Manifests,
+    inventories: &[Span],
     notes: &[FileNote],
 ) -> Vec<Unread> {
     let options = reader.options;
@@ -63,7 +64,7 @@ pub(crate) fn find(
     found.append(&mut reader.log.unread);
     let installers = others.iter().chain(&rendered.outputs).filter(|file| !rendered.tried.contains(file));
     found.extend(helm::releases_and_values(reader, candidates, &Vec::from_iter(installers.copied())));
-    found.extend(inventories::find(reader, candidates, &others));
+    found.extend(inventories::find(reader, inventories, &others));
     for file in others.iter().filter(|file| !reader.in_containers.contains(file)) {
         let source = reader.sources.file(*file);
         // A script counts as used for any command of Kafka's.
@@ -133,7 +134,7 @@ fn is_for_other_tool(name: &str) -> bool {
     const WORDS: [&str; 7] = ["kafka", "kraft", "broker", "statefulset", "deployment", "manifest", "task"];
     match extension(name) {
         "json" => WORDS.iter().any(|word| path::file_name(name).to_ascii_lowercase().contains(word)),
-        other => is_template(name) && !env_files::is_env_file(name) || OTHER_TOOLS.contains(&other),
+        other => is_template(name) && !signs::is_env_file(name) || OTHER_TOOLS.contains(&other),
     }
 }
 

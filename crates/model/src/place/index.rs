@@ -222,7 +222,18 @@ fn keys(deployment: &Deployment) -> Vec<&str> {
 /// The name of a network in the container engine. If a project's own name is unknown, it is the same as that of
 /// others in its folder.
 fn engine_name(deployment: &Deployment, key: &str) -> String {
-    deployment.network_name(key).unwrap_or_else(|| format!("{}/{key}", deployment.folder))
+    let name = deployment.network_name(key).unwrap_or_else(|| format!("{}/{key}", deployment.folder));
+    // Each machine has its own engine, but an overlay network may span them.
+    let is_local = || {
+        deployment
+            .networks
+            .iter()
+            .all(|own| own.name.as_str() != key || own.maps_ports.is_some() && !own.is_overlay)
+    };
+    match &deployment.host {
+        Some(host) if is_local() => format!("{name} on {}", host.machine),
+        _ => name,
+    }
 }
 
 /// The outside addresses that a node claims as its own.
@@ -239,6 +250,12 @@ fn claims(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
     let is_unnamed = node.process.is_none() && node.is_broker() && !node.says_where_it_is();
     let voters = is_unnamed.then(|| node.voters()).flatten().into_iter().flat_map(|(_, all)| all.iter());
     let own = voters.filter(|v| v.id.is_some() && v.id == node.id()).filter_map(|v| v.host());
-    let hosts = listeners.filter_map(|l| l.host()).chain(parts).chain(own);
+    let of_host =
+        node.host.iter().flat_map(|host| [&host.name].into_iter().chain(&host.address)).map(String::as_str);
+    let hosts = listeners
+        .filter_map(|l| l.host())
+        .chain(parts.filter(|_| node.host.is_none()))
+        .chain(of_host)
+        .chain(own);
     hosts.filter(|host| !address::is_wildcard(host) && !address::is_loopback(host)).map(address::lower)
 }

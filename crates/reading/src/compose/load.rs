@@ -52,6 +52,7 @@ pub(super) fn load(
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
     let mut state = Loading::new(store, view, spec.folder.clone(), variables);
     state.problems = problems;
+    state.of_host.extend(spec.env_files.iter().filter(|_| spec.is_for_host).cloned());
     state.active = active_profiles(&state, options, spec);
     let model = state.model(&spec.files, 0);
     let mut services = Vec::with_capacity(model.services.places());

@@ -39,6 +39,8 @@ pub(super) struct Loading<'r, 'a> {
     pub(super) view: View,
     pub(super) scopes: Vec<Rc<Scope>>,
     pub(super) problems: Problems,
+    /// If it is read for one host: the env files of that host, its own last.
+    pub(super) of_host: Vec<String>,
     /// Models of files that `extends` names, and of documents in progress.
     pub(super) models: Vec<Model>,
     /// The model of an extended file, by file and scope (folder and variables).
@@ -81,6 +83,7 @@ impl<'r, 'a> Loading<'r, 'a> {
             view,
             scopes: vec![Rc::new(Scope { folder, variables: Rc::new(variables) })],
             problems: Problems::default(),
+            of_host: Vec::new(),
             models: Vec::new(),
             extended: HashMap::default(),
             extended_resets: HashMap::default(),

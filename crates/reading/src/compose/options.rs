@@ -64,5 +64,7 @@ pub(super) struct Spec {
     pub(super) unreadable: Vec<(String, ReadError)>,
     /// Used instead of `.env`.
     pub(super) env_files: Vec<String>,
+    /// The last of these is that of one host.
+    pub(super) is_for_host: bool,
     pub(super) profiles: Vec<String>,
 }

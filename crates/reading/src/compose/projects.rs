@@ -78,6 +78,24 @@ pub(super) fn read(
     Projects { projects, skipped, used, comments }
 }
 
+/// The project that `parts` give on one host. The `env_files` are used instead of `.env`, and the last one is the host's own.
+pub fn project(
+    files: &dyn Files,
+    sources: &mut Sources,
+    options: &Options,
+    folder: &str,
+    parts: &[FileId],
+    env_files: &[String],
+) -> Project {
+    let (folder, env_files) = (folder.to_owned(), env_files.to_vec());
+    let spec = Spec { folder, files: parts.to_vec(), env_files, is_for_host: true, ..Spec::default() };
+    let Loaded { mut project, lacks, partly_seen, .. } =
+        Finder::new(files, sources, options, View::Rules).load(&spec);
+    // Another file on the host may have what it lacks.
+    project.fragment = !partly_seen && !lacks.is_empty();
+    project
+}
+
 /// One project as Compose sees it, with the reason if Compose rejects it.
 #[derive(Debug)]
 pub struct Resolved {

@@ -193,6 +193,15 @@ pub(super) fn files(state: &mut Loading<'_, '_>, name: &str, service: &RawServic
     found
 }
 
+/// The host's own env file, if `file` stands for it: by a variable in its name, or as the copy that each host makes.
+fn of_host<'s>(state: &'s Loading<'_, '_>, file: &EnvFile) -> Option<&'s String> {
+    let is_copy = |name: &str| {
+        matches!(path::file_name(name), ".env" | "node.env" | "host.env")
+            && !state.of_host.contains(&path::join(&file.folder, name))
+    };
+    state.of_host.last().filter(|_| file.path.known().is_none_or(is_copy))
+}
+
 /// Reads one env file and applies it on top of the earlier ones.
 pub(super) fn one_file(
     state: &mut Loading<'_, '_>,
@@ -202,6 +211,10 @@ pub(super) fn one_file(
     incomplete: &mut Option<Gap>,
 ) {
     let span = file.path.span();
+    let file = match of_host(state, &file) {
+        Some(own) => EnvFile { path: Text::decoded(own, span), folder: String::new(), ..file },
+        None => file,
+    };
     let Some(known) = file.path.known() else {
         let why = "the name of an env file is unknown".to_owned();
         state.problems.add(span, Problem::NotSeen(Gap { span, why: why.clone() }));

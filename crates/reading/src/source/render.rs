@@ -107,6 +107,16 @@ impl Sources {
         id
     }
 
+    /// Lets [`Sources::find`] give a rendered file under the name at which other files look for it.
+    pub fn add_name(&mut self, name: &str, file: FileId) {
+        self.by_name.insert(name.into(), file);
+    }
+
+    /// The template of a rendered file; any other file is its own.
+    pub fn template_of(&self, file: FileId) -> FileId {
+        self.file(file).rendering().map_or(file, |rendering| rendering.template)
+    }
+
     /// Says where the parts of a rendered file come from.
     pub fn set_origins(&mut self, file: FileId, variant: Option<FileId>, mut origins: Vec<Origin>) {
         origins.sort_by_key(|one| (one.rendered.start, Reverse(one.rendered.end)));
@@ -126,11 +136,24 @@ impl Sources {
         let Some(Origin { rendered, source, .. }) = rendering.at(span).copied() else {
             return Span::new(rendering.template, 0..0);
         };
-        if !rendered.contains(span) || self.text(rendered) != self.text(source) {
+        if !rendered.contains(span) {
+            return self.across(rendering, span).unwrap_or(source);
+        }
+        if self.text(rendered) != self.text(source) {
             return source;
         }
         let start = source.start + (span.start - rendered.start);
         Span { file: source.file, start, end: start + (span.end - span.start) }
+    }
+
+    /// The place in a template for a part of a line that has several origins, such as `{{ id }}@{{ host }}:9093`.
+    fn across(&self, rendering: &Rendering, span: Span) -> Option<Span> {
+        let place = |start: u32| {
+            let byte = Span { start, end: start + 1, ..span };
+            Some(rendering.at(byte)?.through.unwrap_or_else(|| self.origin(byte)))
+        };
+        (span.range().len() > 1 && !self.text(span).contains('\n')).then_some(())?;
+        Some(place(span.start)?.cover(place(span.end - 1)?))
     }
 
     /// Is this an origin that names a file, but no line?

@@ -5,6 +5,7 @@
 
 use std::ops::Range;
 
+use reading::jinja;
 use reading::source::{File, path};
 
 use super::harmless::{Trust, is_name_part, is_option, is_ordinary, is_setting, speaks_for_itself, trust};
@@ -33,7 +34,54 @@ fn extensions(file: &File) -> impl Iterator<Item = &str> {
 
 /// The byte ranges of `file` that are not known to be harmless: sorted, without overlaps, each within a line.
 pub fn unknown(file: &File) -> Vec<Range<usize>> {
-    WordScanner { is_code: is_code(file), ..WordScanner::default() }.read(&text_of(file))
+    let text = text_of(file);
+    let mut words = WordScanner { is_code: is_code(file), ..WordScanner::default() }.read(&text);
+    if jinja::is_template(file.name()) || text.contains("hostvars") {
+        words.retain(|word| !is_variable(&text, word));
+    }
+    if is_list_of_hosts(file) {
+        words.retain(|word| !is_host(&text, word));
+    }
+    words
+}
+
+/// Is it an inventory of Ansible in the form of INI, by its name?
+fn is_list_of_hosts(file: &File) -> bool {
+    let is_ini = extensions(file).last().is_none_or(|extension| matches!(extension, "ini" | "hosts"));
+    is_ini && (path::file_name(file.name()).contains("hosts") || file.name().contains("inventor"))
+}
+
+/// There, a line starts with the name of a host.
+fn is_host(text: &str, word: &Range<usize>) -> bool {
+    text.get(..word.start).is_some_and(|before| before.is_empty() || before.ends_with('\n'))
+        && text.get(word.clone()).is_some_and(is_ordinary)
+}
+
+/// Is the word in a tag of Jinja, and no more than names such as `hostvars[peer]['id']`?
+fn is_variable(text: &str, word: &Range<usize>) -> bool {
+    // A tag is much shorter.
+    const LONGEST_TAG: usize = 200;
+    let start = (word.start.saturating_sub(LONGEST_TAG)..word.start)
+        .rfind(|at| matches!(text.get(*at..at + 2), Some("{{" | "{%")));
+    start.and_then(|start| text.get(start + 2..word.end)).is_some_and(|tag| {
+        let (own, quotes) = (
+            tag.len().saturating_sub(word.len()),
+            Vec::from_iter(tag.match_indices(QUOTES).map(|(at, _)| at)),
+        );
+        let is_key = |at: &usize| {
+            let before = tag.get(..*at).and_then(|before| before.strip_suffix('['));
+            before.is_some_and(|name| name.ends_with(|c: char| c.is_alphanumeric() || c == ']'))
+        };
+        // The strings that reach into the word.
+        let mut strings = quotes
+            .chunks(2)
+            .filter(|ends| ends.get(1).is_none_or(|end| *end >= own))
+            .filter_map(<[_]>::first);
+        let has_number = tag.get(own..).is_some_and(|word| {
+            word.split(|c: char| !c.is_alphanumeric()).any(|part| part.starts_with(char::is_numeric))
+        });
+        !has_number && !tag.contains(['}', '\n']) && strings.all(is_key)
+    })
 }
 
 /// The same for the value of `key`, of which every word gets at `least` this trust.

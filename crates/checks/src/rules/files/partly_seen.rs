@@ -115,16 +115,27 @@ fn unknown_values(cx: &WholeRun<'_>, node: &Node) -> Option<Diagnostic> {
     let are = if keys.len() == 1 { "is" } else { "are" };
     let deployment = cx.model.deployment_of(node.process);
     let is_unset = |problem: &Problem| matches!(problem, Problem::Unset { .. });
+    let is_rendered = node.host.is_some() && cx.sources.file(node.anchor.file).rendering().is_some();
     let help = match deployment.is_some_and(|deployment| deployment.problems.iter().any(is_unset)) {
         true => "Some checks were skipped. To run them, set the variables with --env or --env-file.",
         false if node.member.is_some() => {
             "Strimzi gives each new pod the lowest free id, so the order in which pools were created decides. The other checks ran. \
              To name the ids, give each pool the annotation strimzi.io/next-node-ids, with those that its pods have."
         }
+        false if is_rendered => {
+            "It depends on a fact, a secret, the result of a task, or a variable that these files do not set for this host. Some checks \
+             were skipped. To run them, set it in the inventory."
+        }
         false => FINISHED,
     };
     let message = format!("{} of {node} {are} not known", join_names(&keys));
-    Some(finding(first.name.span(), message).label("not known").help(help))
+    let hole = first
+        .value
+        .as_str()
+        .find(HOLE)
+        .filter(|_| is_rendered)
+        .map(|at| first.value.slice().range(at..at + HOLE.len_utf8()));
+    Some(finding(hole.map_or(first.name.span(), Slice::span), message).label("not known").help(help))
 }
 
 const SKIPPED: &str = "Checks that depend on it were skipped. To run them, check the finished file, too.";

@@ -78,9 +78,12 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Diagnostic {
             ),
             "The settings that all pods share were checked. To check the rest, run kraftlint on a copy with fewer replicas.",
         ),
-        Form::Inventory => {
-            unread("inventory", "the hosts of this Ansible inventory were not checked", RENDER_FILES)
-        }
+        Form::Inventory => unread(
+            "inventory",
+            "the hosts of this Ansible inventory were not checked: no play here is known to give them the settings of a server",
+            "Check the folder that has the inventory, the playbook and its roles. In the play, `hosts` must name a group of this \
+                 inventory. Or write the finished file of each host into a folder of its own, and check these folders together.",
+        ),
         Form::EnvFile => unread(
             "env_file",
             "this env file has values for a Kafka node, but was not read",

@@ -17,7 +17,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut places: Vec<Span> = random.iter().map(|r| r.1).collect();
     places.sort();
     places.dedup();
-    let own_each = random.iter().filter(|(n, _)| n.is_some_and(|n| n.process.is_some())).count();
+    let own_each =
+        random.iter().filter(|(n, _)| n.is_some_and(|n| n.process.is_some() || n.host.is_some())).count();
     let folder = |place: &Span| path::parent(cx.sources.name(place.file));
     // With a single node, the scripts in two folders are alternatives.
     let has_choice = cluster.nodes.len() == 1

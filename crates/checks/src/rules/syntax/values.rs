@@ -149,7 +149,7 @@ pub(crate) fn in_file(cx: &OneFile<'_>, out: &mut Sink) {
         let Some(span) = property.written() else { continue };
         let bytes = source.bytes().get(span.range()).unwrap_or_default();
         // A value that really is in ISO-8859-1 is right, and Java's escapes are ASCII. KL004 reports invisible characters.
-        let is_foreign = |c: char| !c.is_ascii() && invisible::name(c).is_none();
+        let is_foreign = |c: char| !c.is_ascii() && c != HOLE && invisible::name(c).is_none();
         if !std::str::from_utf8(bytes).is_ok_and(|text| text.contains(is_foreign)) {
             continue;
         }

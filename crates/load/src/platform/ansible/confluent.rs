@@ -1,0 +1,100 @@
+//! Inventories for cp-ansible, Confluent's collection. Its roles are not in the user's files, so `confluent.j2` stands for them.
+
+use std::sync::Arc;
+
+use super::inventory::Inventory;
+use super::nodes;
+use super::run::{Context, Run};
+use super::variables::Layer;
+use crate::platform::machines::Machines;
+use crate::shared::prelude::*;
+use knowledge::kafka::version::Named;
+use model::{Evidence, Host, Witness};
+use reading::jinja::Value;
+
+const TEMPLATE: &str = include_str!("confluent.j2");
+
+pub(super) const CONTROLLERS: &str = "kafka_controller";
+
+/// Is it for a cluster in KRaft mode? One with `zookeeper` is on its way there.
+pub(super) fn is_for(inventory: &Inventory) -> bool {
+    let has = |name: &str| inventory.group(name).is_some_and(|group| !group.hosts.is_empty());
+    has(CONTROLLERS) && has("kafka_broker") && !has("zookeeper")
+}
+
+/// A node for each host in each of the two groups.
+pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
+    let (inventory, mut found) = (run.world.inventory, Machines::default());
+    // cp-ansible does not start without this setting.
+    run.world.merges = true;
+    let required = required_release(run);
+    let more = inventory
+        .group(CONTROLLERS)
+        .map(|group| gap(group.name.place(), "cp-ansible adds more, such as those for TLS and logins"));
+    for kind in ["controller", "broker"] {
+        let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
+        // All that is not from a variable counts as written at the name of the group.
+        let (place, mut context) = (group.name.place(), Context::default());
+        context
+            .variables
+            .parameters
+            .push(Layer::Known(Value::map([(Value::string("kind", place), Value::string(kind, place))])));
+        for (number, host) in group.hosts.iter().filter_map(|number| Some((*number, hosts.get(*number)?))) {
+            let (filled, version, is_combined) = run.evaluate(number, &context, |evaluator| {
+                let filled = evaluator.file(Text::decoded(TEMPLATE, place).slice());
+                (
+                    filled,
+                    evaluator.variable("confluent_package_version"),
+                    evaluator.variable("kraft_combined").truth(),
+                )
+            });
+            let Some(text) =
+                filled.as_ref().and_then(nodes::server_text).filter(|_| is_combined != Some(true))
+            else {
+                continue;
+            };
+            let (reader, has_both) = (
+                &mut *run.repository.reader,
+                ["kafka_broker", CONTROLLERS].iter().all(|group| host.groups.iter().any(|own| own == group)),
+            );
+            let text = nodes::as_file(reader, &text);
+            let (mut node, _) = nodes::node(reader, host, has_both.then_some(kind), &text);
+            (node.incomplete, node.template) = (more.clone(), Some("the nodes".to_owned()));
+            let named = version
+                .place()
+                .and_then(|place| release(version.text(place).as_str(), place))
+                .or(required.clone());
+            named
+                .filter(|_| reader.options.kafka_version.is_none())
+                .into_iter()
+                .for_each(|evidence| node.conclude(evidence));
+            found.nodes.push((node, None));
+        }
+    }
+    found
+}
+
+/// The release of the collection in the nearest `requirements.yml`, which is also that of the platform.
+fn required_release(run: &mut Run<'_, '_, '_>) -> Option<Evidence> {
+    let inventory = run.repository.reader.sources.name(*run.world.inventory.files.first()?).to_owned();
+    let mut files = path::folders_above(&inventory).flat_map(|folder| {
+        ["requirements", "collections/requirements"].map(|name| path::child(folder, name))
+    });
+    let file = files.find_map(|stem| run.repository.with_ending(&stem))?;
+    let required = run.repository.value(&file);
+    let is_it = |one: &&Value| {
+        one.get("name")
+            .is_some_and(|name| name.source() == "confluent.platform" || name.source().contains("cp-ansible"))
+    };
+    let version = required.get("collections")?.listed().iter().find(is_it)?.get("version")?;
+    release(version.as_str()?.trim_start_matches(['v', '=']), version.place()?)
+}
+
+fn release(number: &str, place: Span) -> Option<Evidence> {
+    Some(Evidence {
+        witness: Witness::Path,
+        words: number.to_owned(),
+        span: Some(place),
+        named: Named::parse_confluent(number)?,
+    })
+}

@@ -1,0 +1,115 @@
+//! Inventories in the form of INI. Their values are literals of Python, or else strings.
+
+use super::inventory::{Inventory, UNGROUPED};
+use super::{data, words};
+use crate::shared::prelude::*;
+use reading::jinja::{Budget, Evaluator, Scope, Traced, Value};
+
+/// Adds the contents of `file`; `None` if Ansible cannot read it either.
+pub(super) fn read(reader: &mut Reader<'_>, file: FileId, inventory: &mut Inventory) -> Option<()> {
+    let text = script::text_of(file, reader.sources.file(file).bytes());
+    let (mut group, mut section) = (UNGROUPED, "hosts");
+    for line in text.slice().split(b'\n').map(Slice::trim).filter(|line| !line.is_empty()) {
+        if line.as_str().starts_with(['#', ';']) {
+            continue;
+        }
+        let all = words::split(line, false);
+        let (first, rest) = all.split_first()?;
+        if let Some(title) = first.as_str().strip_prefix('[').and_then(|title| title.strip_suffix(']')) {
+            let name;
+            (name, section) = title.split_once(':').unwrap_or((title, "hosts"));
+            group = inventory.add_group(&traced(first.range(1..1 + name.len())))?;
+            continue;
+        }
+        match section {
+            "hosts" => {
+                let variables: Option<Vec<_>> =
+                    rest.iter().map(|word| variable(*word, true, &mut reader.sources)).collect();
+                Some(first).filter(|name| !name.as_str().ends_with(':') && !name.as_str().contains('='))?;
+                inventory.add_hosts(group, &traced(*first), &variables?)?;
+                let after = line.range(all.last()?.bounds().end - line.bounds().start..usize::MAX).trim();
+                reader.log.comments.extend((!after.is_empty()).then(|| after.span()));
+            }
+            "vars" => {
+                inventory.groups.get_mut(group)?.variables.push(variable(line, false, &mut reader.sources)?)
+            }
+            "children" => {
+                let child = inventory.add_group(&traced(*first))?;
+                inventory.add_child(group, child);
+            }
+            _ => return None,
+        }
+    }
+    Some(())
+}
+
+fn traced(word: Slice<'_>) -> Traced {
+    Traced::new(word.as_str(), word.span())
+}
+
+/// `name=value`. On the line of a host, the quotes of the shell come off first.
+fn variable(pair: Slice<'_>, is_of_host: bool, sources: &mut Sources) -> Option<(Value, Value)> {
+    let (name, written) = pair.split_once(b'=').map(|(name, value)| (name.trim(), value.trim()))?;
+    let value = match words::unquoted(written) {
+        _ if is_of_host && written.as_str().contains('\\') => Value::Unknown,
+        Some(inside) if is_of_host => literal(inside),
+        None if is_of_host && written.as_str().contains(['"', '\'']) => Value::Unknown,
+        _ => literal(written),
+    };
+    let is_secret = data::is_secret(name.as_str());
+    let value = match value {
+        Value::List(_) | Value::Map(_) | Value::Unknown if is_secret => {
+            Value::string("secret", written.span())
+        }
+        value => value,
+    };
+    Some((traced(name).into(), if is_secret { data::concealed(value, sources) } else { value }))
+}
+
+/// What Python's `literal_eval` makes of a value.
+fn literal(whole: Slice<'_>) -> Value {
+    let string = || Value::written(whole.to_text());
+    // A comment may follow a literal, but it is a part of anything else.
+    let length = words::split(whole, false).last().map_or(0, |word| word.bounds().end - whole.bounds().start);
+    let text = whole.range(0..length);
+    let (word, place) = (text.as_str(), text.span());
+    let is_number = |word: &str| {
+        let digits = word.trim().trim_start_matches(['-', '+']);
+        digits.starts_with(|c: char| c.is_ascii_digit() || c == '.')
+            && digits.parse::<f64>().is_ok()
+            && (!digits.starts_with('0') || digits == "0" || digits.contains('.'))
+    };
+    match word {
+        "True" | "False" => Value::Bool(word == "True", place),
+        "None" => Value::Null,
+        _ if is_number(word) => word.parse().map_or_else(
+            |_| word.parse().map_or(Value::Unknown, |number| Value::Float(number, place)),
+            |number| Value::Integer(number, place),
+        ),
+        _ if word.starts_with(['"', '\'']) => words::unquoted(text)
+            .filter(|inside| {
+                !inside.as_str().contains('\\') && !inside.as_str().contains(|c| word.starts_with(c))
+            })
+            .map_or(Value::Unknown, |inside| Value::written(inside.to_text())),
+        _ if word.starts_with("{{") || word.starts_with("{%") => string(),
+        _ if word.starts_with(['[', '{']) => {
+            let value = Evaluator::new(&NoVariables, &Budget::default()).expression(&text.to_text());
+            Some(value)
+                .filter(|value| value.json(place).known().is_some() && !word.contains("{{"))
+                .unwrap_or(Value::Unknown)
+        }
+        // Tuples, and other ways to write a number.
+        _ if word.starts_with('(') || word.starts_with("0x") || word.split([',', '_']).all(is_number) => {
+            Value::Unknown
+        }
+        _ => string(),
+    }
+}
+
+struct NoVariables;
+
+impl Scope for NoVariables {
+    fn variable(&self, _: Option<usize>, _: &str) -> Value {
+        Value::Unknown
+    }
+}

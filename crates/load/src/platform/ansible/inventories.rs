@@ -1,0 +1,141 @@
+//! Finds the inventories. One may have any name, so its contents decide.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use super::inventory::{ALL, Inventory, UNGROUPED};
+use super::{data, ini};
+use crate::shared::prelude::*;
+use crate::shared::signs::{self, is_stage, says_kafka};
+
+/// The folders in which people keep their inventories.
+pub(crate) const FOLDERS: [&str; 3] = ["inventory", "inventories", "environments"];
+
+/// A file with hosts.
+#[derive(Clone, Copy)]
+pub(super) struct Found {
+    /// Its group for Kafka, or else its first one.
+    pub(super) sign: Span,
+    is_yaml: bool,
+}
+
+/// All files that look like an inventory, by path.
+pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<Found> {
+    let (files, mut found) = (reader.files, Vec::new());
+    let names = files.listed(&|name| matches!(extension(name), "" | "cfg") || has_name_of_ini(name));
+    let named =
+        candidates.iter().filter(|(candidate, _)| candidate.named).map(|(candidate, _)| &candidate.path);
+    for name in BTreeSet::from_iter(
+        names
+            .iter()
+            .chain(named.filter(|name| has_name_of_ini(path::file_name(name))))
+            .filter(|name| may_be_ini(name)),
+    ) {
+        let sign = files
+            .read(name)
+            .ok()
+            .and_then(|bytes| group_in_ini(name, &bytes))
+            .filter(|_| !files.is_ignored(name));
+        found.extend(
+            sign.and_then(|sign| {
+                Some(Found { sign: Span::new(reader.open(name).ok()?, sign), is_yaml: false })
+            }),
+        );
+    }
+    for (_, file) in
+        candidates.iter().filter(|(c, file)| c.role == Role::Yaml && has_key_for_hosts(reader, *file))
+    {
+        found.extend(group_in_yaml(&reader.yaml(*file)).map(|sign| Found { sign, is_yaml: true }));
+    }
+    found.sort_by_key(|one| reader.sources.name(one.sign.file));
+    found
+}
+
+/// Reads them. The files in the folder of one stage are one inventory if each has its own groups.
+pub(super) fn read(reader: &mut Reader<'_>, found: &[Found]) -> Vec<Inventory> {
+    let mut by_folder: BTreeMap<String, Vec<Found>> = BTreeMap::new();
+    for one in found {
+        by_folder.entry(path::parent(reader.sources.name(one.sign.file)).to_owned()).or_default().push(*one);
+    }
+    let mut all = Vec::new();
+    for (folder, files) in by_folder {
+        let each = Vec::from_iter(files.iter().filter_map(|one| of_files(reader, &[*one])));
+        let mut seen = HashSet::default();
+        let mut groups = each.iter().flat_map(|one| one.groups.iter().skip(UNGROUPED + 1));
+        let is_split = each.len() > 1
+            && (is_stage(path::file_name(&folder))
+                || FOLDERS.contains(&path::file_name(path::parent(&folder))))
+            && groups.all(|group| {
+                group.hosts.is_empty() || !group.children.is_empty() || seen.insert(group.name.as_str())
+            });
+        all.extend(if is_split { Vec::from_iter(of_files(reader, &files)) } else { each });
+    }
+    all.retain(|one| one.groups.get(ALL).is_some_and(|all| !all.hosts.is_empty()));
+    all
+}
+
+fn of_files(reader: &mut Reader<'_>, files: &[Found]) -> Option<Inventory> {
+    let mut inventory = Inventory::new(files.iter().map(|one| one.sign.file).collect(), files.first()?.sign);
+    for Found { sign, is_yaml } in files {
+        if *is_yaml {
+            let groups = data::read(reader, sign.file);
+            groups.entries().try_for_each(|(name, contents)| inventory.add_yaml(name, contents).map(drop))?;
+        } else {
+            ini::read(reader, sign.file, &mut inventory)?;
+        }
+    }
+    inventory.finish()
+}
+
+/// A quick look that rules out nearly all compose files, which may have `extra_hosts`.
+pub(super) fn has_key_for_hosts(reader: &Reader<'_>, file: FileId) -> bool {
+    let bytes = reader.sources.file(file).bytes();
+    memchr::memmem::find_iter(bytes, b"hosts:")
+        .any(|at| !bytes.get(..at).is_some_and(|before| before.ends_with(b"_")))
+}
+
+fn extension(file: &str) -> &str {
+    path::file_name(file).rsplit_once('.').map_or("", |(_, extension)| extension)
+}
+
+fn has_name_of_ini(name: &str) -> bool {
+    matches!(extension(name), "ini" | "inv" | "inventory" | "hosts")
+        || (name.starts_with("hosts.") || name.starts_with("inventory."))
+            && !matches!(extension(name), "yml" | "yaml" | "sh" | "py" | "md")
+}
+
+fn may_be_ini(file: &str) -> bool {
+    let name = path::file_name(file);
+    has_name_of_ini(name)
+        || is_stage(name)
+        || ["inventor", "hosts", "prod", "stag"].iter().any(|word| file.contains(word))
+}
+
+/// The `[group]` for Kafka, or else the first one. A host follows it, where other programs have `key = value`. A file that is named
+/// like an inventory needs no group.
+fn group_in_ini(file: &str, text: &[u8]) -> Option<Range<usize>> {
+    let is_host = |line: &str| {
+        let mut words = line.split_whitespace();
+        words.next().is_some_and(|host| !host.contains('=') && !host.starts_with('[') && !host.ends_with(':'))
+            && words.next().is_none_or(|variable| variable.find('=').is_some_and(|at| at > 0))
+    };
+    let groups = signs::lines(text).zip(signs::lines(text).skip(1));
+    let groups = groups
+        .filter(|(line, next)| line.text.starts_with('[') && line.text.ends_with(']') && is_host(next.text));
+    let group = groups.min_by_key(|(line, _)| !says_kafka(line.text)).map(|(line, _)| line.place(line.text));
+    let is_named = matches!(path::file_name(file).split('.').next(), Some("hosts" | "inventory"));
+    let first = || {
+        signs::lines(text).next().filter(|line| is_named && is_host(line.text) && line.text != "localhost")
+    };
+    group.or_else(|| first().and_then(|line| Some(line.place(line.text.split_whitespace().next()?))))
+}
+
+/// The same in YAML, where a group has nothing but `hosts`, `children` and `vars`.
+fn group_in_yaml(tree: &Tree) -> Option<Span> {
+    let groups = tree.entries(*tree.documents().first()?).into_iter().filter(|group| {
+        let parts = tree.entries(group.value);
+        parts.iter().all(|part| matches!(tree.str(part.key), Some("hosts" | "children" | "vars")))
+            && parts.iter().any(|part| tree.str(part.key) != Some("vars") && tree.is_mapping(part.value))
+    });
+    groups.min_by_key(|group| !tree.str(group.key).is_some_and(says_kafka)).map(|group| tree.span(group.key))
+}

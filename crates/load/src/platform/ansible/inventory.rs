@@ -1,0 +1,237 @@
+//! The hosts and groups of an inventory, with the variables that it gives them.
+
+use std::collections::BTreeSet;
+
+use crate::shared::prelude::*;
+use reading::jinja::{Traced, Value};
+
+/// An inventory with more hosts, or more groups, is not read.
+const MAX_NAMES: usize = 5_000;
+
+/// The same for groups inside groups. A circle has more.
+const MAX_DEPTH: usize = 32;
+
+/// The numbers of the two groups that are always there.
+pub(super) const ALL: usize = 0;
+pub(super) const UNGROUPED: usize = 1;
+
+/// Hosts and groups have numbers, in the order in which they are first named.
+pub(super) struct Inventory {
+    pub(super) files: Vec<FileId>,
+    pub(super) hosts: Vec<Host>,
+    pub(super) groups: Vec<Group>,
+    host_numbers: HashMap<String, usize>,
+    group_numbers: HashMap<String, usize>,
+}
+
+pub(super) struct Host {
+    pub(super) name: Traced,
+    pub(super) variables: Vec<(Value, Value)>,
+    /// All groups above it but `all`. The variables of a later one count more.
+    pub(super) groups: Vec<usize>,
+}
+
+pub(super) struct Group {
+    pub(super) name: Traced,
+    pub(super) variables: Vec<(Value, Value)>,
+    /// Its hosts, followed by those of its children once the inventory is finished.
+    pub(super) hosts: Vec<usize>,
+    pub(super) children: Vec<usize>,
+}
+
+impl Inventory {
+    /// One without hosts, which will be read from `files`. `place` stands for it as a whole.
+    pub(super) fn new(files: Vec<FileId>, place: Span) -> Inventory {
+        let (host_numbers, group_numbers) = Default::default();
+        let mut inventory =
+            Inventory { files, hosts: Vec::new(), groups: Vec::new(), host_numbers, group_numbers };
+        ["all", "ungrouped"].into_iter().for_each(|name| _ = inventory.add_group(&Traced::new(name, place)));
+        inventory.add_child(ALL, UNGROUPED);
+        inventory
+    }
+
+    pub(super) fn host(&self, name: &str) -> Option<usize> {
+        self.host_numbers.get(name).copied()
+    }
+
+    pub(super) fn group(&self, name: &str) -> Option<&Group> {
+        self.groups.get(*self.group_numbers.get(name)?)
+    }
+
+    /// The number of the group with this name, which may be new.
+    pub(super) fn add_group(&mut self, name: &Traced) -> Option<usize> {
+        let number = *self.group_numbers.entry(name.as_str().to_owned()).or_insert(self.groups.len());
+        if number == self.groups.len() {
+            self.groups.push(Group {
+                name: name.clone(),
+                variables: Vec::new(),
+                hosts: Vec::new(),
+                children: Vec::new(),
+            });
+        }
+        (number < MAX_NAMES).then_some(number)
+    }
+
+    pub(super) fn add_child(&mut self, parent: usize, child: usize) {
+        self.groups.get_mut(parent).into_iter().for_each(|parent| parent.children.push(child));
+    }
+
+    /// Adds the hosts that `pattern` stands for, such as `broker[01:03]:2222`.
+    pub(super) fn add_hosts(
+        &mut self,
+        group: usize,
+        pattern: &Traced,
+        variables: &[(Value, Value)],
+    ) -> Option<()> {
+        let place = pattern.place();
+        let (names, port) = without_port(pattern.known()?);
+        let port =
+            port.map(|port| (Value::string("ansible_port", place), Value::Integer(port.into(), place)));
+        for name in expand(names)? {
+            let number = *self.host_numbers.entry(name.clone()).or_insert(self.hosts.len());
+            if number == self.hosts.len() {
+                (number < MAX_NAMES).then_some(())?;
+                self.hosts.push(Host {
+                    name: Traced::new(name, place),
+                    variables: Vec::from_iter(port.clone()),
+                    groups: Vec::new(),
+                });
+            }
+            self.hosts.get_mut(number)?.variables.extend_from_slice(variables);
+            self.groups.get_mut(group)?.hosts.push(number);
+        }
+        Some(())
+    }
+
+    /// Adds a group in the form of YAML, and returns its number.
+    pub(super) fn add_yaml(&mut self, name: &Value, contents: &Value) -> Option<usize> {
+        let text = |key: &Value| Some(key.text(key.place()?).into_owned());
+        let group = self.add_group(&text(name)?)?;
+        for (part, entries) in contents.entries() {
+            match (part.as_str()?, entries) {
+                (_, Value::Null) => {}
+                ("vars", _) => self.groups.get_mut(group)?.variables.extend(entries.entries().cloned()),
+                ("hosts", Value::Text(only)) => self.add_hosts(group, only, &[])?,
+                ("hosts", Value::Map(_)) => entries.entries().try_for_each(|(pattern, own)| {
+                    self.add_hosts(group, &text(pattern)?, &Vec::from_iter(own.entries().cloned()))
+                })?,
+                ("children", Value::Map(_)) => {
+                    for (name, contents) in entries.entries() {
+                        let child = self.add_yaml(name, contents)?;
+                        self.add_child(group, child);
+                    }
+                }
+                ("hosts" | "children", _) => return None,
+                // Ansible skips other keys with a warning.
+                _ => {}
+            }
+        }
+        Some(group)
+    }
+
+    /// Works out which hosts are in which groups.
+    pub(super) fn finish(mut self) -> Option<Inventory> {
+        let below: HashSet<usize> =
+            self.groups.iter().flat_map(|group| group.children.iter().copied()).collect();
+        (UNGROUPED..self.groups.len())
+            .filter(|group| !below.contains(group))
+            .for_each(|top| self.add_child(ALL, top));
+        let (usual, own) = self.groups.split_at_mut_checked(UNGROUPED + 1)?;
+        let grouped: HashSet<usize> = own.iter().flat_map(|group| group.hosts.iter().copied()).collect();
+        let ungrouped = &mut usual.get_mut(UNGROUPED)?.hosts;
+        ungrouped.extend(0..self.hosts.len());
+        ungrouped.retain(|host| !grouped.contains(host));
+
+        let depths = self.depths()?;
+        let members: Vec<Vec<usize>> = (0..self.groups.len()).map(|group| self.members(group)).collect();
+        self.groups.iter_mut().zip(members).for_each(|(group, hosts)| group.hosts = hosts);
+        let mut ranked = Vec::from_iter(self.groups.iter().enumerate().skip(UNGROUPED));
+        ranked.sort_by_key(|(number, group)| (depths.get(*number), group.priority(), group.name.as_str()));
+        for (number, group) in ranked {
+            for host in &group.hosts {
+                self.hosts.get_mut(*host)?.groups.push(number);
+            }
+        }
+        Some(self)
+    }
+
+    /// The longest way from `all` to each group.
+    fn depths(&self) -> Option<Vec<usize>> {
+        let mut depths = vec![0; self.groups.len()];
+        let mut level = BTreeSet::from([ALL]);
+        for depth in 1..MAX_DEPTH {
+            level = level
+                .iter()
+                .filter_map(|group| self.groups.get(*group))
+                .flat_map(|group| &group.children)
+                .copied()
+                .collect();
+            level.iter().try_for_each(|group| depths.get_mut(*group).map(|known| *known = depth))?;
+        }
+        (level.is_empty() && depths.iter().skip(UNGROUPED).all(|depth| *depth > 0)).then_some(depths)
+    }
+
+    /// The hosts of a group, then those of its children, then those of their children.
+    fn members(&self, group: usize) -> Vec<usize> {
+        let (mut groups, mut hosts, mut next) = (vec![group], Vec::new(), 0);
+        let (mut seen_groups, mut seen_hosts) = (HashSet::default(), HashSet::default());
+        while let Some(group) = groups.get(next).and_then(|group| self.groups.get(*group)) {
+            hosts.extend(group.hosts.iter().filter(|host| seen_hosts.insert(**host)));
+            groups.extend(group.children.iter().filter(|child| seen_groups.insert(**child)));
+            next += 1;
+        }
+        hosts
+    }
+
+    /// The names of the groups of a host, sorted.
+    pub(super) fn group_names(&self, host: usize) -> Vec<&Traced> {
+        let groups = self.hosts.get(host).into_iter().flat_map(|host| &host.groups);
+        let mut names = Vec::from_iter(groups.filter_map(|group| Some(&self.groups.get(*group)?.name)));
+        names.sort_by_key(|name| name.as_str());
+        names
+    }
+}
+
+impl Group {
+    fn priority(&self) -> i64 {
+        let set = self.variables.iter().rfind(|(name, _)| name.source() == "ansible_group_priority");
+        set.and_then(|(_, value)| value.as_integer().or_else(|| value.source().parse().ok())).unwrap_or(1)
+    }
+}
+
+/// `name:22`. An IPv6 address has more colons, and a range has some in brackets.
+fn without_port(pattern: &str) -> (&str, Option<u16>) {
+    let split = pattern.rsplit_once(':').filter(|(name, _)| {
+        !name.split(']').any(|part| part.split('[').next().is_some_and(|own| own.contains(':')))
+    });
+    split.and_then(|(name, port)| Some((name, Some(port.parse().ok()?)))).unwrap_or((pattern, None))
+}
+
+/// The names that `[01:03]`, `[a:c]` and `[1:9:2]` give.
+fn expand(pattern: &str) -> Option<Vec<String>> {
+    let mut parts = pattern.split('[');
+    let mut names = vec![parts.next()?.to_owned()];
+    for part in parts {
+        let (range, rest) = part.split_once(']')?;
+        let (first, last, step) = match *Vec::from_iter(range.split(':')) {
+            [first, last] => (first, last, 1),
+            [first, last, step] => (first, last, step.parse().ok().filter(|step| *step > 0)?),
+            _ => return None,
+        };
+        let marks: Vec<String> = match (first.as_bytes(), last.as_bytes()) {
+            ([from], [to]) if from.is_ascii_alphabetic() => {
+                (*from..=*to).step_by(step).map(|c| char::from(c).into()).collect()
+            }
+            _ => {
+                let width = if first.starts_with('0') { first.len().min(u8::MAX.into()) } else { 0 };
+                let numbers =
+                    if first.is_empty() { 0 } else { first.parse::<u32>().ok()? }..=last.parse().ok()?;
+                numbers.step_by(step).take(MAX_NAMES + 1).map(|number| format!("{number:0width$}")).collect()
+            }
+        };
+        (names.len() * marks.len() <= MAX_NAMES).then_some(())?;
+        names =
+            names.iter().flat_map(|name| marks.iter().map(move |mark| [name, mark, rest].concat())).collect();
+    }
+    Some(names)
+}

@@ -1,0 +1,233 @@
+//! Ansible: a playbook says which hosts of an inventory get which files and containers, and each of them becomes a node.
+//!
+//! Each inventory is a deployment of its own. Nothing is run: what only a run knows is a hole.
+
+// Values and hosts.
+mod data;
+mod ini;
+pub(crate) mod inventories;
+mod inventory;
+mod patterns;
+mod variables;
+mod words;
+
+// What a playbook does to each host.
+mod modules;
+mod repository;
+mod roles;
+mod run;
+mod setup;
+mod task;
+
+// What that means for Kafka.
+mod confluent;
+pub(crate) mod containers;
+mod nodes;
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use super::machines::Machines;
+use crate::shared::prelude::*;
+use crate::shared::signs;
+use inventory::Inventory;
+use model::Host;
+use reading::jinja::Budget;
+use repository::Repository;
+use run::{Context, Run};
+
+const ROLES: [&str; 2] = ["broker", "controller"];
+
+/// What was read of Ansible.
+#[derive(Default)]
+pub(crate) struct Applied {
+    pub(crate) machines: Machines,
+    /// The files that gave nodes, with what each of them is.
+    pub(crate) used: HashMap<FileId, &'static str>,
+    /// The inventories that gave none.
+    pub(crate) unused: Vec<Span>,
+}
+
+/// Follows the playbooks for Kafka with each inventory that belongs to them.
+pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) -> Applied {
+    let mut found = inventories::find(reader, candidates);
+    let mut applied = Applied { unused: found.iter().map(|one| one.sign).collect(), ..Applied::default() };
+    let names = reader.names;
+    let is_real = |file: &str| !is_for_tests(names.below_root(file));
+    found.retain(|one| {
+        is_real(reader.sources.name(one.sign.file))
+            && !reading::jinja::is_template(reader.sources.name(one.sign.file))
+    });
+    if found.is_empty() {
+        return applied;
+    }
+    let playbooks = candidates
+        .iter()
+        .filter(|(c, file)| c.role == Role::Yaml && is_real(&c.path) && is_playbook(reader, *file));
+    let playbooks = Vec::from_iter(playbooks.map(|(candidate, _)| candidate.path.as_str()));
+    let mut repository = Repository::new(reader);
+    let for_kafka = first_playbooks(&mut repository, &playbooks);
+    found.retain(|one| {
+        !for_kafka.is_empty() || repository.reader.mentions(one.sign.file, &[confluent::CONTROLLERS])
+    });
+
+    let (budget, mut folders) = (Budget::default(), HashSet::default());
+    for inventory in inventories::read(repository.reader, &found) {
+        let Some(file) = inventory.files.first().map(|file| repository.reader.sources.name(*file).to_owned())
+        else {
+            continue;
+        };
+        let folder =
+            Some(folder_of(&file, inventory.files.len())).filter(|folder| folders.insert(folder.clone()));
+        // In a repository with several projects, it belongs to the one with the nearest playbook.
+        let nearness = |playbook: &&str| path::common(path::parent(playbook), &file).len();
+        let nearest = playbooks.iter().map(nearness).max();
+        let own =
+            Vec::from_iter(for_kafka.iter().copied().filter(|playbook| Some(nearness(playbook)) == nearest));
+        apply(&mut repository, &inventory, folder.as_ref().unwrap_or(&file), &own, &budget, &mut applied);
+    }
+    applied.unused.retain(|sign| !applied.used.contains_key(&sign.file));
+    applied
+}
+
+/// Is it for the tests of a role? A folder `test` outside of roles is a stage.
+fn is_for_tests(file: &str) -> bool {
+    let has = |name: &str| path::parent(file).split('/').any(|folder| folder == name);
+    has("molecule") || has("tests") || has("roles") && has("test")
+}
+
+/// A list of plays.
+fn is_playbook(reader: &Reader<'_>, file: FileId) -> bool {
+    let is_play = |tree: &Tree, entry| {
+        tree.entries(entry)
+            .iter()
+            .filter_map(|part| tree.str(part.key))
+            .any(|key| key == "hosts" || key.ends_with("import_playbook"))
+    };
+    (inventories::has_key_for_hosts(reader, file) || reader.mentions(file, &["import_playbook"])) && {
+        let tree = reader.yaml(file);
+        tree.documents()
+            .first()
+            .is_some_and(|root| tree.items(*root).iter().any(|entry| is_play(&tree, *entry)))
+    }
+}
+
+/// The playbooks for Kafka that no other one imports. Those whose name says that they set it up come first.
+fn first_playbooks<'p>(repository: &mut Repository<'_, '_>, all: &[&'p str]) -> Vec<&'p str> {
+    let mut found = all.to_vec();
+    found.retain(|file| repository.leads_to_kafka(file, path::parent(file), 0));
+    let mut imported = HashSet::default();
+    for file in &found {
+        imported.extend(
+            repository
+                .value(file)
+                .listed()
+                .iter()
+                .filter_map(|entry| run::imported(entry, file))
+                .filter(|other| other != file),
+        );
+    }
+    found.retain(|file| !imported.contains(*file));
+    let says = |file: &str, words: &[&str]| {
+        path::file_name(file).split(['.', '-', '_']).any(|word| words.contains(&word))
+    };
+    found.sort_by_key(|file| {
+        let is_for_later =
+            says(file, &["upgrade", "update", "restart", "remove", "uninstall", "rm", "scale", "rollback"]);
+        (
+            is_for_later,
+            !says(file, &["site", "main", "deploy", "install", "setup", "playbook"]),
+            !signs::says_kafka(file),
+            file.len(),
+        )
+    });
+    found
+}
+
+/// The folder that stands for an inventory: its own if the name of its file says nothing, as in `live/hosts.ini`, or else `live`
+/// for `live.ini`.
+fn folder_of(file: &str, files: usize) -> String {
+    let name = path::file_name(file);
+    match name.rsplit_once('.').map_or(name, |(stem, _)| stem) {
+        stem if files > 1 || matches!(stem, "hosts" | "inventory" | "") => path::parent(file).to_owned(),
+        stem => path::child(path::parent(file), stem),
+    }
+}
+
+/// Adds the nodes of an inventory. If several playbooks give a host the same kind of node, the one with the most nodes counts.
+fn apply(
+    repository: &mut Repository<'_, '_>,
+    inventory: &Inventory,
+    folder: &str,
+    playbooks: &[&str],
+    budget: &Budget,
+    applied: &mut Applied,
+) {
+    let mut results: Vec<(Vec<Machines>, Vec<FileId>)> = Vec::new();
+    for playbook in playbooks {
+        repository.used.clear();
+        let mut run = Run::new(repository, inventory, path::parent(playbook), budget);
+        let hosts = hosts(&run, folder);
+        run.playbook(playbook, &Context::default());
+        let setups = std::mem::take(&mut run.setups);
+        let each = hosts.iter().zip(&setups).map(|(host, setup)| nodes::read(repository.reader, host, setup));
+        results.push((each.collect(), std::mem::take(&mut repository.used)));
+    }
+    if confluent::is_for(inventory)
+        && results.iter().flat_map(|(each, _)| each).all(|one| one.servers().next().is_none())
+    {
+        let home = inventory
+            .files
+            .first()
+            .map_or("", |file| path::parent(repository.reader.sources.name(*file)))
+            .to_owned();
+        repository.used.clear();
+        let mut run = Run::new(repository, inventory, &home, budget);
+        let hosts = hosts(&run, folder);
+        results = vec![(vec![confluent::read(&mut run, &hosts)], std::mem::take(&mut repository.used))];
+    }
+    results.sort_by_key(|(each, _)| Reverse(each.iter().flat_map(Machines::servers).count()));
+    let mut taken: HashSet<(usize, &str)> = HashSet::default();
+    for (each, files) in results {
+        let mut is_used = false;
+        for (host, machines) in each.into_iter().enumerate() {
+            let has = |role: &str| {
+                machines.servers().any(|own| own.contains(role) || !ROLES.iter().any(|any| own.contains(any)))
+            };
+            let roles = Vec::from_iter(ROLES.into_iter().filter(|role| has(role)).map(|role| (host, role)));
+            if !roles.is_empty() && !roles.iter().any(|role| taken.contains(role)) {
+                taken.extend(roles);
+                applied.machines.append(machines);
+                is_used = true;
+            }
+        }
+        if is_used {
+            applied.used.extend(files.into_iter().map(|file| (file, "plays, tasks or variables of Ansible")));
+            applied.used.extend(inventory.files.iter().map(|file| (*file, "an inventory of Ansible")));
+        }
+    }
+}
+
+/// The hosts of the inventory, for the model. Several may be names of one machine.
+fn hosts(run: &Run<'_, '_, '_>, folder: &str) -> Vec<Arc<Host>> {
+    let inventory = run.world.inventory;
+    let mut machines: HashMap<[String; 2], String> = HashMap::default();
+    let host = |(number, own): (usize, &inventory::Host)| {
+        let [address, port] = run.evaluate(number, &Context::default(), |evaluator| {
+            ["ansible_host", "ansible_port"]
+                .map(|name| evaluator.variable(name).text(own.name.place()).as_str().to_owned())
+        });
+        let mut host = Host::new(own.name.as_str(), folder);
+        // Others may be the end of a tunnel, or a placeholder.
+        if address::is_ip(&address) && !address::is_loopback(&address) && !address::is_wildcard(&address) {
+            host.machine
+                .clone_from(machines.entry([address.clone(), port]).or_insert_with(|| host.folder.clone()));
+            host.address = Some(address);
+        }
+        Arc::new(Host {
+            groups: inventory.group_names(number).iter().map(|name| name.as_str().to_owned()).collect(),
+            ..host
+        })
+    };
+    inventory.hosts.iter().enumerate().map(host).collect()
+}

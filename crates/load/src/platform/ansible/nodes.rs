@@ -1,0 +1,298 @@
+//! The nodes and deployments that a playbook has left on a host.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::containers;
+use super::setup::{Setup, Written};
+use super::task::Chance;
+use crate::platform::machines::Machines;
+use crate::platform::{docker, docker_run};
+use crate::shared::prelude::*;
+use crate::shared::{commands, owner, signs, standalone, starts};
+use knowledge::kafka::mention;
+use knowledge::kafka::version::Named;
+use knowledge::script::{ClusterId, Edit, PossibleEdits};
+use model::{Evidence, Host, Platform, Witness};
+use reading::compose::{self, Problem, Project};
+use reading::jinja::{ANY_LINES, Filled, Traced, Value};
+use reading::properties;
+use reading::text::{Encoding, HOLE, Holes as _};
+
+const UNKNOWN_LINES: &str = "these lines depend on a value that is only known when Ansible runs";
+
+/// A property file for a server.
+struct Server<'s> {
+    file: &'s Written,
+    text: Text,
+}
+
+/// Reads what `setup` has for Kafka.
+pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> Machines {
+    let files = || {
+        setup
+            .files
+            .iter()
+            .filter(|file| file.chance > Chance::OnSomeHosts)
+            .filter_map(|file| Some((file, file.contents.as_ref()?)))
+    };
+    let (mut servers, mut scripts, mut projects) = (Vec::new(), Vec::new(), Vec::new());
+    for (file, filled) in files().filter(|(file, _)| signs::is_env_file(&file.path)) {
+        let rendered = filled.text.to_file(&mut reader.sources);
+        reader.sources.add_name(&on_host(host, &file.path), rendered);
+    }
+    for (file, filled) in files().filter(|(file, _)| !signs::is_env_file(&file.path)) {
+        if signs::lines(filled.text.as_str().as_bytes()).any(|line| line.text == "services:") {
+            projects.extend(
+                of_compose(reader, host, file, &filled.text).map(|project| (Platform::Compose, project)),
+            );
+        } else if [".service", ".container", ".sh"].iter().any(|ending| file.path.ends_with(ending)) {
+            let rendered = filled.text.to_file(&mut reader.sources);
+            scripts.push((
+                script::parse_file(rendered, &file.path, filled.text.as_str().as_bytes()),
+                file.chance,
+                None,
+            ));
+        } else if let Some(text) = server_text(filled) {
+            servers.push(Server { file, text: as_file(reader, &text) });
+        }
+    }
+    for command in &setup.commands {
+        scripts.push((
+            script::parse_words(as_file(reader, &command.line).slice()),
+            command.chance,
+            command.draw,
+        ));
+    }
+    let tasks = as_tasks(&setup.tasks).map(|tasks| tasks.to_file(&mut reader.sources));
+    let mut runs = Vec::from_iter(tasks.iter().flat_map(|file| containers::runs(&reader.yaml(*file))));
+    runs.extend(
+        scripts
+            .iter()
+            .filter(|(_, chance, _)| *chance > Chance::OnSomeHosts)
+            .flat_map(|(script, ..)| script.docker_runs()),
+    );
+    let first = runs.iter().min_by_key(|run| run.env.is_empty()).map(|run| run.span.file);
+    projects.extend(
+        first
+            .and_then(|file| docker_run::project(reader, file, &host.folder, runs))
+            .map(|project| (Platform::Ansible, project)),
+    );
+
+    let mut edits = Vec::from_iter(tasks.iter().flat_map(|file| containers::edits(reader, *file)));
+    edits.extend(scripts.iter().flat_map(|(script, ..)| script.edits()));
+    let mut found = Machines::default();
+    for (platform, mut project) in projects {
+        mount(&mut project, host, &mut servers, &edits);
+        found.deployments.push(Deployment {
+            host: Some(Arc::clone(host)),
+            folder: host.folder.clone(),
+            ..docker::deployment(platform, project)
+        });
+    }
+    // Of several that may be written, some are probably for other hosts.
+    if servers.len() > 1 && servers.iter().any(|server| server.file.chance < Chance::Always) {
+        return found;
+    }
+    let started = Vec::from_iter(scripts.iter().flat_map(|(script, ..)| script.server_starts()));
+    let is_started = |server: &Server<'_>| started.iter().any(|start| names(start.config.as_ref(), server));
+    // The others are spare files.
+    if servers.iter().any(is_started) {
+        servers.retain(is_started);
+    }
+    for server in &servers {
+        let stem = path::file_name(&server.file.path).trim_end_matches(".properties");
+        let is_unique = |stem: &&str| {
+            servers.iter().filter(|other| path::file_name(&other.file.path).starts_with(stem)).count() == 1
+        };
+        let own =
+            Some(stem).filter(is_unique).unwrap_or_else(|| path::file_name(path::parent(&server.file.path)));
+        let (mut node, parsed) = node(reader, host, (servers.len() > 1).then_some(own), &server.text);
+        node.mark_edited_unknown(&PossibleEdits::about_path(&server.file.path, &edits));
+        starts::change(
+            &mut node,
+            &Vec::from_iter(started.iter().filter(|start| names(start.config.as_ref(), server))),
+        );
+        add_format(&mut node, &scripts, |config| servers.len() == 1 || names(config, server));
+        if let Some(evidence) =
+            setup.releases.iter().find_map(release).filter(|_| reader.options.kafka_version.is_none())
+        {
+            node.conclude(evidence);
+        }
+        found.nodes.push((node, Some(parsed)));
+    }
+    found
+}
+
+/// The node of a rendered property file. `own` is its name among several on the host.
+pub(super) fn node(
+    reader: &Reader<'_>,
+    host: &Arc<Host>,
+    own: Option<&str>,
+    text: &Text,
+) -> (Node, Arc<Properties>) {
+    let mut parsed = properties::parse_text(text.slice());
+    let unknown =
+        parsed.properties.iter().find(|line| line.key.known().is_none()).map(|line| line.key.span());
+    parsed.properties.retain(|line| line.key.known().is_some());
+    let mut node = standalone::node(text.file(), "", "", &parsed, reader.options.versions(), false);
+    node.incomplete = unknown.map(|place| gap(place, UNKNOWN_LINES)).or(node.incomplete);
+    (standalone::on_host(reader, node, host, own), Arc::new(parsed))
+}
+
+/// Adds a rendered file, and gives its text.
+pub(super) fn as_file(reader: &mut Reader<'_>, text: &Traced) -> Text {
+    let place = Span::new(text.to_file(&mut reader.sources), 0..text.as_str().len());
+    Text::literal(text.as_str(), place, Encoding::default())
+}
+
+/// The text, if it is for a server. A value is unknown as a whole if a statement may have added to it, or may set it again.
+pub(super) fn server_text(filled: &Filled) -> Option<Traced> {
+    let parse = |text: &str| {
+        let place = Span::new(filled.text.place().file, 0..text.len());
+        properties::parse_text(Text::literal(text, place, Encoding::default()).slice())
+    };
+    let parsed = Some(parse(filled.text.as_str())).filter(owner::is_server)?;
+    let again = filled.uncertain.iter().flat_map(|text| parse(text).properties);
+    let again: HashSet<String> = again.map(|line| line.key.as_str().to_owned()).collect();
+    let open = parsed.properties.iter().filter(|line| {
+        line.key.known().is_some_and(|key| again.contains(key) || line.value.as_str().contains(ANY_LINES))
+    });
+    Some(filled.text.replace(&Vec::from_iter(open.map(|line| line.value.span().range())), &HOLE.to_string()))
+}
+
+/// The tasks as a file of YAML.
+fn as_tasks(tasks: &[(Value, Value)]) -> Option<Traced> {
+    let mut text =
+        Traced::new("", tasks.iter().min_by_key(|(_, options)| options.get("image").is_none())?.0.place()?);
+    for (name, options) in tasks {
+        text.push_str("- ");
+        text.push(&Value::map([(name.clone(), options.clone())]).json(name.place()?), None);
+        text.push_str("\n");
+    }
+    Some(text)
+}
+
+/// The name under which a file of the host is known here.
+fn on_host(host: &Host, path: &str) -> String {
+    path::join(&host.folder, path.replace(HOLE, "_").trim_start_matches(['/', '~']).trim_start_matches('/'))
+}
+
+/// Is this the path of the server's file?
+fn names(path: Option<&Text>, server: &Server<'_>) -> bool {
+    path.is_some_and(|path| path.as_str() == server.file.path)
+}
+
+/// The project of a compose file. What it lacks may be on the host.
+fn of_compose(reader: &mut Reader<'_>, host: &Host, file: &Written, text: &Traced) -> Option<Project> {
+    let (mut start, mut unknown) = (0, Vec::<Range<usize>>::new());
+    for line in text.as_str().split_inclusive('\n') {
+        unknown.extend(line.trim_start().starts_with(HOLE).then_some(start..start + line.trim_end().len()));
+        start += line.len();
+    }
+    let gap = unknown
+        .first()
+        .and_then(|line| text.slice(line.clone()).sources().next())
+        .map(|place| gap(place, UNKNOWN_LINES));
+    let rendered = text.replace(&unknown, "").to_file(&mut reader.sources);
+    let folder = path::parent(&on_host(host, &file.path)).to_owned();
+    let mut project = compose::project(
+        reader.files,
+        &mut reader.sources,
+        reader.options.compose,
+        &folder,
+        &[rendered],
+        &[],
+    );
+    let is_broken = project.problems.iter().any(|problem| matches!(problem, Problem::Syntax { .. }));
+    if is_broken && text.as_str().has_hole() {
+        return None;
+    }
+    let place = |problem: &Problem| {
+        if let Problem::MissingReference { span, .. } = problem { Some(*span) } else { None }
+    };
+    let missing: HashSet<Span> = project.problems.iter().filter_map(place).collect();
+    project.problems.retain(|problem| match problem {
+        Problem::MissingReference { .. } | Problem::Unset { .. } | Problem::Required { .. } => false,
+        Problem::Undeclared { .. } | Problem::Invalid { .. } => gap.is_none(),
+        _ => true,
+    });
+    for service in &mut project.services {
+        if let Some(own) = service.environment_incomplete.as_mut().filter(|own| missing.contains(&own.span)) {
+            "no task that was followed writes this env file".clone_into(&mut own.why);
+        }
+        service.environment_incomplete = service.environment_incomplete.take().or(gap.clone());
+        service.ports_incomplete |= gap.is_some();
+        service.build.iter_mut().for_each(|build| build.folder = None);
+    }
+    project.problems.extend(gap.map(Problem::NotSeen));
+    Some(project)
+}
+
+/// Gives containers the property files that they mount, which then are no nodes of their own. Other paths of the host are unknown.
+fn mount(project: &mut Project, host: &Host, servers: &mut Vec<Server<'_>>, edits: &[Edit]) {
+    project.home = Some(host.folder.clone());
+    for service in &mut project.services {
+        // Other tasks may create its folders.
+        service.is_prepared = true;
+        let mut files = Vec::new();
+        for mount in &mut service.mounts {
+            let MountSource::Bind(written, here) = &mut mount.source else { continue };
+            let source = here
+                .take()
+                .filter(|_| !written.as_str().starts_with('/'))
+                .unwrap_or_else(|| on_host(host, written.as_str()));
+            for server in
+                servers.extract_if(.., |server| path::is_below(&on_host(host, &server.file.path), &source))
+            {
+                let mut target = mount.target.clone();
+                target.push_decoded(
+                    on_host(host, &server.file.path).get(source.len()..).unwrap_or_default(),
+                    target.span(),
+                );
+                let is_edited = PossibleEdits::about_path(&server.file.path, edits).reason().is_some();
+                files.extend((!is_edited).then(|| Mount {
+                    target,
+                    source: MountSource::Content(server.text),
+                    ..mount.clone()
+                }));
+            }
+        }
+        service
+            .mounts
+            .retain(|mount| files.iter().all(|file: &Mount| file.target.as_str() != mount.target.as_str()));
+        service.mounts.append(&mut files);
+    }
+}
+
+/// Of several commands that format the node, it is unknown which one runs, so only their cluster ids count.
+fn add_format(
+    node: &mut Node,
+    scripts: &[(Script, Chance, Option<Span>)],
+    is_own: impl Fn(Option<&Text>) -> bool,
+) {
+    let mut formats = Vec::new();
+    for (script, chance, draw) in scripts.iter().filter(|(_, chance, _)| *chance > Chance::OnSomeHosts) {
+        for mut format in script.formats().into_iter().filter(|format| is_own(format.config.as_ref())) {
+            if let (Some(ClusterId::Unknown(_)), Some(draw)) = (&format.cluster_id, draw) {
+                format.cluster_id = Some(ClusterId::Random(*draw));
+            }
+            // `creates` and `when` keep it from running again.
+            format.looks_for_meta |= *chance < Chance::Always || format.ignore_formatted.is_none();
+            formats.push(format);
+        }
+    }
+    node.cluster_ids.extend(formats.iter().filter_map(commands::cluster_id).take(1));
+    node.formats = if formats.len() == 1 { formats } else { Vec::new() };
+}
+
+/// `3.9.1` or `kafka_2.13-3.9.1.tgz`
+fn release(text: &Traced) -> Option<Evidence> {
+    let in_archive = mention::releases(text.as_str()).pop().map(|found| (found.range, found.named));
+    let (range, named) =
+        in_archive.or_else(|| Some((0..text.as_str().len(), Named::parse(text.known()?)?)))?;
+    let words = text.slice(range);
+    let span = words.sources().filter(|source| *source != text.place()).last().unwrap_or(text.place());
+    Some(Evidence { witness: Witness::Path, words: words.as_str().to_owned(), span: Some(span), named })
+        .filter(|_| !named.early)
+}

@@ -1,0 +1,216 @@
+//! The files of Ansible: where it finds roles, variables and templates, and which of them lead to Kafka.
+
+use super::data;
+use super::variables::Layer;
+use crate::shared::prelude::*;
+use crate::shared::signs;
+use reading::jinja::Value;
+use reading::source::Kind;
+use reading::text::HOLE;
+
+/// The endings of files with variables or tasks, in the order in which Ansible tries them.
+const ENDINGS: [&str; 4] = ["", ".yml", ".yaml", ".json"];
+
+/// Roles and files that include each other are followed this deep.
+pub(super) const MAX_DEPTH: usize = 24;
+
+pub(super) struct Repository<'r, 'a> {
+    pub(super) reader: &'r mut Reader<'a>,
+    /// The files that were asked for since somebody took this list.
+    pub(super) used: Vec<FileId>,
+    /// All paths, sorted.
+    paths: Vec<String>,
+    /// The folders of the roles with each name.
+    roles: HashMap<String, Vec<String>>,
+    values: HashMap<FileId, Value>,
+    /// By the path of a file or a role.
+    leads_to_kafka: HashMap<String, bool>,
+}
+
+impl<'r, 'a> Repository<'r, 'a> {
+    pub(super) fn new(reader: &'r mut Reader<'a>) -> Self {
+        let paths = reader.files.listed(&|_| true);
+        let mut roles: HashMap<String, Vec<String>> = HashMap::default();
+        let parts = paths.iter().flat_map(|file| path::folders_above(file).take(2));
+        for part in
+            parts.filter(|part| matches!(path::file_name(part), "tasks" | "defaults" | "meta" | "vars"))
+        {
+            let known = roles.entry(path::file_name(path::parent(part)).to_owned()).or_default();
+            if known.last().is_none_or(|last| last != path::parent(part)) {
+                known.push(path::parent(part).to_owned());
+            }
+        }
+        let (values, leads_to_kafka) = Default::default();
+        Repository { reader, used: Vec::new(), paths, roles, values, leads_to_kafka }
+    }
+
+    /// The contents of a YAML file.
+    pub(super) fn value(&mut self, name: &str) -> Value {
+        let Ok(file) = self.reader.open(name) else { return Value::Unknown };
+        self.used.push(file);
+        self.values.entry(file).or_insert_with(|| data::read(self.reader, file)).clone()
+    }
+
+    /// The variables in a file.
+    pub(super) fn layer(&mut self, name: &str) -> Layer {
+        match self.value(name) {
+            Value::Unknown if data::is_vault(name) => Layer::Vault,
+            Value::Unknown => Layer::Unreadable,
+            known => Layer::Known(known),
+        }
+    }
+
+    /// The variables at a path without its ending, such as `group_vars/all`. It may be a folder.
+    pub(super) fn layers(&mut self, stem: &str) -> Vec<Layer> {
+        let kind = |name: &String| self.reader.files.kind(name);
+        let Some(found) =
+            ENDINGS.iter().map(|ending| [stem, ending].concat()).find(|name| kind(name) != Kind::Missing)
+        else {
+            return Vec::new();
+        };
+        if kind(&found) != Kind::Directory {
+            return vec![self.layer(&found)];
+        }
+        let mut files = Vec::from_iter(path::all_below(&self.paths, &found).cloned());
+        // The contents of a link to a folder are not listed.
+        if files.is_empty() {
+            return vec![Layer::Unreadable];
+        }
+        files.retain(|file| has_variables(path::file_name(file)));
+        files.sort_by(|a, b| path::by_folder(a, b));
+        files.iter().map(|file| self.layer(file)).collect()
+    }
+
+    /// The file at a path that may lack its ending, such as `tasks/main`.
+    pub(super) fn with_ending(&self, stem: &str) -> Option<String> {
+        ENDINGS
+            .iter()
+            .map(|ending| [stem, ending].concat())
+            .find(|name| self.paths.binary_search(name).is_ok())
+    }
+
+    /// The files that `written` may mean in the first of the `folders` that has one. There are only several if it has holes.
+    pub(super) fn find(&self, folders: &[String], written: &str) -> Vec<String> {
+        // `{{ role_path }}/…` or `{{ playbook_dir }}/…`
+        let written = written.strip_prefix(HOLE).and_then(|rest| rest.strip_prefix('/')).unwrap_or(written);
+        let in_folder = |folder: &String| {
+            let wanted = path::join(folder, written);
+            let Some((start, _)) = wanted.split_once(HOLE) else {
+                return Vec::from_iter((self.reader.files.kind(&wanted) == Kind::File).then_some(wanted));
+            };
+            let has_same_depth = |file: &str| file.matches('/').count() == wanted.matches('/').count();
+            let below = path::all_below(&self.paths, start.rsplit_once('/').map_or("", |(folder, _)| folder));
+            below.filter(|file| has_same_depth(file) && script::fits(&wanted, file)).cloned().collect()
+        };
+        folders.iter().map(in_folder).find(|found| !found.is_empty()).unwrap_or_default()
+    }
+
+    /// The folder of a role for a playbook in `home`. `roles_path` may come from anywhere, so the nearest role with that name counts.
+    pub(super) fn role(&self, name: &str, home: &str) -> Option<String> {
+        let own = path::file_name(name.trim_end_matches('/'));
+        // `namespace.collection.role`
+        let all = self.roles.get(own).or_else(|| self.roles.get(own.splitn(3, '.').nth(2)?))?;
+        let usual = [path::join(&path::child(home, "roles"), name), path::join(home, name)];
+        let nearest =
+            || all.iter().min_by_key(|role| (usize::MAX - path::common(role, home).len(), role.len()));
+        usual.iter().find(|role| all.contains(role)).or_else(nearest).cloned()
+    }
+
+    /// Does `ansible.cfg` in this folder or above say that dictionaries are merged?
+    pub(super) fn merges_dictionaries(&mut self, home: &str) -> bool {
+        let settings = path::upwards(home)
+            .find_map(|folder| self.reader.files.read(&path::child(folder, "ansible.cfg")).ok());
+        settings.is_some_and(|text| {
+            signs::lines(&text).any(|line| line.pair() == Some(("hash_behaviour", "merge")))
+        })
+    }
+
+    /// May this file of a playbook in `home` set up a Kafka server, itself or through the roles and files that it names? Other playbooks
+    /// are not followed.
+    pub(super) fn leads_to_kafka(&mut self, file: &str, home: &str, depth: usize) -> bool {
+        self.once(file, depth, |repository| {
+            // Roles may have archives, too.
+            let is_text = [".j2", ".yml", ".yaml", ".properties"].iter().any(|ending| file.ends_with(ending))
+                || file.contains("templates/");
+            let Some(Ok(text)) = is_text.then(|| repository.reader.files.read(file)) else { return false };
+            if may_configure_server(file, &text) {
+                return true;
+            }
+            let (mut roles, mut files) = (Vec::new(), Vec::new());
+            if file.ends_with(".yml") || file.ends_with(".yaml") {
+                references(&repository.value(file), false, &mut roles, &mut files);
+            }
+            let folders = [path::parent(file), home]
+                .map(|folder| {
+                    [folder.to_owned(), path::child(folder, "templates"), path::child(folder, "files")]
+                })
+                .concat();
+            let files = Vec::from_iter(files.iter().flat_map(|name| repository.find(&folders, name)));
+            let roles = Vec::from_iter(roles.iter().filter_map(|name| repository.role(name, home)));
+            files.iter().any(|file| repository.leads_to_kafka(file, home, depth + 1))
+                || roles.iter().any(|role| repository.role_leads_to_kafka(role, home, depth + 1))
+        })
+    }
+
+    fn role_leads_to_kafka(&mut self, role: &str, home: &str, depth: usize) -> bool {
+        self.once(role, depth, |repository| {
+            let parts = ["templates", "files", "tasks", "defaults", "vars", "meta"]
+                .map(|part| path::child(role, part));
+            let files = Vec::from_iter(
+                parts.iter().flat_map(|part| path::all_below(&repository.paths, part)).cloned(),
+            );
+            files.iter().any(|file| repository.leads_to_kafka(file, home, depth))
+        })
+    }
+
+    fn once(&mut self, name: &str, depth: usize, look: impl FnOnce(&mut Self) -> bool) -> bool {
+        if let Some(known) = self.leads_to_kafka.get(name) {
+            return *known;
+        }
+        self.leads_to_kafka.insert(name.to_owned(), false);
+        let found = depth < MAX_DEPTH && look(self);
+        self.leads_to_kafka.insert(name.to_owned(), found);
+        found
+    }
+}
+
+/// Does a file have the settings of a server, or a place for variables with them?
+pub(super) fn may_configure_server(file: &str, text: &[u8]) -> bool {
+    let name = path::file_name(file);
+    let starts_containers =
+        || signs::lines(text).any(|line| line.text == "services:" || line.text.ends_with("_container:"));
+    name.contains(".properties")
+        && ["server", "broker", "controller", "kafka", "kraft"].iter().any(|word| name.contains(word))
+        || signs::server_settings(text).is_some()
+        || starts_containers()
+            && signs::lines(text).any(|line| line.text.contains("image") && signs::says_kafka(line.text))
+}
+
+fn has_variables(name: &str) -> bool {
+    !name.starts_with('.')
+        && !name.ends_with('~')
+        && ENDINGS.contains(&name.rfind('.').and_then(|at| name.get(at..)).unwrap_or(""))
+}
+
+/// Collects the names of roles, and the words that look like files.
+fn references(value: &Value, names_role: bool, roles: &mut Vec<String>, files: &mut Vec<String>) {
+    for (key, inner) in value.entries() {
+        let names_role = match key.source() {
+            "name" => names_role,
+            key => matches!(key, "roles" | "role" | "dependencies") || key.ends_with("_role"),
+        };
+        references(inner, names_role, roles, files);
+    }
+    if let Value::List(_) = value {
+        value.listed().iter().for_each(|item| references(item, names_role, roles, files));
+    }
+    for word in value.source().split([' ', '=', '"', '\'']) {
+        if names_role {
+            roles.push(word.to_owned());
+        } else if [".j2", ".yml", ".yaml", ".properties"].iter().any(|ending| word.ends_with(ending)) {
+            files.push(
+                word.rsplit_once("}}").map_or_else(|| word.to_owned(), |(_, rest)| format!("{HOLE}{rest}")),
+            );
+        }
+    }
+}

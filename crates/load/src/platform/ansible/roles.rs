@@ -1,0 +1,107 @@
+//! A role as a play or a task uses it: its folder, its variables, and the roles that it depends on.
+
+use super::repository::{MAX_DEPTH, Repository};
+use super::variables::Layer;
+use crate::shared::prelude::*;
+use crate::shared::signs::says_kafka;
+use reading::jinja::Value;
+
+/// The keys of an entry in `roles` that are no parameters.
+const KEYWORDS: [&str; 12] = [
+    "role",
+    "name",
+    "vars",
+    "when",
+    "tags",
+    "become",
+    "become_user",
+    "delegate_to",
+    "run_once",
+    "environment",
+    "ignore_errors",
+    "no_log",
+];
+
+/// A play may use this many roles, those that they depend on included.
+const MAX_ROLES: usize = 256;
+
+#[derive(Clone)]
+pub(super) struct Role {
+    /// `None` if it is not here.
+    pub(super) folder: Option<String>,
+    /// The entry that names it, with `when` and `vars`.
+    pub(super) entry: Value,
+    pub(super) dependencies: Vec<Role>,
+    /// Those of its dependencies, then its own.
+    pub(super) defaults: Vec<Layer>,
+    pub(super) variables: Vec<Layer>,
+}
+
+/// Reads roles for a playbook in `home`.
+pub(super) struct Roles<'l, 'r, 'a> {
+    repository: &'l mut Repository<'r, 'a>,
+    home: &'l str,
+    count: usize,
+}
+
+impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
+    pub(super) fn new(repository: &'l mut Repository<'r, 'a>, home: &'l str) -> Self {
+        Roles { repository, home, count: 0 }
+    }
+
+    /// Those in a list such as `roles`.
+    pub(super) fn all(&mut self, entries: Option<&Value>, depth: usize) -> Vec<Role> {
+        let entries = entries.into_iter().flat_map(Value::listed);
+        entries
+            .map(|entry| self.one(entry.get("role").or(entry.get("name")).unwrap_or(entry), entry, depth))
+            .collect()
+    }
+
+    /// `entry` may choose other files with `defaults_from` and `vars_from`.
+    pub(super) fn one(&mut self, name: &Value, entry: &Value, depth: usize) -> Role {
+        self.count += 1;
+        let name = name.as_str().filter(|_| depth < MAX_DEPTH && self.count <= MAX_ROLES);
+        let folder = name.and_then(|name| self.repository.role(name, self.home));
+        let mut role = Role {
+            folder,
+            entry: entry.clone(),
+            dependencies: Vec::new(),
+            defaults: Vec::new(),
+            variables: Vec::new(),
+        };
+        let Some(folder) = &role.folder else {
+            // A role for Java or a firewall has its own variables.
+            return Role {
+                defaults: Vec::from_iter(name.is_none_or(says_kafka).then_some(Layer::Unseen)),
+                ..role
+            };
+        };
+        let meta = self
+            .repository
+            .with_ending(&path::child(folder, "meta/main"))
+            .map(|file| self.repository.value(&file));
+        role.dependencies = self.all(meta.as_ref().and_then(|meta| meta.get("dependencies")), depth + 1);
+        for other in &role.dependencies {
+            role.defaults.extend_from_slice(&other.defaults);
+            role.variables.extend_from_slice(&other.variables);
+        }
+        for (part, layers) in [("defaults", &mut role.defaults), ("vars", &mut role.variables)] {
+            match entry.get(&format!("{part}_from")).map_or(Some("main"), Value::as_str) {
+                Some(file) => {
+                    layers.extend(self.repository.layers(&path::join(&path::child(folder, part), file)))
+                }
+                None => layers.push(Layer::Unreadable),
+            }
+        }
+        role
+    }
+}
+
+impl Role {
+    /// The keys of its entry that are variables.
+    pub(super) fn parameters(&self) -> Layer {
+        Layer::Known(Value::map(
+            self.entry.entries().filter(|(key, _)| !KEYWORDS.contains(&key.source())).cloned(),
+        ))
+    }
+}

@@ -1,0 +1,192 @@
+//! Which value a variable has for a task on a host: Ansible's order of precedence, and the variables that it adds itself.
+
+use super::data;
+use super::inventory::Inventory;
+use crate::shared::prelude::*;
+use reading::jinja::{Scope, Traced, Value};
+
+/// Variables from one place.
+#[derive(Clone)]
+pub(super) enum Layer {
+    /// A dictionary.
+    Known(Value),
+    /// It may set any secret that nothing else sets.
+    Vault,
+    /// A file or a role that is not here. It may set any variable that nothing else sets.
+    Unseen,
+    /// It may set any variable.
+    Unreadable,
+}
+
+/// What stays the same from play to play, or only grows.
+pub(super) struct World<'i> {
+    pub(super) inventory: &'i Inventory,
+    /// Those of the inventory, then `localhost`.
+    pub(super) hosts: Vec<HostVariables>,
+    /// The variables `groups` and `hostvars`.
+    pub(super) groups: Value,
+    pub(super) hostvars: Value,
+    /// `hash_behaviour = merge`
+    pub(super) merges: bool,
+    /// The commands that give each host its own random id.
+    pub(super) draws: HashSet<Span>,
+}
+
+/// In all lists of layers, a later one counts more.
+pub(super) struct HostVariables {
+    pub(super) name: Traced,
+    /// From the inventory, `group_vars` and `host_vars`.
+    pub(super) written: Vec<Layer>,
+    /// From `vars_files` of the current play.
+    pub(super) of_play: Vec<Layer>,
+    /// From `include_vars`.
+    pub(super) included: Vec<Layer>,
+    /// From `set_fact` and `register`.
+    pub(super) facts: HashMap<String, Value>,
+}
+
+/// The variables of a play, and those that its roles share with all of its tasks.
+#[derive(Default)]
+pub(super) struct PlayVariables {
+    pub(super) defaults: Vec<Layer>,
+    pub(super) own: Vec<Layer>,
+    pub(super) of_roles: Vec<Layer>,
+    /// `ansible_play_hosts` and its kin.
+    pub(super) special: HashMap<&'static str, Value>,
+}
+
+/// The variables of a task, and of the roles, includes and blocks around it.
+#[derive(Default, Clone)]
+pub(super) struct TaskVariables {
+    pub(super) defaults: Vec<Layer>,
+    pub(super) of_role: Vec<Layer>,
+    pub(super) own: Vec<Layer>,
+    /// The parameters of roles and includes, and the item of a loop.
+    pub(super) parameters: Vec<Layer>,
+}
+
+/// All that one task sees on one host.
+pub(super) struct Variables<'v> {
+    pub(super) world: &'v World<'v>,
+    pub(super) play: &'v PlayVariables,
+    pub(super) task: &'v TaskVariables,
+    pub(super) host: usize,
+}
+
+impl Layer {
+    fn get(&self, name: &str) -> Option<Value> {
+        match self {
+            Layer::Known(variables) => variables.get(name).cloned(),
+            Layer::Vault | Layer::Unseen => None,
+            Layer::Unreadable => Some(Value::Unknown),
+        }
+    }
+
+    fn may_add(&self, name: &str) -> bool {
+        matches!(self, Layer::Unseen) || matches!(self, Layer::Vault) && data::is_secret(name)
+    }
+}
+
+/// For `hosts` of a play, which sees no variables of hosts.
+impl Scope for PlayVariables {
+    fn variable(&self, _: Option<usize>, name: &str) -> Value {
+        let other = if matches!(name, "groups" | "hostvars") { Value::Unknown } else { Value::Undefined };
+        self.own.iter().rev().find_map(|layer| layer.get(name)).unwrap_or(other)
+    }
+}
+
+impl World<'_> {
+    /// Is it made of an id that a host has drawn?
+    pub(super) fn is_drawn(&self, value: &Value) -> bool {
+        match value {
+            _ if self.draws.is_empty() => false,
+            Value::Text(text) => text.sources().any(|source| self.draws.contains(&source)),
+            other => other.entries().any(|(_, value)| self.is_drawn(value)),
+        }
+    }
+}
+
+impl Scope for Variables<'_> {
+    fn variable(&self, of: Option<usize>, name: &str) -> Value {
+        let number = of.unwrap_or(self.host);
+        let Some(host) = self.world.hosts.get(number) else { return Value::Unknown };
+        if let Some(special) = self.special(number, &host.name, name) {
+            return special;
+        }
+        // An id that another host has drawn is the same for all who use it.
+        let fact = host.facts.get(name).map(|fact| match number != self.host && self.world.is_drawn(fact) {
+            true => Value::Unknown,
+            false => fact.clone(),
+        });
+        let (play, task) = (self.play, self.task);
+        let (above, below): (&[Layer], &[&[Layer]]) = match of {
+            Some(_) => (&[], &[&host.written, &host.included]),
+            None => (
+                &task.parameters,
+                &[
+                    &play.defaults,
+                    &task.defaults,
+                    &host.written,
+                    &play.own,
+                    &host.of_play,
+                    &play.of_roles,
+                    &task.of_role,
+                    &task.own,
+                    &host.included,
+                ],
+            ),
+        };
+        let below = || below.iter().copied().flatten();
+        let set = |layer: &Layer| layer.get(name);
+        let mut values = above.iter().rev().filter_map(set).chain(fact).chain(below().rev().filter_map(set));
+        match values.next() {
+            Some(last @ Value::Map(_)) if self.world.merges => {
+                let earlier = values.take_while(|value| matches!(value, Value::Map(_) | Value::Unknown));
+                earlier.fold(last, |later, earlier| earlier.combine(&later, true))
+            }
+            Some(value) => value,
+            None if name == "ansible_managed" => Traced::hole(host.name.place()).into(),
+            None if name == "ansible_host" && of.is_none() => match self.variable(None, "ansible_ssh_host") {
+                Value::Undefined => host.name.clone().into(),
+                other => other,
+            },
+            None if is_set_by_ansible(name) || below().any(|layer| layer.may_add(name)) => Value::Unknown,
+            None => Value::Undefined,
+        }
+    }
+}
+
+impl Variables<'_> {
+    /// The variables that nobody can set.
+    fn special(&self, number: usize, host: &Traced, name: &str) -> Option<Value> {
+        Some(match name {
+            "inventory_hostname" => host.clone().into(),
+            "inventory_hostname_short" if address::is_ip(host.as_str()) => Value::Unknown,
+            "inventory_hostname_short" => Value::string(host.as_str().split('.').next()?, host.place()),
+            "group_names" => Value::list(
+                self.world.inventory.group_names(number).into_iter().map(|name| name.clone().into()),
+            ),
+            "groups" => self.world.groups.clone(),
+            "hostvars" => self.world.hostvars.clone(),
+            "ansible_check_mode" => Value::Bool(false, host.place()),
+            _ => self.play.special.get(name)?.clone(),
+        })
+    }
+}
+
+/// Facts, and the paths and names that only a run knows.
+fn is_set_by_ansible(name: &str) -> bool {
+    const STARTS: [&str; 9] = [
+        "ansible_",
+        "facter_",
+        "ohai_",
+        "getent_",
+        "inventory_",
+        "playbook_",
+        "role_",
+        "template_",
+        "discovered_",
+    ];
+    (STARTS.iter().any(|start| name.starts_with(start)) || matches!(name, "omit" | "vars" | "environment"))
+        && !matches!(name, "ansible_host" | "ansible_ssh_host")
+}

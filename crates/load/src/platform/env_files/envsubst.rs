@@ -1,0 +1,79 @@
+//! A property file with `${NAME}`, which `envsubst` or a script fills in for each host.
+
+use std::sync::Arc;
+
+use super::targets::Target;
+use crate::shared::prelude::*;
+use crate::shared::{owner, standalone, starts};
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue, OTHER_VARIABLES};
+use knowledge::script::PossibleEdits;
+use reading::interpolate::{Unset, Value, interpolate};
+use reading::{dotenv, properties};
+
+/// The node that `template` gives a host. `scripts` are those that name the template.
+pub(super) fn node(
+    reader: &mut Reader<'_>,
+    template: FileId,
+    target: Target,
+    scripts: &[FileId],
+) -> Option<(Node, Arc<Properties>)> {
+    let (mut variables, mut files) = (HashMap::<String, Text>::default(), Vec::new());
+    for name in &target.env_files {
+        let file = reader.open(name).ok()?;
+        let parsed = dotenv::parse(file, reader.sources.file(file).content());
+        let resolved =
+            dotenv::resolve(&parsed, &|_| Value::Unset, &|name| lookup(&variables, name), Unset::Hole);
+        variables.extend(
+            resolved
+                .variables
+                .into_iter()
+                .filter_map(|(name, value)| Some((name.as_str().to_owned(), value?))),
+        );
+        files.push(file);
+    }
+    let text = script::text_of(template, reader.sources.file(template).bytes());
+    let mut parsed = Some(properties::parse_text(text.slice())).filter(owner::is_server)?;
+    for line in parsed.properties.iter_mut().filter(|line| line.value.as_str().contains('$')) {
+        line.value = interpolate(line.value.slice(), &|name| lookup(&variables, name), Unset::Hole).text;
+    }
+    let open =
+        parsed.properties.iter().find(|line| line.key.as_str().contains('$')).map(|line| line.key.span());
+    parsed.properties.retain(|line| !line.key.as_str().contains('$'));
+    let node = standalone::node(template, "", "", &parsed, reader.options.versions(), false);
+    let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
+    node.files.append(&mut files);
+    node.incomplete =
+        node.incomplete.or(open.map(|place| gap(place, "this line may stand for any settings")));
+
+    let name = path::file_name(reader.sources.name(template));
+    for (file, script) in scripts.iter().map(|file| (*file, reader.script(*file))) {
+        let mut edits = script.possible_edits();
+        let names_template = |text: &Text| text.as_str().ends_with(name);
+        edits.retain(|edit| edit.is_evident && !edit.source.iter().chain(&edit.words).any(names_template));
+        node.mark_edited_unknown(&PossibleEdits::about(
+            |file| file.as_str().ends_with(".properties"),
+            &edits,
+        ));
+        starts::change(&mut node, &Vec::from_iter(&script.server_starts()));
+        let is_used = |name: &&str| {
+            script.formats().iter().any(|format| reader.sources.text(format.span).contains(name))
+        };
+        let id = OTHER_VARIABLES
+            .into_iter()
+            .chain(["CLUSTER_ID"])
+            .filter(is_used)
+            .find_map(|name| variables.get(name));
+        let id = id.filter(|id| id.known().is_some() && !reader.says(file, &["CLUSTER_ID="]));
+        node.cluster_ids.extend(id.map(|id| ClusterId {
+            value: IdValue::Known(id.clone()),
+            source: IdSource::Format,
+            span: id.span(),
+        }));
+    }
+    Some((node, Arc::new(parsed)))
+}
+
+/// A script may set what the env files do not.
+fn lookup<'v>(variables: &'v HashMap<String, Text>, name: &str) -> Value<'v> {
+    variables.get(name).map_or(Value::Unknown, Value::Set)
+}

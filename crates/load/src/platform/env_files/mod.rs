@@ -1,0 +1,171 @@
+//! One compose file or property file for all hosts, with an env file for each: `hosts/heron1.env`, `.env.node1`. Env files for stages
+//! give a deployment each, too, but those are alternatives.
+
+mod envsubst;
+mod targets;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::docker;
+use super::machines::Machines;
+use crate::shared::prelude::*;
+use crate::shared::signs;
+use model::Platform;
+use reading::compose::{self, Problem, Project};
+use reading::{dotenv, jinja};
+use targets::{EnvFile, Target, Template};
+
+/// How many folders an env file may be below its template.
+const MAX_DEPTH: usize = 4;
+
+/// More templates in one place are a collection of examples.
+const MAX_NEAR: usize = 8;
+
+/// Reads the `projects` and property files again for each of their hosts or stages. A project that only works that way is taken out.
+pub(super) fn read(
+    reader: &mut Reader<'_>,
+    projects: &mut Vec<Project>,
+    candidates: &[(Candidate, FileId)],
+) -> Machines {
+    let (options, mut found) = (reader.options.compose, Machines::default());
+    // The user has said how Compose is started.
+    if !options.env_files.is_empty() || !options.projects.is_empty() {
+        return found;
+    }
+    let files = env_files(reader, projects);
+    if files.is_empty() {
+        return found;
+    }
+    let lacks_env_file =
+        |project: &Project| project.services.iter().any(|service| service.environment_incomplete.is_some());
+    let is_template = |(candidate, file): &&(Candidate, FileId)| {
+        matches!(candidate.role, Role::Properties | Role::Lookalike)
+            && !jinja::is_template(&candidate.path)
+            && reader.mentions(*file, &["$"])
+    };
+    let properties = Vec::from_iter(candidates.iter().filter(is_template).map(|(_, file)| *file));
+    let of_projects = projects
+        .iter()
+        .map(|project| Template::new(&reader.sources, &project.files, lacks_env_file(project)));
+    let templates = Vec::from_iter(
+        of_projects.chain(properties.iter().map(|file| Template::new(&reader.sources, &[*file], false))),
+    );
+
+    let mut replaced = HashSet::default();
+    for (number, files) in share_out(&templates, &files) {
+        let Some(Some(template)) = templates.get(number) else { continue };
+        let name = path::file_name(&template.name);
+        let scripts =
+            candidates.iter().filter(|(c, file)| c.role == Role::Script && reader.says(*file, &[name]));
+        let scripts =
+            if number < projects.len() { Vec::new() } else { Vec::from_iter(scripts.map(|(_, file)| *file)) };
+        for target in template.targets(&files) {
+            target.env_files.iter().for_each(|name| note(reader, name));
+            let Some(project) = projects.get(number) else {
+                let node = properties
+                    .get(number - projects.len())
+                    .and_then(|file| envsubst::node(reader, *file, target, &scripts));
+                found.nodes.extend(node.map(|(node, parsed)| (node, Some(parsed))));
+                continue;
+            };
+            replaced.extend((!target.is_stage || !has_own_values(reader, project)).then_some(number));
+            found.deployments.push(deployment(reader, project, target, &files));
+        }
+    }
+    let mut numbers = 0..;
+    projects.retain(|_| numbers.next().is_some_and(|number| !replaced.contains(&number)));
+    found
+}
+
+/// Records an env file with its comments, unless that is done.
+fn note(reader: &mut Reader<'_>, name: &str) {
+    if reader.sources.find(name).is_none()
+        && let Ok(file) = reader.open(name)
+    {
+        reader.log.note(name, true, "the variables of a host or a stage");
+        reader.log.comments.extend(dotenv::parse(file, reader.sources.file(file).content()).comments);
+    }
+}
+
+/// Does the project also work without the env file of a stage?
+fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
+    let mut variables = project.services.iter().flat_map(|service| &service.environment);
+    match project.env_files.first() {
+        Some(file) => path::file_name(reader.sources.name(*file)) == ".env",
+        None => variables.all(|one| {
+            !one.name.as_str().starts_with("KAFKA_") || one.value.iter().all(|value| value.known().is_some())
+        }),
+    }
+}
+
+/// The `project` on one host or stage. `files` are the env files of all of them.
+fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, files: &[&EnvFile]) -> Deployment {
+    let options = reader.options.compose;
+    let mut own = compose::project(
+        reader.files,
+        &mut reader.sources,
+        options,
+        &project.folder,
+        &project.files,
+        &target.env_files,
+    );
+    // A variable that no host sets comes from elsewhere.
+    own.problems.retain(|problem| match problem {
+        Problem::Unset { name, .. } | Problem::Required { name, .. } => {
+            !target.is_stage && files.iter().any(|file| file.names.contains(name))
+        }
+        _ => true,
+    });
+    (own.home, own.fragment) = (Some(target.host.folder.clone()), project.fragment);
+    Deployment { host: Some(Arc::new(target.host)), ..docker::deployment(Platform::Compose, own) }
+}
+
+/// The env files that no service reads. Empty if all of them are in use already.
+fn env_files(reader: &Reader<'_>, projects: &[Project]) -> Vec<EnvFile> {
+    let mut names = reader.files.listed(&|name| name.contains("env") || !name.contains('.'));
+    names.retain(|name| signs::is_env_file(name) && !signs::is_sample(name));
+    if names.iter().all(|name| reader.sources.find(name).is_some()) {
+        return Vec::new();
+    }
+    let of_projects: HashSet<FileId> =
+        projects.iter().flat_map(|project| project.env_files.iter().copied()).collect();
+    let read = |path: String| {
+        reader
+            .sources
+            .find(&path)
+            .map_or_else(|| !reader.files.is_ignored(&path), |file| of_projects.contains(&file))
+            .then_some(())?;
+        let content = reading::source::Content::from(reader.files.read(&path).ok()?);
+        let names = signs::lines(content.bytes())
+            .filter_map(|line| Some(line.pair()?.0.trim_start_matches("export ").to_owned()));
+        Some(EnvFile { names: names.collect(), path })
+    };
+    names.into_iter().filter_map(read).collect()
+}
+
+/// The env files of each template, by its number. An env file is for the nearest one: in its own folder, above it, or beside these.
+fn share_out<'f>(templates: &[Option<Template>], files: &'f [EnvFile]) -> BTreeMap<usize, Vec<&'f EnvFile>> {
+    let (mut inside, mut beside) = <(HashMap<&str, Vec<_>>, HashMap<&str, Vec<_>>)>::default();
+    for (number, template) in
+        templates.iter().enumerate().filter_map(|(number, one)| Some((number, one.as_ref()?)))
+    {
+        let folder = path::parent(&template.name);
+        inside.entry(folder).or_default().push((number, template));
+        beside.entry(path::parent(folder)).or_default().push((number, template));
+    }
+    let mut shares = BTreeMap::<_, Vec<_>>::new();
+    for file in files {
+        let above = || path::folders_above(&file.path).take(MAX_DEPTH);
+        let nearest = above()
+            .find_map(|folder| inside.get(folder))
+            .or_else(|| above().take(2).find_map(|folder| beside.get(folder)));
+        let near = nearest.filter(|near| near.len() <= MAX_NEAR).map_or(&[][..], Vec::as_slice);
+        let owners = match targets::is_shared(file) {
+            true => Vec::from_iter(near.iter().map(|(number, _)| *number)),
+            false => Vec::from_iter(targets::owner(file, near)),
+        };
+        owners.into_iter().for_each(|number| shares.entry(number).or_default().push(file));
+    }
+    shares
+}

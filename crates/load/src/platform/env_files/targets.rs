@@ -1,0 +1,180 @@
+//! Which env files belong to a file with variables, and whether each of them is for a host or for a stage.
+
+use std::collections::BTreeMap;
+
+use crate::shared::prelude::*;
+use crate::shared::signs::{self, is_stage};
+use model::Host;
+
+/// Env files with these names have the values that all hosts share.
+const SHARED: [&str; 9] = ["", "common", "cluster", "shared", "global", "default", "defaults", "base", "all"];
+
+/// Folders with these names do not tell one cluster from another.
+const PLAIN_FOLDERS: [&str; 12] = [
+    "env",
+    "envs",
+    "environments",
+    "hosts",
+    "nodes",
+    "machines",
+    "servers",
+    "brokers",
+    "controllers",
+    "config",
+    "conf",
+    "vars",
+];
+
+/// A compose project or a property file, with the variables that it uses for a server.
+pub(super) struct Template {
+    /// The path of its first file.
+    pub(super) name: String,
+    of_id: HashSet<String>,
+    of_server: HashSet<String>,
+    /// A service of it has an env file that was not found.
+    lacks_env_file: bool,
+}
+
+/// A host or a stage.
+pub(super) struct Target {
+    pub(super) host: Host,
+    pub(super) is_stage: bool,
+    /// Its own env file comes last.
+    pub(super) env_files: Vec<String>,
+}
+
+/// An env file, with the names of the variables that it sets.
+pub(super) struct EnvFile {
+    pub(super) path: String,
+    pub(super) names: Vec<String>,
+}
+
+impl Template {
+    pub(super) fn new(sources: &Sources, files: &[FileId], lacks_env_file: bool) -> Option<Template> {
+        let (of_id, of_server) = Default::default();
+        let mut template =
+            Template { name: sources.name(*files.first()?).to_owned(), of_id, of_server, lacks_env_file };
+        for line in files.iter().flat_map(|file| signs::lines(sources.file(*file).bytes())) {
+            // `- KAFKA_NODE_ID` passes on the variable with that name.
+            let passed = Some(line.text.trim_matches(['-', ' ', ':']))
+                .filter(|name| name.starts_with("KAFKA_") && is_id(name));
+            template.of_id.extend(passed.map(str::to_owned));
+            for name in line.variables_for_server() {
+                template
+                    .of_id
+                    .extend(line.pair().is_some_and(|(key, _)| is_id(key)).then(|| name.to_owned()));
+                template.of_server.insert(name.to_owned());
+            }
+        }
+        (lacks_env_file || !template.of_server.is_empty() || !template.of_id.is_empty()).then_some(template)
+    }
+
+    fn gets_id(&self, file: &EnvFile) -> bool {
+        file.names.iter().any(|name| {
+            self.of_id.contains(name) || self.lacks_env_file && name.starts_with("KAFKA_") && is_id(name)
+        })
+    }
+
+    fn uses(&self, file: &EnvFile) -> bool {
+        self.gets_id(file) || file.names.iter().any(|name| self.of_server.contains(name))
+    }
+
+    /// Its hosts and stages among `files`. One host alone is more likely a sample.
+    pub(super) fn targets(&self, files: &[&EnvFile]) -> Vec<Target> {
+        let folder = path::parent(&self.name);
+        let mut hosts: BTreeMap<String, Vec<(&EnvFile, String)>> = BTreeMap::new();
+        let (mut shared, mut stages) = (Vec::new(), Vec::new());
+        for file in files {
+            let (inventory, name) = place(folder, &file.path);
+            match () {
+                () if is_stage(&name) => stages.push((path::child(&inventory, &name), name, *file)),
+                () if SHARED.contains(&name.as_str()) => {
+                    shared.extend((!self.gets_id(file)).then_some((inventory, *file)))
+                }
+                () => hosts.entry(inventory).or_default().push((file, name)),
+            }
+        }
+        for all in hosts.values_mut() {
+            // The file of `node3` may lack the id that those of `node1` and `node2` have.
+            let stem = |name: &str| name.replace(|c: char| c.is_ascii_digit(), "");
+            let stems: HashSet<String> =
+                all.iter().filter(|(file, _)| self.gets_id(file)).map(|(_, name)| stem(name)).collect();
+            all.retain(|(_, name)| stems.contains(&stem(name)));
+        }
+        hosts.retain(|_, all| all.len() > 1);
+        // `prod.env` beside `prod/kafka1.env`
+        shared.extend(
+            stages.extract_if(.., |(own, ..)| hosts.contains_key(own)).map(|(own, _, file)| (own, file)),
+        );
+        shared.sort_by_key(|(own, _)| own.len());
+        let mut targets = Vec::new();
+        for (inventory, all) in &hosts {
+            let above =
+                shared.iter().filter(|(own, _)| path::is_below(inventory, own)).map(|(_, file)| *file);
+            targets.extend(all.iter().map(|(file, name)| Target {
+                host: Host::new(name, inventory),
+                is_stage: false,
+                env_files: above.clone().chain([*file]).map(|file| file.path.clone()).collect(),
+            }));
+        }
+        let stages = stages.into_iter().filter(|(.., file)| hosts.is_empty() && self.uses(file));
+        targets.extend(stages.map(|(inventory, name, file)| Target {
+            host: Host { inventory: inventory.clone(), ..Host::new(&name, path::parent(&inventory)) },
+            is_stage: true,
+            env_files: vec![file.path.clone()],
+        }));
+        targets
+    }
+}
+
+fn is_id(key: &str) -> bool {
+    let key = key.to_ascii_lowercase().replace('_', ".");
+    key.ends_with("node.id") || key.ends_with("broker.id")
+}
+
+/// The number of the template among `near` that an env file is for. Of several, the names decide.
+pub(super) fn owner(file: &EnvFile, near: &[(usize, &Template)]) -> Option<usize> {
+    let users = Vec::from_iter(near.iter().filter(|(_, template)| template.uses(file)));
+    let role = |name: &str| ["broker", "controller"].into_iter().find(|role| name.contains(role));
+    let own = path::upwards(&file.path).take(2).find_map(|part| role(path::file_name(part)));
+    let is_main = |name: &str| {
+        name.split('.').count() == 2 && (name.starts_with("compose.") || name.starts_with("docker-compose."))
+    };
+    let only = |is_it: &dyn Fn(&str) -> bool| match *Vec::from_iter(
+        users.iter().filter(|(_, one)| is_it(path::file_name(&one.name))),
+    ) {
+        [(number, _)] => Some(*number),
+        _ => None,
+    };
+    only(&|_| true).or_else(|| only(&|name| own.is_some() && role(name) == own)).or_else(|| only(&is_main))
+}
+
+/// Does it have values for all hosts, by its name?
+pub(super) fn is_shared(file: &EnvFile) -> bool {
+    let name = own_name(path::file_name(&file.path));
+    SHARED.contains(&name.as_str()) || is_stage(&name)
+}
+
+/// `node1` for `.env.node1` and `node1.env`.
+fn own_name(file: &str) -> String {
+    let name = file.trim_start_matches('.');
+    let bare = ["env.", "env-", "env_"].iter().find_map(|start| name.strip_prefix(start));
+    bare.or(name.strip_suffix(".env")).unwrap_or(if name == "env" { "" } else { name }).to_owned()
+}
+
+/// The folder that stands for the stage of an env file, and its name there. `folder` is that of the template.
+fn place(folder: &str, file: &str) -> (String, String) {
+    let below = path::parent(file).get(path::common(folder, file).len()..).unwrap_or_default();
+    let mut parts =
+        Vec::from_iter(below.split('/').filter(|part| !part.is_empty() && !PLAIN_FOLDERS.contains(part)));
+    let mut name = own_name(path::file_name(file));
+    if name.is_empty() {
+        name = parts.pop().unwrap_or_default().to_owned();
+    }
+    // `prod-1.env` and `.env.prod.node1`
+    let stage = name
+        .split(['.', '-', '_'])
+        .find(|word| is_stage(word))
+        .filter(|stage| *stage != name && !parts.contains(stage));
+    (parts.into_iter().chain(stage).fold(folder.to_owned(), |above, part| path::child(&above, part)), name)
+}

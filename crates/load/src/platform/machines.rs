@@ -1,0 +1,67 @@
+//! What templates give to the hosts of an inventory, or to those with an env file.
+
+use std::sync::Arc;
+
+use crate::shared::prelude::*;
+use model::Document;
+
+#[derive(Default)]
+pub(crate) struct Machines {
+    pub(crate) deployments: Vec<Deployment>,
+    /// The nodes outside containers, each with its property file if that is the user's own.
+    pub(crate) nodes: Vec<(Node, Option<Arc<Properties>>)>,
+}
+
+impl Machines {
+    pub(crate) fn append(&mut self, mut other: Machines) {
+        self.deployments.append(&mut other.deployments);
+        self.nodes.append(&mut other.nodes);
+    }
+
+    /// For each node, and each container that looks like one, the text of its roles.
+    pub(crate) fn servers(&self) -> impl Iterator<Item = &str> {
+        let of_nodes = self
+            .nodes
+            .iter()
+            .map(|(node, _)| node.settings.get("process.roles").map_or("", |roles| roles.value.as_str()));
+        let of_containers =
+            self.deployments.iter().flat_map(|deployment| &deployment.processes).filter_map(|process| {
+                let roles = process
+                    .environment
+                    .iter()
+                    .find(|variable| variable.name.as_str().ends_with("PROCESS_ROLES"));
+                let has_file =
+                    || process.mounts.iter().any(|mount| matches!(mount.source, MountSource::Content(_)));
+                let is_server =
+                    || process.variable_names().any(knowledge::image::variable::names_server) || has_file();
+                roles
+                    .and_then(|roles| roles.value.as_ref())
+                    .map(Text::as_str)
+                    .or_else(|| is_server().then_some(""))
+            });
+        of_nodes.chain(of_containers)
+    }
+
+    /// The files that were filled in to make them.
+    pub(crate) fn templates(&self, sources: &Sources) -> HashSet<FileId> {
+        let mounts = self
+            .deployments
+            .iter()
+            .flat_map(|deployment| &deployment.processes)
+            .flat_map(|process| &process.mounts);
+        let mounted = mounts.filter_map(|mount| {
+            if let MountSource::Content(text) = &mount.source { Some(text.file()) } else { None }
+        });
+        let of_containers = self.deployments.iter().flat_map(|deployment| deployment.files.iter().copied());
+        let files = self.nodes.iter().map(|(node, _)| node.anchor.file).chain(mounted).chain(of_containers);
+        files.map(|file| sources.template_of(file)).collect()
+    }
+
+    pub(crate) fn add_to(self, model: &mut Model) {
+        self.deployments.into_iter().for_each(|deployment| _ = model.deployments.push(deployment));
+        for (node, properties) in self.nodes {
+            let (file, node) = (node.anchor.file, model.add(node));
+            model.documents.extend(properties.map(|properties| Document::of_node(file, properties, node)));
+        }
+    }
+}

@@ -1,0 +1,20 @@
+//! What the commands that start a server change in its settings.
+
+use super::prelude::*;
+use knowledge::script::ServerStart;
+use model::Known;
+
+/// Applies the overrides with which a node is started. If they differ between commands, the value is unknown.
+pub(crate) fn change(node: &mut Node, starts: &[&ServerStart]) {
+    for start in starts {
+        for (key, value) in &start.overrides {
+            let same = |other: &&ServerStart| {
+                other.value(key.as_str()).is_some_and(|v| v.as_str() == value.as_str())
+            };
+            let value = if starts.iter().all(same) { value.clone() } else { Text::hole(value.span()) };
+            node.settings.set(Setting::new(key.clone(), value, Origin::Override));
+        }
+        node.starts.push((*start).clone());
+    }
+    node.known = Known::default();
+}

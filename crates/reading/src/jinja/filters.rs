@@ -1,0 +1,250 @@
+//! The filters and tests that Ansible adds or changes, and those that can cope with unknown values.
+
+use minijinja::machinery::ast::BinOpKind;
+use regex::{Regex, RegexBuilder};
+
+use super::evaluator::Pass;
+use super::library::{self, Arguments};
+use super::lists;
+use super::value::{MAX_SIZE, Value};
+use crate::source::Span;
+
+/// The most bytes of a compiled regular expression.
+const MAX_REGEX_SIZE: usize = 256 * 1024;
+
+/// It takes about as long to compile one as these steps do.
+const STEPS_OF_REGEX: usize = 100;
+
+impl<'t> Pass<'_, '_, 't> {
+    pub(super) fn filter(
+        &mut self,
+        name: &str,
+        value: &Value,
+        arguments: &Arguments<'t>,
+        place: Span,
+    ) -> Option<Value> {
+        let name = name.strip_prefix("ansible.builtin.").unwrap_or(name);
+        // `map` calls other filters, which may be `map` again.
+        self.evaluator
+            .enter(if matches!(name, "default" | "d") { 1 } else { 1 + value.size() / 4 })
+            .then_some(())?;
+        let result = match name {
+            "default" | "d" => default(value, arguments, place),
+            "mandatory" => Some(value.clone()),
+            "ternary" if !matches!(value, Value::Null) => match value.truth() {
+                Some(true) => arguments.get(0, "true_val").cloned(),
+                Some(false) => arguments.get(1, "false_val").cloned(),
+                None => None,
+            },
+            "extract" => arguments.listed.split_first().map(|(outer, keys)| {
+                let keys = [value].into_iter().chain(keys.iter().flat_map(Value::listed));
+                keys.fold(outer.clone(), |outer, key| self.item(&outer, key))
+            }),
+            "map" => self.map(value, arguments, place),
+            "select" | "reject" | "selectattr" | "rejectattr" => self.select(name, value, arguments, place),
+            "regex_replace" | "regex_search" => self.with_regex(name, value, arguments, place),
+            "split" => library::method(name, value, arguments, place),
+            _ => scalar(name, value, arguments, place)
+                .or_else(|| lists::filter(name, value, arguments, place))
+                .or_else(|| library::filter(name, value, arguments, place)),
+        };
+        self.evaluator.leave();
+        result
+    }
+
+    pub(super) fn test(
+        &mut self,
+        name: &str,
+        value: &Value,
+        arguments: &Arguments<'t>,
+        place: Span,
+    ) -> Option<bool> {
+        match (name.strip_prefix("ansible.builtin.").unwrap_or(name), arguments.listed.as_slice()) {
+            ("defined", _) => value.is_defined(),
+            ("undefined", _) => value.is_defined().map(|is_defined| !is_defined),
+            _ if value.is_defined() != Some(true) || value.is_all_hole() => None,
+            ("none", _) => Some(matches!(value, Value::Null)),
+            ("string", _) => Some(matches!(value, Value::Text(_))),
+            ("mapping", _) => Some(matches!(value, Value::Map(_) | Value::Host(_))),
+            ("sequence" | "iterable", _) => {
+                Some(matches!(value, Value::Text(_) | Value::List(_) | Value::Map(_)))
+            }
+            ("in", [all]) => self.operator(BinOpKind::In, value, all, place)?.truth(),
+            ("contains", [part]) => self.operator(BinOpKind::In, part, value, place)?.truth(),
+            ("match", [_]) => {
+                Some(self.regex(arguments)?.find(value.as_str()?).is_some_and(|found| found.start() == 0))
+            }
+            ("search" | "regex", [_]) => Some(self.regex(arguments)?.is_match(value.as_str()?)),
+            ("version" | "version_compare", [other, op]) if arguments.named.is_empty() => {
+                let numbers = |version: &Value| {
+                    let text = version.text(place);
+                    let parts =
+                        text.as_str().split('.').map(|part| Some(Value::Integer(part.parse().ok()?, place)));
+                    parts.collect::<Option<Vec<_>>>().map(Value::list)
+                };
+                let other = Arguments { listed: vec![numbers(other)?], named: Vec::new() };
+                library::test(op.as_str()?, &numbers(value)?, &other, place)
+            }
+            // For Python, `true` is a number, too.
+            ("number", _) if matches!(value, Value::Bool(..)) => Some(true),
+            (name, _) => {
+                self.evaluator.spend(value.size()).then(|| library::test(name, value, arguments, place))?
+            }
+        }
+    }
+
+    /// The attribute at a path such as `value.port`.
+    fn at_path(&mut self, value: &Value, path: &Value, place: Span) -> Value {
+        let Some(path) = path.as_str() else { return self.item(value, path) };
+        path.split('.').fold(value.clone(), |outer, name| match name.parse() {
+            Ok(index) => self.item(&outer, &Value::Integer(index, place)),
+            Err(_) => self.attribute(&outer, name),
+        })
+    }
+
+    fn map(&mut self, value: &Value, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
+        let (items, rest) = (value.items()?, arguments.after(1));
+        let mut mapped = Vec::new();
+        for item in items.iter() {
+            self.evaluator.spend(1).then_some(())?;
+            mapped.push(match (arguments.listed.first(), arguments.named("attribute")) {
+                (Some(filter), _) => {
+                    self.filter(filter.as_str()?, item, &rest, place).unwrap_or(Value::Unknown)
+                }
+                (None, path) => match (self.at_path(item, path?, place), arguments.named("default")) {
+                    (Value::Undefined, Some(default)) => default.clone(),
+                    (found, _) => found,
+                },
+            });
+        }
+        Some(Value::list(mapped))
+    }
+
+    fn select(&mut self, name: &str, value: &Value, arguments: &Arguments<'t>, place: Span) -> Option<Value> {
+        let (path, test) = arguments.listed.split_at_checked(usize::from(name.ends_with("attr")))?;
+        let (items, rest) = (value.items()?, arguments.after(path.len() + 1));
+        let mut kept = Vec::new();
+        for item in items.iter() {
+            self.evaluator.spend(1).then_some(())?;
+            let subject = path.first().map_or_else(|| item.clone(), |path| self.at_path(item, path, place));
+            let passes = match test.first() {
+                Some(test) => self.test(test.as_str()?, &subject, &rest, place)?,
+                None => subject.truth()?,
+            };
+            kept.extend((passes == name.starts_with("select")).then(|| item.clone()));
+        }
+        Some(Value::list(kept))
+    }
+
+    /// The regular expression in the first argument. One with options is unknown.
+    fn regex(&mut self, arguments: &Arguments<'t>) -> Option<Regex> {
+        (arguments.named.is_empty() && self.evaluator.spend(STEPS_OF_REGEX)).then_some(())?;
+        RegexBuilder::new(arguments.listed.first()?.as_str()?).size_limit(MAX_REGEX_SIZE).build().ok()
+    }
+
+    fn with_regex(
+        &mut self,
+        name: &str,
+        value: &Value,
+        arguments: &Arguments<'t>,
+        place: Span,
+    ) -> Option<Value> {
+        let (regex, text) = (self.regex(arguments)?, value.text(place));
+        // In Python, `$` also matches before a last line end.
+        let text = text.known().filter(|text| !text.ends_with('\n'))?;
+        match (name, arguments.listed.get(1..)?) {
+            ("regex_search", []) => {
+                Some(regex.find(text).map_or(Value::Null, |found| Value::string(found.as_str(), place)))
+            }
+            ("regex_search", [group]) => {
+                let group: usize = group.as_str()?.strip_prefix('\\')?.parse().ok()?;
+                let Some(found) = regex.captures(text) else { return Some(Value::Null) };
+                Some(Value::list([Value::string(found.get(group)?.as_str(), place)]))
+            }
+            ("regex_replace", new @ ([] | [_])) => {
+                let new = replacement(new.first().map_or(Some(""), Value::as_str)?)?;
+                // Python also replaces an empty match right after another match.
+                let is_different = regex.find_iter(text).any(|found| {
+                    !found.is_empty()
+                        && regex.find_at(text, found.end()).is_some_and(|next| next.end() == found.end())
+                });
+                (!is_different && text.len().saturating_mul(new.len()) <= MAX_SIZE)
+                    .then(|| Value::string(regex.replace_all(text, new), place))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// Python's `\1` as `${1}`; `None` for its other escapes.
+fn replacement(python: &str) -> Option<String> {
+    let escaped = python.replace('$', "$$");
+    let mut parts = escaped.split('\\');
+    let mut out = parts.next()?.to_owned();
+    for part in parts {
+        let (group, rest) = match part.strip_prefix("g<") {
+            Some(named) => named.split_once('>')?,
+            None => part.split_at(part.bytes().take_while(u8::is_ascii_digit).count()),
+        };
+        (!group.is_empty()).then_some(())?;
+        out.extend(["${", group, "}", rest]);
+    }
+    Some(out)
+}
+
+fn default(value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
+    let needs_truth = arguments.get(1, "boolean").map_or(Some(false), Value::truth)?;
+    let stays = value.is_defined()? && (!needs_truth || value.truth()?);
+    let other = || arguments.get(0, "default_value").cloned().unwrap_or_else(|| Value::string("", place));
+    Some(if stays { value.clone() } else { other() })
+}
+
+/// The filters that make a scalar of a scalar, and keep its place.
+fn scalar(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
+    (arguments.is_empty() && !matches!(value, Value::List(_) | Value::Map(_)) || name == "to_json")
+        .then_some(())?;
+    let (own, text) = (value.place().unwrap_or(place), value.text(place));
+    Some(match (name, value) {
+        ("string", Value::Undefined) => Value::Undefined,
+        ("string", Value::Unknown) => Value::Unknown,
+        ("string", _) => text.into_owned().into(),
+        ("bool", Value::Text(_) | Value::Bool(..) | Value::Integer(..) | Value::Null) => {
+            Value::Bool(matches!(&*text.known()?.to_lowercase(), "true" | "yes" | "on" | "1"), own)
+        }
+        ("int", Value::Bool(truth, _)) => Value::Integer(i64::from(*truth), own),
+        ("int", Value::Text(_) | Value::Integer(..) | Value::Float(..)) => {
+            let text = text.known()?.trim();
+            let whole =
+                text.split_once('.').filter(|(_, rest)| rest.bytes().all(|byte| byte.is_ascii_digit()));
+            let is_word = !text.contains(|c: char| c.is_numeric()) && !matches!(text, "inf" | "nan");
+            Value::Integer(whole.map_or(text, |(whole, _)| whole).parse().ok().or(is_word.then_some(0))?, own)
+        }
+        ("lower", Value::Bool(..)) => Value::string(text.as_str().to_lowercase(), own),
+        ("trim", _) if value.place().is_some() => {
+            let start = text.as_str().len() - text.as_str().trim_start().len();
+            text.slice(start..start + text.as_str().trim().len()).into()
+        }
+        ("quote", _) if value.place().is_some() => {
+            let is_plain = |c: char| c.is_ascii_alphanumeric() || "@%+=:,./-_".contains(c);
+            (!text.as_str().is_empty() && text.as_str().chars().all(is_plain)).then_some(())?;
+            text.into_owned().into()
+        }
+        ("basename", Value::Text(_)) => Value::string(text.known()?.rsplit('/').next()?, own),
+        ("dirname", Value::Text(_)) => {
+            let (folder, _) = text.known()?.rsplit_once('/')?;
+            Value::string(Some(folder).filter(|folder| !folder.is_empty() && !folder.ends_with('/'))?, own)
+        }
+        ("comment", Value::Text(_)) => {
+            let lines = text
+                .as_str()
+                .split('\n')
+                .map(|line| if line.is_empty() { "#\n".to_owned() } else { format!("# {line}\n") });
+            Value::string(format!("#\n{}#", String::from_iter(lines)), place)
+        }
+        // Holes are not ASCII either.
+        ("to_json", _) if arguments.is_empty() => {
+            Some(value.json(place)).filter(|json| json.as_str().is_ascii())?.into()
+        }
+        _ => return None,
+    })
+}

@@ -1,0 +1,1 @@
+cluster_id: 4bWc0pXnQ2eLr7Jd1sYfTg

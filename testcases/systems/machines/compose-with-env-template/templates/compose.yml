@@ -1,0 +1,18 @@
+services:
+  kafka:
+    image: apache/kafka:4.1.0
+    ports: ["9092:9092", "9093:9093"]
+    volumes: [data:/var/lib/kafka/data]
+    environment:
+      CLUSTER_ID: 4bWc0pXnQ2eLr7Jd1sYfTg
+      KAFKA_NODE_ID: ${ID}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: 1@10.7.0.1:9093,2@10.7.0.2:9093,3@10.7.0.3:9093
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://${ADDRESS}:9092
+      KAFKA_LOG_DIRS: /var/lib/kafka/data
+      KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+      KAFKA_MIN_INSYNC_REPLICAS: 2
+volumes:
+  data:

@@ -1,0 +1,1 @@
+quorum_port: 9093
