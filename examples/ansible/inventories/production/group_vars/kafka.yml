@@ -1,0 +1,2 @@
+kafka_cluster_id: 4bWc0pXnQ2eLr7Jd1sYfTg
+kafka_retention_hours: 336

@@ -1,0 +1,1 @@
+kafka_cluster_id: Hn3Tq8vZSWm5aKc6uE2oPw
