@@ -372,9 +372,14 @@ fn ansible() -> Outcome<()> {
         println!("\nAnsible is not measured: ansible-playbook is not in PATH.");
         return Ok(());
     };
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/ansible");
+    // Git ignores `target`, and kraftlint reads no inventory that git ignores.
+    let folder = std::env::temp_dir().join("kraftlint-bench-ansible");
     inputs::write_playbook(&folder, 100)?;
     let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let said = std::process::Command::new(kraftlint).current_dir(&folder).output()?.stderr;
+    if !String::from_utf8_lossy(&said).contains("100 nodes") {
+        return Err("kraftlint does not find the 100 hosts".into());
+    }
     let turns = (0..RUNS).map(|_| measure(kraftlint, &["--format", "concise"].map(OsStr::new), &folder));
     let own = ms(median(turns.collect::<Outcome<_>>()?).cpu);
     let arguments = ["--connection", "local", "--inventory", "hosts.ini", "site.yml"];

@@ -3,7 +3,7 @@
 //! Only objects in this clone are used: nothing is fetched, and no hooks or filters run. Files that git ignores
 //! have no history, so they (a `.env`, a key store) are read as they are now.
 
-use crate::hash::HashSet;
+use crate::hash::{HashMap, HashSet};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
@@ -16,6 +16,9 @@ use super::{DiskFiles, Files, Kind, ReadError, SIZE_LIMIT, path, walk};
 
 /// The number of links to follow before treating them as a cycle.
 const MOST_LINKS: usize = 40;
+
+/// So many ids fit into any pipe, so writing them never waits for git, which may be waiting for us to read.
+const IDS_AT_ONCE: usize = 60;
 
 /// The files of one commit.
 #[derive(Debug)]
@@ -47,6 +50,8 @@ struct CatFile {
     child: Child,
     ask: ChildStdin,
     answer: BufReader<ChildStdout>,
+    /// The contents that were read ahead, until they are asked for.
+    ready: HashMap<String, Vec<u8>>,
     /// The number of missing contents.
     missing: usize,
 }
@@ -185,8 +190,27 @@ impl GitFiles {
 impl CatFile {
     /// The content of the object `id`; `None` if the clone does not have it.
     fn read(&mut self, id: &str) -> std::io::Result<Option<Result<Vec<u8>, ReadError>>> {
-        writeln!(self.ask, "{id}")?;
-        self.ask.flush()?;
+        if let Some(content) = self.ready.remove(id) {
+            return Ok(Some(Ok(content)));
+        }
+        self.ask.write_all(format!("{id}\n").as_bytes())?;
+        self.next_answer()
+    }
+
+    /// Asks for many objects at once, which is quicker than waiting for each.
+    fn read_ahead(&mut self, ids: &[&str]) -> std::io::Result<()> {
+        for ids in ids.chunks(IDS_AT_ONCE) {
+            self.ask.write_all((ids.join("\n") + "\n").as_bytes())?;
+            for id in ids {
+                if let Some(Ok(content)) = self.next_answer()? {
+                    self.ready.insert((*id).to_owned(), content);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn next_answer(&mut self) -> std::io::Result<Option<Result<Vec<u8>, ReadError>>> {
         let mut head = String::new();
         self.answer.read_line(&mut head)?;
         // `ID blob SIZE`, or `ID missing`.
@@ -288,6 +312,9 @@ impl Files for GitFiles {
             }
         }
         found.sort();
+        let ids = found.iter().filter_map(|one| Some(self.tree.get(&self.in_tree(&one.path)?)?.id.as_str()));
+        // If this fails, so does the next read, which reports it.
+        _ = self.reader.lock().unwrap_or_else(PoisonError::into_inner).read_ahead(&Vec::from_iter(ids));
         (found, failed)
     }
 }
@@ -400,7 +427,9 @@ fn reader(folder: &str) -> Result<CatFile, String> {
     command.args(["cat-file", "--batch"]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::null());
     let mut child = command.spawn().map_err(fail)?;
     match (child.stdin.take(), child.stdout.take()) {
-        (Some(ask), Some(answer)) => Ok(CatFile { child, ask, answer: BufReader::new(answer), missing: 0 }),
+        (Some(ask), Some(answer)) => {
+            Ok(CatFile { child, ask, answer: BufReader::new(answer), ready: HashMap::default(), missing: 0 })
+        }
         _ => Err("cannot run git".to_owned()),
     }
 }
