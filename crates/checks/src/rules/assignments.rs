@@ -101,6 +101,11 @@ impl<'m> Assignments<'m> {
 
     /// `add these lines: …`, each in backticks. Outputs with room for it show them one below the other.
     pub(super) fn lines(&self, cx: &Context<'_>) -> String {
+        // The values of a chart have no such lines. Another sentence names their key.
+        if cx.model.is_from_values(self.node) {
+            let each = self.values.iter().map(|(key, value)| format!("{key} to {value}"));
+            return format!("set {}", join_names(&Vec::from_iter(each)));
+        }
         let sample = Sample::of_node(cx, self.node);
         let operator = of_operator(self.node);
         let usual = match &sample {

@@ -77,6 +77,12 @@ impl Model {
         pods.get(pods.binary_search_by_key(&at.process, |pod| pod.process).ok()?)
     }
 
+    /// Is it made of the values for Bitnami's chart?
+    pub fn is_from_values(&self, node: &Node) -> bool {
+        let maker = self.deployment_of(node.process).and_then(|deployment| deployment.maker());
+        maker.is_some() && self.bitnami_releases.iter().any(|release| release.folder.as_deref() == maker)
+    }
+
     /// Is this node a pod?
     pub fn is_pod(&self, node: &Node) -> bool {
         self.resources_of(node).is_some()
