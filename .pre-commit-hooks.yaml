@@ -35,8 +35,9 @@
   always_run: true
   files: |-
     (?ix)(
-      \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|json|dockerfile)
-      | (^|/)(\.env|dockerfile|containerfile)(\.[^/]*)?
+      \.(ya?ml|properties|env|sh|bash|service|container|mk|j2|conf|cfg|tftpl|tpl|tmpl|template|json|dockerfile|ini|inv)
+      | (^|/)(\.?env|dockerfile|containerfile|inventory|[^/]*hosts)(\.[^/]*)?
+      | (^|/)((inventory|inventories|environments|group_vars|host_vars|envs?)/.*|production|staging)
       | (^|/)(kraftlint\.toml|(gnu)?makefile|(user[-_]?data|cloud-config|cloud-init)(\.txt)?)
     )$
   pass_filenames: false
