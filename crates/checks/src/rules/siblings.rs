@@ -74,7 +74,8 @@ fn merged(mut group: Vec<Diagnostic>, pods: &Pods<'_>, model: &Model) -> Option<
     let mut first = all.next()?;
     let rest: Vec<Diagnostic> = all.collect();
     let others = rest.iter().filter_map(pod).map(|pod| pod.name.as_str());
-    let others: Vec<&str> = others.filter(|name| !first.message.contains(name)).collect();
+    let others: Vec<&str> =
+        others.filter(|name| !first.message.split([' ', ',', ';', ':']).any(|word| word == *name)).collect();
     if has_all && has_same_message {
         first.message = general(&first.message, own);
         for label in std::iter::once(&mut first.primary).chain(&mut first.related) {

@@ -1,4 +1,4 @@
-//! What to do about a wrong node id if each pod makes its id of its number.
+//! What to do about a wrong node id if each pod derives its id from its number.
 
 use crate::rules::prelude::*;
 
@@ -10,18 +10,12 @@ pub(crate) fn advise(found: &mut Sink, model: &Model) {
              data yet: $((100 + ${HOSTNAME##*-})) in its start script, or `ordinals: {start: 100}`.",
         ),
         Code::KL114 => Some(
-            "Here the ids come from the numbers of the pods, which start at 0. The list needs one entry for each pod, with the id that \
-             this pod gets.",
+            "Here the ids come from the numbers of the pods. The list needs one entry for each pod, with the id that the pod gets.",
         ),
         _ => None,
     };
     // Bitnami's chart has values for that.
-    let charts: HashSet<_> =
-        model.bitnami_releases.iter().filter_map(|release| release.folder.as_deref()).collect();
-    let is_numbered = |node: &&Node| {
-        let maker = model.deployment_of(node.process).and_then(Deployment::maker);
-        model.ordinal(node).is_some() && !maker.is_some_and(|maker| charts.contains(maker))
-    };
+    let is_numbered = |node: &&Node| model.ordinal(node).is_some() && !model.is_from_values(node);
     let pods = std::cell::LazyCell::new(|| -> HashMap<&str, &Node> {
         model.nodes.iter().filter(is_numbered).map(|node| (node.name.as_str(), node)).collect()
     });
