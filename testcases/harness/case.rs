@@ -73,17 +73,19 @@ pub(super) fn files_named(folder: &Path, name: &str) -> Vec<PathBuf> {
 
 /// Every file below `folder`, sorted; links are not followed.
 pub(super) fn files_below(folder: &Path) -> Vec<PathBuf> {
-    let mut found = Vec::new();
     let entries = fs::read_dir(folder).unwrap_or_else(|e| panic!("{}: {e}", folder.display()));
+    let mut entries: Vec<_> = entries.map(Result::unwrap).collect();
+    // The same order as that of whole paths, which are slow to compare.
+    entries.sort_by_cached_key(fs::DirEntry::file_name);
+
+    let mut found = Vec::new();
     for entry in entries {
-        let entry = entry.unwrap();
         if entry.file_type().unwrap().is_dir() {
             found.extend(files_below(&entry.path()));
         } else {
             found.push(entry.path());
         }
     }
-    found.sort();
     found
 }
 

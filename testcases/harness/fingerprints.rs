@@ -6,23 +6,27 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
+use engine::report::Report;
 use libtest_mimic::Trial;
 
 use super::case::{self, Case};
+use super::subject::Subject;
 use super::{Complaints, docs, trial};
 
-pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
-    let cases = cases.to_vec();
-    vec![trial("docs::fingerprints", move |complaints| are_kept(&cases, complaints))]
+pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
+    let (cases, subjects) = (cases.to_vec(), subjects.to_vec());
+    vec![trial("docs::fingerprints", move |complaints| are_kept(&cases, &subjects, complaints))]
 }
 
-fn are_kept(cases: &[Case], complaints: &mut Complaints) {
+fn are_kept(cases: &[Case], subjects: &[Subject], complaints: &mut Complaints) {
     let path = case::root().join("testcases/fingerprints.tsv");
     let text = fs::read_to_string(&path).unwrap();
     let recorded: BTreeMap<&str, &str> = text.lines().filter_map(|line| line.split_once('\t')).collect();
+    let subjects: BTreeMap<&str, &Subject> = subjects.iter().map(|s| (s.name.as_str(), s)).collect();
     let mut lines = String::new();
     for case in cases {
-        let found = fingerprints(case);
+        let subject = subjects.get(case.name.as_str()).filter(|_| !case.has_settings());
+        let found = subject.map(|subject| fingerprints(subject.report())).unwrap_or_default();
         let now = found.iter().cloned().collect::<Vec<_>>().join(" ");
         let line = recorded.get(case.name.as_str()).copied().unwrap_or(&now);
         let before: BTreeSet<String> = line.split_whitespace().map(str::to_owned).collect();
@@ -42,9 +46,6 @@ fn are_kept(cases: &[Case], complaints: &mut Complaints) {
 }
 
 /// `KL101:…` for each finding, as if the case's folder were the whole project.
-fn fingerprints(case: &Case) -> BTreeSet<String> {
-    let Some(files) = case.files().filter(|_| !case.has_settings()) else { return BTreeSet::new() };
-    let (settings, roots) = case::settings(&case.args);
-    let (report, _) = engine::lint(&files, &roots, &settings);
+fn fingerprints(report: &Report) -> BTreeSet<String> {
     report.diagnostics.iter().map(|d| format!("{}:{:016x}", d.code.id(), d.fingerprint)).collect()
 }

@@ -11,7 +11,7 @@ use libtest_mimic::Trial;
 use reading::source::MemoryFiles;
 
 use super::subject::Subject;
-use super::{Complaints, trial};
+use super::{Complaints, sample, trial};
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
     let one = |subject: &Subject| {
@@ -28,7 +28,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
             }
         })
     };
-    let mut trials: Vec<Trial> = subjects.iter().map(one).collect();
+    let mut trials = sample::of(subjects.iter().map(one));
     trials.push(trial("fixes::are where the pages promise them", promised(subjects)));
     trials
 }

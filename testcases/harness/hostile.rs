@@ -17,7 +17,7 @@ use reading::source::MemoryFiles;
 
 use super::subject::Subject;
 use super::view::{self, View};
-use super::{Complaints, run, schemas, trial};
+use super::{Complaints, run, sample, schemas, trial};
 
 /// The time limit for one folder, in a build without optimisation.
 const LIMIT: Duration = Duration::from_secs(1);
@@ -191,11 +191,9 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
             }));
         }
     }
-    for subject in subjects.iter().filter(|s| !s.name.starts_with("broken/")).cloned() {
-        trials.push(trial(format!("hostile::cut {}", subject.name), move |complaints| {
-            cut(&subject, complaints)
-        }));
-    }
+    let whole = subjects.iter().filter(|s| !s.name.starts_with("broken/")).cloned();
+    let one = |subject: Subject| trial(format!("hostile::cut {}", subject.name), move |c| cut(&subject, c));
+    trials.extend(sample::of(whole.map(one)));
     trials
 }
 
@@ -205,8 +203,9 @@ fn unharmed(files: &MemoryFiles) -> bool {
 
 /// Runs with mutated folders. The random seed is fixed, so failures are reproducible.
 fn attack(files: &MemoryFiles, part: u8, complaints: &mut Complaints) {
+    let cases = sample::size(CASES);
     let config =
-        Config { cases: CASES, failure_persistence: None, max_shrink_iters: 200, ..Config::default() };
+        Config { cases, failure_persistence: None, max_shrink_iters: 200, ..Config::default() };
     let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[part; 32]);
     let mut runner = TestRunner::new_with_rng(config, rng);
     let count = files.iter().count();

@@ -199,7 +199,8 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn stays_hidden(form: &Form, seed: u8, complaints: &mut Complaints) {
-    let config = Config { cases: CASES, max_shrink_iters: 0, failure_persistence: None, ..Config::default() };
+    let cases = super::sample::size(CASES);
+    let config = Config { cases, max_shrink_iters: 0, failure_persistence: None, ..Config::default() };
     for (kind, seed) in [(TOKEN, seed), (WORD, !seed)] {
         let mut runner =
             TestRunner::new_with_rng(config.clone(), TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]));

@@ -25,11 +25,13 @@ mod order;
 mod page;
 mod pages;
 mod policies;
+pub(crate) mod progress;
 mod projects;
 mod recorded;
 mod render;
 mod rollouts;
 mod run;
+pub(crate) mod sample;
 mod schemas;
 mod secrets;
 mod seeded_faults;
@@ -55,6 +57,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     let cases = case::all();
     let pages = page::all();
     let mut trials = vec![trial("discovery", discovery)];
+    trials.extend(sample::trials());
     trials.extend(cases::trials(&cases));
     trials.extend(pages::trials(&pages, &cases));
     trials.extend(ansible::trials());
@@ -91,7 +94,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(lsp::trials());
     trials.extend(compose::trials());
     trials.extend(adoption::trials(&cases));
-    trials.extend(fingerprints::trials(&cases));
+    trials.extend(fingerprints::trials(&cases, &subjects));
     trials.extend(docs::trials());
     trials.extend(corpus::trials());
     trials.extend(hostile::trials(&subjects));
@@ -101,6 +104,7 @@ pub(crate) fn trials() -> Vec<Trial> {
 /// A test that fails with all of its complaints, not only the first.
 fn trial(name: impl Into<String>, test: impl FnOnce(&mut Complaints) + Send + 'static) -> Trial {
     Trial::test(name, move || {
+        progress::count_a_test();
         let mut complaints = Complaints::default();
         test(&mut complaints);
         complaints.result()

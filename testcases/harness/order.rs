@@ -9,7 +9,7 @@ use libtest_mimic::Trial;
 use reading::source::{Candidate, Files, Kind, MemoryFiles, ReadError, path};
 
 use super::subject::Subject;
-use super::{run, trial};
+use super::{run, sample, trial};
 
 /// Returns the same files in a different order.
 pub(super) struct Shuffled<'f> {
@@ -88,7 +88,7 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
             }
         })
     };
-    subjects.iter().map(one).collect()
+    sample::of(subjects.iter().map(one))
 }
 
 /// The report for the same files in a folder that the user gives as an absolute path. The names of the folders above it mean nothing.

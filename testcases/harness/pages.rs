@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;
+use std::sync::Arc;
 
 use engine::diagnostic::code::META;
 use engine::diagnostic::{Safety, Severity};
@@ -18,9 +19,9 @@ use super::{Complaints, docs, run, trial};
 
 pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
     let mut trials = Vec::new();
-    let folders: BTreeMap<String, bool> = cases.iter().map(|c| (c.name.clone(), c.clean)).collect();
+    let folders: Arc<BTreeMap<String, bool>> = Arc::new(cases.iter().map(|c| (c.name.clone(), c.clean)).collect());
     for page in pages {
-        let (code, whole, folders) = (page.code().to_owned(), page.clone(), folders.clone());
+        let (code, whole, folders) = (page.code().to_owned(), page.clone(), Arc::clone(&folders));
         trials.push(trial(format!("pages::{code}::form"), move |c| form(&whole, &folders, c)));
         for (i, example) in page.examples.iter().enumerate().filter(|(_, e)| e.case.is_none()) {
             let (code, example) = (code.clone(), example.clone());

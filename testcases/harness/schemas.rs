@@ -14,7 +14,7 @@ use serde_json::Value;
 
 use super::subject::Subject;
 use super::view::{self, View, offset, text};
-use super::{Complaints, case, run, trial};
+use super::{Complaints, case, run, sample, trial};
 
 /// The schemas in JSON.
 struct Schemas {
@@ -38,9 +38,9 @@ pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
         trial("schemas::refuse what is wrong", refuse),
         trial("schemas::nothing at all", |complaints| all(&Report::default(), complaints)),
     ];
-    trials.extend(subjects.iter().cloned().map(|subject| {
+    trials.extend(sample::of(subjects.iter().cloned().map(|subject| {
         trial(format!("schemas::{}", subject.name), move |complaints| all(subject.report(), complaints))
-    }));
+    })));
     trials
 }
 

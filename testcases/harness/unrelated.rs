@@ -4,30 +4,30 @@
 //! Each case has its own seed, from its name. `KRAFTLINT_SEED=N` tries others.
 
 use std::collections::BTreeSet;
-use std::sync::{Arc, LazyLock};
+use std::sync::LazyLock;
 
 use engine::report::Report;
 use libtest_mimic::Trial;
 use reading::source::{MemoryFiles, path};
 
 use super::subject::Subject;
-use super::{Complaints, case, trial};
+use super::{Complaints, case, sample, trial};
 
 type Test = fn(&Subject, &mut Complaints);
 type Written = Vec<(String, Vec<u8>)>;
 
 pub(super) fn trials(subjects: &[Subject]) -> Vec<Trial> {
-    let tests: [(&str, Test); 3] = [("comments", comments), ("unrelated", beside), ("manifests", manifests)];
-    let mut trials = Vec::new();
-    for (name, test) in tests {
-        for subject in
-            subjects.iter().filter(|subject| name != "manifests" || !plain_manifests(subject).is_empty())
-        {
-            let subject = Arc::new(subject.clone());
-            trials.push(trial(format!("{name}::{}", subject.name), move |c| test(&subject, c)));
-        }
-    }
+    let with_manifests = subjects.iter().filter(|subject| !plain_manifests(subject).is_empty());
+
+    let mut trials = invariant("comments", comments, subjects);
+    trials.extend(invariant("unrelated", beside, subjects));
+    trials.extend(invariant("manifests", manifests, with_manifests));
     trials
+}
+
+fn invariant<'s>(name: &str, test: Test, subjects: impl IntoIterator<Item = &'s Subject>) -> Vec<Trial> {
+    let one = |subject: Subject| trial(format!("{name}::{}", subject.name), move |c| test(&subject, c));
+    sample::of(subjects.into_iter().cloned().map(one))
 }
 
 /// Words that have a meaning in a command or a key.

@@ -14,7 +14,7 @@ use std::process::Command;
 use super::case::Case;
 use super::cli::{cluster, json};
 use super::run::{self, Ran};
-use super::{Test, trial};
+use super::{Test, sample, trial};
 use libtest_mimic::Trial;
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
@@ -23,11 +23,12 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
     let tests = tests.iter().copied().flatten();
     let mut trials: Vec<Trial> =
         tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)).collect();
-    for case in cases.iter().filter(|c| c.files().is_some() && !c.errors.is_empty()) {
-        let case = case.clone();
+    let with_errors = cases.iter().filter(|c| !c.errors.is_empty() && c.files().is_some());
+    let one = |case: Case| {
         let name = format!("adoption::--add-ignore in {}", case.name);
-        trials.push(trial(name, move |complaints| add_ignore::in_case(&case, complaints)));
-    }
+        trial(name, move |complaints| add_ignore::in_case(&case, complaints))
+    };
+    trials.extend(sample::of(with_errors.cloned().map(one)));
     trials
 }
 

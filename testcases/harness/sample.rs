@@ -1,0 +1,80 @@
+//! A plain `cargo test` tries each invariant on a tenth of its inputs, so that people wait for it. The tenth is the same in every run.
+//!
+//! `KRAFTLINT_TEST_ALL=1` or a filter turns that off, and `KRAFTLINT_SEED=N` chooses another tenth.
+
+use std::collections::BTreeSet;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::sync::LazyLock;
+use std::{env, fs};
+
+use libtest_mimic::{Arguments, Trial};
+
+use super::{Complaints, case, trial};
+
+/// The variable that asks for all tests.
+pub(crate) const ALL: &str = "KRAFTLINT_TEST_ALL";
+
+const ONE_IN: u32 = 10;
+
+/// True if this run leaves tests out.
+pub(crate) fn is_on() -> bool {
+    static IS_ON: LazyLock<bool> = LazyLock::new(|| {
+        let arguments = Arguments::from_args();
+        let wants_all = env::var_os(ALL).is_some_and(|value| !value.is_empty() && value != "0");
+        !wants_all && !arguments.list && arguments.filter.is_none()
+    });
+    *IS_ON
+}
+
+/// Those tests of one invariant that this run takes. Call it once for each invariant, so that none is left without tests.
+pub(super) fn of(trials: impl IntoIterator<Item = Trial>) -> Vec<Trial> {
+    let trials = Vec::from_iter(trials);
+    if !is_on() {
+        return trials;
+    }
+
+    let seed = env::var("KRAFTLINT_SEED").map_or(0, |seed| seed.parse().expect("KRAFTLINT_SEED is a number"));
+    draw(trials, seed)
+}
+
+/// How many of `all` generated inputs this run tries: at least one.
+pub(super) fn size(all: u32) -> u32 {
+    if is_on() { all.div_ceil(ONE_IN) } else { all }
+}
+
+/// A test's lot only depends on its name, so a new case does not reshuffle the sample.
+fn draw(mut trials: Vec<Trial>, seed: u64) -> Vec<Trial> {
+    trials.sort_by_cached_key(|trial| {
+        let mut lot = DefaultHasher::new();
+        (seed, trial.name()).hash(&mut lot);
+        lot.finish()
+    });
+    trials.truncate(trials.len().div_ceil(ONE_IN as usize));
+    trials
+}
+
+pub(super) fn trials() -> Vec<Trial> {
+    vec![
+        trial("sample::only the seed and the names decide", is_seeded),
+        trial("sample::CI runs all", is_off_in_ci),
+    ]
+}
+
+fn is_seeded(complaints: &mut Complaints) {
+    let drawn = |numbers: Vec<u32>, seed| -> BTreeSet<String> {
+        let trials = numbers.iter().map(|number| trial(number.to_string(), |_| ())).collect();
+        draw(trials, seed).iter().map(|trial| trial.name().to_owned()).collect()
+    };
+    let sample = drawn((0..200).collect(), 0);
+
+    complaints.equal("tests of 200", &20, &sample.len());
+    complaints.equal("tests of one", &1, &drawn(vec![7], 0).len());
+    complaints.equal("in another order", &sample, &drawn((0..200).rev().collect(), 0));
+    complaints.check(sample != drawn((0..200).collect(), 1), || "the seed changes nothing".to_owned());
+}
+
+/// Otherwise CI would still pass, with most tests gone.
+fn is_off_in_ci(complaints: &mut Complaints) {
+    let script = fs::read_to_string(case::root().join(".ci/run")).unwrap();
+    complaints.has(&script, &[&format!("\nexport {ALL}=1\n")]);
+}
