@@ -66,7 +66,10 @@ fn run_group(arguments: &Arguments, group: &str, trials: Vec<Trial>) -> Conclusi
         start.elapsed().as_secs_f32()
     );
     if result.num_ignored > 0 {
-        println!("{:<16} {:>5} skipped: they need helm and kustomize in PATH", "", result.num_ignored);
+        println!(
+            "{:<16} {:>5} skipped: they need helm, kustomize and kubectl in PATH",
+            "", result.num_ignored
+        );
     }
     result
 }

@@ -21,6 +21,7 @@ mod progress;
 pub(crate) mod read;
 mod releases;
 mod show;
+mod signals;
 mod stdin;
 mod tools;
 mod upgrade;

@@ -1,14 +1,19 @@
 //! Runs Helm and Kustomize for `--render`, each time in a new temporary folder. docs/src/render.md promises how.
 
 use std::ffi::OsString;
-use std::io::{self, Read};
+use std::hash::BuildHasher as _;
+use std::io::{self, Read, Write as _};
 use std::num::NonZero;
 use std::path::{Component, Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Child, Command, Stdio};
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, PoisonError, mpsc};
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
+use tempfile::TempDir;
+
+use super::signals;
 use engine::settings::{Call, Job, Renderer};
 use reading::hash::HashMap;
 use reading::source::SIZE_LIMIT;
@@ -17,6 +22,12 @@ use reading::source::SIZE_LIMIT;
 const SWITCH: &str = "KRAFTLINT_RENDER";
 
 const TIME_LIMIT: Duration = Duration::from_secs(30);
+
+/// After this many runs that have met that limit, the other jobs of a batch are given up.
+const MOST_TIMEOUTS: usize = 4;
+
+/// How long a signal may go unnoticed.
+const PAUSE: Duration = Duration::from_millis(20);
 
 /// This many tools run at once, at most.
 const MOST_AT_ONCE: usize = 8;
@@ -32,7 +43,8 @@ type Outcome = Result<String, String>;
 /// The programs in the user's PATH.
 #[derive(Debug, Default)]
 pub(super) struct Tools {
-    kept: Mutex<HashMap<Job, Outcome>>,
+    /// By a digest of the job, whose files may be large.
+    kept: Mutex<HashMap<u64, Outcome>>,
 }
 
 /// Does the environment ask for `--render`?
@@ -46,32 +58,43 @@ impl Renderer for Tools {
         if kept.len() > MOST_KEPT {
             kept.clear();
         }
-        let (open, done) =
-            (Mutex::new(jobs.iter().filter(|job| !kept.contains_key(job))), Mutex::new(Vec::new()));
-        let next = || open.lock().unwrap_or_else(PoisonError::into_inner).next();
-        thread::scope(|scope| {
-            for _ in
-                0..thread::available_parallelism().map_or(1, NonZero::get).min(MOST_AT_ONCE).min(jobs.len())
-            {
-                scope.spawn(|| {
-                    while let Some(job) = next() {
-                        let outcome = run(job);
-                        done.lock().unwrap_or_else(PoisonError::into_inner).push((job.clone(), outcome));
-                    }
-                });
-            }
-        });
-        kept.extend(done.into_inner().unwrap_or_else(PoisonError::into_inner));
-        jobs.iter()
-            .map(|job| kept.get(job).cloned().unwrap_or_else(|| Err("the tool did not run".to_owned())))
-            .collect()
+
+        let digests: Vec<u64> = jobs.iter().map(|job| kept.hasher().hash_one(job)).collect();
+        let open =
+            digests.iter().copied().zip(jobs).filter(|(digest, _)| !kept.contains_key(digest)).collect();
+        kept.extend(signals::postponed(|| run_all(open)));
+
+        let not_run = || {
+            Err(format!("{MOST_TIMEOUTS} other runs have met the time limit, so the tool was not started"))
+        };
+        digests.iter().map(|digest| kept.get(digest).cloned().unwrap_or_else(not_run)).collect()
     }
+}
+
+/// The outcomes of these jobs, by their digests. After too many timeouts, the rest is left out.
+fn run_all(jobs: Vec<(u64, &Job)>) -> Vec<(u64, Outcome)> {
+    let workers = thread::available_parallelism().map_or(1, NonZero::get).min(MOST_AT_ONCE).min(jobs.len());
+    let open = Mutex::new(jobs.into_iter());
+    let next = || open.lock().unwrap_or_else(PoisonError::into_inner).next();
+    let timeouts = AtomicUsize::new(0);
+    let (sender, done) = mpsc::channel();
+
+    let work = || {
+        while !signals::is_pending() && timeouts.load(Ordering::Relaxed) < MOST_TIMEOUTS {
+            let Some((digest, job)) = next() else { break };
+            let start = Instant::now();
+            _ = sender.send((digest, run(job)));
+            timeouts.fetch_add(usize::from(start.elapsed() >= TIME_LIMIT), Ordering::Relaxed);
+        }
+    };
+    thread::scope(|scope| (0..workers).for_each(|_| _ = scope.spawn(work)));
+    done.try_iter().collect()
 }
 
 fn run(job: &Job) -> Outcome {
     let (tool, mut command) = command(&job.call)?;
     let no_copy = |e: io::Error| format!("its files cannot be copied for {tool}: {e}");
-    let folder = tempfile::Builder::new().prefix("kraftlint-").tempdir().map_err(no_copy)?;
+    let folder = private_folder().map_err(no_copy)?;
     let (copy, home) = (folder.path().join("copy"), folder.path().join("home"));
     fs::create_dir(&home).and_then(|()| write(job, &copy)).map_err(no_copy)?;
     // Without the user's home there is no plugin and no kubeconfig, and without PATH no git.
@@ -85,6 +108,14 @@ fn run(job: &Job) -> Outcome {
                 .replace(&*real.to_string_lossy(), "."),
         )
     })
+}
+
+/// Charts have passwords, so only the user may look inside. It is removed when it is dropped.
+fn private_folder() -> io::Result<TempDir> {
+    let mut builder = tempfile::Builder::new();
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    builder.prefix("kraftlint-").tempdir()
 }
 
 /// The name of the tool, and its command line. A value never starts a word, so it cannot be an option.
@@ -128,7 +159,8 @@ fn write(job: &Job, copy: &Path) -> io::Result<()> {
         }
         let file = copy.join(name);
         fs::create_dir_all(file.parent().unwrap_or(copy))?;
-        fs::write(file, bytes)?;
+        // Where the case of names does not count, a file of the user must not replace one of ours.
+        fs::File::create_new(file)?.write_all(bytes)?;
     }
     Ok(())
 }
@@ -137,28 +169,45 @@ fn write(job: &Job, copy: &Path) -> io::Result<()> {
 fn output(tool: &str, command: &mut Command, limit: Duration) -> Outcome {
     let deadline = Instant::now() + limit;
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    #[cfg(unix)]
+    std::os::unix::process::CommandExt::process_group(command, 0);
     let mut child = command.spawn().map_err(|e| format!("{tool} cannot be started: {e}"))?;
+
     let (printed, said) = (listen(child.stdout.take()), listen(child.stderr.take()));
-    let wait = |stream: mpsc::Receiver<Vec<u8>>| match stream
-        .recv_timeout(deadline.saturating_duration_since(Instant::now()))
-    {
-        Ok(bytes) if bytes.len() as u64 > SIZE_LIMIT => {
-            Err(format!("{tool} has printed more than {} MiB", SIZE_LIMIT >> 20))
+    let wait = |stream: mpsc::Receiver<Vec<u8>>| loop {
+        match stream.recv_timeout(PAUSE) {
+            Ok(bytes) if bytes.len() as u64 > SIZE_LIMIT => {
+                return Err(format!("{tool} has printed more than {} MiB", SIZE_LIMIT >> 20));
+            }
+            Ok(bytes) => return Ok(String::from_utf8_lossy(&bytes).replace("\r\n", "\n")),
+            Err(_) if signals::is_pending() => return Err(format!("{tool} was interrupted")),
+            Err(_) if Instant::now() >= deadline => {
+                return Err(format!("{tool} has not finished in {} seconds", limit.as_secs()));
+            }
+            Err(_) => {}
         }
-        Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).replace("\r\n", "\n")),
-        Err(_) => Err(format!("{tool} has not finished in {} seconds", limit.as_secs())),
     };
     let both = wait(printed).and_then(|printed| Ok((printed, wait(said)?)));
     if both.is_err() {
-        // It may have ended by itself.
-        _ = child.kill();
+        end(&mut child);
     }
+
     let status = child.wait().map_err(|e| format!("{tool}: {e}"))?;
     match both? {
         (printed, _) if status.success() => Ok(printed),
         (_, said) if said.trim().is_empty() => Err(format!("{tool} has failed with {status}")),
         (_, said) => Err(format!("{tool}: {}", error(&said))),
     }
+}
+
+/// Ends a tool, unless it has ended by itself. It may be a wrapper, so this goes for all that it has started.
+fn end(child: &mut Child) {
+    #[cfg(unix)]
+    {
+        use rustix::process::{Pid, Signal, kill_process_group};
+        _ = kill_process_group(Pid::from_child(child), Signal::KILL);
+    }
+    _ = child.kill();
 }
 
 /// Gives all of a stream, or one byte more than the limit.

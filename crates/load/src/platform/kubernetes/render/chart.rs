@@ -4,59 +4,55 @@ use std::collections::BTreeMap;
 
 use super::super::charts::{Chart, Charts};
 use super::super::objects::{self, Made};
+use super::jobs::Tools;
+use super::package::{FOLDER, Package, open};
 use super::template::{self, Outline};
 use super::trace_chart::Document;
 use super::values::{self, Values};
 use super::{Rendered, copy, documents, random, releases};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use reading::source::Kind;
-use reading::source::render::{Call, Job, Release, Renderer};
+use reading::source::render::{Call, Job, Release};
 use reading::text::HOLE;
-
-/// The folder of the chart in the copy.
-const FOLDER: &str = "chart";
 
 /// Helm's own choice.
 const NAMESPACE: &str = "default";
 
-/// Dependencies that are nested deeper are left to Helm.
-const MAX_DEPTH: usize = 4;
-
-/// Helm knows these drafts of JSON Schema without a download.
-const DRAFTS: [&str; 6] = ["", "draft-04/", "draft-06/", "draft-07/", "draft/2019-09/", "draft/2020-12/"];
-
 /// A set for each release that could be rendered.
 pub(super) fn render(
     reader: &mut Reader<'_>,
-    renderer: &dyn Renderer,
+    tools: &mut Tools<'_>,
     charts: &Charts,
     candidates: &[(Candidate, FileId)],
     rendered: &mut Rendered,
 ) -> Vec<Made> {
     let installed = releases::in_scripts(reader, charts, candidates);
     let mut listed = Vec::new();
-    let (mut packages, mut jobs) = (Vec::new(), Vec::new());
+    let mut packages = Vec::new();
     for (chart, sign) in charts.to_install(reader.options.releases) {
         let installed = installed.get(&chart.folder).map_or(&[][..], Vec::as_slice);
         rendered.tried.extend(installed.iter().map(|(_, script)| *script).chain([chart.file]));
         rendered.tried.extend(charts.inside(chart).map(|inner| inner.file));
+
         let mut package = Package::default();
-        let runs = package.add(reader, &mut listed, &chart.folder, FOLDER, &[]).and_then(|()| {
-            releases::of(reader, chart, installed)
-                .into_iter()
-                .map(|release| Run::new(reader, chart, release))
-                .collect()
-        });
-        match runs {
-            Ok::<Vec<Run>, String>(runs) => {
-                jobs.extend(runs.iter().flat_map(|run| package.jobs(reader, run)));
-                packages.push((sign, package, runs));
+        let runs = package.collect(reader, &mut listed, &chart.folder);
+        match runs.and_then(|()| Run::all(reader, chart, installed)) {
+            Ok(runs) => packages.push((sign, package, runs)),
+            Err(reason) => {
+                rendered.fail(sign, "Helm chart", reason, &Vec::from_iter(package.files.into_values()))
             }
-            Err(reason) => rendered.fail(sign, "Helm chart", reason, &[]),
         }
     }
-    let (mut outputs, mut sets) = (renderer.render(&jobs).into_iter(), Vec::new());
+
+    let mut wanted = Vec::new();
+    for (_, package, runs) in &packages {
+        for run in runs {
+            wanted.extend((0..package.draws).map(|draw| (package, run, draw)));
+        }
+    }
+    let outputs = tools.run(&wanted, |(package, run, draw)| package.job(&reader.sources, run, *draw));
+
+    let (mut outputs, mut sets) = (outputs.into_iter(), Vec::new());
     for (sign, package, runs) in packages {
         let (mut failures, before): (Vec<(&Run, String)>, _) = (Vec::new(), sets.len());
         for run in &runs {
@@ -99,6 +95,15 @@ struct Run {
 }
 
 impl Run {
+    fn all(
+        reader: &mut Reader<'_>,
+        chart: &Chart,
+        installed: &[(Release, FileId)],
+    ) -> Result<Vec<Run>, String> {
+        let releases = releases::of(reader, chart, installed);
+        releases.into_iter().map(|release| Run::new(reader, chart, release)).collect()
+    }
+
     fn new(reader: &mut Reader<'_>, chart: &Chart, release: Release) -> Result<Run, String> {
         let values = release.values.iter().map(|name| open(reader, name)).collect::<Result<_, _>>()?;
         let own = || values::read(reader, chart.file).str("name").to_ascii_lowercase().replace('_', "-");
@@ -114,112 +119,22 @@ impl Run {
     }
 }
 
-fn open(reader: &mut Reader<'_>, name: &str) -> Result<FileId, String> {
-    reader.open(name).map_err(|why| format!("{name} cannot be read: {why}"))
-}
-
-/// A chart with its dependencies.
-#[derive(Default)]
-struct Package {
-    /// By their paths in the copy.
-    files: BTreeMap<String, FileId>,
-    /// The folder in the copy for the chart itself and each unpacked dependency, by the keys that lead to its values.
-    charts: BTreeMap<Vec<String>, String>,
-    has_archives: bool,
-    /// How often each release is rendered: twice if it may have random values.
-    draws: usize,
-}
-
 impl Package {
-    /// Adds the chart in `folder` as `place`. `listed` has the files that discovery has seen so far.
-    fn add(
-        &mut self,
-        reader: &mut Reader<'_>,
-        listed: &mut Vec<String>,
-        folder: &str,
-        place: &str,
-        keys: &[String],
-    ) -> Result<(), String> {
-        // Git often ignores the dependencies, and a chart may be outside of the roots.
-        for wanted in [folder, &path::child(folder, "charts")] {
-            if listed.is_empty() {
-                *listed = reader.files.listed(&|_| true);
-            }
-            if path::all_below(listed, wanted).next().is_none()
-                && reader.files.kind(wanted) == Kind::Directory
-            {
-                reader.files.discover(wanted);
-                *listed = reader.files.listed(&|_| true);
-            }
-        }
-        for name in path::all_below(listed, folder) {
-            let below = name.get(folder.len()..).unwrap_or(name).trim_start_matches('/');
-            match open(reader, name) {
-                Ok(file) => self.take(reader, path::child(place, below), file)?,
-                Err(why) if below.starts_with("templates/") || below == "values.yaml" => return Err(why),
-                Err(_) => {}
-            }
-        }
-        self.charts.insert(keys.to_vec(), place.to_owned());
-        let own = self.document(reader, place, "Chart.yaml");
-        for dependency in own.items("dependencies").iter().filter(|_| keys.len() < MAX_DEPTH) {
-            let name = path::file_name(dependency.str("name"));
-            let key = Some(dependency.str("alias")).filter(|alias| !alias.is_empty()).unwrap_or(name);
-            let (inner, keys) = (format!("{place}/charts/{name}"), [keys, &[key.to_owned()]].concat());
-            let is_here =
-                self.files.range(inner.clone()..).next().is_some_and(|(first, _)| first.starts_with(&inner));
-            // `helm dependency build` would only pack a local one.
-            let source = match dependency.str("repository").strip_prefix("file://") {
-                Some(local) if !is_here => path::join(folder, local),
-                _ => path::join(folder, &format!("charts/{name}")),
-            };
-            if !matches!(name, "" | "." | "..")
-                && reader.files.kind(&path::child(&source, "Chart.yaml")) == Kind::File
-            {
-                self.add(reader, listed, &source, &inner, &keys)?;
-            }
-        }
-        Ok(())
-    }
-
-    fn take(&mut self, reader: &Reader<'_>, place: String, file: FileId) -> Result<(), String> {
-        if path::file_name(&place).eq_ignore_ascii_case("values.schema.json")
-            && !is_self_contained(reader.sources.file(file).bytes())
-        {
-            return Err(format!(
-                "{} may refer to another schema, which Helm would download",
-                reader.sources.name(file)
-            ));
-        }
-        self.has_archives |= place.ends_with(".tgz");
-        let is_random =
-            self.has_archives || !place.ends_with(".md") && reader.mentions(file, &random::FUNCTIONS);
-        self.draws = self.draws.max(1 + usize::from(is_random));
-        self.files.insert(place, file);
-        Ok(())
-    }
-
-    fn document(&self, reader: &Reader<'_>, folder: &str, name: &str) -> Value {
-        self.files.get(&path::child(folder, name)).map_or(Value::Missing, |file| values::read(reader, *file))
-    }
-
-    fn jobs(&self, reader: &Reader<'_>, run: &Run) -> Vec<Job> {
+    /// `draw` counts the times that this release was rendered before.
+    fn job(&self, sources: &Sources, run: &Run, draw: usize) -> Job {
         let values: Vec<String> =
             (1..=run.values.len()).map(|number| format!("values-{number}.yaml")).collect();
         let files = self.files.iter().chain(values.iter().zip(&run.values));
-        let files: BTreeMap<_, _> =
-            files.map(|(place, file)| (place.clone(), copy::bytes(&reader.sources, *file))).collect();
-        let namespace = run.release.namespace.as_deref().unwrap_or(NAMESPACE).to_owned();
+        let files = files.map(|(place, file)| (place.clone(), copy::bytes(sources, *file))).collect();
+
         let call = Call::Helm {
             chart: FOLDER.to_owned(),
             name: run.name.clone(),
-            namespace,
+            namespace: run.release.namespace.as_deref().unwrap_or(NAMESPACE).to_owned(),
             values,
             skips_schemas: self.has_archives,
         };
-        (0..self.draws)
-            .map(|draw| Job { call: call.clone(), files: files.clone(), is_repeat: draw > 0 })
-            .collect()
+        Job { call, files, is_repeat: draw > 0 }
     }
 
     /// The template in the line `# Source: a/charts/b/templates/c.yaml`, with the keys of its chart. `None` if it is in an archive.
@@ -355,34 +270,4 @@ impl Package {
         };
         self.values(reader, run, &[]).texts_with("-0.").find(is_other).map(Text::span)
     }
-}
-
-/// Does a schema only refer to its own parts, and to a known draft?
-fn is_self_contained(schema: &[u8]) -> bool {
-    use serde_json::Value as Json;
-    let Ok(root) = serde_json::from_slice::<Json>(schema) else { return false };
-    let mut open = vec![("", &root)];
-    while let Some((key, value)) = open.pop() {
-        match (key, value) {
-            (_, Json::Object(all)) => open.extend(all.iter().map(|(key, value)| (key.as_str(), value))),
-            (_, Json::Array(all)) => open.extend(all.iter().map(|value| ("", value))),
-            ("$ref" | "$dynamicRef" | "$recursiveRef", Json::String(target)) if !target.starts_with('#') => {
-                return false;
-            }
-            ("$schema", Json::String(address)) => {
-                let path = address
-                    .strip_prefix("http://")
-                    .or(address.strip_prefix("https://"))
-                    .and_then(|rest| rest.strip_prefix("json-schema.org/"));
-                if !path
-                    .and_then(|path| path.trim_end_matches('#').strip_suffix("schema"))
-                    .is_some_and(|draft| DRAFTS.contains(&draft))
-                {
-                    return false;
-                }
-            }
-            _ => {}
-        }
-    }
-    true
 }

@@ -4,6 +4,14 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 
+pub(super) const MIB: usize = 1 << 20;
+
+/// A chart or an overlay may be this large.
+const LARGEST: usize = 100 * MIB;
+
+/// The folder of the copy that has the user's files.
+const ROOT: &str = "files";
+
 /// A copy of some files in one folder, in which they keep their relative paths.
 pub(super) struct Layout {
     /// How many folders the highest file is above the working directory.
@@ -17,7 +25,9 @@ impl Layout {
 
     /// The path of a file or folder in the copy.
     pub(super) fn place(&self, name: &str) -> String {
-        let parts = name.split('/').filter(|part| *part != "..").map(|part| part.trim_end_matches(':'));
+        // A colon would name a drive on Windows.
+        let name_in_copy = name.replace(':', "_");
+        let parts = name_in_copy.split('/').filter(|part| *part != "..");
         let above = std::iter::repeat_n("_", self.height.saturating_sub(height(name)));
         path::normalise(&Vec::from_iter([ROOT].into_iter().chain(above).chain(parts)).join("/"))
     }
@@ -27,8 +37,37 @@ impl Layout {
     }
 }
 
-/// The folder of the copy that has the user's files.
-const ROOT: &str = "files";
+/// The path from a folder to a file or folder, in any copy that has both. It starts with a dot, so no tool takes it for an address.
+pub(super) fn way(from: &str, to: &str) -> String {
+    let layout = Layout::of([from, to].into_iter());
+    let place = |name| format!("/{}", layout.place(name));
+    format!("./{}", path::relative(&place(to), &place(from)))
+}
+
+/// The name of a folder in a message.
+pub(super) fn shown(folder: &str) -> &str {
+    if folder.is_empty() { "this folder" } else { folder }
+}
+
+/// How large a chart or an overlay is so far. A file counts as often as it is included.
+#[derive(Default)]
+pub(super) struct Size(usize);
+
+impl Size {
+    /// Fails if the limit is met.
+    pub(super) fn add(&mut self, bytes: &[u8]) -> Result<(), String> {
+        self.0 += weight(bytes);
+        if self.0 > LARGEST {
+            return Err(format!("with all that it includes, it is larger than {} MiB", LARGEST / MIB));
+        }
+        Ok(())
+    }
+}
+
+/// What a file takes on a disk. Even an empty one takes time to copy.
+pub(super) fn weight(bytes: &[u8]) -> usize {
+    bytes.len().max(4096)
+}
 
 fn height(name: &str) -> usize {
     name.split('/').take_while(|part| *part == "..").count()

@@ -5,7 +5,12 @@
 
 mod chart;
 mod copy;
+mod jobs;
 mod overlay;
+mod overlay_copy;
+mod overlay_fields;
+mod package;
+mod plain_yaml;
 mod random;
 mod releases;
 mod template;
@@ -42,8 +47,9 @@ pub(super) fn all(
 ) -> Rendered {
     let mut rendered = Rendered::default();
     let Some(renderer) = reader.options.renderer else { return rendered };
-    let overlays = overlay::render(reader, renderer, objects, &mut rendered);
-    let releases = chart::render(reader, renderer, charts, candidates, &mut rendered);
+    let mut tools = jobs::Tools::new(renderer);
+    let overlays = overlay::render(reader, &mut tools, objects, &mut rendered);
+    let releases = chart::render(reader, &mut tools, charts, candidates, &mut rendered);
     for made in overlays.into_iter().chain(releases) {
         for input in made.inputs.iter().filter(|input| rendered.inputs.insert(**input)) {
             reader.log.note(reader.sources.name(*input), true, "rendered");

@@ -299,7 +299,7 @@ fn generated(
 }
 
 /// The documents of a patch that is written out, with their places in its file.
-fn embedded(outer: &Text) -> Vec<Value> {
+pub(super) fn embedded(outer: &Text) -> Vec<Value> {
     fn moved(value: Value, outer: &Text) -> Value {
         let place = |span: Span| outer.slice().range(span.range()).span();
         let text = |inner: Text| {

@@ -1,5 +1,9 @@
 //! `--render` with the real Helm and Kustomize. Without them in `PATH`, the tests that need them are skipped.
 
+mod generated;
+#[cfg(target_os = "linux")]
+mod signals;
+
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -8,7 +12,16 @@ use super::view::{View, text};
 use super::{Complaints, Test, cli, docs, run, trial};
 use libtest_mimic::Trial;
 
-const WITHOUT_TOOLS: &[(&str, Test)] = &[("only the user switches it on", switch)];
+const TOOLS: [&str; 3] = ["helm", "kustomize", "kubectl"];
+
+const WITHOUT_TOOLS: &[(&str, Test)] = &[
+    ("only the user switches it on", switch),
+    ("dependencies have an end", endless_dependencies),
+    #[cfg(target_os = "linux")]
+    ("SIGINT leaves nothing behind", signals::interrupt),
+    #[cfg(target_os = "linux")]
+    ("SIGTERM leaves nothing behind", signals::terminate),
+];
 
 const WITH_TOOLS: &[(&str, Test)] = &[
     ("each values file is a deployment", values_files),
@@ -19,24 +32,27 @@ const WITH_TOOLS: &[(&str, Test)] = &[
     ("a failure is unread input without secrets", failures),
     ("each overlay is a deployment", overlays),
     ("nothing is downloaded", downloads),
+    ("generated overlays stay in the repository with kustomize", generated::with_kustomize),
+    ("generated overlays stay in the repository with kubectl", generated::with_kubectl),
+    ("unusual kustomizations are built or refused", odd_kustomizations),
     ("an earlier copy is rendered, too", before),
     ("a change counts for each deployment", changes),
 ];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let path = env::var_os("PATH").unwrap_or_default();
-    let has = |tool: &str| {
-        env::split_paths(&path)
-            .any(|folder| folder.join(format!("{tool}{}", env::consts::EXE_SUFFIX)).is_file())
-    };
     // CI sets this, so that it never skips them.
-    let is_skipped = !(has("helm") && has("kustomize")) && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
+    let is_required = env::var_os("KRAFTLINT_TEST_TOOLS").is_some();
+    let has_tools = TOOLS.iter().all(|tool| find(tool).is_some());
+
     let named = |(name, test): &(&str, Test)| trial(format!("render::{name}"), *test);
-    WITHOUT_TOOLS
-        .iter()
-        .map(named)
-        .chain(WITH_TOOLS.iter().map(|one| named(one).with_ignored_flag(is_skipped)))
-        .collect()
+    let with_tools = WITH_TOOLS.iter().map(|one| named(one).with_ignored_flag(!has_tools && !is_required));
+    WITHOUT_TOOLS.iter().map(named).chain(with_tools).collect()
+}
+
+fn find(tool: &str) -> Option<PathBuf> {
+    let name = format!("{tool}{}", env::consts::EXE_SUFFIX);
+    let folders = env::var_os("PATH").unwrap_or_default();
+    env::split_paths(&folders).map(|folder| folder.join(&name)).find(|program| program.is_file())
 }
 
 const TEMPLATE: &str = "templates/kafka.yaml";
@@ -287,4 +303,55 @@ fn changes(c: &mut Complaints) {
     let plan = output(&new, &["changes", "--before", old.to_str().unwrap()]);
     c.equal("verdicts", &2, &plan.matches("Verdict: manual steps first").count());
     c.lacks(&plan, &["Scale"]);
+}
+
+fn odd_kustomizations(c: &mut Complaints) {
+    let folder = kustomized("odd");
+    let said = |fields: &str| {
+        run::write(&folder, "dev/kustomization.yaml", format!("resources: [../base]\n{fields}"));
+        output(&folder, &["--hints", "--format", "concise"])
+    };
+
+    c.lacks(&said("namespace: dev\n---\n"), &["not rendered"]);
+    c.lacks(&said("<<: {namespace: dev, namePrefix: a-}\nnameSuffix: ''\n"), &["not rendered"]);
+    c.has(
+        &said("replicas: [{name: kafka, count: 1}]\ncommonAnnotations: {a: \"\u{e9}\u{1f600}\\N\"}\n"),
+        &["KL118"],
+    );
+    let prefix = "transformers:\n- |\n  apiVersion: builtin\n  kind: PrefixTransformer\n  metadata: {name: a}\n  \
+                  prefix: blue-\n  fieldSpecs: [{path: metadata/name}]\n";
+    c.lacks(&said(prefix), &["not rendered"]);
+    c.has(&output(&folder, &["show"]), &["dev/blue-kafka"]);
+    let patch = "patchesStrategicMerge:\n- '{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: kafka}, spec: {replicas: 1}}'\n";
+    c.has(&said(patch), &["KL118"]);
+
+    c.has(&said("<<: {resources: []}\n"), &["has a `<<` that overrides a key before it"]);
+    c.has(&said("patches: [{file: a.yaml}]\n"), &["has `file`, which may need"]);
+    c.has(&said("components: [.]\n"), &["dev includes itself"]);
+    let misplaced = said("secretGenerator: [{name: a, files: [password=tulipsinmay]}]\n");
+    c.has(&misplaced, &["names a file for a Secret, which does not exist"]);
+    c.lacks(&misplaced, &["tulipsinmay"]);
+}
+
+/// Neither needs Helm, since they are refused first.
+fn endless_dependencies(c: &mut Complaints) {
+    let folder = chart("endless");
+    let depend = |file: &str, name: &str, on: &str| {
+        let dependency =
+            |number| format!("- {{name: d{number}, version: 1.0.0, repository: 'file://{on}'}}\n");
+        let dependencies = String::from_iter((0..20).map(dependency));
+        run::write(
+            &folder,
+            file,
+            format!("apiVersion: v2\nname: {name}\nversion: 1.0.0\ndependencies:\n{dependencies}"),
+        );
+        output(&folder, &["--strict", "--format", "concise"])
+    };
+    c.has(&depend("Chart.yaml", "kafka", "."), &["lead back to it in a circle"]);
+
+    // Each of these includes the next one twenty times.
+    run::write(&folder, "c/large.txt", " ".repeat(1 << 20));
+    run::write(&folder, "c/Chart.yaml", "apiVersion: v2\nname: c\nversion: 1.0.0\n");
+    depend("b/Chart.yaml", "b", "../c");
+    c.has(&depend("Chart.yaml", "kafka", "b"), &["with all that it includes, it is larger than 100 MiB"]);
 }

@@ -1,0 +1,45 @@
+//! Lets SIGINT and SIGTERM wait until the tools of `--render` are ended and their folders are removed.
+
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::{Arc, LazyLock, Mutex, PoisonError};
+
+use signal_hook::consts::{SIGINT, SIGTERM};
+use signal_hook::{flag, low_level};
+
+struct Handlers {
+    /// Nothing needs to be cleaned up, so a signal ends the program at once.
+    is_idle: Arc<AtomicBool>,
+    /// The number of the signal that waits, or 0.
+    pending: Arc<AtomicUsize>,
+}
+
+/// They are only installed when a tool is needed.
+static HANDLERS: LazyLock<Handlers> = LazyLock::new(|| {
+    let handlers = Handlers { is_idle: Arc::new(AtomicBool::new(true)), pending: Arc::default() };
+    for signal in [SIGINT, SIGTERM] {
+        // Without a handler, the signal still ends the program.
+        if flag::register_conditional_default(signal, Arc::clone(&handlers.is_idle)).is_ok() {
+            _ = flag::register_usize(signal, Arc::clone(&handlers.pending), signal.unsigned_abs() as usize);
+        }
+    }
+    handlers
+});
+
+/// Does the `work`, which must return soon if a signal [`is_pending`]. That signal then ends the program.
+pub(super) fn postponed<T>(work: impl FnOnce() -> T) -> T {
+    static TURN: Mutex<()> = Mutex::new(());
+    let _turn = TURN.lock().unwrap_or_else(PoisonError::into_inner);
+
+    HANDLERS.is_idle.store(false, Ordering::SeqCst);
+    let result = work();
+    HANDLERS.is_idle.store(true, Ordering::SeqCst);
+
+    if let Ok(signal @ 1..) = i32::try_from(HANDLERS.pending.load(Ordering::SeqCst)) {
+        _ = low_level::emulate_default_handler(signal);
+    }
+    result
+}
+
+pub(super) fn is_pending() -> bool {
+    HANDLERS.pending.load(Ordering::SeqCst) != 0
+}

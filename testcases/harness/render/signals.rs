@@ -1,0 +1,67 @@
+//! The copy is private, and a signal ends the tool and removes the copy.
+
+use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::process::ExitStatusExt as _;
+use std::path::Path;
+use std::process::{Command, Stdio};
+use std::thread;
+use std::time::Duration;
+
+use crate::harness::{Complaints, cli, run};
+
+pub(super) fn interrupt(c: &mut Complaints) {
+    send("INT", 2, c);
+}
+
+pub(super) fn terminate(c: &mut Complaints) {
+    send("TERM", 15, c);
+}
+
+fn send(signal: &str, number: i32, c: &mut Complaints) {
+    let folder = cli::empty(&format!("render-{signal}-tool"));
+    let (temporary, note) = (folder.join("tmp"), folder.join("pid"));
+    fs::create_dir(&temporary).unwrap();
+    // Like the wrapper of a version manager, it starts the real program as its child.
+    run::write(
+        &folder,
+        "helm",
+        format!("#!/bin/sh\n/bin/sleep 100 &\necho $! >'{}'\nwait\n", note.display()),
+    );
+    fs::set_permissions(folder.join("helm"), fs::Permissions::from_mode(0o755)).unwrap();
+
+    let chart = super::chart(signal);
+    run::write(&chart, "kraftlint.toml", "[[release]]\nchart = '.'\n");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftlint"));
+    command.arg("--render").current_dir(chart).env("PATH", &folder).env("TMPDIR", &temporary);
+    let mut program = command.stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
+
+    let read_note = || fs::read_to_string(&note).unwrap_or_default();
+    c.check(comes_true(|| read_note().ends_with('\n')), || "the tool was not started".to_owned());
+    let modes = entries(&temporary).map(|copy| copy.metadata().unwrap().permissions().mode() & 0o777);
+    c.equal("the modes of the copies", &vec![0o700], &modes.collect());
+
+    Command::new("sh").arg("-c").arg(format!("kill -s {signal} {}", program.id())).status().unwrap();
+    c.equal("the signal that has ended it", &Some(number), &program.wait().unwrap().signal());
+    c.equal("copies that are left", &0, &entries(&temporary).count());
+    c.check(comes_true(|| !is_running(read_note().trim())), || "the tool still runs".to_owned());
+}
+
+fn entries(folder: &Path) -> impl Iterator<Item = fs::DirEntry> {
+    fs::read_dir(folder).unwrap().map(Result::unwrap)
+}
+
+/// A process that has ended has no command line, even if nobody has waited for it.
+fn is_running(pid: &str) -> bool {
+    fs::read(format!("/proc/{pid}/cmdline")).is_ok_and(|line| !line.is_empty())
+}
+
+fn comes_true(condition: impl Fn() -> bool) -> bool {
+    for _ in 0..2000 {
+        if condition() {
+            return true;
+        }
+        thread::sleep(Duration::from_millis(10));
+    }
+    false
+}
