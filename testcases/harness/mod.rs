@@ -38,6 +38,7 @@ mod seeded_faults;
 mod servers;
 #[cfg(target_os = "linux")]
 mod shell;
+mod starts;
 mod storage;
 mod storage_tool;
 mod subject;
@@ -77,6 +78,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(invariants::trials());
     let subjects = subject::all(&cases, &pages);
     trials.extend(order::trials(&subjects));
+    trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));
     trials.extend(fixes::trials(&subjects));
     trials.extend(schemas::trials(&subjects));

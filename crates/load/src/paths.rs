@@ -26,7 +26,8 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &Model) -> Paths {
 /// Checks the surroundings of every missing file that the projects and the nodes' mounts refer to.
 fn referred_to(reader: &mut Reader<'_>, model: &Model) -> HashMap<String, Absent> {
     let (files, created) = (reader.files, &model.scripts.created);
-    let mut looker = Looker { files, created, folders: HashMap::default() };
+    let (root, working_directory) = (reader.names.root, reader.options.compose.working_directory.as_str());
+    let mut looker = Looker { files, created, root, working_directory, folders: HashMap::default() };
     let mut absent = HashMap::default();
     for deployment in &model.deployments {
         for problem in &deployment.problems {
@@ -185,6 +186,9 @@ fn is_configuration(target: &str) -> bool {
 struct Looker<'f> {
     files: &'f dyn Files,
     created: &'f Created,
+    root: &'f str,
+    /// Absolute, or empty if it is not known.
+    working_directory: &'f str,
     /// The patterns of a folder's `.gitignore` (false for a negation), and whether it is the top of a
     /// repository.
     folders: HashMap<String, (Vec<(bool, Glob)>, bool)>,
@@ -192,26 +196,48 @@ struct Looker<'f> {
 
 impl Looker<'_> {
     fn look(&mut self, file: &str) -> Absent {
-        let (written, is_outside) = (self.created.has(file), file.starts_with("../") && self.folder("").1);
+        let (written, is_outside) = (self.created.has(file), self.is_outside(file));
         let mut absent = Absent { sample: self.sample(file), written, is_outside, ..Absent::default() };
-        let mut folder = path::parent(file).to_owned();
-        let mut decided = false;
-        loop {
-            let (patterns, top) = self.folder(&folder);
-            absent.repository |= *top || !patterns.is_empty();
-            let below = file.strip_prefix(folder.as_str()).unwrap_or(file).trim_start_matches('/');
-            if !decided
-                && let Some((ignored, _)) = patterns.iter().rev().find(|(_, glob)| glob.matches(below))
-            {
-                absent.ignored = *ignored;
-                decided = true;
-            }
-            let up = path::parent(&folder).len();
-            if up >= folder.len() || folder == "." || folder.starts_with("..") || *top {
-                return absent;
-            }
-            folder.truncate(up);
+
+        // The nearest pattern that matches decides.
+        let mut is_ignored = None;
+        let absolute = self.absolute(file);
+        for folder in self.up_to_top(path::parent(file)) {
+            let below =
+                absolute.strip_prefix(&self.absolute(&folder)).unwrap_or(file).trim_start_matches('/');
+            let (patterns, is_top) = self.folder(&folder);
+            absent.repository |= *is_top || !patterns.is_empty();
+            let last_match = patterns.iter().rev().find(|(_, glob)| glob.matches(below));
+            is_ignored = is_ignored.or(last_match.map(|(ignores, _)| *ignores));
         }
+        absent.ignored = is_ignored == Some(true);
+        absent
+    }
+
+    /// Is there a repository around the root, and the file is not in it?
+    fn is_outside(&mut self, file: &str) -> bool {
+        let Some(top) = self.up_to_top(self.root).pop() else { return false };
+        self.folder(&top).1 && !path::is_below(&self.absolute(file), &self.absolute(&top))
+    }
+
+    /// A folder and those above it, up to the top of its repository. That may be above the working directory, if this is known.
+    fn up_to_top(&mut self, folder: &str) -> Vec<String> {
+        let mut folders = Vec::new();
+        let mut folder = folder.to_owned();
+        loop {
+            let absolute = self.absolute(&folder);
+            let is_last = self.folder(&folder).1 || matches!(path::file_name(&absolute), "" | "..");
+            let above = path::join(&folder, "..");
+            folders.push(folder);
+            if is_last {
+                return folders;
+            }
+            folder = above;
+        }
+    }
+
+    fn absolute(&self, name: &str) -> String {
+        path::join(self.working_directory, name)
     }
 
     fn folder(&mut self, folder: &str) -> &(Vec<(bool, Glob)>, bool) {

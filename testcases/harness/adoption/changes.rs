@@ -20,6 +20,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("changes: before the first commit", first_commit),
     ("changes: with a mistake", mistakes),
     ("changes: another order of the inventory", reordered),
+    ("changes: a project in the working directory has its name", unnamed_project),
     ("changes: a role of two inventories", shared_role),
 ];
 
@@ -74,6 +75,22 @@ fn no_change(c: &mut Complaints) {
     let ran = run::run(&folder, &["changes"]);
     c.equal("exit code", &0, &ran.code);
     c.has(&ran.out, &["No change in 1 cluster with 4 nodes.", "Verdict: nothing to do"]);
+}
+
+fn unnamed_project(c: &mut Complaints) {
+    let case = case::root().join("testcases/KL952-data-directory-changed/volume-renamed");
+    let unnamed = |side: &str| {
+        fs::read_to_string(case.join(side).join("compose.yml")).unwrap().replace("name: orders\n", "")
+    };
+    let folder = empty("changes-shop");
+    git(&folder, &["init", "--quiet"]);
+    run::write(&folder, "compose.yml", unnamed("before"));
+    commit(&folder);
+    run::write(&folder, "compose.yml", unnamed("after"));
+
+    let ran = run::run(&folder, &["changes"]);
+    c.equal("exit code", &1, &ran.code);
+    c.has(&ran.out, &["KL952", "changes-shop_", "Verdict: manual steps first"]);
 }
 
 fn rolling(c: &mut Complaints) {

@@ -16,7 +16,23 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("ignore files guide discovery", ignore_files),
     ("links that lead in a circle", circle),
     ("--show-files", show_files),
+    ("the repository above the working directory counts", repository_above),
 ];
+
+/// The folders of the other tests are in this repository.
+fn repository_above(c: &mut Complaints) {
+    let top = tempfile::tempdir().unwrap();
+    let compose = "services:\n  kafka:\n    image: apache/kafka:4.0.0\n    env_file: kafka.env\n";
+    run::write(top.path(), "deploy/compose.yml", compose);
+    let said = || run::run(&top.path().join("deploy"), &["--isolated", "--hints", "--format", "concise"]).out;
+
+    // Without a repository, these files may be a copy that lacks the env file.
+    c.has(&said(), &["info[KL009]"]);
+    run::write(top.path(), ".git/HEAD", "");
+    c.has(&said(), &["error[KL009]"]);
+    run::write(top.path(), ".gitignore", "/deploy/*.env\n");
+    c.has(&said(), &["info[KL009]"]);
+}
 
 fn ignore_files(c: &mut Complaints) {
     let folder = cluster("ignore-files", "correct");

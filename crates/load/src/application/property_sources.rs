@@ -70,7 +70,8 @@ impl<'m> ContainerLogins<'m> {
         };
         let giving = model.processes().filter(|(at, process)| is_application(*at) && gives_login(process));
         let folder = |(at, process): (ProcessRef, _)| {
-            built_from(process, path::parent(&model.deployment_of(at)?.folder))
+            let own = model.deployment_of(at)?.folder.as_str();
+            built_from(process, if path::file_name(own) == ".." { own } else { path::parent(own) })
         };
         ContainerLogins(giving.filter_map(folder).collect())
     }

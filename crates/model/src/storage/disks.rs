@@ -30,6 +30,11 @@ pub enum Disk {
 }
 
 impl Disk {
+    fn key_in_unknown_project(&self) -> Option<&str> {
+        let Disk::Volume(name) = self else { return None };
+        name.strip_prefix(HOLE)?.strip_prefix('_').filter(|key| !key.contains(HOLE))
+    }
+
     /// A claim without a namespace is in whichever one it is applied to.
     fn may_be(&self, other: &Disk) -> bool {
         let (Disk::Claim(one), Disk::Claim(other)) = (self, other) else { return false };
@@ -76,8 +81,21 @@ impl DataDir<'_> {
         if self.inside == other.inside && self.disk.may_be(&other.disk) {
             return None;
         }
+        if self.is_elsewhere_in_any_project(other) {
+            return Some(false);
+        }
         (!is_open(self) && !is_open(other))
             .then(|| self.lasts() && beside(self).is_some_and(|own| Some(own) == beside(other)))
+    }
+
+    /// Are these other volumes, or other folders of one, whatever the unknown name of their project is?
+    fn is_elsewhere_in_any_project(&self, other: &DataDir<'_>) -> bool {
+        let (Some(own), Some(theirs)) =
+            (self.disk.key_in_unknown_project(), other.disk.key_in_unknown_project())
+        else {
+            return false;
+        };
+        own != theirs || self.inside != other.inside
     }
 
     /// Its path below its mount.

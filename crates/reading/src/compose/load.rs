@@ -47,8 +47,7 @@ pub(super) fn load(
     let unreadable = unreadable.map(|(path, reason)| Problem::Unreadable { asked: None, path, reason });
     problems.list.splice(0..0, unreadable);
     let mut variables = Variables::inside(Rc::clone(&given.variables));
-    let home = if view == View::Compose { options.working_directory.as_str() } else { "" };
-    let folder = path::join(home, &spec.folder);
+    let folder = path::join(&options.working_directory, &spec.folder);
     project_name(store, view, spec, &folder, &mut variables, &mut problems);
     let mut state = Loading::new(store, view, spec.folder.clone(), variables);
     state.problems = problems;

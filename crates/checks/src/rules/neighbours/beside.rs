@@ -37,8 +37,8 @@ pub(super) fn leads_to(cx: &OneCluster<'_>, neighbour: &Neighbour, link: &Link<'
 /// May a Spring application get this key from another place than its own settings: a profile, a container, a command or its code?
 pub(super) fn may_get_elsewhere(cx: &Context<'_>, application: &Neighbour, key: &str) -> bool {
     let (setup, wanted) = (cx.model.setup(cx.sources.name(application.anchor.file)), bare(key));
-    let mut others =
-        cx.model.neighbours.iter().filter(|n| n.program.name == SPRING && path::is_below(&n.folder, setup));
+    let is_in_setup = |other: &Neighbour| setup.is_empty() || path::is_below(&other.folder, setup);
+    let mut others = cx.model.neighbours.iter().filter(|n| n.program.name == SPRING && is_in_setup(n));
     others.any(|other| other.settings.iter().any(|s| bare(s.key()).ends_with(&wanted)))
         || cx.model.is_in_doubt(application, Aspect::Settings, key)
 }
