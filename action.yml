@@ -1,4 +1,4 @@
-# The GitHub Action. Its steps are dist/action/*, which dist/try-action tries.
+# The GitHub Action. Its steps are dist/action/*, which the tests `pipelines::` run; dist/try-action tries them with a release.
 name: kraftlint
 description: Check the Apache Kafka clusters (KRaft) that a repository configures
 branding:
@@ -18,7 +18,7 @@ inputs:
     description: "Lowest severity that makes the step fail: error, warning, info or never (default: the one in kraftlint.toml, or warning)"
     default: ""
   since:
-    description: "Branch or commit to compare with, such as that of github.base_ref. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page"
+    description: "Branch, tag or commit to compare with, such as that of github.base_ref or github.event.before. The step fetches it, reports what the change does to the running clusters and the new findings, and puts the plan on the run's summary page"
     default: ""
   render:
     description: "true: run the helm and kustomize of the runner on the charts and overlays that deploy Kafka"

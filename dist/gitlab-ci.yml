@@ -25,7 +25,7 @@ kraftlint:
       codequality: gl-code-quality-report.json
 
 # In a merge request: what the change does to the running clusters. The plan is in the log, and linked from the merge request.
-# To turn it on:
+# KRAFTLINT_ARGS may only have options that `kraftlint changes` has. To turn it on:
 #
 #   kraftlint-changes:
 #     extends: .kraftlint-changes
@@ -34,9 +34,11 @@ kraftlint:
   rules:
     - if: $CI_MERGE_REQUEST_DIFF_BASE_SHA
   script:
-    - git fetch --quiet --depth=1 origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - kraftlint changes --since FETCH_HEAD --format markdown $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS > kraftlint-plan.md || true
-    - kraftlint changes --since FETCH_HEAD $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS
+    - base="$CI_MERGE_REQUEST_DIFF_BASE_SHA"
+    # Fetching a commit that the clone has would cut its history off there.
+    - git cat-file -e "$base" || git fetch --quiet --depth=1 origin "$base"
+    - kraftlint changes --since "$base" --format markdown $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS > kraftlint-plan.md || true
+    - kraftlint changes --since "$base" $KRAFTLINT_ARGS -- $KRAFTLINT_PATHS
   artifacts:
     expose_as: kraftlint plan
     paths: [kraftlint-plan.md]

@@ -24,6 +24,8 @@ mod markers;
 mod order;
 mod page;
 mod pages;
+#[cfg(target_os = "linux")]
+mod pipelines;
 mod policies;
 pub(crate) mod progress;
 mod projects;
@@ -88,6 +90,8 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(writing::trials());
     trials.extend(cli::trials());
     trials.extend(library::trials());
+    #[cfg(target_os = "linux")]
+    trials.extend(pipelines::trials());
     trials.extend(policies::trials());
     trials.extend(unread::trials());
     trials.extend(render::trials());

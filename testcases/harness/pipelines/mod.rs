@@ -1,0 +1,113 @@
+//! The GitHub Action and the GitLab jobs, as their files have them, on small repositories and with the program that is already built.
+
+mod action;
+mod expression;
+mod gitlab;
+
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use libtest_mimic::Trial;
+use serde_yaml::Value;
+
+use super::run::{self, Ran};
+use super::{Test, case, cli, trial};
+
+pub(super) fn trials() -> Vec<Trial> {
+    let has_helm =
+        env::split_paths(&env::var_os("PATH").unwrap()).any(|folder| folder.join("helm").is_file());
+    let is_skipped = !has_helm && env::var_os("KRAFTLINT_TEST_TOOLS").is_none();
+    let named = |(name, test): &(&str, Test)| trial(format!("pipelines::{name}"), *test);
+
+    let mut trials: Vec<Trial> = action::TESTS.iter().chain(gitlab::TESTS).map(named).collect();
+    trials.extend(action::WITH_HELM.iter().map(|test| named(test).with_ignored_flag(is_skipped)));
+    trials
+}
+
+/// In place of a second build, `cargo install` links to the program.
+const CARGO: &str = r#"#!/bin/sh
+root="$CARGO_HOME"
+while [ $# -gt 0 ]; do
+    [ "$1" != --root ] || root="$2"
+    shift
+done
+mkdir -p "$root/bin" && ln -sf "$BUILT" "$root/bin/kraftlint"
+"#;
+
+/// A cluster with old findings. With [`NEW_VOLUME`], a node loses its data: KL952.
+const CLUSTER: &str = "examples/three-hosts";
+const NEW_VOLUME: &str = "sed -i s/data:/fresh:/ host1/compose.yml";
+
+/// A machine of a CI service, in a folder.
+struct Runner {
+    home: PathBuf,
+}
+
+impl Runner {
+    /// `origin` has `example` on `main`, with the tag `v1`, and the branch `change`, which has one more commit: what the script `change`
+    /// does. `clone` only has that commit.
+    fn new(name: &str, example: &str, change: &str) -> Runner {
+        let runner = Runner { home: cli::empty(&format!("pipeline-{}", name.replace(' ', "-"))) };
+        run::write(&runner.home, "bin/cargo", CARGO);
+        fs::set_permissions(runner.home.join("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
+        run::write(&runner.home, ".gitconfig", "[user]\nname = tester\nemail = tester@example.com\n");
+
+        let script = format!(
+            r#"cp -R "$EXAMPLE" origin
+            cd origin
+            git init --quiet --initial-branch main
+            git add --all
+            git commit --quiet --message before
+            git tag --annotate --message first v1
+            git checkout --quiet -b change
+            {change}
+            git commit --quiet --all --allow-empty --message after
+            git clone --quiet --depth=1 --no-tags "file://$PWD" ../clone"#
+        );
+        let ran = run::finish(runner.bash(".", &script).env("EXAMPLE", case::root().join(example)));
+        assert_eq!(ran.code, 0, "{}", ran.err);
+        runner
+    }
+
+    /// A script that stops at its first error, as on both services. It gets none of our variables, which may be those of a real runner.
+    fn bash(&self, folder: impl AsRef<Path>, script: &str) -> assert_cmd::Command {
+        let added = self.read("path");
+        let mut path: Vec<PathBuf> = added.lines().map(PathBuf::from).collect();
+        path.push(self.home.join("bin"));
+        // An installed kraftlint must not stand in for ours.
+        path.extend(
+            env::split_paths(&env::var_os("PATH").unwrap()).filter(|dir| !dir.join("kraftlint").exists()),
+        );
+
+        let mut command = assert_cmd::Command::new("bash");
+        command.args(["--noprofile", "--norc", "-eo", "pipefail", "-c", script]);
+        command.current_dir(self.home.join(folder)).env_clear();
+        command.env("PATH", env::join_paths(path).unwrap()).env("GIT_CONFIG_NOSYSTEM", "1");
+        command.env("HOME", &self.home).env("CARGO_HOME", &self.home);
+        command.env("BUILT", env!("CARGO_BIN_EXE_kraftlint"));
+        command
+    }
+
+    /// What a script that must succeed prints.
+    fn ask(&self, folder: &str, script: &str) -> String {
+        let Ran { out, err, code } = run::finish(&mut self.bash(folder, script));
+        assert_eq!(code, 0, "{script}: {err}");
+        out.trim().to_owned()
+    }
+
+    /// The text of a file, which is empty if there is no such file.
+    fn read(&self, file: &str) -> String {
+        fs::read_to_string(self.home.join(file)).unwrap_or_default()
+    }
+}
+
+fn definition(file: &str) -> Value {
+    serde_yaml::from_str(&fs::read_to_string(case::root().join(file)).unwrap()).unwrap()
+}
+
+/// The keys and values of a mapping of strings, which may be missing.
+fn pairs(mapping: &Value) -> impl Iterator<Item = (&str, &str)> {
+    let entries = mapping.as_mapping().into_iter().flatten();
+    entries.map(|(key, value)| (key.as_str().unwrap(), value.as_str().unwrap()))
+}
