@@ -9,13 +9,10 @@ use super::cli::empty;
 use super::{Complaints, run, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials: Vec<Trial> = STRANGE
-        .iter()
-        .enumerate()
-        .map(|(i, text)| {
-            trial(format!("harmless::{}", text.escape_default()), move |c| everywhere(i, text, c))
-        })
-        .collect();
+    let one = |(i, text): (usize, &'static &str)| {
+        trial(format!("harmless::{}", text.escape_default()), move |c| everywhere(i, text, c))
+    };
+    let mut trials = super::sample::of(STRANGE.iter().enumerate().map(one));
     trials.push(trial("harmless::a line break makes no command", wrapped));
     trials.push(trial("harmless::Markdown makes no link", links));
     trials

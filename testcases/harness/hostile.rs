@@ -204,8 +204,7 @@ fn unharmed(files: &MemoryFiles) -> bool {
 /// Runs with mutated folders. The random seed is fixed, so failures are reproducible.
 fn attack(files: &MemoryFiles, part: u8, complaints: &mut Complaints) {
     let cases = sample::size(CASES);
-    let config =
-        Config { cases, failure_persistence: None, max_shrink_iters: 200, ..Config::default() };
+    let config = Config { cases, failure_persistence: None, max_shrink_iters: 200, ..Config::default() };
     let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[part; 32]);
     let mut runner = TestRunner::new_with_rng(config, rng);
     let count = files.iter().count();

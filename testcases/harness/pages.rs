@@ -19,7 +19,8 @@ use super::{Complaints, docs, run, trial};
 
 pub(super) fn trials(pages: &[Page], cases: &[Case]) -> Vec<Trial> {
     let mut trials = Vec::new();
-    let folders: Arc<BTreeMap<String, bool>> = Arc::new(cases.iter().map(|c| (c.name.clone(), c.clean)).collect());
+    let folders: Arc<BTreeMap<String, bool>> =
+        Arc::new(cases.iter().map(|c| (c.name.clone(), c.clean)).collect());
     for page in pages {
         let (code, whole, folders) = (page.code().to_owned(), page.clone(), Arc::clone(&folders));
         trials.push(trial(format!("pages::{code}::form"), move |c| form(&whole, &folders, c)));

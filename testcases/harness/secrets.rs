@@ -347,6 +347,7 @@ pub(super) fn trials() -> Vec<Trial> {
     for (name, files) in PLACES {
         trials.push(trial(format!("secrets::{name}"), move |c| kept(name, files, c)));
     }
+    let mut trials = super::sample::of(trials);
     trials.push(trial("secrets::on the command line", on_the_command_line));
     trials
 }

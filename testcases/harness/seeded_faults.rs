@@ -45,7 +45,7 @@ pub(super) fn trials() -> Vec<Trial> {
         })
     };
     let forms = [FilesOnLocalhost, FilesInOneFolder, FolderPerHost, OneProject, HostNetwork, ProjectPerHost];
-    forms.into_iter().flat_map(|form| shapes.map(|shape| one(form, shape))).collect()
+    super::sample::of(forms.into_iter().flat_map(|form| shapes.map(|shape| one(form, shape))))
 }
 
 /// The host of a node, and its controller port. Its broker port is the next one.
