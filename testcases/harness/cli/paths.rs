@@ -22,7 +22,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 /// The folders of the other tests are in this repository.
 fn repository_above(c: &mut Complaints) {
     let top = tempfile::tempdir().unwrap();
-    let compose = "services:\n  kafka:\n    image: apache/kafka:4.0.0\n    env_file: kafka.env\n";
+    let compose = "services:\n  kafka:\n    image: apache/kafka:4.0.0\n    env_file: kafka.env\n    \
+                   environment: {KAFKA_NODE_ID: 1, KAFKA_PROCESS_ROLES: broker}\n";
     run::write(top.path(), "deploy/compose.yml", compose);
     let said = || run::run(&top.path().join("deploy"), &["--isolated", "--hints", "--format", "concise"]).out;
 
