@@ -1,4 +1,7 @@
 //! Fixes: what the files contain afterwards, and how they differ. It does not write anything: `cli` does.
+//!
+//! [`plan()`] chooses the fixes of a report that fit together, [`apply`] gives the new bytes of one file, and [`diff`]
+//! compares them with the old ones.
 
 pub use crate::output::diff::diff;
 pub use engine::fixes::{Plan, apply, plan, plan_for, with_line_ends_of};

@@ -5,6 +5,18 @@
 //! [`lint`] is the whole program. It reads through a [`source::Files`], the disk or a map in memory, and never fails: invalid input
 //! leads to findings. [`output`] writes its report in any format.
 //!
+//! | start with | for |
+//! |---|---|
+//! | [`source`], [`settings`] | the files to check, and the options |
+//! | [`report`], [`diagnostic`] | the findings, and the clusters that were found |
+//! | [`output`] | the formats of the command line |
+//! | [`fix`] | the contents of the files after their fixes |
+//! | [`upgrade`] | what another Kafka release would do with the same files |
+//! | [`pages`] | the explanation of each rule |
+//! | [`cli`] | the whole command line |
+//!
+//! The other modules are the parts that kraftlint is made of. They keep working, but new programs should not start with them.
+//!
 //! ```
 #![doc = include_str!("../examples/library.rs")]
 //! ```
@@ -22,6 +34,7 @@ pub mod pages;
 mod plan;
 pub mod upgrade;
 
-pub use engine::{diagnostic, image, script};
-pub use library::{cluster, kafka, lint, report, rules, settings};
-pub use reading::{compose, dotenv, interpolate, properties, source, text, yaml};
+pub use library::{
+    cluster, compose, diagnostic, dotenv, image, interpolate, kafka, lint, properties, report, rules, script,
+    settings, source, text, yaml,
+};

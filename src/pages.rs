@@ -1,8 +1,8 @@
-//! The prose of the rules' pages. It is here, and not with the checks, so that a change to it compiles little.
+//! The explanation of each rule, as Markdown. [`Code::meta`] has its name, summary and severity.
 
 use engine::diagnostic::Code;
 
-/// By code.
+/// By code. They are here, and not with the checks, so that a change to a page compiles little.
 const PAGES: &[&str] = include!(concat!(env!("OUT_DIR"), "/pages.rs"));
 
 /// The page of a rule without its front matter and title.

@@ -1,5 +1,5 @@
-//! What another Kafka release would do with the same files. Compares two runs of [`engine::lint`], one with the
-//! current releases and one with the other release, and lists the defaults that changed in between. The data
+//! What another Kafka release would do with the same files. [`compare`] runs [`lint`](crate::lint) twice, once with the
+//! current releases and once with the other release, and lists the defaults that changed in between. The data
 //! for `kraftlint upgrade`.
 //!
 //! The rules check the keys and values. The effect of a new default is in `rules/catalog/key-changes.tsv`.

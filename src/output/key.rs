@@ -7,6 +7,7 @@ use std::io;
 use super::text::{Audience, tame};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, capital, plain};
+use crate::library::former::output::ReportAndModel;
 use crate::pages;
 use engine::cluster::{KafkaSettings, Lookup, Model};
 use engine::diagnostic::code::META;
@@ -18,14 +19,15 @@ use engine::report::Report;
 use reading::source::Span;
 use reading::text::HOLE;
 
-/// Writes everything about `key`, which the user entered as `asked`.
+/// Writes everything about `key`, which the user entered as `asked`. `run` is the `&Report` of
+/// [`lint`](crate::lint), or `(&Report, &Model)`.
 ///
 /// # Errors
 /// If writing to `out` fails.
 pub fn write(
     key: &str,
     asked: &str,
-    (report, model): (&Report, &Model),
+    run: impl ReportAndModel,
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
@@ -64,7 +66,8 @@ pub fn write(
         }
         None => {}
     }
-    places(key, report, model, &page, &mut text);
+    let (report, model) = run.parts();
+    places(key, report, model.unwrap_or(&Model::default()), &page, &mut text);
     spoken_of(own, &page, &mut text);
     out.write_all(tame(&text, Audience::People).as_bytes())
 }

@@ -1,5 +1,7 @@
 //! From a [`Report`] to bytes for people and machines, one format a file.
 //!
+//! [`write()`] writes the findings in a [`Format`], and [`Options`] say how. The modules have the texts of the other commands.
+//!
 //! Nothing is judged here and nothing is read from the disk. Every text that stems from the input passes
 //! [`plain`], every output as a whole [`text::tame`]. Findings hold no secrets; those in source lines are masked here. Only
 //! `full` names the library that draws.
@@ -54,10 +56,10 @@ use reading::hash::HashSet;
 use reading::source::{File, FileId, Sources, Span};
 use text::is_control;
 
+pub use crate::diagnostic::mask;
 pub(crate) use changes::changes;
 pub use closing::closing;
 pub(crate) use closing::not_checked;
-pub use engine::diagnostic::mask;
 pub use json::show as show_json;
 pub use json::upgrade as upgrade_json;
 pub use statistics::statistics;

@@ -6,7 +6,8 @@ use std::io;
 
 use super::summary::noun;
 use super::wrap::wrap;
-use super::{BOLD, DIM, Options, RESET, page, paint};
+use super::{BOLD, DIM, RESET, page, paint};
+use crate::library::former::output::IntoOptions;
 use crate::pages;
 use engine::diagnostic::code::META;
 use engine::diagnostic::{Code, Safety};
@@ -52,11 +53,12 @@ pub fn json(out: &mut dyn io::Write) -> io::Result<()> {
     super::text::json(&rules.collect::<Vec<_>>(), true, out)
 }
 
-/// Writes the page of `code`.
+/// Writes the page of `code`. `options` is `&Options`, or only whether to use colours.
 ///
 /// # Errors
 /// If writing to `out` fails.
-pub fn explain(code: Code, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+pub fn explain(code: Code, options: impl IntoOptions, out: &mut dyn io::Write) -> io::Result<()> {
+    let options = &options.into_options();
     let meta = code.meta();
     let (on, bold, off) = if options.color { (paint(meta.severity), BOLD, RESET) } else { ("", "", "") };
     writeln!(out, "{bold}{} {}{off}", meta.id, meta.name)?;

@@ -61,8 +61,8 @@ pub(super) fn is_control(c: char) -> bool {
         )
 }
 
-/// Another name for [`Audience`].
-pub type Reader = Audience;
+// The name of earlier releases.
+pub use Audience as Reader;
 
 /// Who reads an output. It decides how the second mark of a command (`#` or `:`) is written, so that it is not a command.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use crate::diagnostic::{Code, Diagnostic, Severity};
 use knowledge::kafka::version::VersionSet;
 use model::file_note::FileNote;
-use model::{ClusterRef, Doubt, Table};
+use model::{ClusterRef, Doubt, Model, Table};
 use reading::source::{Sources, Span};
 
 /// The result of [`crate::lint`].
@@ -22,6 +22,8 @@ pub struct Report {
     pub suppressed: Suppressed,
     /// How each file was used, by path.
     pub files: Vec<FileNote>,
+    /// The model behind all this, from `kraftlint::lint`. The engine leaves it out, and returns it beside the report.
+    pub model: Option<Box<Model>>,
 }
 
 impl Report {

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use crate::diagnostic::code::META;
 use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::former::FindingOrCode;
 use crate::path_base::PathBase;
 use crate::policy::Policy;
 use knowledge::image::Family;
@@ -95,7 +96,7 @@ impl Settings {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Pattern {
     text: String,
-    codes: Vec<Code>,
+    pub(crate) codes: Vec<Code>,
     /// A longer pattern is more specific: `KL101` takes precedence over `KL1`.
     weight: usize,
 }
@@ -187,9 +188,9 @@ pub struct Ignore {
 }
 
 impl Ignore {
-    /// True if `finding` is ignored for the file or node called `name`.
-    pub fn covers(&self, finding: &Diagnostic, name: &str) -> bool {
-        self.rules.iter().any(|r| r.covers(finding)) && self.glob.matches(name)
+    /// True if `finding`, a `&Diagnostic` or a [`Code`], is ignored for the file or node called `name`.
+    pub fn covers(&self, finding: impl FindingOrCode, name: &str) -> bool {
+        self.rules.iter().any(|r| finding.matches(r)) && self.glob.matches(name)
     }
 }
 

@@ -15,6 +15,7 @@ pub mod effective;
 mod entry;
 pub mod file_note;
 pub mod folders;
+pub mod former;
 mod host;
 mod in_doubt;
 mod instance;

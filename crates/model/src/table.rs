@@ -4,6 +4,8 @@ use std::fmt;
 use std::marker::PhantomData;
 use std::ops::{Deref, DerefMut, Index};
 
+use crate::former::IntoRef;
+
 /// A reference to a row of a [`Table`].
 pub trait Ref: Copy {
     /// The reference to the row at this position.
@@ -63,13 +65,13 @@ pub struct Table<R, T> {
 
 impl<R: Ref, T> Table<R, T> {
     /// The row of `at`.
-    pub fn get(&self, at: R) -> Option<&T> {
-        self.rows.get(at.position())
+    pub fn get(&self, at: impl IntoRef<R>) -> Option<&T> {
+        self.rows.get(at.into_ref().position())
     }
 
     /// The same, to change it.
-    pub fn get_mut(&mut self, at: R) -> Option<&mut T> {
-        self.rows.get_mut(at.position())
+    pub fn get_mut(&mut self, at: impl IntoRef<R>) -> Option<&mut T> {
+        self.rows.get_mut(at.into_ref().position())
     }
 
     /// Adds a row.

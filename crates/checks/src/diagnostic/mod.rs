@@ -17,6 +17,7 @@ use crate::path_base::PathBase;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
 use model::ClusterRef;
+use model::former::IntoRef;
 use reading::hash::HashSet;
 use reading::source::{FileId, Sources, Span, path};
 use reading::text::{Slice, Text};
@@ -308,8 +309,8 @@ impl Diagnostic {
 
     /// Sets the cluster.
     #[must_use]
-    pub fn cluster(mut self, cluster: ClusterRef) -> Diagnostic {
-        self.cluster = Some(cluster);
+    pub fn cluster(mut self, cluster: impl IntoRef<ClusterRef>) -> Diagnostic {
+        self.cluster = Some(cluster.into_ref());
         self
     }
 

@@ -211,6 +211,7 @@ pub fn examine_since(before: Option<&Revision>, loaded: Loaded, settings: &Setti
         diagnostics: found,
         suppressed: Suppressed { by_comments: suppressed.len(), ..Suppressed::default() },
         files: notes,
+        model: None,
     };
     let accepted = suppressed.into_iter().filter(|d| d.code.is_about_change()).collect();
     Revision { report, model, clusters: groups, health, accepted, comments }

@@ -39,7 +39,7 @@ pub(super) const NATIVE: Facts = Facts {
 };
 
 /// The cluster id that `configureDefaults` gives to every container without one.
-const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
+pub(super) const CLUSTER_ID: &str = "5L6g3nShT-eMCtK--X86sw";
 
 fn start(s: &mut Start<'_>) {
     // A blank file is treated as missing.
@@ -100,7 +100,7 @@ fn has_two_dots(key: &str) -> bool {
 
 /// The file that the image uses if neither variables nor mounted files configure it: `config/kraft/server.properties` in 3.7 to
 /// 3.9, `docker/server.properties` since 4.0.
-fn default_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
+pub(super) fn default_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
     let four = versions.within(VersionSet::since((4, 0, 0)));
     let nine = versions.within(VersionSet::minor(3, 9));
     let mut file = vec![

@@ -42,7 +42,7 @@ pub(super) const KAFKA: Facts = Facts {
 };
 
 /// The mechanisms that `kafka-env.sh` enables.
-const MECHANISMS: &str = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512";
+pub(super) const MECHANISMS: &str = "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512";
 
 fn start(s: &mut Start<'_>) {
     cluster_id(s);
@@ -129,7 +129,7 @@ fn bootstrap(s: &mut Start<'_>) {
 
 /// The settings of Kafka's sample file that the scripts keep (`kafka_server_unify_conf` removes those that differ between nodes). They
 /// are written before the properties from the environment, which override them.
-fn kept_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
+pub(super) fn kept_file(versions: VersionSet) -> Vec<(&'static str, &'static str)> {
     let mut file = vec![("log.dirs", "/bitnami/kafka/data")];
     // In the ZooKeeper-mode samples, the segment size is in a comment.
     file.extend(SAMPLE.iter().filter(|(key, _)| *key != "log.segment.bytes"));
@@ -220,13 +220,20 @@ const ALIASES: [(&str, &str); 37] = [
 /// The properties that the scripts add for listeners with TLS and SASL, and that no variable is named after. Variables that become
 /// properties by their names override these (`kafka_initialize`, `kafka_configure_ssl`, `kafka_configure_server_jaas`).
 fn listener_properties(s: &Start<'_>) -> Vec<(String, Text)> {
-    let anchor = s.anchor;
     // By the name without `KAFKA_`. An alias comes first.
     let get = |name: &str| {
         let plain = name.strip_prefix("CFG_").map(|name| format!("KAFKA_{name}"));
         let aliased = plain.filter(|p| property(p, s.versions).is_some());
         aliased.and_then(|p| s.get(&p)).or_else(|| s.get(&format!("KAFKA_{name}")))
     };
+    security_properties(s.anchor, get)
+}
+
+/// The same, for the variables that `get` gives by their names without `KAFKA_`.
+pub(super) fn security_properties<'t>(
+    anchor: Span,
+    get: impl Fn(&str) -> Option<&'t Text>,
+) -> Vec<(String, Text)> {
     let filled = |name: &str| get(name).filter(|v| !v.as_str().is_empty());
     let or =
         |name: &str, default: &str| filled(name).cloned().unwrap_or_else(|| Text::decoded(default, anchor));
@@ -308,7 +315,7 @@ fn stores<'t>(
     }
 }
 
-const DEMANDS: [Demand; 6] = [
+pub(super) const DEMANDS: [Demand; 6] = [
     Demand {
         from: (3, 5, 1),
         until: (4, 0, 0),

@@ -28,12 +28,7 @@ pub(super) const KAFKA: Facts = Facts {
     property,
     variable: escaped,
     demands: &[&DEMANDS, &SECRETS],
-    refused: &[
-        ("KAFKA_ADVERTISED_PORT", "advertised.port"),
-        ("KAFKA_ADVERTISED_HOST", "advertised.host"),
-        ("KAFKA_HOST", "host"),
-        ("KAFKA_PORT", "port"),
-    ],
+    refused: &REFUSED,
     refuses_advertised_on_controller: || VersionSet::since((3, 4, 0)),
     ..Facts::NONE
 };
@@ -62,13 +57,13 @@ pub(super) const LOCAL: Facts = Facts {
     ..KAFKA
 };
 
-const DATA: (&str, &str) = ("KAFKA_LOG_DIRS", "/var/lib/kafka/data");
+pub(super) const DATA: (&str, &str) = ("KAFKA_LOG_DIRS", "/var/lib/kafka/data");
 
 /// The cluster id that confluent-local gives to every container without one.
-const CLUSTER_ID_OF_LOCAL: &str = "4L6g3nShT-eMCtK--X86sw";
+pub(super) const CLUSTER_ID_OF_LOCAL: &str = "4L6g3nShT-eMCtK--X86sw";
 
 /// From `configureDefaults` of confluent-local, without those of the REST proxy.
-const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
+pub(super) const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
     ("KAFKA_NODE_ID", "1"),
     (
         "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
@@ -88,6 +83,14 @@ const DEFAULTS_OF_LOCAL: [(&str, &str); 13] = [
     ("KAFKA_TRANSACTION_STATE_LOG_MIN_ISR", "1"),
     ("KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR", "1"),
     ("KAFKA_LOG_DIRS", "/tmp/kraft-combined-logs"),
+];
+
+/// Variables at which the entrypoint stops, with the names that it uses for them.
+pub(super) const REFUSED: [(&str, &str); 4] = [
+    ("KAFKA_ADVERTISED_PORT", "advertised.port"),
+    ("KAFKA_ADVERTISED_HOST", "advertised.host"),
+    ("KAFKA_HOST", "host"),
+    ("KAFKA_PORT", "port"),
 ];
 
 fn start(s: &mut Start<'_>) {
@@ -167,10 +170,13 @@ fn advertises_tls(s: &Start<'_>) -> bool {
 }
 
 fn write(s: &mut Start<'_>, property: fn(&str, VersionSet) -> Option<String>) {
-    // The Go templates of 8.1 and later.
-    let is_spaced = s.versions.within(VersionSet::since((4, 1, 0)));
-    s.write(if is_spaced { Writer::SpacedLines } else { Writer::Lines }, property);
+    s.write(if has_spaced_lines(s.versions) { Writer::SpacedLines } else { Writer::Lines }, property);
     s.note_more_variables();
+}
+
+/// The Go templates of 8.1 and later write a blank line after each property.
+pub(super) fn has_spaced_lines(versions: VersionSet) -> bool {
+    versions.within(VersionSet::since((4, 1, 0)))
 }
 
 fn property(name: &str, versions: VersionSet) -> Option<String> {
@@ -241,7 +247,7 @@ fn unescaped(rest: &str, go: bool) -> String {
     dotted.replace("___", "-").replace("__", "_")
 }
 
-const DEMANDS: [Demand; 4] = [
+pub(super) const DEMANDS: [Demand; 4] = [
     Demand {
         from: (4, 0, 0),
         until: EVER,

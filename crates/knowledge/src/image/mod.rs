@@ -14,6 +14,7 @@ pub mod dockerfile;
 mod environment;
 mod facts;
 mod file_only;
+pub mod former;
 mod recognise;
 pub mod reference;
 pub mod scripts;

@@ -177,8 +177,9 @@ pub fn of<'m>(model: &'m Model, cluster: &'m Cluster) -> Vec<Connection<'m>> {
 pub fn of_setting<'m>(
     model: &'m Model,
     cluster: &'m Cluster,
-    BootstrapRef { client, setting }: BootstrapRef,
+    at: impl Into<BootstrapRef>,
 ) -> impl Iterator<Item = Connection<'m>> {
+    let BootstrapRef { client, setting } = at.into();
     let found = model.clients.get(client).and_then(|client| Some((client, client.bootstrap.get(setting)?)));
     found.into_iter().flat_map(move |(client, (key, value))| {
         let from =

@@ -61,6 +61,8 @@ mod scalar;
 mod schema;
 mod values;
 
+pub mod former;
+
 #[cfg(test)]
 mod tests;
 

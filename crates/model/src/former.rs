@@ -1,0 +1,71 @@
+//! What only programs for earlier releases need.
+
+use crate::{AdvertisedListener, BootstrapRef, DeploymentRef, Model, Node, Pod, ProcessRef, Ref, Tool};
+use reading::text::Text;
+
+/// A reference to a row, or its position.
+pub trait IntoRef<R> {
+    /// The reference.
+    fn into_ref(self) -> R;
+}
+
+impl<R: Ref> IntoRef<R> for R {
+    fn into_ref(self) -> R {
+        self
+    }
+}
+
+impl<R: Ref> IntoRef<R> for usize {
+    fn into_ref(self) -> R {
+        R::of(self)
+    }
+}
+
+impl From<(usize, usize)> for BootstrapRef {
+    fn from((client, setting): (usize, usize)) -> BootstrapRef {
+        BootstrapRef { client, setting }
+    }
+}
+
+impl Node {
+    /// The former name of [`Node::is_complete`].
+    pub fn is_whole(&self) -> bool {
+        self.is_complete()
+    }
+
+    /// The former name of [`Node::advertised_listeners`].
+    pub fn told(&self) -> Vec<AdvertisedListener<'_>> {
+        self.advertised_listeners()
+    }
+}
+
+impl Model {
+    /// The former name of [`Model::joins_other_deployments`].
+    pub fn joins_other_projects(&self, at: ProcessRef) -> bool {
+        self.joins_other_deployments(at)
+    }
+
+    /// The former name of [`Model::process_named`].
+    pub fn service_named(&self, deployment: DeploymentRef, name: &str) -> Option<ProcessRef> {
+        self.process_named(deployment, name)
+    }
+
+    /// The former name of [`Model::process_at`].
+    pub fn service_at(&self, deployment: DeploymentRef, host: &str) -> Option<ProcessRef> {
+        self.process_at(deployment, host)
+    }
+}
+
+impl Pod {
+    /// The former name of [`Pod::tcp_probe_ports`].
+    pub fn knocks(&self) -> impl Iterator<Item = &Text> {
+        self.tcp_probe_ports()
+    }
+}
+
+impl Tool {
+    /// The former name of [`Tool::process`].
+    pub fn service(&self) -> Option<ProcessRef> {
+        self.process()
+    }
+}

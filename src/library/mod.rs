@@ -1,0 +1,32 @@
+//! The border of the library: what other programs get from the inner packages, item by item.
+//!
+//! There are no globs and no whole modules here, so that nothing becomes public by accident. Our own code imports
+//! from the inner packages.
+
+pub mod cluster;
+pub mod compose;
+pub mod diagnostic;
+pub mod dotenv;
+pub(crate) mod former;
+pub mod image;
+pub mod interpolate;
+pub mod kafka;
+pub mod properties;
+pub mod report;
+pub mod rules;
+pub mod script;
+pub mod settings;
+pub mod source;
+pub mod text;
+pub mod yaml;
+
+use report::Report;
+use settings::Settings;
+use source::Files;
+
+/// Checks everything below `roots`, which are files or folders, and returns the findings.
+///
+/// It reads only through `files`, prints nothing and never fails: invalid input leads to findings.
+pub fn lint(files: &dyn Files, roots: &[String], settings: &Settings) -> Report {
+    former::with_model(engine::lint(files, roots, &former::current(settings)))
+}
