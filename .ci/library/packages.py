@@ -17,6 +17,11 @@ def tagged(value: Json) -> tuple[str, Json]:
     return tag, content
 
 
+def key_of(summary: Json) -> tuple[str, ...]:
+    """What all packages call an item: its kind, and the path of its definition."""
+    return (summary["kind"], *summary["path"])
+
+
 @dataclass(frozen=True)
 class Item:
     package: "Package"
@@ -58,7 +63,7 @@ class Package:
 
         for id, summary in self.json["paths"].items():
             if summary["crate_id"] == 0 and id in self.json["index"]:
-                definitions[summary["kind"], *summary["path"]] = Item(self, int(id))
+                definitions[key_of(summary)] = Item(self, int(id))
 
     def path(self, id: int) -> list[str]:
         """Where an item is defined, starting with its crate."""
@@ -67,7 +72,7 @@ class Package:
     def find(self, id: int) -> Item | None:
         """The item that this package calls `id`, if one of ours defines it."""
         summary = self.json["paths"][str(id)]
-        return self.definitions.get((summary["kind"], *summary["path"]))
+        return self.definitions.get(key_of(summary))
 
     def impls(self) -> Iterator[Item]:
         """Its impls, without those that follow from a blanket impl."""

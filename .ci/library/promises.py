@@ -19,7 +19,7 @@ def promises(packages: dict[str, Package], released: set[str]) -> set[str]:
     exported = list(exports(packages["kraftlint"].root))
     writer = Writer(packages, Names(exported, names_of_types(released)))
 
-    lines = set()
+    lines: set[str] = set()
     for path, item in exported:
         lines.update(writer.export(path, item))
     # This list grows while it is read.
