@@ -10,7 +10,7 @@ use super::{Failure, Outcome, note, print, read, stdin};
 use crate::key_names::one_key;
 use crate::output::{self, key, plain, rules};
 use engine::diagnostic::code::META;
-use engine::diagnostic::{Code, Severity};
+use engine::diagnostic::{Code, Severity, mask};
 use engine::image::{Family, variable};
 use engine::kafka::catalog;
 use engine::kafka::version::VersionSet;
@@ -145,7 +145,9 @@ fn one_rule(name: &str) -> Option<Code> {
 
 /// One line, with what was probably meant.
 fn unknown(name: &str) -> Failure {
-    let shown = plain(name);
+    // It may be a piece of a log, such as `password=…`.
+    let masked = mask::mask_message(name);
+    let shown = plain(&masked);
     // Rules are called like-this, keys like.this.
     if name.to_ascii_uppercase().starts_with("KL") || name.contains('-') && !name.contains('.') {
         return Failure(format!("there is no rule `{shown}`{}", super::nearest_rule(name)));

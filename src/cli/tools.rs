@@ -177,16 +177,38 @@ fn listen(stream: Option<impl Read + Send + 'static>) -> mpsc::Receiver<Vec<u8>>
 fn error(said: &str) -> String {
     let start =
         ["Error: ", "error: "].iter().find_map(|sign| said.split_once(sign)).map_or(said, |(_, rest)| rest);
-    let end =
-        ["\n\n", "{", "map[", "[]interface", "apiVersion:"].iter().filter_map(|sign| start.find(sign)).min();
-    let words =
-        Vec::from_iter(start.get(..end.unwrap_or(start.len())).unwrap_or("").split_whitespace()).join(" ");
+    let end = ["\n\n", "apiVersion:"].iter().filter_map(|sign| start.find(sign)).min();
+    let message = without_dumps(start.get(..end.unwrap_or(start.len())).unwrap_or(""));
+    let words = Vec::from_iter(message.split_whitespace()).join(" ");
     // Kustomize lists all folders on its way to the fault.
     let last = words.rsplit_once("accumulation of path '").and_then(|(_, rest)| rest.split_once("': "));
     last.map_or(words.as_str(), |(_, rest)| rest).to_owned()
 }
 
-/// A secret that is cut would not be recognised, so only whole words are kept.
+/// `message` without what is in braces, and without the configuration that Kustomize repeats. The reason often follows them.
+fn without_dumps(message: &str) -> String {
+    let message = match message.split_once(" with config: `") {
+        Some((before, dump)) => format!("{before}{}", dump.rsplit_once("\n`").map_or("", |(_, after)| after)),
+        None => message.to_owned(),
+    };
+
+    let message = message.replace("map[string]interface {}(nil): ", "");
+    let (mut kept, mut depth) = (String::new(), 0_usize);
+    let mut chars = message.chars().peekable();
+    while let Some(c) = chars.next() {
+        match c {
+            // `interface {}` is a type.
+            '{' if depth == 0 && chars.next_if_eq(&'}').is_some() => kept.push_str("{}"),
+            '{' => depth += 1,
+            '}' => depth = depth.saturating_sub(1),
+            _ if depth == 0 => kept.push(c),
+            _ => {}
+        }
+    }
+    kept
+}
+
+/// The start of a secret may look harmless, so only whole words are kept.
 fn shortened(message: &str) -> String {
     match message
         .char_indices()

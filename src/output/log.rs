@@ -5,9 +5,9 @@ use std::io;
 use super::text::{Audience, tamed};
 use super::wrap::wrap;
 use super::{BOLD, DIM, Options, RESET, Views, concise, count, plain};
-use engine::diagnostic::{Code, mask};
+use engine::diagnostic::Code;
 use engine::report::Report;
-use engine::rules::log::{KnownLine, without_colours};
+use engine::rules::log::{KnownLine, LogMask, without_colours};
 
 /// A long log has more lines than anybody wants to read about.
 const MOST_LINES: usize = 3;
@@ -26,12 +26,13 @@ pub fn write(
     options: &Options,
     out: &mut dyn io::Write,
 ) -> io::Result<()> {
+    let mask = LogMask::new(&report.sources);
     tamed(Audience::People, out, |out| {
         for (i, line) in known.iter().take(MOST_LINES).enumerate() {
             if i > 0 {
                 writeln!(out)?;
             }
-            quote(log, line, options, out)?;
+            quote(log, line, &mask, options, out)?;
             about(line, report, options, out)?;
         }
         match known.len().saturating_sub(MOST_LINES) {
@@ -42,14 +43,20 @@ pub fn write(
 }
 
 /// The line itself, and for an unknown error the exception below it.
-fn quote(log: &str, line: &KnownLine, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+fn quote(
+    log: &str,
+    line: &KnownLine,
+    mask: &LogMask,
+    options: &Options,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     let (bold, off) = if options.color { (BOLD, RESET) } else { ("", "") };
     let mut lines = log.lines().skip(line.number);
     let first = lines.next();
     let exception = lines.next().filter(|next| line.rules.is_empty() && next.contains("Exception: "));
     for text in first.into_iter().chain(exception) {
         let text = plain(&without_colours(text)).into_owned();
-        for part in wrap(&shortened(&mask::mask_message(text.trim())), options.width) {
+        for part in wrap(&shortened(&mask.shown(text.trim())), options.width) {
             writeln!(out, "{bold}{part}{off}")?;
         }
     }

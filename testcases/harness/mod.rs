@@ -26,6 +26,7 @@ mod page;
 mod pages;
 mod policies;
 mod projects;
+mod quoted_markers;
 mod recorded;
 mod render;
 mod rollouts;
@@ -81,6 +82,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(transformations::trials());
     trials.extend(secrets::trials());
     trials.extend(markers::trials());
+    trials.extend(quoted_markers::trials());
     trials.extend(harmless::trials());
     trials.extend(writing::trials());
     trials.extend(cli::trials());

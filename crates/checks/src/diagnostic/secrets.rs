@@ -64,23 +64,6 @@ impl<'s> Secrets<'s> {
         texts.fold(mask::value(key, value), |shown, secret| shown.replace(&*secret, mask::HIDDEN).into())
     }
 
-    /// The `message` of another program, which may quote any part of these files.
-    pub(crate) fn clean_quotes(&self, message: &str, files: &[FileId]) -> String {
-        let mut quoted = Vec::new();
-        for file in files {
-            for secret in self.touching(*file, 0..usize::MAX) {
-                let text = self.sources.file(*file).text(secret.clone());
-                // A program may cut a value at any of these signs.
-                let pieces = text.split(|c: char| c.is_whitespace() || "=:,;\"'".contains(c));
-                quoted.extend(
-                    pieces.filter(|piece| piece.len() > 2 && message.contains(piece)).map(str::to_owned),
-                );
-            }
-        }
-        quoted.sort_by_key(|secret| std::cmp::Reverse(secret.len()));
-        quoted.iter().fold(message.to_owned(), |message, secret| message.replace(secret, mask::HIDDEN))
-    }
-
     /// The secrets that a text about these places may quote.
     pub fn near(&self, places: impl IntoIterator<Item = Span>) -> Near {
         let mut near = Near::default();
@@ -203,7 +186,7 @@ impl Near {
                 return shown;
             }
             if secret.chars().count() >= TELLING {
-                return shown.replace(secret.as_str(), mask::HIDDEN).into();
+                return without(&shown, secret).into();
             }
             let mut text = shown.into_owned();
             for quote in ['`', '"', '\''] {
@@ -220,6 +203,23 @@ impl Near {
             && !self.whole.iter().any(|s| text.contains(s.as_str()))
             && !self.is_told_by(text, &[])
     }
+}
+
+/// `text` with stars for `secret`, but not inside of a longer word: the password `template` is not in `templates`.
+fn without(text: &str, secret: &str) -> String {
+    let is_word = secret.chars().all(char::is_lowercase);
+    let (mut shown, mut end) = (String::new(), 0);
+    for (start, _) in text.match_indices(secret) {
+        let (before, after) =
+            (text.get(..start).unwrap_or(""), text.get(start + secret.len()..).unwrap_or(""));
+        if is_word && (before.ends_with(char::is_lowercase) || after.starts_with(char::is_lowercase)) {
+            continue;
+        }
+        shown.push_str(before.get(end..).unwrap_or(""));
+        shown.push_str(mask::HIDDEN);
+        end = start + secret.len();
+    }
+    shown + text.get(end..).unwrap_or("")
 }
 
 /// Hides the secrets in the texts of `d`. Returns the original first key if that was part of a secret.
@@ -302,6 +302,12 @@ mod tests {
         assert_eq!(finding(text, "geheim", "`hush` and hush").0.message, "`********` and hush");
         let (d, _) = finding("A_PASSWORD: 0123\n", "0123", "0123 becomes 83");
         assert_eq!(d.message, Code::KL008.meta().summary);
+    }
+
+    #[test]
+    fn a_longer_word_is_not_the_secret() {
+        let (d, _) = finding("kafka --password template --x y\n", "--x", "template in templates");
+        assert_eq!(d.message, "******** in templates");
     }
 
     #[test]

@@ -2,11 +2,12 @@
 //!
 //! Text is shown only if it is known to be harmless (`harmless`, `unknown`), or if a finding is about it or the user asks for it. Even
 //! then, what is known to be secret is hidden (`lines`, `phrases`, `manifests`). Only keys and the form of the text decide, so this works
-//! for files that could not be parsed. For secrets that findings quote, see `secrets`.
+//! for files that could not be parsed. For secrets that findings quote, see `secrets`; for what other programs write, `message`.
 
 mod harmless;
 mod lines;
 mod manifests;
+pub(crate) mod message;
 mod phrases;
 mod unknown;
 
@@ -187,6 +188,7 @@ mod tests {
         for text in [
             "KAFKA_PASSWORD: not set",
             "password is missing",
+            "at '/sasl/password': got string",
             "use --password here",
             "`ssl.key.password` is set",
         ] {

@@ -63,7 +63,7 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
                 let next = byte(i + 1);
                 let apart = b == b'='
                     || !prose && (next == b' ' || matches!(next, b'"' | b'\'') || i + 1 == bytes.len())
-                    || quoted;
+                    || quoted && !(prose && ends_in_path(text, key, i));
                 let user =
                     b == b'=' && (key.starts_with("user_") && key.len() > 5 || key == "session" && !prose);
                 floor = i + 1;
@@ -140,6 +140,12 @@ pub(super) fn inside(text: &str, at: usize, prose: bool, out: &mut Vec<Range<usi
         }
         i += 1;
     }
+}
+
+/// Is `key`, which is in quotes before `end`, the last part of a path? Helm says `at '/sasl/password': got string`.
+fn ends_in_path(text: &str, key: &str, end: usize) -> bool {
+    let head = text.get(..end).unwrap_or("").trim_end_matches(['"', '\'']);
+    head.strip_suffix(key).is_some_and(|before| before.ends_with('/'))
 }
 
 fn is_secret_option(name: &str) -> bool {

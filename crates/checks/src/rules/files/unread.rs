@@ -1,6 +1,6 @@
 //! KL903 for whatever looks like a deployment and was not read, and KL002 for a manifest that does not parse.
 
-use crate::diagnostic::Secrets;
+use crate::diagnostic::mask::message;
 use crate::rules::prelude::*;
 use model::{Form, Unread};
 
@@ -53,7 +53,7 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Diagnostic {
                     "Fix that, or render it yourself: `helm template CHART -f VALUES | kraftlint -`.",
                 ),
             };
-            let reason = Secrets::new(cx.sources).clean_quotes(reason, inputs);
+            let reason = message::of_tool(reason, cx.sources, inputs);
             unread(key, &format!("this {what} was not rendered: {reason}"), help)
         }
         Form::Resource(kind) if kind == "KafkaNodePool" => unread(

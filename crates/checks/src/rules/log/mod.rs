@@ -9,6 +9,8 @@ mod signs;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
+#[doc(hidden)]
+pub use crate::diagnostic::mask::message::LogMask;
 use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
 pub use entries::without_colours;
 use entries::{Container, Level, seconds};
