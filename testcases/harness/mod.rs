@@ -29,6 +29,7 @@ mod pipelines;
 mod policies;
 pub(crate) mod progress;
 mod projects;
+mod quoted_markers;
 mod recorded;
 mod render;
 mod rollouts;
@@ -88,6 +89,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(transformations::trials());
     trials.extend(secrets::trials());
     trials.extend(markers::trials());
+    trials.extend(quoted_markers::trials());
     trials.extend(harmless::trials());
     trials.extend(writing::trials());
     trials.extend(cli::trials());
