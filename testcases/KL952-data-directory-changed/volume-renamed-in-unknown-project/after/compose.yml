@@ -1,3 +1,4 @@
+name: ${STACK}
 services:
   kafka:
     image: apache/kafka:4.1.0
