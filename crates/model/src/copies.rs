@@ -40,6 +40,10 @@ pub fn patterns(path: &str) -> impl Iterator<Item = String> {
 
 /// Does a folder or file have the name of a host: an IP address, or a word for a machine and a number or letter?
 pub fn names_host(name: &str) -> bool {
+    // It is asked for each folder above each node, and most are plain words.
+    if name.bytes().all(|byte| byte.is_ascii_lowercase()) {
+        return false;
+    }
     if name.parse::<std::net::IpAddr>().is_ok() {
         return true;
     }

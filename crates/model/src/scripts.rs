@@ -92,6 +92,8 @@ impl Deref for ScriptFile {
 pub struct Scripts {
     rows: Vec<ScriptFile>,
     by_file: HashMap<FileId, usize>,
+    /// The numbers of those that give rights to users.
+    granting: Vec<usize>,
     /// The files that they create.
     pub created: Created,
     /// Where they and the Dockerfiles download Kafka.
@@ -102,6 +104,9 @@ impl Scripts {
     /// Adds a script.
     pub fn push(&mut self, script: ScriptFile) {
         self.by_file.insert(script.file, self.rows.len());
+        if script.commands.iter().any(|command| command.value("--allow-principal").is_some()) {
+            self.granting.push(self.rows.len());
+        }
         self.rows.push(script);
     }
 
@@ -118,6 +123,12 @@ impl Scripts {
     /// The files of all of them.
     pub fn files(&self) -> impl Iterator<Item = FileId> {
         self.iter().map(|script| script.file)
+    }
+
+    /// Those with a command that gives rights to users.
+    #[doc(hidden)]
+    pub fn granting(&self) -> impl Iterator<Item = &ScriptFile> {
+        self.granting.iter().filter_map(|at| self.rows.get(*at))
     }
 
     /// Those with commands for Kafka.

@@ -1,6 +1,8 @@
 //! Known programs whose settings name `localhost` as the broker, although they run in a container of their own. This is wrong whatever ports the
 //! brokers publish, and for one of several clusters as well.
 
+use std::cell::LazyCell;
+
 use super::clients;
 use crate::shared::addresses::is_local;
 use crate::shared::dockerfiles;
@@ -8,8 +10,9 @@ use crate::shared::prelude::*;
 
 /// A client with these addresses for each such container.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
+    let givers = LazyCell::new(|| by_source(model));
     let client = |neighbour: &Neighbour| {
-        let at = neighbour.process.or_else(|| started_with(reader, model, neighbour))?;
+        let at = neighbour.process.or_else(|| started_with(reader, &givers, neighbour))?;
         let is_alone = model.has_own_container(at) && model.node_of(at).is_none() && !model.is_joined(at);
         let process = model.process(at).filter(|process| is_alone && !process.workload().is_template)?;
         let mut local: Vec<_> = neighbour.servers().collect();
@@ -27,8 +30,22 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Client> {
         .collect()
 }
 
+/// Processes by a file or folder from which they may get their settings, each with its position in the model.
+type BySource<'m> = HashMap<&'m str, Vec<(usize, ProcessRef, &'m Process)>>;
+
+fn by_source(model: &Model) -> BySource<'_> {
+    let mut found = BySource::default();
+    for (position, (at, process)) in model.processes().enumerate() {
+        let built_from = process.build.as_ref().and_then(|build| build.folder.as_deref());
+        for source in process.mounts.iter().filter_map(Mount::beside).chain(built_from) {
+            found.entry(source).or_default().push((position, at, process));
+        }
+    }
+    found
+}
+
 /// The service whose command names this property file, as with MirrorMaker. It is mounted, or the Dockerfile copies it.
-fn started_with(reader: &mut Reader<'_>, model: &Model, neighbour: &Neighbour) -> Option<ProcessRef> {
+fn started_with(reader: &mut Reader<'_>, givers: &BySource<'_>, neighbour: &Neighbour) -> Option<ProcessRef> {
     let name = reader.sources.name(neighbour.anchor.file).to_owned();
     let has_it = |mount: &Mount| mount.beside().is_some_and(|source| path::is_below(&name, source));
     let names_it = |word: &Text| word.as_str().contains(path::file_name(&name));
@@ -52,5 +69,8 @@ fn started_with(reader: &mut Reader<'_>, model: &Model, neighbour: &Neighbour) -
                 && !built.runs.iter().any(|run| names_it(&run.text))
         })
     };
-    model.processes().find(|(_, process)| is_it(process)).map(|(at, _)| at)
+
+    let mut near = Vec::from_iter(path::upwards(&name).filter_map(|source| givers.get(source)).flatten());
+    near.sort_by_key(|(position, ..)| *position);
+    near.into_iter().find(|(.., process)| is_it(process)).map(|(_, at, _)| *at)
 }

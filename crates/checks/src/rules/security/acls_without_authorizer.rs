@@ -38,9 +38,7 @@ fn in_container<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
 /// A script may be for any cluster, so it has to name a machine of this one.
 fn in_script<'m>(cx: &OneCluster<'m>) -> Option<Adding<'m>> {
     let first = cx.members().find(|node| node.process.is_none())?;
-    let mut scripts = cx.model.scripts.iter().filter(|script| {
-        cx.concerns(script.file, first) && script.commands.iter().any(|c| c.value(OPTION).is_some())
-    });
+    let mut scripts = cx.model.scripts.granting().filter(|script| cx.concerns(script.file, first));
     scripts.find_map(|script| {
         let call = script.calls().into_iter().find(adds)?;
         let servers = voter::bootstrap_servers(call.servers.slice());
