@@ -141,11 +141,12 @@ fn all_voters(folder: &mut Folder, nodes: usize) -> io::Result<()> {
     })
 }
 
-/// As deep as paths can be for the larger input.
+/// As deep as paths can be. Both sizes have the same depth, or else the bytes of all paths would grow a
+/// hundred times.
 fn deep(folder: &mut Folder, nodes: usize) -> io::Result<()> {
-    let depth = (nodes / 50).clamp(1, 400);
+    const DEPTH: usize = 400;
     (0..nodes).try_for_each(|n| {
-        let name = format!("{}{n}.properties", "d/".repeat(n % depth));
+        let name = format!("{}{n}.properties", "d/".repeat(n % DEPTH));
         folder.write(&name, &node(n, &format!("k{n}"), &format!("{n}@k{n}:9093,0@gone{n}:9093")))
     })
 }
