@@ -18,6 +18,7 @@ mod hostile;
 mod images;
 mod invariants;
 mod library;
+mod limits;
 mod logs;
 mod lsp;
 mod markers;
@@ -87,6 +88,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(library::trials());
     trials.extend(policies::trials());
     trials.extend(unread::trials());
+    trials.extend(limits::trials());
     trials.extend(render::trials());
     trials.extend(lsp::trials());
     trials.extend(compose::trials());

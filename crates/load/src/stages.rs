@@ -59,5 +59,8 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
 
     reader.log.comments.retain(|comment| reader.sources.file(comment.file).rendering().is_none());
     model.problems = reader.log.problems;
+    let mut places = HashSet::default();
+    model.left_out = reader.log.left_out;
+    model.left_out.retain(|gap| places.insert(gap.span));
     Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters }
 }

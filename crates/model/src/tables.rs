@@ -78,6 +78,9 @@ pub struct Model {
     pub problems: Vec<Problem>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
+    /// What readers left out to stay within a limit. Other programs find it in the report.
+    #[doc(hidden)]
+    pub left_out: Vec<reading::container::Gap>,
     /// What is at the paths that deployments refer to.
     pub paths: Paths,
     /// Shell scripts, systemd units and makefiles.

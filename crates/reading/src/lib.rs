@@ -10,6 +10,7 @@
 //! This package knows what files contain and where, but nothing about Kafka, and it does not judge. Other programs
 //! start with the package `kraftlint`.
 
+pub mod budget;
 pub mod comments;
 pub mod compose;
 pub mod container;

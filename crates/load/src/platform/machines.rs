@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::copies;
 use crate::shared::prelude::*;
 use model::Document;
 
@@ -16,6 +17,13 @@ impl Machines {
     pub(crate) fn append(&mut self, mut other: Machines) {
         self.deployments.append(&mut other.deployments);
         self.nodes.append(&mut other.nodes);
+    }
+
+    /// About the memory that they take until the end of the checks.
+    pub(crate) fn bytes(&self) -> usize {
+        let of_nodes = self.nodes.iter().map(|(node, _)| copies::bytes_of_node(&node.settings));
+        let processes = self.deployments.iter().flat_map(|deployment| &deployment.processes);
+        of_nodes.chain(processes.map(copies::bytes_of_process)).sum()
     }
 
     /// For each node, and each container that looks like one, the text of its roles.

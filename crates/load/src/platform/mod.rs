@@ -1,6 +1,7 @@
 //! What runs where. Each platform turns its files into deployments.
 
 pub(crate) mod ansible;
+mod copies;
 mod docker;
 pub(crate) mod docker_run;
 mod env_files;

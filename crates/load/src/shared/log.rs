@@ -3,6 +3,7 @@
 use model::Unread;
 use model::file_note::FileNote;
 use reading::compose::Problem;
+use reading::container::Gap;
 use reading::source::Span;
 
 #[derive(Default)]
@@ -12,6 +13,8 @@ pub(crate) struct Log {
     pub(crate) problems: Vec<Problem>,
     /// What a stage had to leave out.
     pub(crate) unread: Vec<Unread>,
+    /// The same for what was beyond a limit. It is always named, whatever else is said about its file.
+    pub(crate) left_out: Vec<Gap>,
     /// Comments that may have instructions for kraftlint.
     pub(crate) comments: Vec<Span>,
 }

@@ -89,7 +89,8 @@ pub(crate) fn find(
     let charts_with_own_part = helm::with_templates_for_kafka(reader, candidates);
     found.extend(helm::charts(reader, manifests));
     found.retain(|one| {
-        !manifests.objects.is_input(one.span.file) || matches!(one.form, Form::Pod | Form::Resource(_))
+        !manifests.objects.is_input(one.span.file)
+            || matches!(one.form, Form::Pod | Form::ManyPods(_) | Form::Resource(_))
     });
     // A release of Bitnami's chart says itself what it lacks. Only the other templates of an umbrella chart remain.
     let of_bitnami: HashSet<FileId> =
@@ -106,6 +107,7 @@ pub(crate) fn find(
     let told =
         |problem: &Problem| if let Problem::NotSeen(gap) = problem { Some(gap.span.file) } else { None };
     let mut seen: HashSet<FileId> = reader.log.problems.iter().filter_map(told).collect();
+    seen.extend(reader.log.left_out.iter().map(|gap| gap.span.file));
     found.retain(|one| seen.insert(one.span.file));
     found
 }

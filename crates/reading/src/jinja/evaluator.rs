@@ -1,48 +1,35 @@
 //! Fills in templates with the variables of one host, within limits.
 
-use std::cell::Cell;
-
 use minijinja::machinery;
 use minijinja::syntax::SyntaxConfig;
 
 use super::library;
 use super::traced::Traced;
-use super::value::Value;
+use super::value::{BYTES_OF_UNIT, Value};
+use crate::budget::{Budget, Limit};
 use crate::hash::HashMap;
 use crate::source::Span;
 use crate::text::{Slice, Text};
 
 /// How deep statements, expressions and variables may be inside each other.
 pub(super) const MAX_DEPTH: usize = 100;
+const TOO_DEEP: Limit = "it has expressions or values inside each other beyond the limit of 100 levels";
 
-/// The steps of one [`Evaluator`], so that one template cannot use up those of all.
-const MAX_STEPS: usize = 250_000;
+/// The largest [`Value::size`]. A list that has another one twice costs nothing, until somebody prints it.
+const MAX_SIZE: usize = 200_000;
+const TOO_LARGE: Limit = "it has a value beyond the limit of 200,000 items or 3 MB";
 
-/// The steps of all evaluators together.
-const MAX_STEPS_OF_RUN: usize = 20_000_000;
+const TOO_COMPLEX: Limit =
+    "it has a template beyond the limit of 200 `elif`, or of 1,000 words or 24 open brackets in a tag";
+
+/// It takes about as long to start the parser, and to parse one tag, as these steps do.
+const STEPS_OF_PARSING: usize = 16;
+const STEPS_OF_TAG: usize = 4;
 
 /// Gives the variables as they are written.
 pub trait Scope {
     /// A variable of the task; with `host`, one in the `hostvars` of that host.
     fn variable(&self, host: Option<usize>, name: &str) -> Value;
-}
-
-/// The steps that are left for a run. After the last one, everything is unknown.
-#[derive(Debug)]
-pub struct Budget(Cell<usize>);
-
-impl Default for Budget {
-    fn default() -> Budget {
-        Budget(Cell::new(MAX_STEPS_OF_RUN))
-    }
-}
-
-impl Budget {
-    /// Takes some steps, and says whether there were enough.
-    pub fn spend(&self, steps: usize) -> bool {
-        self.0.set(self.0.get().saturating_sub(steps));
-        self.0.get() > 0
-    }
 }
 
 /// The result of a template.
@@ -55,6 +42,11 @@ pub struct Filled {
 }
 
 impl Filled {
+    /// About the memory that it takes.
+    pub fn bytes(&self) -> usize {
+        self.text.bytes() + self.uncertain.iter().map(String::len).sum::<usize>()
+    }
+
     /// A file that is no template.
     pub fn verbatim(file: Slice<'_>) -> Filled {
         let mut text = Traced::new("", file.span());
@@ -67,7 +59,10 @@ impl Filled {
 pub struct Evaluator<'s> {
     scope: &'s dyn Scope,
     budget: &'s Budget,
-    steps: usize,
+    /// The bytes of the values that it has made. They are free again when it is done.
+    held: usize,
+    /// The last limit that made a value unknown.
+    met: Option<Limit>,
     depth: usize,
     known: HashMap<(Option<usize>, String), Value>,
     pub(super) uncertain: Vec<String>,
@@ -101,13 +96,18 @@ pub(super) struct Local {
 impl<'s> Evaluator<'s> {
     /// One that has evaluated nothing yet.
     pub fn new(scope: &'s dyn Scope, budget: &'s Budget) -> Evaluator<'s> {
-        Evaluator { scope, budget, steps: 0, depth: 0, known: HashMap::default(), uncertain: Vec::new() }
+        let (known, uncertain) = Default::default();
+        Evaluator { scope, budget, held: 0, met: None, depth: 0, known, uncertain }
     }
 
     /// What the module `template` makes of a file; `None` if it is not valid Jinja.
     pub fn file(&mut self, template: Slice<'_>) -> Option<Filled> {
-        let text = self.pass(template, None, false).template()?.into_text();
-        Some(Filled { text, uncertain: std::mem::take(&mut self.uncertain) })
+        let Some(output) = self.pass(template, None, false).template() else {
+            // Without this file, a host may lack its node, and the others would seem to miss it.
+            self.met.inspect(|limit| self.budget.stop(limit));
+            return None;
+        };
+        Some(Filled { text: output.into_text(), uncertain: std::mem::take(&mut self.uncertain) })
     }
 
     /// A value with all templates in it filled in.
@@ -123,8 +123,7 @@ impl<'s> Evaluator<'s> {
     /// The value of an expression without braces, as in `when`.
     pub fn expression(&mut self, source: &Text) -> Value {
         let text = source.as_str();
-        let is_allowed =
-            self.spend(1 + text.len() / 16) && library::is_shallow(text, true, &SyntaxConfig::default());
+        let is_allowed = self.may_parse(text, true, &SyntaxConfig::default());
         match is_allowed.then(|| machinery::parse_expr(text)) {
             Some(Ok(parsed)) => self.pass(source.slice(), None, false).expression(&parsed),
             _ => Value::Unknown,
@@ -146,7 +145,7 @@ impl<'s> Evaluator<'s> {
 
     fn resolve(&mut self, value: &Value, host: Option<usize>) -> Value {
         if !value.has_templates() {
-            return value.clone();
+            return self.admit(value.clone());
         }
         if !self.enter(value.size()) {
             return Value::Unknown;
@@ -161,7 +160,7 @@ impl<'s> Evaluator<'s> {
             _ => Value::map(value.entries().map(|(key, value)| (key.clone(), inner(value)))),
         };
         self.leave();
-        resolved
+        self.admit(resolved)
     }
 
     fn pass<'e, 't>(
@@ -185,19 +184,68 @@ impl<'s> Evaluator<'s> {
 
     /// Takes some steps, and says whether there were enough.
     pub(super) fn spend(&mut self, steps: usize) -> bool {
-        self.steps += steps;
-        self.steps <= MAX_STEPS && self.budget.spend(steps)
+        self.budget.spend(steps)
+    }
+
+    /// Takes the steps and the memory for something new of this size.
+    pub(super) fn make(&mut self, size: usize) -> bool {
+        let bytes = size.saturating_mul(BYTES_OF_UNIT);
+        if !self.spend(size) || !self.budget.keep(bytes) {
+            return false;
+        }
+        self.held += bytes;
+        true
+    }
+
+    /// May a value have this size?
+    pub(super) fn fits(&mut self, size: usize) -> bool {
+        self.is_within(size <= MAX_SIZE, TOO_LARGE)
+    }
+
+    /// Pays for a result. Every result passes here, so nothing else has to fear a huge or deep value.
+    pub(super) fn admit(&mut self, value: Value) -> Value {
+        let is_paid = match value.is_new() {
+            true => self.make(value.size()),
+            // Most uses of a string search it for holes.
+            false => self.spend(value.source().len() / 256),
+        };
+        if is_paid && self.fits(value.size()) && self.is_within(value.depth() <= MAX_DEPTH, TOO_DEEP) {
+            return value;
+        }
+        Value::Unknown
+    }
+
+    /// Pays for parsing `source`, if the parser can cope with it.
+    pub(super) fn may_parse(&mut self, source: &str, is_expression: bool, syntax: &SyntaxConfig) -> bool {
+        let tags = source.matches('{').count();
+        self.spend(STEPS_OF_PARSING + tags * STEPS_OF_TAG + source.len() / 16)
+            && self.is_within(library::is_shallow(source, is_expression, syntax), TOO_COMPLEX)
+    }
+
+    /// Notes the `limit` unless `is_kept`.
+    fn is_within(&mut self, is_kept: bool, limit: Limit) -> bool {
+        if !is_kept {
+            self.met = Some(limit);
+            self.budget.note(limit);
+        }
+        is_kept
     }
 
     /// Goes one level deeper, if the limits allow that. Then [`Evaluator::leave`] must follow.
     pub(super) fn enter(&mut self, steps: usize) -> bool {
-        let is_allowed = self.spend(steps) && self.depth < MAX_DEPTH;
+        let is_allowed = self.spend(steps) && self.is_within(self.depth < MAX_DEPTH, TOO_DEEP);
         self.depth += usize::from(is_allowed);
         is_allowed
     }
 
     pub(super) fn leave(&mut self) {
         self.depth -= 1;
+    }
+}
+
+impl Drop for Evaluator<'_> {
+    fn drop(&mut self) {
+        self.budget.give_back(self.held);
     }
 }
 

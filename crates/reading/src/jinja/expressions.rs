@@ -6,9 +6,10 @@ use minijinja::machinery::ast::{
 };
 
 use super::evaluator::{MAX_DEPTH, Pass};
+use super::growth;
 use super::library::{self, Arguments};
 use super::traced::{ANY_LINES, Traced};
-use super::value::{MAX_SIZE, Value};
+use super::value::Value;
 use crate::source::Span;
 
 /// The methods that change their list or dictionary.
@@ -33,7 +34,7 @@ impl<'t> Pass<'_, '_, 't> {
         }
         let value = self.compute(expression, self.extent(expression));
         self.evaluator.leave();
-        value.unwrap_or(Value::Unknown)
+        self.evaluator.admit(value.unwrap_or(Value::Unknown))
     }
 
     pub(super) fn extent(&self, expression: &Expr<'t>) -> Span {
@@ -155,6 +156,9 @@ impl<'t> Pass<'_, '_, 't> {
 
     /// `outer[key]`
     pub(super) fn item(&mut self, outer: &Value, key: &Value) -> Value {
+        if !self.evaluator.spend((outer.source().len() + key.source().len()) / 64) {
+            return Value::Unknown;
+        }
         match (outer, key) {
             (Value::List(_), Value::Integer(index, _)) => {
                 let items = outer.listed();
@@ -269,13 +273,37 @@ impl<'t> Pass<'_, '_, 't> {
                 Some(Value::list(left.listed().iter().chain(right.listed()).cloned()))
             }
             (BinOpKind::In, _, Value::List(_)) => {
-                Some(Value::Bool(find(right, left, place)?.is_some(), place))
+                Some(Value::Bool(self.find(right, left, place)?.is_some(), place))
             }
             (BinOpKind::In, _, Value::Host(_)) => {
                 Some(Value::Bool(self.item(right, left).is_defined()?, place))
             }
-            _ => library::operator(op, left, right, place),
+            _ => {
+                let size = left.size() + right.size();
+                self.may_call_library(size, growth::of_operator(op, left, right)).then_some(())?;
+                library::operator(op, left, right, place)
+            }
         }
+    }
+
+    /// Pays for handing values of this `size` to minijinja, unless the result may be too large.
+    pub(super) fn may_call_library(&mut self, size: usize, largest_result: usize) -> bool {
+        self.evaluator.fits(largest_result) && self.evaluator.spend(size * library::STEPS_OF_ITEM)
+    }
+
+    /// The position of `wanted` in a list, or that it has none; `None` if that is unknown.
+    fn find(&mut self, list: &Value, wanted: &Value, place: Span) -> Option<Option<usize>> {
+        let name = wanted.as_str();
+        for (at, item) in list.listed().iter().enumerate() {
+            let is_it = match item.as_str().zip(name) {
+                Some((own, name)) => own == name,
+                None => self.operator(BinOpKind::Eq, item, wanted, place)?.truth()?,
+            };
+            if is_it {
+                return Some(Some(at));
+            }
+        }
+        Some(None)
     }
 
     pub(super) fn call(&mut self, call: &Call<'t>, place: Span) -> Option<Value> {
@@ -283,7 +311,8 @@ impl<'t> Pass<'_, '_, 't> {
         match &call.expr {
             Expr::GetAttr(method) if CHANGING.contains(&method.name) => {
                 let old = self.expression(&method.expr);
-                self.evaluator.spend(old.size() / 16);
+                self.evaluator.spend(old.size() / 16 + old.entries().count());
+                self.evaluator.make(arguments.as_ref().map_or(0, Arguments::size));
                 let new = arguments.and_then(|arguments| changed(method.name, &old, &arguments));
                 let result = new.is_some().then_some(Value::Null);
                 self.change(&method.expr, new.unwrap_or(Value::Unknown));
@@ -306,7 +335,8 @@ impl<'t> Pass<'_, '_, 't> {
             ("range", [start @ .., stop]) if start.len() < 2 => {
                 let numbers = start.first().map_or(Some(0), Value::as_integer)?..stop.as_integer()?;
                 let count = numbers.size_hint().0;
-                (count < MAX_SIZE && self.evaluator.spend(count))
+                self.evaluator
+                    .fits(count)
                     .then(|| Value::list(numbers.map(|number| Value::Integer(number, place))))
             }
             // A macro may print anything.
@@ -337,14 +367,20 @@ impl<'t> Pass<'_, '_, 't> {
             ("items", Value::Map(_), []) => Some(Value::list(
                 value.entries().map(|(key, value)| Value::list([key.clone(), value.clone()])),
             )),
-            ("index", Value::List(_), [wanted]) => Some(Value::count(find(value, wanted, place)??, place)),
+            ("index", Value::List(_), [wanted]) => {
+                Some(Value::count(self.find(value, wanted, place)??, place))
+            }
             ("join", Value::Text(_), [items]) => self.filter(
                 "join",
                 items,
                 &Arguments { listed: vec![value.clone()], named: Vec::new() },
                 place,
             ),
-            _ => library::method(name, value, arguments, place),
+            _ => {
+                let size = value.size() + arguments.size();
+                self.may_call_library(size, growth::of_call(name, value, arguments)).then_some(())?;
+                library::method(name, value, arguments, place)
+            }
         }
     }
 
@@ -364,7 +400,7 @@ impl<'t> Pass<'_, '_, 't> {
             _ => return self.is_lost = true,
         };
         let whole = self.expression(outer);
-        if !self.evaluator.enter(whole.size() / 16) {
+        if !self.evaluator.enter(whole.size() / 16 + whole.entries().count()) {
             return self.is_lost = true;
         }
         // The other parts stay as they are.
@@ -385,20 +421,6 @@ fn changed(method: &str, old: &Value, arguments: &Arguments<'_>) -> Option<Value
         ("update", Value::Map(_), [more]) if arguments.named.is_empty() => Some(old.combine(more, false)),
         _ => None,
     }
-}
-
-/// The position of `wanted` in a list, or that it has none; `None` if that is unknown.
-fn find(list: &Value, wanted: &Value, place: Span) -> Option<Option<usize>> {
-    for (at, item) in list.listed().iter().enumerate() {
-        let is_it = match item.as_str().zip(wanted.as_str()) {
-            Some((own, wanted)) => own == wanted,
-            None => library::operator(BinOpKind::Eq, item, wanted, place)?.truth()?,
-        };
-        if is_it {
-            return Some(Some(at));
-        }
-    }
-    Some(None)
 }
 
 /// A negative index counts from the end.

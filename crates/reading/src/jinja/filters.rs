@@ -4,16 +4,17 @@ use minijinja::machinery::ast::BinOpKind;
 use regex::{Regex, RegexBuilder};
 
 use super::evaluator::Pass;
+use super::growth;
 use super::library::{self, Arguments};
 use super::lists;
-use super::value::{MAX_SIZE, Value};
+use super::value::Value;
 use crate::source::Span;
 
 /// The most bytes of a compiled regular expression.
 const MAX_REGEX_SIZE: usize = 256 * 1024;
 
 /// It takes about as long to compile one as these steps do.
-const STEPS_OF_REGEX: usize = 100;
+const STEPS_OF_REGEX: usize = 200;
 
 impl<'t> Pass<'_, '_, 't> {
     pub(super) fn filter(
@@ -24,6 +25,7 @@ impl<'t> Pass<'_, '_, 't> {
         place: Span,
     ) -> Option<Value> {
         let name = name.strip_prefix("ansible.builtin.").unwrap_or(name);
+        self.evaluator.fits(growth::of_call(name, value, arguments)).then_some(())?;
         // `map` calls other filters, which may be `map` again.
         self.evaluator
             .enter(if matches!(name, "default" | "d") { 1 } else { 1 + value.size() / 4 })
@@ -43,13 +45,35 @@ impl<'t> Pass<'_, '_, 't> {
             "map" => self.map(value, arguments, place),
             "select" | "reject" | "selectattr" | "rejectattr" => self.select(name, value, arguments, place),
             "regex_replace" | "regex_search" => self.with_regex(name, value, arguments, place),
-            "split" => library::method(name, value, arguments, place),
-            _ => scalar(name, value, arguments, place)
-                .or_else(|| lists::filter(name, value, arguments, place))
-                .or_else(|| library::filter(name, value, arguments, place)),
+            _ => self.plain_filter(name, value, arguments, place),
         };
         self.evaluator.leave();
-        result
+        Some(self.evaluator.admit(result?))
+    }
+
+    /// The filters that need nothing but their value and their arguments.
+    fn plain_filter(
+        &mut self,
+        name: &str,
+        value: &Value,
+        arguments: &Arguments<'t>,
+        place: Span,
+    ) -> Option<Value> {
+        let size = value.size() + arguments.size();
+        // It makes a new dictionary for each one that it adds.
+        let rounds =
+            if name == "combine" { arguments.listed.iter().flat_map(Value::listed).count() } else { 0 };
+        self.evaluator.spend(arguments.size() + size.saturating_mul(rounds) / 4).then_some(())?;
+
+        let own =
+            scalar(name, value, arguments, place).or_else(|| lists::filter(name, value, arguments, place));
+        if own.is_some() || !self.may_call_library(size, 0) {
+            return own;
+        }
+        match name {
+            "split" => library::method(name, value, arguments, place),
+            _ => library::filter(name, value, arguments, place),
+        }
     }
 
     pub(super) fn test(
@@ -59,6 +83,8 @@ impl<'t> Pass<'_, '_, 't> {
         arguments: &Arguments<'t>,
         place: Span,
     ) -> Option<bool> {
+        let texts = arguments.listed.iter().chain([value]).map(|one| one.source().len());
+        self.evaluator.spend(texts.sum::<usize>() / 16).then_some(())?;
         match (name.strip_prefix("ansible.builtin.").unwrap_or(name), arguments.listed.as_slice()) {
             ("defined", _) => value.is_defined(),
             ("undefined", _) => value.is_defined().map(|is_defined| !is_defined),
@@ -88,7 +114,8 @@ impl<'t> Pass<'_, '_, 't> {
             // For Python, `true` is a number, too.
             ("number", _) if matches!(value, Value::Bool(..)) => Some(true),
             (name, _) => {
-                self.evaluator.spend(value.size()).then(|| library::test(name, value, arguments, place))?
+                self.may_call_library(value.size() + arguments.size(), 0).then_some(())?;
+                library::test(name, value, arguments, place)
             }
         }
     }
@@ -96,6 +123,7 @@ impl<'t> Pass<'_, '_, 't> {
     /// The attribute at a path such as `value.port`.
     fn at_path(&mut self, value: &Value, path: &Value, place: Span) -> Value {
         let Some(path) = path.as_str() else { return self.item(value, path) };
+        self.evaluator.spend(path.len() / 16);
         path.split('.').fold(value.clone(), |outer, name| match name.parse() {
             Ok(index) => self.item(&outer, &Value::Integer(index, place)),
             Err(_) => self.attribute(&outer, name),
@@ -163,12 +191,14 @@ impl<'t> Pass<'_, '_, 't> {
             }
             ("regex_replace", new @ ([] | [_])) => {
                 let new = replacement(new.first().map_or(Some(""), Value::as_str)?)?;
+                // The search for each match may go to the end of the text.
+                self.evaluator.spend(text.len().saturating_mul(text.len()) / 256).then_some(())?;
                 // Python also replaces an empty match right after another match.
                 let is_different = regex.find_iter(text).any(|found| {
                     !found.is_empty()
                         && regex.find_at(text, found.end()).is_some_and(|next| next.end() == found.end())
                 });
-                (!is_different && text.len().saturating_mul(new.len()) <= MAX_SIZE)
+                (!is_different && self.evaluator.fits(text.len().saturating_mul(new.len()) / 16))
                     .then(|| Value::string(regex.replace_all(text, new), place))
             }
             _ => None,

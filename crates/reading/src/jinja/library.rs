@@ -8,11 +8,14 @@ use minijinja::syntax::SyntaxConfig;
 use minijinja::value::{Kwargs, ValueKind};
 use minijinja::{Environment, State, Value as Plain};
 
-use super::value::{MAX_SIZE, Value};
+use super::value::Value;
 use crate::hash::HashMap;
 use crate::source::Span;
 
 static ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(Environment::new);
+
+/// It takes about as long to hand one item to minijinja as these steps do.
+pub(super) const STEPS_OF_ITEM: usize = 2;
 
 /// Those that give the same result as Jinja's own.
 const FILTERS: [&str; 15] = [
@@ -55,6 +58,11 @@ impl<'t> Arguments<'t> {
         Arguments { listed: self.listed.iter().skip(count).cloned().collect(), named: self.named.clone() }
     }
 
+    /// The [`Value::size`] of all of them.
+    pub(super) fn size(&self) -> usize {
+        self.listed.iter().chain(self.named.iter().map(|(_, value)| value)).map(Value::size).sum()
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.listed.is_empty() && self.named.is_empty()
     }
@@ -80,31 +88,26 @@ pub(super) fn operator(op: BinOpKind, left: &Value, right: &Value, place: Span) 
 
 pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
     FILTERS.contains(&name).then_some(())?;
-    call(name, value, arguments, place, |state, all| state.apply_filter(name, all).ok())
+    call(value, arguments, place, |state, all| state.apply_filter(name, all).ok())
 }
 
 pub(super) fn test(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<bool> {
-    call(name, value, arguments, place, |state, all| state.perform_test(name, all).ok().map(Plain::from))?
-        .truth()
+    call(value, arguments, place, |state, all| state.perform_test(name, all).ok().map(Plain::from))?.truth()
 }
 
 pub(super) fn method(name: &str, value: &Value, arguments: &Arguments<'_>, place: Span) -> Option<Value> {
-    call(name, value, arguments, place, |state, all| {
+    call(value, arguments, place, |state, all| {
         let (own, rest) = all.split_first()?;
         minijinja_contrib::pycompat::unknown_method_callback(state, own, name, rest).ok()
     })
 }
 
 fn call(
-    name: &str,
     value: &Value,
     arguments: &Arguments<'_>,
     place: Span,
     run: impl FnOnce(&mut State<'_, '_>, &[Plain]) -> Option<Plain>,
 ) -> Option<Value> {
-    if may_explode(name, value, arguments) {
-        return None;
-    }
     let mut places = Places::default();
     let mut all = vec![places.plain(value)?];
     for argument in &arguments.listed {
@@ -116,24 +119,6 @@ fn call(
         all.push(named.collect::<Option<Kwargs>>()?.into());
     }
     places.value(&run(&mut ENVIRONMENT.empty_state(), &all)?, place)
-}
-
-/// Can the result be far larger than the limit? It is only measured when it is there.
-fn may_explode(name: &str, value: &Value, arguments: &Arguments<'_>) -> bool {
-    let others = arguments.listed.iter().chain(arguments.named.iter().map(|(_, value)| value));
-    let has_width = || {
-        value.source().split(['%', ':']).skip(1).any(|field| {
-            field
-                .trim_start_matches(|c: char| !c.is_ascii_alphanumeric())
-                .bytes()
-                .take_while(u8::is_ascii_digit)
-                .count()
-                > 5
-        })
-    };
-    matches!(name, "format" | "replace" | "join")
-        && (value.size().saturating_mul(others.map(Value::size).sum()) > MAX_SIZE
-            || name == "format" && has_width())
 }
 
 /// The places of the scalars that go into a call, by their text in lower case. One that comes out again gets its place back, unless

@@ -2,7 +2,7 @@
 
 use super::library::Arguments;
 use super::traced::Traced;
-use super::value::{MAX_SIZE, Value};
+use super::value::Value;
 use crate::source::Span;
 
 /// The result of such a filter; `None` if it is unknown, or another kind of filter.
@@ -21,14 +21,14 @@ pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place
             for (at, item) in items.iter().enumerate() {
                 separator.iter().filter(|_| at > 0).for_each(|separator| joined.push_str(separator.as_str()));
                 joined.push(&item.text(place), None);
-                (joined.size() <= MAX_SIZE && item.is_defined() != Some(false)).then_some(())?;
+                (item.is_defined() != Some(false)).then_some(())?;
             }
             joined.into()
         }
         ("zip", _, [other]) => {
             Value::list(items.iter().zip(&*other.items()?).map(|(own, other)| pair(own, other)))
         }
-        ("product", _, [other]) if is_plain && value.size().saturating_mul(other.size()) <= MAX_SIZE => {
+        ("product", _, [other]) if is_plain => {
             let others = other.items()?;
             Value::list(items.iter().flat_map(|own| others.iter().map(move |other| pair(own, other))))
         }

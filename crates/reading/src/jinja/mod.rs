@@ -7,6 +7,7 @@ mod certain;
 mod evaluator;
 mod expressions;
 mod filters;
+mod growth;
 mod library;
 mod lists;
 mod statements;
@@ -14,6 +15,6 @@ mod traced;
 mod value;
 
 pub use certain::{Rendered, Syntax, has_tags, is_for_terraform, is_template, render, with_holes};
-pub use evaluator::{Budget, Evaluator, Filled, Scope};
+pub use evaluator::{Evaluator, Filled, Scope};
 pub use traced::{ANY_LINES, Traced};
 pub use value::Value;

@@ -6,9 +6,8 @@ use minijinja::machinery::{
 };
 
 use super::evaluator::{Local, Pass};
-use super::library;
 use super::traced::{ANY_LINES, Traced};
-use super::value::{MAX_SIZE, Value};
+use super::value::Value;
 use crate::hash::HashMap;
 use crate::source::Span;
 use crate::text::Slice;
@@ -65,10 +64,6 @@ impl Output {
         self.has_undefined |= matches!(value, Value::Undefined);
         self.last = Some(value);
     }
-
-    fn is_full(&self) -> bool {
-        self.text.size() > MAX_SIZE
-    }
 }
 
 impl<'t> Pass<'_, '_, 't> {
@@ -76,8 +71,7 @@ impl<'t> Pass<'_, '_, 't> {
     pub(super) fn template(&mut self) -> Option<Output> {
         let (mut out, syntax) = (Output::new(self.source.span()), self.take_syntax()?);
         let source = self.source.as_str();
-        (self.evaluator.spend(source.len() / 16) && library::is_shallow(source, false, &syntax))
-            .then_some(())?;
+        self.evaluator.may_parse(source, false, &syntax).then_some(())?;
         let Stmt::Template(parsed) = machinery::parse(source, "", syntax).ok()? else {
             return None;
         };
@@ -93,7 +87,7 @@ impl<'t> Pass<'_, '_, 't> {
     /// `None` if the rest of the template cannot be followed.
     fn statements(&mut self, all: &[Stmt<'t>], out: &mut Output) -> Option<()> {
         self.evaluator.enter(1 + all.len()).then_some(())?;
-        let result = all.iter().try_for_each(|one| self.statement(one, out).filter(|()| !out.is_full()));
+        let result = all.iter().try_for_each(|one| self.statement(one, out));
         self.evaluator.leave();
         result
     }
@@ -102,14 +96,14 @@ impl<'t> Pass<'_, '_, 't> {
         match statement {
             Stmt::EmitRaw(raw) => {
                 let start = raw.raw.as_ptr().addr().checked_sub(self.source.as_str().as_ptr().addr())?;
-                self.evaluator.spend(raw.raw.len() / 16);
+                self.evaluator.make(raw.raw.len() / 16 + raw.raw.matches('\n').count());
                 out.lines(self.source.range(start..start + raw.raw.len()));
             }
             Stmt::EmitExpr(print) => {
                 self.has_raw_strings = self.is_variable;
                 let value = self.expression(&print.expr);
                 self.has_raw_strings = false;
-                self.evaluator.spend(value.size());
+                self.evaluator.make(value.size()).then_some(())?;
                 out.print(value, self.tag(&print.expr));
             }
             Stmt::IfCond(choice) => self.choose(choice, out)?,
@@ -138,7 +132,7 @@ impl<'t> Pass<'_, '_, 't> {
             }
             _ => return None,
         }
-        Some(())
+        self.evaluator.fits(out.text.size()).then_some(())
     }
 
     /// The place of the `{{ … }}` around an expression.
@@ -235,6 +229,7 @@ impl<'t> Pass<'_, '_, 't> {
             // An attribute of a namespace.
             other => return self.change(other, value),
         };
+        self.evaluator.spend(value.entries().count());
         let items = value.items().filter(|items| items.len() == parts.len());
         for (at, part) in parts.iter().enumerate() {
             self.assign(

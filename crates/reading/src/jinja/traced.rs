@@ -61,6 +61,11 @@ impl Traced {
         1 + self.string.len() / 16 + self.parts.len()
     }
 
+    /// About the memory that it takes.
+    pub fn bytes(&self) -> usize {
+        self.string.len() + self.parts.len() * size_of::<Part>()
+    }
+
     /// Appends text that has no place of its own.
     pub fn push_str(&mut self, string: &str) {
         self.string.push_str(string);

@@ -9,11 +9,8 @@ use super::traced::Traced;
 use crate::source::Span;
 use crate::text::{HOLE, Text};
 
-/// A value that is larger is unknown. Each scalar counts as one, and so do 16 bytes of text.
-pub(super) const MAX_SIZE: usize = 200_000;
-
-/// The same for lists and dictionaries that are nested deeper.
-const MAX_DEPTH: usize = 32;
+/// About the memory that one unit of [`Value::size`] takes.
+pub(super) const BYTES_OF_UNIT: usize = 32;
 
 /// A copy costs nearly nothing.
 #[derive(Debug, Clone)]
@@ -62,21 +59,21 @@ struct Measure {
 }
 
 impl Measure {
-    /// That of a list of `values`, if it is within the limits.
-    fn around<'v>(values: impl Iterator<Item = &'v Value>) -> Option<Measure> {
+    /// That of a list of `values`.
+    fn around<'v>(values: impl Iterator<Item = &'v Value>) -> Measure {
         let mut all = Measure { size: 1, depth: 1, has_templates: false };
         for one in values.map(Value::measure) {
-            all.size += one.size;
+            all.size = all.size.saturating_add(one.size);
             all.depth = all.depth.max(one.depth + 1);
             all.has_templates |= one.has_templates;
         }
-        (all.size <= MAX_SIZE && all.depth <= MAX_DEPTH).then_some(all)
+        all
     }
 }
 
 impl From<Traced> for Value {
     fn from(text: Traced) -> Value {
-        if text.size() <= MAX_SIZE { Value::Text(Rc::new(text)) } else { Value::Unknown }
+        Value::Text(Rc::new(text))
     }
 }
 
@@ -97,18 +94,17 @@ impl Value {
     /// A list.
     pub fn list(items: impl IntoIterator<Item = Value>) -> Value {
         let contents = Vec::from_iter(items);
-        Measure::around(contents.iter())
-            .map_or(Value::Unknown, |measure| Value::List(Rc::new(Nested { contents, measure })))
+        let measure = Measure::around(contents.iter());
+        Value::List(Rc::new(Nested { contents, measure }))
     }
 
     /// A dictionary. Of two entries with one key, the later one counts.
     pub fn map(entries: impl IntoIterator<Item = (Value, Value)>) -> Value {
         let named = entries.into_iter().map(|entry| Some((entry.0.key()?.into_owned(), entry)));
-        let made = named.collect::<Option<Entries>>().and_then(|contents| {
-            let measure = Measure::around(contents.values().map(|(_, value)| value))?;
-            Some(Value::Map(Rc::new(Nested { contents, measure })))
-        });
-        made.unwrap_or(Value::Unknown)
+        let Some(contents) = named.collect::<Option<Entries>>() else { return Value::Unknown };
+        let mut measure = Measure::around(contents.values().map(|(_, value)| value));
+        measure.size = measure.size.saturating_add(contents.keys().map(|key| 1 + key.len() / 16).sum());
+        Value::Map(Rc::new(Nested { contents, measure }))
     }
 
     /// A truth value, or an unknown one.
@@ -126,12 +122,36 @@ impl Value {
             Value::List(list) => list.measure,
             Value::Map(map) => map.measure,
             Value::Text(text) => Measure { size: text.size(), ..Measure::default() },
-            other => Measure { size: 1, depth: 0, has_templates: matches!(other, Value::Template(_)) },
+            Value::Template(text) => {
+                Measure { size: 1 + text.as_str().len() / 16, depth: 0, has_templates: true }
+            }
+            _ => Measure { size: 1, ..Measure::default() },
         }
     }
 
-    pub(super) fn size(&self) -> usize {
+    /// What it takes to go through all of it. Each scalar counts as one, and so do 16 bytes of text.
+    pub fn size(&self) -> usize {
         self.measure().size
+    }
+
+    /// About the memory that it takes if it shares none with other values.
+    pub fn bytes(&self) -> usize {
+        self.size().saturating_mul(BYTES_OF_UNIT)
+    }
+
+    /// How many lists and dictionaries are inside each other.
+    pub(super) fn depth(&self) -> usize {
+        self.measure().depth
+    }
+
+    /// Was it just made? A copy of another value takes no memory.
+    pub(super) fn is_new(&self) -> bool {
+        match self {
+            Value::Text(text) => Rc::strong_count(text) == 1,
+            Value::List(list) => Rc::strong_count(list) == 1,
+            Value::Map(map) => Rc::strong_count(map) == 1,
+            _ => false,
+        }
     }
 
     pub(super) fn has_templates(&self) -> bool {

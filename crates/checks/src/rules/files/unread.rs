@@ -3,6 +3,7 @@
 use crate::diagnostic::Secrets;
 use crate::rules::prelude::*;
 use model::{Form, Unread};
+use reading::container::Gap;
 
 const RENDER_CHART: &str = "Add --render to check what your own `helm template` makes of it.";
 const FETCH_CHART: &str = "If the chart is among these files, name it with its values under [[release]] in kraftlint.toml, and add --render. \
@@ -12,6 +13,13 @@ const RENDER_FILES: &str =
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     out.extend(cx.model.unread.iter().map(|unread| finding(cx, unread)));
+    out.extend(cx.model.left_out.iter().map(beyond_limit));
+}
+
+fn beyond_limit(gap: &Gap) -> Diagnostic {
+    let help = "Limits keep a small file from taking all time and memory. Check this project on its own, \
+                or a copy with fewer hosts, pods or loops.";
+    Diagnostic::new(Code::KL903, gap.span, &gap.why).label("not checked").help(help).key("limit")
 }
 
 fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Diagnostic {

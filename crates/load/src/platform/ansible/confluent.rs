@@ -6,6 +6,7 @@ use super::inventory::Inventory;
 use super::nodes;
 use super::run::{Context, Run};
 use super::variables::Layer;
+use crate::platform::copies;
 use crate::platform::machines::Machines;
 use crate::shared::prelude::*;
 use knowledge::kafka::version::Named;
@@ -68,6 +69,9 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
                 .filter(|_| reader.options.kafka_version.is_none())
                 .into_iter()
                 .for_each(|evidence| node.conclude(evidence));
+            if !run.budget.keep(copies::bytes_of_node(&node.settings)) {
+                return found;
+            }
             found.nodes.push((node, None));
         }
     }

@@ -3,10 +3,16 @@
 use super::inventory::{Inventory, UNGROUPED};
 use super::{data, words};
 use crate::shared::prelude::*;
-use reading::jinja::{Budget, Evaluator, Scope, Traced, Value};
+use reading::budget::Budget;
+use reading::jinja::{Evaluator, Scope, Traced, Value};
 
 /// Adds the contents of `file`; `None` if Ansible cannot read it either.
-pub(super) fn read(reader: &mut Reader<'_>, file: FileId, inventory: &mut Inventory) -> Option<()> {
+pub(super) fn read(
+    reader: &mut Reader<'_>,
+    file: FileId,
+    inventory: &mut Inventory,
+    budget: &Budget,
+) -> Option<()> {
     let text = script::text_of(file, reader.sources.file(file).bytes());
     let (mut group, mut section) = (UNGROUPED, "hosts");
     for line in text.slice().split(b'\n').map(Slice::trim).filter(|line| !line.is_empty()) {
@@ -18,23 +24,26 @@ pub(super) fn read(reader: &mut Reader<'_>, file: FileId, inventory: &mut Invent
         if let Some(title) = first.as_str().strip_prefix('[').and_then(|title| title.strip_suffix(']')) {
             let name;
             (name, section) = title.split_once(':').unwrap_or((title, "hosts"));
-            group = inventory.add_group(&traced(first.range(1..1 + name.len())))?;
+            group = inventory.add_group(&traced(first.range(1..1 + name.len())), budget)?;
             continue;
         }
         match section {
             "hosts" => {
                 let variables: Option<Vec<_>> =
-                    rest.iter().map(|word| variable(*word, true, &mut reader.sources)).collect();
+                    rest.iter().map(|word| variable(*word, true, &mut reader.sources, budget)).collect();
                 Some(first).filter(|name| !name.as_str().ends_with(':') && !name.as_str().contains('='))?;
-                inventory.add_hosts(group, &traced(*first), &variables?)?;
+                inventory.add_hosts(group, &traced(*first), &variables?, budget)?;
                 let after = line.range(all.last()?.bounds().end - line.bounds().start..usize::MAX).trim();
                 reader.log.comments.extend((!after.is_empty()).then(|| after.span()));
             }
-            "vars" => {
-                inventory.groups.get_mut(group)?.variables.push(variable(line, false, &mut reader.sources)?)
-            }
+            "vars" => inventory.groups.get_mut(group)?.variables.push(variable(
+                line,
+                false,
+                &mut reader.sources,
+                budget,
+            )?),
             "children" => {
-                let child = inventory.add_group(&traced(*first))?;
+                let child = inventory.add_group(&traced(*first), budget)?;
                 inventory.add_child(group, child);
             }
             _ => return None,
@@ -48,13 +57,18 @@ fn traced(word: Slice<'_>) -> Traced {
 }
 
 /// `name=value`. On the line of a host, the quotes of the shell come off first.
-fn variable(pair: Slice<'_>, is_of_host: bool, sources: &mut Sources) -> Option<(Value, Value)> {
+fn variable(
+    pair: Slice<'_>,
+    is_of_host: bool,
+    sources: &mut Sources,
+    budget: &Budget,
+) -> Option<(Value, Value)> {
     let (name, written) = pair.split_once(b'=').map(|(name, value)| (name.trim(), value.trim()))?;
     let value = match words::unquoted(written) {
         _ if is_of_host && written.as_str().contains('\\') => Value::Unknown,
-        Some(inside) if is_of_host => literal(inside),
+        Some(inside) if is_of_host => literal(inside, budget),
         None if is_of_host && written.as_str().contains(['"', '\'']) => Value::Unknown,
-        _ => literal(written),
+        _ => literal(written, budget),
     };
     let is_secret = data::is_secret(name.as_str());
     let value = match value {
@@ -67,7 +81,7 @@ fn variable(pair: Slice<'_>, is_of_host: bool, sources: &mut Sources) -> Option<
 }
 
 /// What Python's `literal_eval` makes of a value.
-fn literal(whole: Slice<'_>) -> Value {
+fn literal(whole: Slice<'_>, budget: &Budget) -> Value {
     let string = || Value::written(whole.to_text());
     // A comment may follow a literal, but it is a part of anything else.
     let length = words::split(whole, false).last().map_or(0, |word| word.bounds().end - whole.bounds().start);
@@ -93,7 +107,7 @@ fn literal(whole: Slice<'_>) -> Value {
             .map_or(Value::Unknown, |inside| Value::written(inside.to_text())),
         _ if word.starts_with("{{") || word.starts_with("{%") => string(),
         _ if word.starts_with(['[', '{']) => {
-            let value = Evaluator::new(&NoVariables, &Budget::default()).expression(&text.to_text());
+            let value = Evaluator::new(&NoVariables, budget).expression(&text.to_text());
             Some(value)
                 .filter(|value| value.json(place).known().is_some() && !word.contains("{{"))
                 .unwrap_or(Value::Unknown)

@@ -3,13 +3,20 @@
 use std::collections::BTreeSet;
 
 use crate::shared::prelude::*;
+use reading::budget::{Budget, Limit};
 use reading::jinja::{Traced, Value};
 
 /// An inventory with more hosts, or more groups, is not read.
 const MAX_NAMES: usize = 5_000;
+const TOO_MANY_HOSTS: Limit = "it has more than 5,000 hosts, which is the limit";
+const TOO_MANY_GROUPS: Limit = "it has more than 5,000 groups, which is the limit";
 
 /// The same for groups inside groups. A circle has more.
 const MAX_DEPTH: usize = 32;
+const TOO_DEEP: Limit = "its groups are inside each other in a circle, or beyond the limit of 32 levels";
+
+/// About the memory of a host in one group, or of one of its variables, with what each play makes of it.
+const BYTES_OF_ENTRY: usize = 256;
 
 /// The numbers of the two groups that are always there.
 pub(super) const ALL: usize = 0;
@@ -18,6 +25,8 @@ pub(super) const UNGROUPED: usize = 1;
 /// Hosts and groups have numbers, in the order in which they are first named.
 pub(super) struct Inventory {
     pub(super) files: Vec<FileId>,
+    /// What stands for it as a whole.
+    pub(super) place: Span,
     pub(super) hosts: Vec<Host>,
     pub(super) groups: Vec<Group>,
     host_numbers: HashMap<String, usize>,
@@ -44,8 +53,10 @@ impl Inventory {
     pub(super) fn new(files: Vec<FileId>, place: Span) -> Inventory {
         let (host_numbers, group_numbers) = Default::default();
         let mut inventory =
-            Inventory { files, hosts: Vec::new(), groups: Vec::new(), host_numbers, group_numbers };
-        ["all", "ungrouped"].into_iter().for_each(|name| _ = inventory.add_group(&Traced::new(name, place)));
+            Inventory { files, place, hosts: Vec::new(), groups: Vec::new(), host_numbers, group_numbers };
+        ["all", "ungrouped"]
+            .into_iter()
+            .for_each(|name| _ = inventory.number_of_group(&Traced::new(name, place)));
         inventory.add_child(ALL, UNGROUPED);
         inventory
     }
@@ -59,7 +70,15 @@ impl Inventory {
     }
 
     /// The number of the group with this name, which may be new.
-    pub(super) fn add_group(&mut self, name: &Traced) -> Option<usize> {
+    pub(super) fn add_group(&mut self, name: &Traced, budget: &Budget) -> Option<usize> {
+        let number = self.number_of_group(name);
+        if number >= MAX_NAMES {
+            budget.stop(TOO_MANY_GROUPS);
+        }
+        budget.spend(1).then_some(number)
+    }
+
+    fn number_of_group(&mut self, name: &Traced) -> usize {
         let number = *self.group_numbers.entry(name.as_str().to_owned()).or_insert(self.groups.len());
         if number == self.groups.len() {
             self.groups.push(Group {
@@ -69,7 +88,7 @@ impl Inventory {
                 children: Vec::new(),
             });
         }
-        (number < MAX_NAMES).then_some(number)
+        number
     }
 
     pub(super) fn add_child(&mut self, parent: usize, child: usize) {
@@ -82,15 +101,17 @@ impl Inventory {
         group: usize,
         pattern: &Traced,
         variables: &[(Value, Value)],
+        budget: &Budget,
     ) -> Option<()> {
         let place = pattern.place();
         let (names, port) = without_port(pattern.known()?);
         let port =
             port.map(|port| (Value::string("ansible_port", place), Value::Integer(port.into(), place)));
-        for name in expand(names)? {
+        for name in expand(names, budget)? {
+            budget.keep((1 + variables.len()) * BYTES_OF_ENTRY).then_some(())?;
             let number = *self.host_numbers.entry(name.clone()).or_insert(self.hosts.len());
             if number == self.hosts.len() {
-                (number < MAX_NAMES).then_some(())?;
+                may_have_hosts(number + 1, budget)?;
                 self.hosts.push(Host {
                     name: Traced::new(name, place),
                     variables: Vec::from_iter(port.clone()),
@@ -104,20 +125,20 @@ impl Inventory {
     }
 
     /// Adds a group in the form of YAML, and returns its number.
-    pub(super) fn add_yaml(&mut self, name: &Value, contents: &Value) -> Option<usize> {
+    pub(super) fn add_yaml(&mut self, name: &Value, contents: &Value, budget: &Budget) -> Option<usize> {
         let text = |key: &Value| Some(key.text(key.place()?).into_owned());
-        let group = self.add_group(&text(name)?)?;
+        let group = self.add_group(&text(name)?, budget)?;
         for (part, entries) in contents.entries() {
             match (part.as_str()?, entries) {
                 (_, Value::Null) => {}
                 ("vars", _) => self.groups.get_mut(group)?.variables.extend(entries.entries().cloned()),
-                ("hosts", Value::Text(only)) => self.add_hosts(group, only, &[])?,
+                ("hosts", Value::Text(only)) => self.add_hosts(group, only, &[], budget)?,
                 ("hosts", Value::Map(_)) => entries.entries().try_for_each(|(pattern, own)| {
-                    self.add_hosts(group, &text(pattern)?, &Vec::from_iter(own.entries().cloned()))
+                    self.add_hosts(group, &text(pattern)?, &Vec::from_iter(own.entries().cloned()), budget)
                 })?,
                 ("children", Value::Map(_)) => {
                     for (name, contents) in entries.entries() {
-                        let child = self.add_yaml(name, contents)?;
+                        let child = self.add_yaml(name, contents, budget)?;
                         self.add_child(group, child);
                     }
                 }
@@ -130,7 +151,7 @@ impl Inventory {
     }
 
     /// Works out which hosts are in which groups.
-    pub(super) fn finish(mut self) -> Option<Inventory> {
+    pub(super) fn finish(mut self, budget: &Budget) -> Option<Inventory> {
         let below: HashSet<usize> =
             self.groups.iter().flat_map(|group| group.children.iter().copied()).collect();
         (UNGROUPED..self.groups.len())
@@ -142,8 +163,12 @@ impl Inventory {
         ungrouped.extend(0..self.hosts.len());
         ungrouped.retain(|host| !grouped.contains(host));
 
-        let depths = self.depths()?;
-        let members: Vec<Vec<usize>> = (0..self.groups.len()).map(|group| self.members(group)).collect();
+        let Some(depths) = self.depths() else {
+            budget.stop(TOO_DEEP);
+            return None;
+        };
+        let members = (0..self.groups.len()).map(|group| self.members(group, budget));
+        let members: Vec<Vec<usize>> = members.collect::<Option<_>>()?;
         self.groups.iter_mut().zip(members).for_each(|(group, hosts)| group.hosts = hosts);
         let mut ranked = Vec::from_iter(self.groups.iter().enumerate().skip(UNGROUPED));
         ranked.sort_by_key(|(number, group)| (depths.get(*number), group.priority(), group.name.as_str()));
@@ -172,15 +197,22 @@ impl Inventory {
     }
 
     /// The hosts of a group, then those of its children, then those of their children.
-    fn members(&self, group: usize) -> Vec<usize> {
+    fn members(&self, group: usize, budget: &Budget) -> Option<Vec<usize>> {
         let (mut groups, mut hosts, mut next) = (vec![group], Vec::new(), 0);
         let (mut seen_groups, mut seen_hosts) = (HashSet::default(), HashSet::default());
         while let Some(group) = groups.get(next).and_then(|group| self.groups.get(*group)) {
+            budget.spend(1 + group.hosts.len() + group.children.len()).then_some(())?;
             hosts.extend(group.hosts.iter().filter(|host| seen_hosts.insert(**host)));
             groups.extend(group.children.iter().filter(|child| seen_groups.insert(**child)));
             next += 1;
         }
-        hosts
+        budget.keep(hosts.len() * BYTES_OF_ENTRY).then_some(hosts)
+    }
+
+    /// What it takes to go through each host in each of its groups, with all variables.
+    pub(super) fn size(&self) -> usize {
+        let of_hosts = self.hosts.iter().map(|host| 1 + host.groups.len() + host.variables.len());
+        of_hosts.chain(self.groups.iter().map(|group| 1 + group.variables.len())).sum()
     }
 
     /// The names of the groups of a host, sorted.
@@ -207,8 +239,16 @@ fn without_port(pattern: &str) -> (&str, Option<u16>) {
     split.and_then(|(name, port)| Some((name, Some(port.parse().ok()?)))).unwrap_or((pattern, None))
 }
 
+fn may_have_hosts(count: usize, budget: &Budget) -> Option<()> {
+    if count > MAX_NAMES {
+        budget.stop(TOO_MANY_HOSTS);
+        return None;
+    }
+    Some(())
+}
+
 /// The names that `[01:03]`, `[a:c]` and `[1:9:2]` give.
-fn expand(pattern: &str) -> Option<Vec<String>> {
+fn expand(pattern: &str, budget: &Budget) -> Option<Vec<String>> {
     let mut parts = pattern.split('[');
     let mut names = vec![parts.next()?.to_owned()];
     for part in parts {
@@ -229,7 +269,11 @@ fn expand(pattern: &str) -> Option<Vec<String>> {
                 numbers.step_by(step).take(MAX_NAMES + 1).map(|number| format!("{number:0width$}")).collect()
             }
         };
-        (names.len() * marks.len() <= MAX_NAMES).then_some(())?;
+        let count = names.len() * marks.len();
+        let length = [names.last(), marks.last()].into_iter().flatten().map(String::len).sum::<usize>();
+        may_have_hosts(count, budget)?;
+        // Each group of a host gets a copy of its name, and so does each play.
+        (budget.spend(count + marks.len()) && budget.keep(count * (length + rest.len()) * 4)).then_some(())?;
         names =
             names.iter().flat_map(|name| marks.iter().map(move |mark| [name, mark, rest].concat())).collect();
     }

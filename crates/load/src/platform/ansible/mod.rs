@@ -32,7 +32,7 @@ use crate::shared::prelude::*;
 use crate::shared::signs;
 use inventory::Inventory;
 use model::Host;
-use reading::jinja::Budget;
+use reading::budget::Budget;
 use repository::Repository;
 use run::{Context, Run};
 
@@ -71,8 +71,9 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         !for_kafka.is_empty() || repository.reader.mentions(one.sign.file, &[confluent::CONTROLLERS])
     });
 
-    let (budget, mut folders) = (Budget::default(), HashSet::default());
-    for inventory in inventories::read(repository.reader, &found) {
+    let all = inventories::read(repository.reader, &found);
+    let (budget, mut folders) = (Budget::shared_by(all.len()), HashSet::default());
+    for inventory in all {
         let Some(file) = inventory.files.first().map(|file| repository.reader.sources.name(*file).to_owned())
         else {
             continue;
@@ -84,7 +85,12 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         let nearest = playbooks.iter().map(nearness).max();
         let own =
             Vec::from_iter(for_kafka.iter().copied().filter(|playbook| Some(nearness(playbook)) == nearest));
-        apply(&mut repository, &inventory, folder.as_ref().unwrap_or(&file), &own, &budget, &mut applied);
+        let folder = folder.as_ref().unwrap_or(&file);
+        let outcome = budget.part(|| follow(&mut repository, &inventory, folder, &own, &budget));
+        repository.reader.log.left_out.extend(inventories::left_out(&outcome, inventory.place));
+        if let Ok((results, _)) = outcome {
+            apply(results, &inventory, &mut applied);
+        }
     }
     applied.unused.retain(|sign| !applied.used.contains_key(&sign.file));
     applied
@@ -154,23 +160,28 @@ fn folder_of(file: &str, files: usize) -> String {
     }
 }
 
-/// Adds the nodes of an inventory. If several playbooks give a host the same kind of node, the one with the most nodes counts.
-fn apply(
+/// What one playbook gives each host, and the files that it has used.
+type Played = (Vec<Machines>, Vec<FileId>);
+
+/// Follows each of the playbooks with an inventory.
+fn follow(
     repository: &mut Repository<'_, '_>,
     inventory: &Inventory,
     folder: &str,
     playbooks: &[&str],
     budget: &Budget,
-    applied: &mut Applied,
-) {
-    let mut results: Vec<(Vec<Machines>, Vec<FileId>)> = Vec::new();
+) -> Vec<Played> {
+    let mut results: Vec<Played> = Vec::new();
     for playbook in playbooks {
         repository.used.clear();
-        let mut run = Run::new(repository, inventory, path::parent(playbook), budget);
+        let Some(mut run) = Run::new(repository, inventory, path::parent(playbook), budget) else { break };
         let hosts = hosts(&run, folder);
         run.playbook(playbook, &Context::default());
         let setups = std::mem::take(&mut run.setups);
-        let each = hosts.iter().zip(&setups).map(|(host, setup)| nodes::read(repository.reader, host, setup));
+        let each = hosts.iter().zip(&setups).map_while(|(host, setup)| {
+            let found = budget.spend(setup.steps()).then(|| nodes::read(repository.reader, host, setup))?;
+            budget.keep(found.bytes()).then_some(found)
+        });
         results.push((each.collect(), std::mem::take(&mut repository.used)));
     }
     if confluent::is_for(inventory)
@@ -182,10 +193,16 @@ fn apply(
             .map_or("", |file| path::parent(repository.reader.sources.name(*file)))
             .to_owned();
         repository.used.clear();
-        let mut run = Run::new(repository, inventory, &home, budget);
+        let Some(mut run) = Run::new(repository, inventory, &home, budget) else { return results };
         let hosts = hosts(&run, folder);
         results = vec![(vec![confluent::read(&mut run, &hosts)], std::mem::take(&mut repository.used))];
     }
+    results
+}
+
+/// Adds the nodes of an inventory. If several playbooks give a host the same kind of node, the one with the
+/// most nodes counts.
+fn apply(mut results: Vec<Played>, inventory: &Inventory, applied: &mut Applied) {
     results.sort_by_key(|(each, _)| Reverse(each.iter().flat_map(Machines::servers).count()));
     let mut taken: HashSet<(usize, &str)> = HashSet::default();
     for (each, files) in results {

@@ -1,16 +1,20 @@
 //! What single tasks do: they set variables, write files, and run commands.
 
 use super::repository::may_configure_server;
-use super::run::{Context, Hosts, Run};
+use super::run::{BYTES_OF_VARIABLE, Context, Hosts, Run};
 use super::setup::{Setup, Shell, Written};
 use super::task::{Chance, Module, Task};
 use super::variables::Layer;
+use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::signs;
 use knowledge::kafka::mention;
 use reading::jinja::{Filled, Traced, Value};
 use reading::text::HOLE;
+
+/// About the memory of a task, a command or a file that is kept for a host, without its text.
+const BYTES_OF_ENTRY: usize = 1024;
 
 /// One round of a task on one host.
 #[derive(Clone, Copy)]
@@ -32,6 +36,10 @@ impl Run<'_, '_, '_> {
     ) {
         let result = written.get("register").and_then(Value::as_str);
         let acting = if context.runs_once { hosts.get(..1).unwrap_or_default() } else { hosts };
+        if task.is_some() && !self.may_begin(written, acting, context) {
+            return;
+        }
+
         let mut draws = HashMap::default();
         for (host, chance) in acting.iter().copied() {
             let Some(task) = task else { break };
@@ -73,7 +81,11 @@ impl Run<'_, '_, '_> {
 
     fn set(&mut self, host: usize, name: &str, value: Value) {
         let Some(own) = self.world.hosts.get_mut(host) else { return };
-        own.facts.insert(name.to_owned(), value);
+        let bytes = value.bytes();
+        match own.facts.insert(name.to_owned(), value) {
+            Some(old) => self.budget.keep(bytes.saturating_sub(old.bytes())),
+            None => self.budget.keep(BYTES_OF_VARIABLE + name.len() + bytes),
+        };
         // `localhost` is not among the hosts until it has something to tell.
         if self.world.hostvars.get(own.name.as_str()).is_none() {
             self.world.hostvars = self
@@ -87,7 +99,10 @@ impl Run<'_, '_, '_> {
         self.text(step.host, step.context, step.task.option(names)?)
     }
 
-    fn setup(&mut self, step: Step<'_>) -> Option<&mut Setup> {
+    /// That of the host, to add something of this many bytes.
+    fn setup(&mut self, step: Step<'_>, bytes: usize) -> Option<&mut Setup> {
+        let files = self.setups.get(step.host)?.files.len();
+        (self.spend(files) && self.budget.keep(BYTES_OF_ENTRY + bytes)).then_some(())?;
         self.setups.get_mut(step.host)
     }
 
@@ -106,6 +121,9 @@ impl Run<'_, '_, '_> {
             None => vec![step.host],
         };
         for (key, _) in step.task.options.entries() {
+            if !self.spend(owners.len()) {
+                return;
+            }
             let value = facts.get(key.source()).cloned().filter(|value| match self.world.is_drawn(value) {
                 true => owners == [step.host],
                 false => step.chance == Chance::Always && value.is_defined() == Some(true),
@@ -135,6 +153,7 @@ impl Run<'_, '_, '_> {
                 if let [Layer::Known(only)] = layers.as_slice() { only.clone() } else { Value::Unknown };
             layers = vec![Layer::Known(Value::map([(name.into(), all)]))];
         }
+        self.budget.keep(layers.len() * BYTES_OF_VARIABLE);
         self.world.hosts.get_mut(step.host).into_iter().for_each(|host| host.included.append(&mut layers));
     }
 
@@ -143,6 +162,9 @@ impl Run<'_, '_, '_> {
         let written = step.task.option(&["groups", "group", "groupname", "key"]).unwrap_or(&Value::Null);
         let groups = self.evaluate(step.host, step.context, |evaluator| evaluator.value(written));
         for (group, place) in groups.listed().iter().filter_map(|group| group.as_str().zip(group.place())) {
+            if !self.spend(self.world.groups.entries().count() + group.len()) {
+                return;
+            }
             let unknown = group.split(',').map(|name| (Value::string(name.trim(), place), Value::Unknown));
             self.world.groups = self.world.groups.combine(&Value::map(unknown), false);
         }
@@ -168,6 +190,7 @@ impl Run<'_, '_, '_> {
                 path.extend(path.ends_with('/').then(|| path::file_name(name)));
                 let file = self.repository.reader.open(name).ok()?;
                 let source = self.repository.reader.sources.file(file);
+                self.spend(source.bytes().len() / 64).then_some(())?;
                 (is_wanted(name, &path, source.bytes()) && source.content().utf16().is_none())
                     .then_some(())?;
                 let text = script::text_of(file, source.bytes());
@@ -186,7 +209,8 @@ impl Run<'_, '_, '_> {
             }
         };
         let release = self.evaluate(step.host, step.context, |evaluator| evaluator.variable("kafka_version"));
-        let setup = self.setup(step)?;
+        let bytes = path.len() + release.bytes() + contents.as_ref().map_or(0, Filled::bytes);
+        let setup = self.setup(step, bytes)?;
         setup.releases.extend(release.place().map(|place| release.text(place).into_owned()));
         setup.write(Written { path, contents, template, chance: step.chance });
         Some(())
@@ -195,18 +219,19 @@ impl Run<'_, '_, '_> {
     fn download(&mut self, step: Step<'_>) {
         let archive =
             self.option(step, &["url", "src"]).filter(|name| !mention::releases(name.as_str()).is_empty());
-        // It counts more than a variable.
-        archive
-            .zip(self.setup(step))
-            .into_iter()
-            .for_each(|(archive, setup)| setup.releases.insert(0, archive));
+        if let Some(archive) = archive
+            && let Some(setup) = self.setup(step, archive.bytes())
+        {
+            // It counts more than a variable.
+            setup.releases.insert(0, archive);
+        }
     }
 
     /// A task that starts a container or edits a file.
     fn keep(&mut self, step: Step<'_>) {
         let options = self.evaluate(step.host, step.context, |evaluator| evaluator.value(&step.task.options));
-        if let Some(setup) =
-            self.setup(step).filter(|_| step.task.module == Module::Edit || step.chance > Chance::OnSomeHosts)
+        if (step.task.module == Module::Edit || step.chance > Chance::OnSomeHosts)
+            && let Some(setup) = self.setup(step, options.bytes())
         {
             setup.tasks.push((step.task.name.clone(), options));
         }
@@ -217,6 +242,7 @@ impl Run<'_, '_, '_> {
         let written = step.task.option(&["", "cmd", "argv"])?;
         let place = written.place().or(step.task.name.place())?;
         let value = self.evaluate(step.host, step.context, |evaluator| evaluator.value(written));
+        self.spend(value.size()).then_some(())?;
         let (mut line, quote) =
             (Traced::new("", place), if matches!(value, Value::List(_)) { "'" } else { "" });
         for word in value.listed() {
@@ -230,7 +256,11 @@ impl Run<'_, '_, '_> {
         }
         if says(&["kafka-storage", ".properties", " run "]) && step.context.delegate.is_none() {
             let draw = line.sources().find(|source| self.world.draws.contains(source));
-            self.setup(step)?.commands.push(Shell { line, chance: step.chance, draw });
+            self.setup(step, copies::bytes_of_script(line.as_str()))?.commands.push(Shell {
+                line,
+                chance: step.chance,
+                draw,
+            });
         }
         None
     }

@@ -2,10 +2,14 @@
 
 use super::inventory::Inventory;
 use crate::shared::prelude::*;
+use reading::budget::Budget;
 use regex::Regex;
 
+/// It takes about as long to compile a regular expression as these steps of a template do.
+const STEPS_OF_REGEX: usize = 1000;
+
 /// The numbers of these hosts, in the order of the play; `None` if that is unknown.
-pub(super) fn hosts(inventory: &Inventory, pattern: &str) -> Option<Vec<usize>> {
+pub(super) fn hosts(inventory: &Inventory, pattern: &str, budget: &Budget) -> Option<Vec<usize>> {
     let (mut depth, separator) = (0, if pattern.contains(',') { ',' } else { ':' });
     let parts = pattern.split(|c: char| {
         depth += i32::from(c == '[') - i32::from(c == ']');
@@ -16,10 +20,10 @@ pub(super) fn hosts(inventory: &Inventory, pattern: &str) -> Option<Vec<usize>> 
     named.extend(named.is_empty().then_some("all"));
     let mut chosen = Vec::new();
     for part in named {
-        chosen.extend(matching(inventory, part)?);
+        chosen.extend(matching(inventory, part, budget)?);
     }
     for part in narrowing {
-        let others: HashSet<usize> = matching(inventory, part.get(1..)?)?.into_iter().collect();
+        let others: HashSet<usize> = matching(inventory, part.get(1..)?, budget)?.into_iter().collect();
         chosen.retain(|host| others.contains(host) == part.starts_with('&'));
     }
     let mut seen = HashSet::default();
@@ -27,11 +31,12 @@ pub(super) fn hosts(inventory: &Inventory, pattern: &str) -> Option<Vec<usize>> 
     Some(chosen)
 }
 
-fn matching(inventory: &Inventory, part: &str) -> Option<Vec<usize>> {
+fn matching(inventory: &Inventory, part: &str, budget: &Budget) -> Option<Vec<usize>> {
+    budget.spend(inventory.hosts.len()).then_some(())?;
     if let Some((name, range)) =
         part.strip_suffix(']').and_then(|part| part.split_once('[')).filter(|_| !part.starts_with('~'))
     {
-        let all = matching(inventory, name)?;
+        let all = matching(inventory, name, budget)?;
         let position = |index: &str, usual: usize| match index.strip_prefix('-') {
             Some(back) => all.len().checked_sub(back.parse().ok()?),
             None if index.is_empty() => Some(usual),
@@ -53,6 +58,7 @@ fn matching(inventory: &Inventory, part: &str) -> Option<Vec<usize>> {
             return Some(inventory.host(part).map(|host| vec![host]).or_else(group).unwrap_or_default());
         }
     };
+    budget.spend(STEPS_OF_REGEX + inventory.size()).then_some(())?;
     let regex = Regex::new(&expression).ok()?;
     let groups = inventory.groups.iter().filter(|group| regex.is_match(group.name.as_str()));
     let hosts = inventory.hosts.iter().enumerate().filter(|(_, host)| regex.is_match(host.name.as_str()));

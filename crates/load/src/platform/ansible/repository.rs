@@ -1,9 +1,12 @@
 //! The files of Ansible: where it finds roles, variables and templates, and which of them lead to Kafka.
 
+use std::cell::Cell;
+
 use super::data;
 use super::variables::Layer;
 use crate::shared::prelude::*;
 use crate::shared::signs;
+use reading::budget::Limit;
 use reading::jinja::Value;
 use reading::source::Kind;
 use reading::text::HOLE;
@@ -13,11 +16,18 @@ const ENDINGS: [&str; 4] = ["", ".yml", ".yaml", ".json"];
 
 /// Roles and files that include each other are followed this deep.
 pub(super) const MAX_DEPTH: usize = 24;
+pub(super) const TOO_DEEP: Limit =
+    "it has roles, includes or blocks inside each other beyond the limit of 24 levels";
+
+/// It takes about as long to ask for a file as these steps of a template do.
+const STEPS_OF_FILE: usize = 10;
 
 pub(super) struct Repository<'r, 'a> {
     pub(super) reader: &'r mut Reader<'a>,
     /// The files that were asked for since somebody took this list.
     pub(super) used: Vec<FileId>,
+    /// The steps that it took to look for files since somebody paid for them.
+    pub(super) steps: Cell<usize>,
     /// All paths, sorted.
     paths: Vec<String>,
     /// The folders of the roles with each name.
@@ -41,12 +51,22 @@ impl<'r, 'a> Repository<'r, 'a> {
             }
         }
         let (values, leads_to_kafka) = Default::default();
-        Repository { reader, used: Vec::new(), paths, roles, values, leads_to_kafka }
+        Repository { reader, used: Vec::new(), steps: Cell::new(0), paths, roles, values, leads_to_kafka }
+    }
+
+    fn count(&self, steps: usize) {
+        self.steps.set(self.steps.get() + steps);
+    }
+
+    fn kind(&self, name: &str) -> Kind {
+        self.count(STEPS_OF_FILE + name.len() / 16);
+        self.reader.files.kind(name)
     }
 
     /// The contents of a YAML file.
     pub(super) fn value(&mut self, name: &str) -> Value {
         let Ok(file) = self.reader.open(name) else { return Value::Unknown };
+        self.count(STEPS_OF_FILE);
         self.used.push(file);
         self.values.entry(file).or_insert_with(|| data::read(self.reader, file)).clone()
     }
@@ -62,7 +82,7 @@ impl<'r, 'a> Repository<'r, 'a> {
 
     /// The variables at a path without its ending, such as `group_vars/all`. It may be a folder.
     pub(super) fn layers(&mut self, stem: &str) -> Vec<Layer> {
-        let kind = |name: &String| self.reader.files.kind(name);
+        let kind = |name: &String| self.kind(name);
         let Some(found) =
             ENDINGS.iter().map(|ending| [stem, ending].concat()).find(|name| kind(name) != Kind::Missing)
         else {
@@ -96,11 +116,15 @@ impl<'r, 'a> Repository<'r, 'a> {
         let in_folder = |folder: &String| {
             let wanted = path::join(folder, written);
             let Some((start, _)) = wanted.split_once(HOLE) else {
-                return Vec::from_iter((self.reader.files.kind(&wanted) == Kind::File).then_some(wanted));
+                return Vec::from_iter((self.kind(&wanted) == Kind::File).then_some(wanted));
             };
             let has_same_depth = |file: &str| file.matches('/').count() == wanted.matches('/').count();
             let below = path::all_below(&self.paths, start.rsplit_once('/').map_or("", |(folder, _)| folder));
-            below.filter(|file| has_same_depth(file) && script::fits(&wanted, file)).cloned().collect()
+            below
+                .inspect(|_| self.count(1))
+                .filter(|file| has_same_depth(file) && script::fits(&wanted, file))
+                .cloned()
+                .collect()
         };
         folders.iter().map(in_folder).find(|found| !found.is_empty()).unwrap_or_default()
     }
@@ -110,6 +134,7 @@ impl<'r, 'a> Repository<'r, 'a> {
         let own = path::file_name(name.trim_end_matches('/'));
         // `namespace.collection.role`
         let all = self.roles.get(own).or_else(|| self.roles.get(own.splitn(3, '.').nth(2)?))?;
+        self.count(all.len());
         let usual = [path::join(&path::child(home, "roles"), name), path::join(home, name)];
         let nearest =
             || all.iter().min_by_key(|role| (usize::MAX - path::common(role, home).len(), role.len()));

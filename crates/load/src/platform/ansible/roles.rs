@@ -1,9 +1,10 @@
 //! A role as a play or a task uses it: its folder, its variables, and the roles that it depends on.
 
-use super::repository::{MAX_DEPTH, Repository};
+use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
 use super::variables::Layer;
 use crate::shared::prelude::*;
 use crate::shared::signs::says_kafka;
+use reading::budget::Budget;
 use reading::jinja::Value;
 
 /// The keys of an entry in `roles` that are no parameters.
@@ -22,8 +23,8 @@ const KEYWORDS: [&str; 12] = [
     "no_log",
 ];
 
-/// A play may use this many roles, those that they depend on included.
-const MAX_ROLES: usize = 256;
+/// It takes about as long to find a role as these steps of a template do.
+const STEPS_OF_ROLE: usize = 200;
 
 #[derive(Clone)]
 pub(super) struct Role {
@@ -41,12 +42,12 @@ pub(super) struct Role {
 pub(super) struct Roles<'l, 'r, 'a> {
     repository: &'l mut Repository<'r, 'a>,
     home: &'l str,
-    count: usize,
+    budget: &'l Budget,
 }
 
 impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
-    pub(super) fn new(repository: &'l mut Repository<'r, 'a>, home: &'l str) -> Self {
-        Roles { repository, home, count: 0 }
+    pub(super) fn new(repository: &'l mut Repository<'r, 'a>, home: &'l str, budget: &'l Budget) -> Self {
+        Roles { repository, home, budget }
     }
 
     /// Those in a list such as `roles`.
@@ -59,8 +60,11 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
 
     /// `entry` may choose other files with `defaults_from` and `vars_from`.
     pub(super) fn one(&mut self, name: &Value, entry: &Value, depth: usize) -> Role {
-        self.count += 1;
-        let name = name.as_str().filter(|_| depth < MAX_DEPTH && self.count <= MAX_ROLES);
+        if depth >= MAX_DEPTH {
+            self.budget.stop(TOO_DEEP);
+        }
+        let is_paid = self.budget.spend(STEPS_OF_ROLE + self.repository.steps.take());
+        let name = if is_paid { name.as_str() } else { None };
         let folder = name.and_then(|name| self.repository.role(name, self.home));
         let mut role = Role {
             folder,
@@ -93,6 +97,7 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
                 None => layers.push(Layer::Unreadable),
             }
         }
+        self.budget.spend(role.defaults.len() + role.variables.len());
         role
     }
 }

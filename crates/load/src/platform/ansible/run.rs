@@ -1,17 +1,31 @@
 //! Follows a playbook for the hosts of an inventory, task by task, without running anything.
 
 use super::inventory::{ALL, Inventory};
-use super::repository::{MAX_DEPTH, Repository};
+use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
 use super::roles::{Role, Roles};
 use super::setup::Setup;
 use super::task::{self, Chance, Module, Task};
 use super::variables::{HostVariables, Layer, PlayVariables, TaskVariables, Variables, World};
 use super::{data, patterns};
 use crate::shared::prelude::*;
-use reading::jinja::{Budget, Evaluator, Traced, Value};
+use reading::budget::Budget;
+use reading::jinja::{Evaluator, Traced, Value};
 
 /// It takes about as long to go to a task or a play as these steps of a template do.
 const STEPS_OF_TASK: usize = 50;
+
+/// The same for one round of a task on one host, and for going into a role or a file of tasks.
+const STEPS_OF_ROUND: usize = 10;
+const STEPS_OF_INCLUDE: usize = 1000;
+
+/// The same for making the variables of one item of a loop.
+const STEPS_OF_ITEM: usize = 30;
+
+/// The same for giving a host one of its groups or variables.
+const STEPS_OF_MEMBER: usize = 10;
+
+/// About the memory of a variable without its value.
+pub(super) const BYTES_OF_VARIABLE: usize = 128;
 
 pub(super) struct Run<'u, 'r, 'a> {
     pub(super) repository: &'u mut Repository<'r, 'a>,
@@ -21,7 +35,7 @@ pub(super) struct Run<'u, 'r, 'a> {
     /// The hosts that have left the current play.
     pub(super) ended: HashSet<usize>,
     play: PlayVariables,
-    budget: &'u Budget,
+    pub(super) budget: &'u Budget,
     /// The folder of the playbook with the current play.
     home: String,
 }
@@ -43,6 +57,11 @@ pub(super) struct Context {
 }
 
 impl Context {
+    /// What it takes to copy it.
+    fn size(&self) -> usize {
+        self.variables.layers() + self.conditions.len() + self.roles.len() + self.files.len()
+    }
+
     /// With the keywords of a task, a block or a role.
     fn within(&self, entry: &Value) -> Context {
         let mut inner = Context { depth: self.depth + 1, ..self.clone() };
@@ -63,13 +82,17 @@ fn layer(variables: &Value) -> Layer {
 }
 
 impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
-    /// A run in which no play has begun. `home` is the folder of its playbook.
+    /// A run in which no play has begun, if the budget allows one. `home` is the folder of its playbook.
     pub(super) fn new(
         repository: &'u mut Repository<'r, 'a>,
         inventory: &'u Inventory,
         home: &str,
         budget: &'u Budget,
-    ) -> Self {
+    ) -> Option<Self> {
+        // What was looked for before is no part of this run.
+        repository.steps.take();
+        budget.spend(inventory.size() * STEPS_OF_MEMBER).then_some(())?;
+
         let name =
             |host: &usize| inventory.hosts.get(*host).map_or(Value::Unknown, |host| host.name.clone().into());
         let groups = inventory
@@ -94,7 +117,20 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let (ended, play, home) = (HashSet::default(), PlayVariables::default(), home.to_owned());
         let mut run = Run { repository, world, setups, ended, play, budget, home };
         run.read_written_variables();
-        run
+        Some(run)
+    }
+
+    /// Takes some steps, and those for the files that were looked for. Says whether the run may go on.
+    pub(super) fn spend(&self, steps: usize) -> bool {
+        self.budget.spend(steps + self.repository.steps.take())
+    }
+
+    /// The same for going to a play or a task.
+    fn enter(&self, hosts: usize, context: &Context) -> bool {
+        if context.depth > MAX_DEPTH {
+            self.budget.stop(TOO_DEEP);
+        }
+        self.spend(STEPS_OF_TASK + hosts + context.size())
     }
 
     /// Gives each host the variables of the inventory, and of `group_vars` and `host_vars` beside it and beside the playbook.
@@ -135,6 +171,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             ];
             host.written =
                 [of_all_and_groups.concat(), sources("host_vars", &host.name, variables).concat()].concat();
+            if !self.budget.spend(STEPS_OF_MEMBER + host.written.len() + variables.len()) {
+                return;
+            }
         }
     }
 
@@ -145,17 +184,16 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         context: &Context,
         work: impl FnOnce(&mut Evaluator<'_>) -> T,
     ) -> T {
-        let variables = Variables { world: &self.world, play: &self.play, task: &context.variables, host };
+        let (world, play, budget) = (&self.world, &self.play, self.budget);
+        let variables = Variables { world, play, task: &context.variables, host, budget };
         work(&mut Evaluator::new(&variables, self.budget))
     }
 
     /// A path or a name, with holes.
     pub(super) fn text(&self, host: usize, context: &Context, written: &Value) -> Option<Traced> {
-        Some(
-            self.evaluate(host, context, |evaluator| evaluator.value(written))
-                .text(written.place()?)
-                .into_owned(),
-        )
+        let value = self.evaluate(host, context, |evaluator| evaluator.value(written));
+        self.budget.spend(value.size());
+        Some(value.text(written.place()?).into_owned())
     }
 
     /// The number of the host with this name.
@@ -184,9 +222,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
 
     pub(super) fn playbook(&mut self, file: &str, context: &Context) {
         let plays = self.repository.value(file);
-        for play in plays.listed().iter().filter(|_| context.depth < MAX_DEPTH) {
+        for play in plays.listed() {
             match imported(play, file) {
-                _ if !self.budget.spend(STEPS_OF_TASK + self.world.hosts.len()) => return,
+                _ if !self.enter(self.world.hosts.len(), context) => return,
                 Some(other) => self.playbook(&other, &context.within(play)),
                 None => {
                     if self.home != path::parent(file) {
@@ -228,10 +266,13 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         self.play.special.extend([("ansible_play_hosts_all", all.clone()), ("ansible_play_hosts", all)]);
         self.play.special.extend([("ansible_play_batch", batch.clone()), ("play_hosts", batch)]);
 
-        let roles = Roles::new(self.repository, &self.home).all(play.get("roles"), 0);
+        let roles = Roles::new(self.repository, &self.home, self.budget).all(play.get("roles"), 0);
         roles.iter().for_each(|role| self.share(role));
         for file in play.get("vars_files").into_iter().flat_map(Value::listed) {
             for host in &numbers {
+                if !self.spend(STEPS_OF_ROUND) {
+                    return;
+                }
                 let layers = self.variables_in(*host, context, file, Chance::Always);
                 self.world
                     .hosts
@@ -250,7 +291,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let pattern = Evaluator::new(&self.play, self.budget).value(play.get("hosts")?);
         let pattern = pattern.listed().iter().map(Value::as_str).collect::<Option<Vec<_>>>()?;
         let pattern = pattern.join(if pattern.iter().any(|part| part.contains(',')) { "," } else { ":" });
-        self.host(&pattern).map(|only| vec![only]).or_else(|| patterns::hosts(self.world.inventory, &pattern))
+        self.host(&pattern)
+            .map(|only| vec![only])
+            .or_else(|| patterns::hosts(self.world.inventory, &pattern, self.budget))
     }
 
     /// The variables in a file that a play or a task names. If it is unknown which file that is, so are the variables of all that fit.
@@ -268,7 +311,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 || !path::file_name(name.as_str()).contains(reading::text::HOLE) && files.len() == 1);
         files.retain(|file| is_certain || !file.contains("/vars/main."));
         let layers = files.iter().map(|file| match self.repository.layer(file) {
-            Layer::Known(all) if !is_certain => {
+            Layer::Known(all)
+                if !is_certain && self.budget.keep(all.entries().count() * BYTES_OF_VARIABLE) =>
+            {
                 Layer::Known(Value::map(all.entries().map(|(name, _)| (name.clone(), Value::Unknown))))
             }
             layer => layer,
@@ -285,6 +330,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
 
     fn role(&mut self, role: &Role, first: &str, hosts: &Hosts, context: &Context) {
         let Some(folder) = role.folder.as_ref().filter(|_| !is_skipped(&role.entry)) else { return };
+        if !self.spend(STEPS_OF_INCLUDE + context.size() + role.entry.size()) {
+            return;
+        }
         let mut inner = context.within(&role.entry);
         let variables = &mut inner.variables;
         variables.own.clone_from(&context.variables.own);
@@ -299,6 +347,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     fn file(&mut self, file: &str, hosts: &Hosts, mut context: Context) {
+        if !self.spend(STEPS_OF_INCLUDE) {
+            return;
+        }
         let times = context.files.iter().filter(|outer| *outer == file).count();
         context.files.push(file.to_owned());
         let tasks = self.repository.value(file);
@@ -311,9 +362,12 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     fn tasks(&mut self, tasks: Option<&Value>, hosts: &Hosts, context: &Context) {
-        for task in tasks.into_iter().flat_map(Value::listed).filter(|task| !is_skipped(task)) {
-            if context.depth > MAX_DEPTH || !self.budget.spend(STEPS_OF_TASK + hosts.len()) {
-                return self.give_up(hosts);
+        for task in tasks.into_iter().flat_map(Value::listed) {
+            if !self.enter(hosts.len() + task.size() / 4, context) {
+                return;
+            }
+            if is_skipped(task) {
+                continue;
             }
             let inner = context.within(task);
             if task.get("block").is_some() {
@@ -334,13 +388,13 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         }
     }
 
-    /// Tasks were left out, which may have set any variable.
-    fn give_up(&mut self, hosts: &Hosts) {
-        for (host, _) in hosts {
-            if let Some(host) = self.world.hosts.get_mut(*host) {
-                (host.included, host.facts) = (vec![Layer::Unreadable], HashMap::default());
-            }
-        }
+    /// Pays for a part of each round of a task in advance, so that a loop that is far too long does not begin.
+    pub(super) fn may_begin(&self, task: &Value, hosts: &Hosts, context: &Context) -> bool {
+        let Some((_, items)) = task::loop_of(task) else { return true };
+        hosts.iter().all(|(host, _)| {
+            let rounds = self.evaluate(*host, context, |evaluator| evaluator.value(items)).listed().len();
+            self.spend(rounds * STEPS_OF_ITEM)
+        })
     }
 
     /// Calls `work` for each round of a task on a host, unless its conditions rule that out. A round sees the facts of those before it.
@@ -352,9 +406,12 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         mut work: impl FnMut(&mut Self, &Context, Chance),
     ) {
         let mut attempt = |run: &mut Self, context: &Context, chance: Chance| {
+            if !run.spend(STEPS_OF_ROUND + context.conditions.len()) {
+                return;
+            }
             let chance = chance
                 .min(run.evaluate(host, context, |evaluator| task::chance(&context.conditions, evaluator)));
-            if chance > Chance::Never && !run.ended.contains(&host) && run.budget.spend(1) {
+            if chance > Chance::Never && !run.ended.contains(&host) {
                 work(run, context, chance);
             }
         };
@@ -362,6 +419,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         else {
             return attempt(self, context, chance);
         };
+        if !self.spend(rounds.len() + context.size()) {
+            return;
+        }
         let mut inner = context.clone();
         for round in rounds {
             inner.variables.parameters.push(layer(&round));
@@ -372,6 +432,10 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
 
     /// `include_tasks` and `include_role`: their conditions count once, and their variables are parameters.
     fn include_each(&mut self, task: &Value, include: &Task<'_>, hosts: &Hosts, context: &Context) {
+        if !self.may_begin(task, hosts, context) {
+            return;
+        }
+
         // The hosts with the same item go through the tasks together.
         let mut groups: Vec<(Context, Vec<(usize, Chance)>)> = Vec::new();
         let mut numbers: HashMap<(usize, String), usize> = HashMap::default();
@@ -386,6 +450,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 run.budget.spend(item.len() / 16);
                 let number = *numbers.entry((count, item)).or_insert(groups.len());
                 if number == groups.len() {
+                    run.spend(STEPS_OF_TASK + context.size());
                     groups.push((Context { conditions: Vec::new(), ..context.clone() }, Vec::new()));
                 }
                 groups.get_mut(number).into_iter().for_each(|(_, hosts)| hosts.push((*host, chance)));
@@ -401,6 +466,9 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let is_role = matches!(include.module, Module::ImportRole | Module::IncludeRole);
         let mut targets: Vec<([String; 2], Vec<_>)> = Vec::new();
         for (host, chance) in hosts {
+            if !self.spend(STEPS_OF_ROUND + targets.len() / 4) {
+                return;
+            }
             let text = |names: &[&str]| {
                 Some(self.text(*host, &context, include.option(names)?)?.as_str().to_owned())
             };
@@ -416,7 +484,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         for ([name, first], mut hosts) in targets {
             if let Some(place) = include.name.place().filter(|_| is_role) {
                 let files = include.options.entries().filter(|(key, _)| key.source().ends_with("s_from"));
-                let role = Roles::new(self.repository, &self.home).one(
+                let role = Roles::new(self.repository, &self.home, self.budget).one(
                     &Value::string(name, place),
                     &Value::map(files.cloned()),
                     0,

@@ -35,6 +35,13 @@ pub(super) struct Shell {
 }
 
 impl Setup {
+    /// What it takes to make nodes of it. Each file is compared with each other one, and with each command.
+    pub(super) fn steps(&self) -> usize {
+        const STEPS_OF_ENTRY: usize = 100;
+        let entries = self.files.len() + self.tasks.len() + self.commands.len();
+        entries * (STEPS_OF_ENTRY + self.files.len())
+    }
+
     pub(super) fn write(&mut self, mut new: Written) {
         // Two paths with holes may differ.
         let is_same = |old: &Written| {

@@ -126,10 +126,14 @@ pub(super) fn chance(conditions: &[Value], evaluator: &mut Evaluator<'_>) -> Cha
     chance
 }
 
+/// The key and the value of a task's loop.
+pub(super) fn loop_of(task: &Value) -> Option<&(Value, Value)> {
+    task.entries().find(|(key, _)| key.source() == "loop" || key.source().starts_with("with_"))
+}
+
 /// The variables of each round of a task's loop, and whether these are all rounds. `None` if it has no loop.
 pub(super) fn rounds(task: &Value, evaluator: &mut Evaluator<'_>) -> Option<(Vec<Value>, bool)> {
-    let (key, written) =
-        task.entries().find(|(key, _)| key.source() == "loop" || key.source().starts_with("with_"))?;
+    let (key, written) = loop_of(task)?;
     let (place, all) = (key.place()?, evaluator.value(written));
     let is_open = |item: &Value| item.is_defined() != Some(true);
     let items: Option<Vec<Value>> = match (key.source(), &all) {

@@ -3,6 +3,7 @@
 use super::data;
 use super::inventory::Inventory;
 use crate::shared::prelude::*;
+use reading::budget::Budget;
 use reading::jinja::{Scope, Traced, Value};
 
 /// Variables from one place.
@@ -71,6 +72,13 @@ pub(super) struct Variables<'v> {
     pub(super) play: &'v PlayVariables,
     pub(super) task: &'v TaskVariables,
     pub(super) host: usize,
+    pub(super) budget: &'v Budget,
+}
+
+impl TaskVariables {
+    pub(super) fn layers(&self) -> usize {
+        self.defaults.len() + self.of_role.len() + self.own.len() + self.parameters.len()
+    }
 }
 
 impl Layer {
@@ -136,13 +144,20 @@ impl Scope for Variables<'_> {
                 ],
             ),
         };
+        let layers = above.len() + below.iter().map(|layers| layers.len()).sum::<usize>();
+        if !self.budget.spend(1 + layers / 4) {
+            return Value::Unknown;
+        }
         let below = || below.iter().copied().flatten();
         let set = |layer: &Layer| layer.get(name);
         let mut values = above.iter().rev().filter_map(set).chain(fact).chain(below().rev().filter_map(set));
         match values.next() {
             Some(last @ Value::Map(_)) if self.world.merges => {
                 let earlier = values.take_while(|value| matches!(value, Value::Map(_) | Value::Unknown));
-                earlier.fold(last, |later, earlier| earlier.combine(&later, true))
+                earlier.fold(last, |later, earlier| match self.budget.spend(earlier.size() + later.size()) {
+                    true => earlier.combine(&later, true),
+                    false => Value::Unknown,
+                })
             }
             Some(value) => value,
             None if name == "ansible_managed" => Traced::hole(host.name.place()).into(),

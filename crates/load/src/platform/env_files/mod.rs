@@ -7,11 +7,12 @@ mod targets;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::docker;
 use super::machines::Machines;
+use super::{copies, docker};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use model::Platform;
+use reading::budget::{Budget, beyond};
 use reading::compose::{self, Problem, Project};
 use reading::{dotenv, jinja};
 use targets::{EnvFile, Target, Template};
@@ -52,30 +53,83 @@ pub(super) fn read(
         of_projects.chain(properties.iter().map(|file| Template::new(&reader.sources, &[*file], false))),
     );
 
-    let mut replaced = HashSet::default();
-    for (number, files) in share_out(&templates, &files) {
+    let shares = share_out(&templates, &files);
+    let (budget, mut replaced) = (Budget::shared_by(shares.len()), HashSet::default());
+    for (number, files) in shares {
         let Some(Some(template)) = templates.get(number) else { continue };
         let name = path::file_name(&template.name);
         let scripts =
             candidates.iter().filter(|(c, file)| c.role == Role::Script && reader.says(*file, &[name]));
         let scripts =
             if number < projects.len() { Vec::new() } else { Vec::from_iter(scripts.map(|(_, file)| *file)) };
-        for target in template.targets(&files) {
-            target.env_files.iter().for_each(|name| note(reader, name));
-            let Some(project) = projects.get(number) else {
-                let node = properties
-                    .get(number - projects.len())
-                    .and_then(|file| envsubst::node(reader, *file, target, &scripts));
-                found.nodes.extend(node.map(|(node, parsed)| (node, Some(parsed))));
-                continue;
-            };
-            replaced.extend((!target.is_stage || !has_own_values(reader, project)).then_some(number));
-            found.deployments.push(deployment(reader, project, target, &files));
+        let targets = template.targets(&files);
+        targets.iter().flat_map(|target| &target.env_files).for_each(|name| note(reader, name));
+
+        let source = match projects.get(number) {
+            Some(project) => {
+                let is_replaced = |target: &Target| !target.is_stage || !has_own_values(reader, project);
+                replaced.extend(targets.iter().any(is_replaced).then_some(number));
+                let names = files.iter().flat_map(|file| &file.names).map(String::as_str);
+                Source::Project(project, names.collect())
+            }
+            None => Source::Properties(template.file, scripts),
+        };
+        match budget.part(|| source.read_for_each(reader, targets, &budget)) {
+            Ok((machines, _)) => found.append(machines),
+            Err(limit) => {
+                let what = "this file was not checked with the env file of each host";
+                reader.log.left_out.push(beyond(limit, Span::new(template.file, 0..0), what));
+            }
         }
     }
     let mut numbers = 0..;
     projects.retain(|_| numbers.next().is_some_and(|number| !replaced.contains(&number)));
     found
+}
+
+/// What is read again for each host or stage.
+enum Source<'s> {
+    /// With the variables that any of its env files sets.
+    Project(&'s Project, HashSet<&'s str>),
+    /// With the scripts that name it.
+    Properties(FileId, Vec<FileId>),
+}
+
+impl Source<'_> {
+    fn read_for_each(&self, reader: &mut Reader<'_>, targets: Vec<Target>, budget: &Budget) -> Machines {
+        let (are_few, mut all) = (targets.len() <= copies::FEW, Machines::default());
+        for target in targets {
+            let steps = self.steps(&reader.sources, &target);
+            let one = self.read(reader, target);
+            if !(are_few || budget.spend(steps) && budget.keep(one.bytes())) {
+                break;
+            }
+            all.append(one);
+        }
+        all
+    }
+
+    fn read(&self, reader: &mut Reader<'_>, target: Target) -> Machines {
+        let mut found = Machines::default();
+        match self {
+            Source::Project(project, set) => found.deployments.push(deployment(reader, project, target, set)),
+            Source::Properties(file, scripts) => {
+                let node = envsubst::node(reader, *file, target, scripts);
+                found.nodes.extend(node.map(|(node, parsed)| (node, Some(parsed))));
+            }
+        }
+        found
+    }
+
+    /// What it takes to read the files for one target.
+    fn steps(&self, sources: &Sources, target: &Target) -> usize {
+        let mut files = match self {
+            Source::Project(project, _) => project.files.clone(),
+            Source::Properties(file, scripts) => [&[*file], scripts.as_slice()].concat(),
+        };
+        files.extend(target.env_files.iter().filter_map(|name| sources.find(name)));
+        files.iter().map(|file| sources.file(*file).bytes().len() / 4).sum()
+    }
 }
 
 /// Records an env file with its comments, unless that is done.
@@ -99,8 +153,8 @@ fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
     }
 }
 
-/// The `project` on one host or stage. `files` are the env files of all of them.
-fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, files: &[&EnvFile]) -> Deployment {
+/// The `project` on one host or stage. `set` has the variables of all of them.
+fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, set: &HashSet<&str>) -> Deployment {
     let options = reader.options.compose;
     let mut own = compose::project(
         reader.files,
@@ -113,7 +167,7 @@ fn deployment(reader: &mut Reader<'_>, project: &Project, target: Target, files:
     // A variable that no host sets comes from elsewhere.
     own.problems.retain(|problem| match problem {
         Problem::Unset { name, .. } | Problem::Required { name, .. } => {
-            !target.is_stage && files.iter().any(|file| file.names.contains(name))
+            !target.is_stage && set.contains(name.as_str())
         }
         _ => true,
     });

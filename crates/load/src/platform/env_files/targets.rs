@@ -27,7 +27,8 @@ const PLAIN_FOLDERS: [&str; 12] = [
 
 /// A compose project or a property file, with the variables that it uses for a server.
 pub(super) struct Template {
-    /// The path of its first file.
+    /// Its first file, and the path of that.
+    pub(super) file: FileId,
     pub(super) name: String,
     of_id: HashSet<String>,
     of_server: HashSet<String>,
@@ -52,8 +53,9 @@ pub(super) struct EnvFile {
 impl Template {
     pub(super) fn new(sources: &Sources, files: &[FileId], lacks_env_file: bool) -> Option<Template> {
         let (of_id, of_server) = Default::default();
+        let file = *files.first()?;
         let mut template =
-            Template { name: sources.name(*files.first()?).to_owned(), of_id, of_server, lacks_env_file };
+            Template { file, name: sources.name(file).to_owned(), of_id, of_server, lacks_env_file };
         for line in files.iter().flat_map(|file| signs::lines(sources.file(*file).bytes())) {
             // `- KAFKA_NODE_ID` passes on the variable with that name.
             let passed = Some(line.text.trim_matches(['-', ' ', ':']))

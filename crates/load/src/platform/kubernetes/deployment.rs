@@ -9,8 +9,13 @@ use super::{network_policies, operators, ordinals, pods, processes, validation};
 use crate::shared::prelude::*;
 use knowledge::neighbour;
 use model::{Aspect, Doubt, Phase, Platform, Resources, Unread};
+use reading::container::Gap;
 
-pub(super) fn read<'m>(group: &'m Group<'m>, unread: &mut Vec<Unread>) -> Deployment {
+pub(super) fn read<'m>(
+    group: &'m Group<'m>,
+    unread: &mut Vec<Unread>,
+    left_out: &mut Vec<Gap>,
+) -> Deployment {
     let services = Services::new(group);
     let mut workloads: Vec<Workload<'_>> =
         group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
@@ -42,7 +47,8 @@ pub(super) fn read<'m>(group: &'m Group<'m>, unread: &mut Vec<Unread>) -> Deploy
         ..Deployment::default()
     };
     for workload in &workloads {
-        for processes in processes::of(workload, &services, scaled.contains(workload.name.as_str())) {
+        for processes in processes::of(workload, &services, scaled.contains(workload.name.as_str()), left_out)
+        {
             let main = processes.iter().position(|process| process.phase == Phase::Main).unwrap_or(0);
             resources.pods.push(pods::read(
                 workload,

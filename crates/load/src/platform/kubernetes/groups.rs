@@ -7,6 +7,7 @@ use super::kustomize::{Overlay, Overlays};
 use super::objects::{Made, Object, Objects};
 use super::operators::{self, strimzi_release::Installed};
 use crate::shared::prelude::*;
+use reading::budget::Budget;
 
 /// Objects by kind and name.
 type Named<'m> = HashMap<(&'m str, &'m str), Vec<&'m Object>>;
@@ -23,6 +24,8 @@ pub(super) struct Everywhere<'m> {
     pub(super) commands: &'m Commands,
     pub(super) overlays: &'m Overlays,
     pub(super) strimzi: &'m Installed,
+    /// For the pods of all StatefulSets and operators.
+    pub(super) budget: &'m Budget,
     /// Without those in samples, which are not applied as they are, and without those that were made.
     named: Named<'m>,
     /// The Secrets that an operator fills.
@@ -38,6 +41,7 @@ impl<'m> Everywhere<'m> {
         overlays: &'m Overlays,
         commands: &'m Commands,
         strimzi: &'m Installed,
+        budget: &'m Budget,
     ) -> Everywhere<'m> {
         let is_sample = |object: &Object| {
             let name = path::file_name(reader.sources.name(object.file()));
@@ -50,6 +54,7 @@ impl<'m> Everywhere<'m> {
             commands,
             overlays,
             strimzi,
+            budget,
             named: by_name(objects.plain().filter(|object| !is_sample(object))),
             filled: external
                 .flat_map(|object| [object.name(), object.root.str("spec.target.name")])

@@ -32,6 +32,7 @@ use model::{Aspect, Doubt, Operator, Platform};
 use objects::Objects;
 use operators::strimzi_clients;
 use operators::strimzi_release::Installed;
+use reading::budget::Budget;
 use render::Rendered;
 
 /// What later stages need of the manifests.
@@ -53,16 +54,19 @@ pub(crate) fn read(
     let candidates = &rendered.instead_of_inputs(&reader.sources, candidates);
     let (overlays, commands) =
         (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
-    model.bitnami_releases = bitnami::read(reader, candidates, &overlays, &mut objects);
+    let budget = Budget::default();
+    model.bitnami_releases = bitnami::read(reader, candidates, &overlays, &mut objects, &budget);
     let strimzi = Installed::find(reader, candidates, &objects);
-    let all = Everywhere::new(reader, &objects, &overlays, &commands, &strimzi);
+    let all = Everywhere::new(reader, &objects, &overlays, &commands, &strimzi, &budget);
     let groups = groups::of(&all, &objects);
-    let mut unread = Vec::new();
-    let deployed = Vec::from_iter(
-        groups.iter().map(|group| (model.deployments.push(deployment::read(group, &mut unread)), group)),
-    );
-    operators::add_nodes(&deployed, model);
+    let (mut unread, mut left_out) = (Vec::new(), Vec::new());
+    let deployed =
+        Vec::from_iter(groups.iter().map(|group| {
+            (model.deployments.push(deployment::read(group, &mut unread, &mut left_out)), group)
+        }));
+    operators::add_nodes(&deployed, model, &mut left_out);
     reader.log.unread.append(&mut unread);
+    reader.log.left_out.append(&mut left_out);
     let clusters = model.deployments.iter_mut().flat_map(|deployment| match &mut deployment.platform {
         Platform::Kubernetes(resources) => resources.strimzi.clusters.as_mut_slice(),
         _ => &mut [],

@@ -5,12 +5,15 @@ use std::sync::Arc;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
 use super::{bitnami, ordinals, variables, volumes};
+use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::certificate;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::only_leads_to_entrypoint;
 use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
+use reading::budget::beyond;
+use reading::container::Gap;
 use reading::container::Words;
 use reading::jinja;
 
@@ -19,16 +22,25 @@ pub(super) fn of<'m>(
     workload: &'m Workload<'m>,
     services: &Services<'m>,
     is_scaled: bool,
+    left_out: &mut Vec<Gap>,
 ) -> Vec<Vec<Process>> {
     let Workload { group, object, name, main, .. } = workload;
     let may_scale =
         group.patches().any(|overlay| overlay.may_scale(object)) || is_scaled && is_kafka(group, main);
     let count = if may_scale { Some(Text::hole(name.span())) } else { object.root.text("spec.replicas") };
-    let ordinals = ordinals::of(workload, count.as_ref());
+    let mut ordinals = ordinals::of(workload, count.as_ref());
     let shared = Arc::new(model::Workload::new(name.clone(), count));
-    let mut instances = ordinals.into_iter().map(|ordinal| {
-        Arc::new(instance(workload, services, Instance::copy_of(Arc::clone(&shared), ordinal)))
-    });
+    let numbered =
+        |ordinal| Arc::new(instance(workload, services, Instance::copy_of(Arc::clone(&shared), ordinal)));
+
+    let bytes_of_pod = || copies::bytes_of_process(&main_in(workload, &numbered(None)));
+    if let Err(limit) = copies::afford(group.all.budget, ordinals.len(), bytes_of_pod) {
+        let place = object.root.span("spec.replicas").unwrap_or(name.span());
+        left_out.push(beyond(limit, place, "the pods of this StatefulSet were not checked one by one"));
+        ordinals = vec![None];
+    }
+
+    let mut instances = ordinals.into_iter().map(numbered);
     // What runs beside the main container is the same in each pod, so only the first one has it.
     let first = instances.next().map(|instance| all_in(workload, &instance));
     first.into_iter().chain(instances.map(|instance| vec![main_in(workload, &instance)])).collect()

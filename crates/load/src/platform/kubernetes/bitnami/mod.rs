@@ -16,12 +16,14 @@ mod values;
 use super::kustomize::Overlays;
 use super::objects::{Made, Object, Objects};
 use super::workload::Workload;
+use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use find::Install;
 use knowledge::bitnami_chart::{self, Version};
 use model::{BitnamiRelease, ChartValue, Lack};
-use values::{Values, is_empty};
+use reading::budget::{Budget, Limit, beyond};
+use values::{MAX_PODS, TOO_MANY_PODS, Values, is_empty};
 
 /// The chart has no key that is nested deeper.
 const MAX_DEPTH: usize = 4;
@@ -32,6 +34,7 @@ pub(super) fn read(
     candidates: &[(Candidate, FileId)],
     overlays: &Overlays,
     objects: &mut Objects,
+    budget: &Budget,
 ) -> Vec<BitnamiRelease> {
     let installs = find::installs(reader, candidates, overlays, objects);
     let mut noted = HashSet::default();
@@ -39,7 +42,12 @@ pub(super) fn read(
     for install in installs {
         let mut release = release(&install);
         // Helm has rendered it, with the chart itself.
-        if !install.is_rendered && release.has_all_values() {
+        let is_wanted = !install.is_rendered && release.has_all_values();
+        if is_wanted && let Err(limit) = afford(&install, &release.versions, budget) {
+            let what = "this release of Bitnami's chart was not checked";
+            reader.log.left_out.push(beyond(limit, install.place, what));
+            release.lack = None;
+        } else if is_wanted {
             match made(&install, &release.versions, objects) {
                 Ok(None) => {}
                 Ok(Some(made)) => {
@@ -100,6 +108,19 @@ fn flatten(values: &Value, above: &str, depth: usize, out: &mut Vec<ChartValue>)
         out.push(ChartValue { path: path.clone(), key: key.span(), value: value.scalar().cloned() });
         flatten(value, &(path + "."), depth - 1, out);
     }
+}
+
+/// Pays for the objects that each version of the chart makes for each pod.
+fn afford(install: &Install, versions: &[Version], budget: &Budget) -> Result<(), Limit> {
+    let mut most = 0;
+    for version in versions {
+        let values = Values::new(install, *version);
+        most = values.roles().into_iter().map(|role| values.pods(role)).fold(most, usize::max);
+    }
+    if most > MAX_PODS {
+        return Err(TOO_MANY_PODS);
+    }
+    copies::afford(budget, most, || versions.len() * copies::BYTES_OF_NODE)
 }
 
 /// What all of these versions make of the values; `None` if not even the pods are the same. An error is a value that is needed, and unknown.

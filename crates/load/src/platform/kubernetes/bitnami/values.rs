@@ -7,9 +7,11 @@ use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
 use knowledge::bitnami_chart::{self, Version};
 use knowledge::schema::Type;
+use reading::budget::Limit;
 
 /// Lists with an entry for each pod are not made for more pods.
-const MAX_PODS: usize = 256;
+pub(super) const MAX_PODS: usize = 256;
+pub(super) const TOO_MANY_PODS: Limit = "it has more than 256 pods of one kind, which is the limit";
 
 /// One of the chart's StatefulSets.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -124,10 +126,10 @@ impl<'v> Values<'v> {
     /// How many pods a role has.
     pub(super) fn pods(&self, role: Role) -> usize {
         let count = self.deciding(&role.key("replicaCount"));
-        if count.number::<usize>().is_none_or(|count| count > MAX_PODS) {
+        if count.number::<usize>().is_none() {
             self.undecided.set(Some(count.span()));
         }
-        count.number().unwrap_or(0).min(MAX_PODS)
+        count.number().unwrap_or(0)
     }
 
     pub(super) fn has_roles(&self) -> bool {

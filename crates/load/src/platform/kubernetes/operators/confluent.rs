@@ -26,14 +26,16 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
     for kafka in &clusters.all {
         let meant = refer(&quorums, kafka, kafka.spec.at("dependencies.kRaftController.clusterRef"));
         used.extend(meant);
-        let quorum = meant.and_then(|at| quorums.all.get(at)).map(|found| Set(found));
-        let pods = quorum.iter().chain([&Set(kafka)]).flat_map(|set| set.pods(quorum.as_ref())).collect();
-        let is_whole = !Set(kafka).spans_regions()
+        let quorum = meant.and_then(|at| quorums.all.get(at)).map(|found| Set::afford(found, None, members));
+        let brokers = Set::afford(kafka, quorum.as_ref(), members);
+        let pods = quorum.iter().chain([&brokers]).flat_map(|set| set.pods(quorum.as_ref())).collect();
+        let is_whole = !brokers.spans_regions()
             && quorum.as_ref().map_or(kafka.spec.has("dependencies.zookeeper"), |set| !set.spans_regions());
         firsts.push(members.add(Operator::Confluent, kafka, pods, is_whole));
     }
     for (_, found) in quorums.all.iter().enumerate().filter(|(at, _)| !used.contains(at)) {
-        members.add(Operator::Confluent, found, Set(found).pods(Some(&Set(found))), false);
+        let quorum = Set::afford(found, None, members);
+        members.add(Operator::Confluent, found, quorum.pods(Some(&quorum)), false);
     }
     let topic = |found| {
         let owner =
@@ -59,27 +61,41 @@ fn refer<'r, 'm>(named: &Named<'r, 'm>, from: &'r Found<'m>, reference: &'r Valu
 }
 
 /// The brokers or the controllers.
-struct Set<'r, 'm>(&'r Found<'m>);
+struct Set<'r, 'm> {
+    found: &'r Found<'m>,
+    /// How many pods it has. If that is not certain or beyond a limit, one node stands for all.
+    size: Option<u32>,
+}
 
-impl Set<'_, '_> {
+impl<'r, 'm> Set<'r, 'm> {
+    /// Pays for its pods. Brokers name the controllers of their `quorum`, and controllers name each other.
+    fn afford(found: &'r Found<'m>, quorum: Option<&Set<'_, '_>>, members: &mut Members<'_>) -> Self {
+        let Found { group, object, spec, .. } = found;
+        let is_open = group.all.may_set(object, "replicas") || group.all.commands.have(&["scale"], object);
+        let size = spec.str("replicas").parse().ok().filter(|size| !is_open && (1..=MAX_PODS).contains(size));
+        members.note_size(spec.text("replicas").as_ref());
+
+        let set = Set { found, size };
+        let quorum = if set.is_quorum() { Some(&set) } else { quorum };
+        let sample = || set.pod(0, quorum.map(Set::quorum).as_ref());
+        match members.afford(found, size.unwrap_or(1) as usize, sample) {
+            true => set,
+            false => Set { found, size: None },
+        }
+    }
+
     fn is_quorum(&self) -> bool {
-        self.0.object.is("KRaftController")
+        self.found.object.is("KRaftController")
     }
 
     fn spans_regions(&self) -> bool {
-        self.0.annotation(OFFSET).place().is_some() && !self.is_quorum()
-            || self.0.spec.has("controllerQuorumVoters")
-    }
-
-    fn size(&self) -> Option<u32> {
-        let Found { group, object, spec, .. } = self.0;
-        let is_open = group.all.may_set(object, "replicas") || group.all.commands.have(&["scale"], object);
-        spec.str("replicas").parse().ok().filter(|size| !is_open && (1..=MAX_PODS).contains(size))
+        self.found.annotation(OFFSET).place().is_some() && !self.is_quorum()
+            || self.found.spec.has("controllerQuorumVoters")
     }
 
     fn id(&self, ordinal: u32) -> String {
-        let first = match self.0.annotation(OFFSET) {
-            _ if self.size().is_none() || self.0.group.all.may_set(self.0.object, OFFSET) => None,
+        let first = match self.found.annotation(OFFSET) {
+            _ if self.size.is_none() || self.found.group.all.may_set(self.found.object, OFFSET) => None,
             Value::Missing => Some(if self.is_quorum() { 9990 } else { 0 }),
             offset => offset.as_str().parse::<u32>().ok(),
         };
@@ -89,23 +105,23 @@ impl Set<'_, '_> {
     }
 
     fn pod_name(&self, ordinal: u32) -> String {
-        let number = self.size().map_or_else(|| HOLE.to_string(), |_| ordinal.to_string());
-        format!("{}-{number}", self.0.name.as_str())
+        let number = self.size.map_or_else(|| HOLE.to_string(), |_| ordinal.to_string());
+        format!("{}-{number}", self.found.name.as_str())
     }
 
     fn host(&self, ordinal: u32) -> String {
-        let domain = self.0.namespace.as_ref().map(|space| format!(".{space}.svc.cluster.local"));
-        format!("{}.{}{}", self.pod_name(ordinal), self.0.name.as_str(), domain.unwrap_or_default())
+        let domain = self.found.namespace.as_ref().map(|space| format!(".{space}.svc.cluster.local"));
+        format!("{}.{}{}", self.pod_name(ordinal), self.found.name.as_str(), domain.unwrap_or_default())
     }
 
     /// The key by which the nodes find these controllers, with its value.
     fn quorum(&self) -> (&'static str, String) {
-        let is_dynamic = self.0.spec.is_true("dynamicQuorumConfig.enabled");
-        let listed = self.0.spec.items("controllerQuorumVoters");
+        let is_dynamic = self.found.spec.is_true("dynamicQuorumConfig.enabled");
+        let listed = self.found.spec.items("controllerQuorumVoters");
         let voters: Vec<(String, String)> = match listed {
-            [] => (0..self.size().unwrap_or(1))
-                .map(|n| (self.id(n), format!("{}:9074", self.host(n))))
-                .collect(),
+            [] => {
+                (0..self.size.unwrap_or(1)).map(|n| (self.id(n), format!("{}:9074", self.host(n)))).collect()
+            }
             // They have the addresses of load balancers.
             _ => listed
                 .iter()
@@ -120,36 +136,39 @@ impl Set<'_, '_> {
     }
 
     fn pods(&self, quorum: Option<&Set<'_, '_>>) -> Vec<Pod> {
-        let Found { group, spec, name, .. } = self.0;
+        let quorum = quorum.map(Set::quorum);
+        (0..self.size.unwrap_or(1)).map(|ordinal| self.pod(ordinal, quorum.as_ref())).collect()
+    }
+
+    fn pod(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> Pod {
+        let Found { group, spec, name, .. } = self.found;
         let reference = spec.text("image.application");
         let image = reference.as_ref().map(|text| image::recognise(text, group.all.reader.options.images));
         let release = match image.filter(|image| image.tagged && !image.early) {
             Some(image) => (image.versions, reference),
             None => (VersionSet::all(), None),
         };
-        let quorum = quorum.map(Set::quorum);
         let heap =
             spec.texts("configOverrides.jvm").into_iter().rfind(|option| option.as_str().starts_with("-Xmx"));
-        let pod = |ordinal| Pod {
+        Pod {
             anchor: name.clone(),
             pool: if self.is_quorum() { "controllers" } else { "brokers" }.to_owned(),
             ordinal,
             name: self.pod_name(ordinal),
-            is_many: self.size().is_none(),
+            is_many: self.size.is_none(),
             hosts: vec![format!("{}.{name}", self.pod_name(ordinal)), name.as_str().to_owned()],
-            memory: spec.text("podTemplate.resources.limits.memory").filter(|_| self.0.is_final()),
+            memory: spec.text("podTemplate.resources.limits.memory").filter(|_| self.found.is_final()),
             heap: heap.as_ref().map(|option| option.slice().range(4..option.as_str().len()).to_text()),
             keeps_data: true,
-            settings: self.settings(ordinal, quorum.as_ref()),
+            settings: self.settings(ordinal, quorum),
             incomplete: Some(gap(name.span(), "Confluent's operator has defaults of its own")),
-            release: release.clone(),
-        };
-        (0..self.size().unwrap_or(1)).map(pod).collect()
+            release,
+        }
     }
 
     fn settings(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> Settings {
-        let spec = self.0.spec;
-        let mut settings = Settings::at(self.0.name.span());
+        let spec = self.found.spec;
+        let mut settings = Settings::at(self.found.name.span());
         if self.is_quorum() || spec.has("dependencies.kRaftController") {
             settings.make("node.id", self.id(ordinal));
             settings.make("process.roles", if self.is_quorum() { "controller" } else { "broker" });
@@ -172,7 +191,7 @@ impl Set<'_, '_> {
     }
 
     fn listeners(&self, ordinal: u32, settings: &mut Settings) {
-        let given = self.0.spec.at("listeners");
+        let given = self.found.spec.at("listeners");
         let usual: &[(&str, &str)] = match self.is_quorum() {
             true => &[("controller", "9074")],
             false => &[("external", "9092"), ("internal", "9071"), ("replication", "9072")],
@@ -195,7 +214,7 @@ impl Set<'_, '_> {
             protocols.push(format!("{name}:{}", protocol(own.is_true("tls.enabled"), has_sasl)));
         }
         // Its services, such as that for tokens, may have more.
-        let more = if self.0.spec.has("services") || !self.0.is_final() {
+        let more = if self.found.spec.has("services") || !self.found.is_final() {
             format!(",{HOLE}")
         } else {
             String::new()

@@ -3,16 +3,19 @@
 use std::sync::Arc;
 
 use super::resource::Found;
+use crate::platform::copies;
 use crate::shared::prelude::*;
 use knowledge::kafka::version::Named;
 use model::{
     Endpoint, EndpointKind, Evidence, Instance, Member, Networking, Operator, Phase, Witness, Workload,
 };
+use reading::budget::{Limit, beyond};
 use reading::container::Gap;
 use reading::text::HOLE;
 
 /// A larger pool gets one node, which stands for all of its pods.
 pub(super) const MAX_PODS: u32 = 256;
+const TOO_MANY_PODS: Limit = "it has more than 256 pods, which is the limit";
 
 /// One pod.
 pub(super) struct Pod {
@@ -81,13 +84,32 @@ pub(super) fn protocol(has_tls: bool, has_sasl: bool) -> &'static str {
 
 pub(super) struct Members<'m> {
     pub(super) model: &'m mut Model,
+    left_out: &'m mut Vec<Gap>,
     /// The names of the nodes so far.
     taken: HashSet<String>,
 }
 
 impl<'m> Members<'m> {
-    pub(super) fn new(model: &'m mut Model) -> Members<'m> {
-        Members { model, taken: HashSet::default() }
+    pub(super) fn new(model: &'m mut Model, left_out: &'m mut Vec<Gap>) -> Members<'m> {
+        Members { model, left_out, taken: HashSet::default() }
+    }
+
+    /// Names the limit if a pool has too many `replicas` to get a node for each.
+    pub(super) fn note_size(&mut self, replicas: Option<&Text>) {
+        let Some(count) = replicas else { return };
+        if count.number::<u64>().is_some_and(|count| count > MAX_PODS.into()) {
+            let what = "the pods of this pool were not checked one by one";
+            self.left_out.push(beyond(TOO_MANY_PODS, count.span(), what));
+        }
+    }
+
+    /// Pays for `count` pods of a cluster that are like the `sample`, or else names the limit.
+    pub(super) fn afford(&mut self, cluster: &Found<'_>, count: usize, sample: impl FnOnce() -> Pod) -> bool {
+        let bytes = || copies::bytes_of_node(&sample().settings.all);
+        let Err(limit) = copies::afford(cluster.group.all.budget, count, bytes) else { return true };
+        let what = "the pods of this cluster were not checked one by one";
+        self.left_out.push(beyond(limit, cluster.name.span(), what));
+        false
     }
 
     /// Adds the pods of a cluster, and returns the first node. `is_whole`: it has no others.

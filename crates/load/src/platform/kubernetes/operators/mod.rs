@@ -14,10 +14,11 @@ use super::objects::Object;
 use crate::shared::prelude::*;
 use members::Members;
 use model::DeploymentRef;
+use reading::container::Gap;
 use resource::Found;
 
 /// Adds the nodes and topics of all resources. Each group comes with its deployment.
-pub(super) fn add_nodes(groups: &[(DeploymentRef, &Group<'_>)], model: &mut Model) {
+pub(super) fn add_nodes(groups: &[(DeploymentRef, &Group<'_>)], model: &mut Model, left_out: &mut Vec<Gap>) {
     let of = |is_its: fn(&Object) -> bool| -> Vec<Found<'_>> {
         let own =
             groups.iter().flat_map(|(at, group)| group.own.iter().map(move |object| (*at, *group, *object)));
@@ -25,7 +26,7 @@ pub(super) fn add_nodes(groups: &[(DeploymentRef, &Group<'_>)], model: &mut Mode
             .filter_map(|(at, group, object)| Found::new(at, group, object))
             .collect()
     };
-    let mut members = Members::new(model);
+    let mut members = Members::new(model, left_out);
     strimzi_nodes::add(&of(strimzi::is_resource), &mut members);
     confluent::add(&of(confluent::is_resource), &mut members);
 }

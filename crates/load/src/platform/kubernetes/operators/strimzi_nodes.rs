@@ -29,7 +29,7 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
         }
         cluster.pools = pools.all.iter().map(|(_, pool)| Arc::clone(pool)).collect();
         cluster.owns_pools = !pools.is_open;
-        let pods = Maker::new(found, &cluster).pods(&pools);
+        let pods = Maker::new(found, &cluster).pods(&pools, members);
         cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
         firsts.push(cluster.node);
         if let Some(Platform::Kubernetes(own)) =
@@ -78,9 +78,10 @@ impl<'c> Maker<'c> {
         Maker { found, cluster, kafka: found.spec.at("kafka"), release }
     }
 
-    fn pods(&self, pools: &'c Pools<'c, 'c>) -> Vec<Pod> {
+    fn pods(&self, pools: &'c Pools<'c, 'c>, members: &mut Members<'_>) -> Vec<Pod> {
         let mut places = Vec::new();
         for ((found, pool), ids) in pools.all.iter().zip(strimzi_pools::ids(pools)) {
+            members.note_size(pool.replicas.as_ref());
             for ordinal in 0..strimzi_pools::size(pool).unwrap_or(1) {
                 let id = ids.as_ref().and_then(|ids| ids.get(ordinal as usize));
                 let id = id.map_or_else(|| HOLE.to_string(), u32::to_string);
@@ -97,10 +98,16 @@ impl<'c> Maker<'c> {
             true => self.release.0.meets(VersionSet::before((4, 0, 0))),
             false => !voters.is_empty(),
         };
-        if places.is_empty() || !has_roles || !can_run {
-            return vec![self.stand_in()];
-        }
+        // A broker has more settings than a controller.
+        let sample = places.iter().max_by_key(|place| place.pool.role("broker").is_some());
+        let (Some(sample), true) = (sample, has_roles && can_run) else {
+            return vec![self.stand_in("the files have no node pools that Strimzi can run it with")];
+        };
+
         let voters = voters.join(",");
+        if !members.afford(self.found, places.len(), || self.pod(sample, &voters)) {
+            return vec![self.stand_in("its pods are beyond a limit")];
+        }
         places.iter().map(|place| self.pod(place, &voters)).collect()
     }
 
@@ -111,10 +118,9 @@ impl<'c> Maker<'c> {
     }
 
     /// Without usable pools, one node has the settings that all of them get.
-    fn stand_in(&self) -> Pod {
+    fn stand_in(&self, why: &str) -> Pod {
         let mut settings = Settings::at(self.cluster.name.span());
         ["node.id", "process.roles", "listeners"].into_iter().for_each(|key| settings.make_unknown(key));
-        let why = "the files have no node pools that Strimzi can run it with";
         Pod { incomplete: Some(gap(self.cluster.name.span(), why)), ..self.with_config(settings) }
     }
 
