@@ -59,6 +59,8 @@ fn way(from: &DataDir<'_>, to: &DataDir<'_>) -> String {
             };
             let project = if key(from).is_some() && key(from) == key(to) {
                 "A Compose project without a name has that of its folder: if that is the new name where it runs, nothing changes. "
+            } else if old.contains(HOLE) {
+                "Write the name of the project in place of …; `docker volume ls` shows it. "
             } else {
                 ""
             };
