@@ -64,17 +64,16 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 /// The tools of a script are those of the release that it names, or else of the nodes beside it.
 pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
+    // All scripts of a folder have the same nodes beside them.
+    let mut by_folder: HashMap<&str, VersionSet> = HashMap::default();
     for script in cx.model.scripts.iter().filter(|script| cx.sources.name(script.file).ends_with(".sh")) {
         if !runs_tool(script) {
             continue;
         }
-        let nodes = || cx.nodes_near(script.file);
+        let folder = path::parent(cx.sources.name(script.file));
         let named = &script.releases;
         let versions = match named.is_empty() {
-            true if nodes().all(|n| n.is_kraft() && !n.is_early()) => {
-                nodes().fold(VersionSet::NONE, |all, n| all.or(n.versions))
-            }
-            true => continue,
+            true => *by_folder.entry(folder).or_insert_with(|| releases_near(cx, script.file)),
             false if named.iter().any(|(_, named)| named.early) => continue,
             false => named.iter().fold(VersionSet::NONE, |all, (_, named)| all.or(named.versions)),
         };
@@ -82,6 +81,15 @@ pub(crate) fn in_scripts(cx: &WholeRun<'_>, out: &mut Sink) {
             out.extend(judge(script, versions));
         }
     }
+}
+
+/// Those of the nodes beside a file; none unless all of them are in KRaft mode and have a known release.
+fn releases_near(cx: &WholeRun<'_>, file: FileId) -> VersionSet {
+    let nodes = cx.nodes_near(file);
+    if nodes.clone().any(|node| !node.is_kraft() || node.is_early()) {
+        return VersionSet::NONE;
+    }
+    nodes.fold(VersionSet::NONE, |all, node| all.or(node.versions))
 }
 
 fn runs_tool(script: &Script) -> bool {
