@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::inventory::Inventory;
 use super::nodes;
+use super::repository::Repository;
 use super::run::{Context, Run};
 use super::variables::Layer;
 use crate::platform::copies;
@@ -21,6 +22,16 @@ pub(super) const CONTROLLERS: &str = "kafka_controller";
 pub(super) fn is_for(inventory: &Inventory) -> bool {
     let has = |name: &str| inventory.group(name).is_some_and(|group| !group.hosts.is_empty());
     has(CONTROLLERS) && has("kafka_broker") && !has("zookeeper")
+}
+
+/// Is it a playbook of cp-ansible itself? Its roles make the settings with filters in Python, so following
+/// them takes long and gives no node.
+pub(super) fn owns(repository: &mut Repository<'_, '_>, playbook: &str) -> bool {
+    let mut stems = path::folders_above(playbook).take(2).map(|folder| path::child(folder, "galaxy"));
+    let Some(file) = stems.find_map(|stem| repository.with_ending(&stem)) else { return false };
+    let collection = repository.value(&file);
+    let says = |key: &str, wanted: &str| collection.get(key).and_then(Value::as_str) == Some(wanted);
+    says("namespace", "confluent") && says("name", "platform")
 }
 
 /// A node for each host in each of the two groups.

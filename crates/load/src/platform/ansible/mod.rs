@@ -66,10 +66,12 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         .filter(|(c, file)| c.role == Role::Yaml && is_real(&c.path) && is_playbook(reader, *file));
     let playbooks = Vec::from_iter(playbooks.map(|(candidate, _)| candidate.path.as_str()));
     let mut repository = Repository::new(reader);
-    let for_kafka = first_playbooks(&mut repository, &playbooks);
+    let mut for_kafka = first_playbooks(&mut repository, &playbooks);
     found.retain(|one| {
         !for_kafka.is_empty() || repository.reader.mentions(one.sign.file, &[confluent::CONTROLLERS])
     });
+
+    for_kafka.retain(|playbook| !confluent::owns(&mut repository, playbook));
 
     let all = inventories::read(repository.reader, &found);
     let (budget, mut folders) = (Budget::shared_by(all.len()), HashSet::default());
