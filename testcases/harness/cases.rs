@@ -11,19 +11,17 @@ use serde_json::Value;
 use super::case::{self, Case, Place};
 use super::run::{self, Ran};
 use super::view::{self, View, text};
-use super::{Complaints, trial};
+use super::{Complaints, snapshot, trial};
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
-    let mut trials = Vec::new();
-    for case in cases {
-        let (one, two) = (case.clone(), case.clone());
-        trials.push(trial(format!("cases::{}", case.name), move |complaints| found(&one, complaints)));
-        trials.push(trial(format!("cases::{}::snapshot", case.name), move |_| snapshot(&two)));
-    }
-    trials
+    let one = |case: &Case| {
+        let case = case.clone();
+        trial(format!("cases::{}", case.name), move |complaints| found(&case, complaints))
+    };
+    cases.iter().map(one).collect()
 }
 
-fn program(case: &Case, format: &str) -> Ran {
+pub(super) fn program(case: &Case, format: &str) -> Ran {
     let mut args = vec!["--color", "never", "--format", format];
     args.extend((!case.has_settings()).then_some("--isolated"));
     args.extend(case.args.iter().map(String::as_str));
@@ -80,7 +78,9 @@ fn found(case: &Case, complaints: &mut Complaints) {
     }
     if !complaints.0.is_empty() {
         complaints.add(format!("{}\n{}", case.about, json.list()));
+        return;
     }
+    snapshot::compare(case, &json, ran.code);
 }
 
 /// The exit code that the findings require.
@@ -117,16 +117,4 @@ fn stands(place: &Place, case: &Case, json: &View) -> bool {
             && (first..=last).contains(&place.line)
             && place.text.as_ref().is_none_or(|t| covered.contains(t.as_str()))
     })
-}
-
-fn snapshot(case: &Case) {
-    let mut case = case.clone();
-    // Hints are texts too.
-    case.args.insert(0, "--hints".to_owned());
-    let ran = program(&case, "full");
-    let text =
-        format!("$ kraftlint {}\n{}{}exit code: {}\n", case.args.join(" "), ran.out, ran.err, ran.code);
-    let mut settings = run::snapshots_in(&case.folder);
-    settings.set_description(case.about.as_str());
-    settings.bind(|| insta::assert_snapshot!("expected", text));
 }

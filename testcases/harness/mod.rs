@@ -42,6 +42,7 @@ mod seeded_faults;
 mod servers;
 #[cfg(target_os = "linux")]
 mod shell;
+mod snapshot;
 mod starts;
 mod storage;
 mod storage_tool;
