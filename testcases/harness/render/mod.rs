@@ -350,7 +350,7 @@ fn endless_dependencies(c: &mut Complaints) {
     c.has(&depend("Chart.yaml", "kafka", "."), &["lead back to it in a circle"]);
 
     // Each of these includes the next one twenty times.
-    run::write(&folder, "c/large.txt", " ".repeat(1 << 20));
+    run::write(&folder, "c/README.md", " ".repeat(1 << 20));
     run::write(&folder, "c/Chart.yaml", "apiVersion: v2\nname: c\nversion: 1.0.0\n");
     depend("b/Chart.yaml", "b", "../c");
     c.has(&depend("Chart.yaml", "kafka", "b"), &["with all that it includes, it is larger than 100 MiB"]);
