@@ -6,6 +6,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
+use std::time::Duration;
 use std::{env, fs, thread};
 
 use proptest::prelude::RngExt as _;
@@ -88,8 +89,10 @@ fn try_all(tool: &str, c: &mut Complaints) {
     }
 
     let mut command = run::command(&repository);
+    command.timeout(Duration::from_secs(600));
     let args = ["--render", "--hints", "--format", "json"];
     let ran = run::finish(command.env("PATH", only(tool, &folder)).args(args));
+    c.check(matches!(ran.code, 0 | 1), || format!("exit code {}: {}", ran.code, ran.err));
     c.equal("requests", &0, &requests.load(Ordering::SeqCst));
     c.check(!(ran.out.contains(MARKER) || ran.err.contains(MARKER)), || {
         "a value from outside is printed".to_owned()

@@ -45,10 +45,8 @@ impl FileWords {
     /// A tool may quote any value of the files that it has read, so each is a secret unless it is known to be harmless.
     pub(super) fn of_inputs(sources: &Sources, inputs: &[FileId]) -> FileWords {
         let mut found = FileWords::default();
-        for file in sources.ids() {
-            found.add_names(sources.name(file));
-        }
         for file in inputs.iter().map(|file| sources.file(*file)) {
+            found.add_names(file.name());
             if is_template(file) {
                 found.read_template(file);
             } else {
