@@ -36,6 +36,8 @@ pub(super) enum Command {
     Changes(Box<Changes>),
     /// Show whether each cluster forms and what may fail, then its settings and connections
     Show(Box<Show>),
+    /// Print the commands that save the state of a running cluster, for --state
+    State(Box<State>),
     /// Draw the clusters and their clients, with the findings marked
     Graph(Box<Graph>),
     /// Record today's findings, so that only new ones are reported
@@ -182,6 +184,12 @@ pub(super) struct Show {
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN", help_heading = "Output")]
     pub(super) color: Color,
+}
+
+#[derive(Debug, ClapArgs)]
+pub(super) struct State {
+    #[command(flatten)]
+    pub(super) reading: Reading,
 }
 
 #[derive(Debug, ClapArgs)]

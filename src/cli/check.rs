@@ -172,6 +172,7 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
     }
     let why = match report.files.as_slice() {
         _ if place == "changes" => "that is a PATH here; for the command, write `kraftlint changes --since HEAD`".to_owned(),
+        _ if place == "state" => "that is a PATH here; for the command, write `kraftlint state .`".to_owned(),
         [] if !input.known.deleted_roots.is_empty() => "it was deleted; `kraftlint changes` shows what was there".to_owned(),
         [] => "no file there has the name of a compose file, a property file or a script (files that an ignore file or \
                `exclude` leaves out are not read); `kraftlint example` writes an example to try"

@@ -23,6 +23,7 @@ mod releases;
 mod review;
 mod show;
 mod signals;
+mod state;
 mod stdin;
 mod tools;
 mod upgrade;
@@ -123,6 +124,7 @@ fn run(args: Args) -> Result<Outcome, Failure> {
         Some(Command::Check(check)) => check::run(&check),
         Some(Command::Changes(args)) => changes::run(&args),
         Some(Command::Show(show)) => show::run(&show),
+        Some(Command::State(args)) => state::run(&args),
         Some(Command::Graph(args)) => graph::run(&args),
         Some(Command::Baseline(command)) => baseline::run(&command),
         Some(Command::Init(args)) => init::run(&args),

@@ -12,7 +12,7 @@ use crate::output::plain;
 use engine::diagnostic::code::nearest;
 
 /// Commands that the first release did not have. There these words were paths, so a path of that name still wins.
-const LATER: [&str; 6] = ["changes", "example", "graph", "help", "lsp", "version"];
+const LATER: [&str; 7] = ["changes", "example", "graph", "help", "lsp", "state", "version"];
 
 /// Editors start the server in any folder, so with this option `lsp` is always the command.
 const ONLY_COMMAND: &str = "--stdio";
@@ -41,7 +41,9 @@ pub(super) fn arrange(
             words.iter().any(|word| word.to_str().and_then(|w| w.split('=').next()) == Some(option))
         };
         let compares = is_first && word == "changes" && COMPARING.into_iter().any(has);
-        let may_be_path = !has(ONLY_COMMAND) && !compares;
+        // As a path, `state` would add nothing to `.`.
+        let saves = is_first && word == "state" && words.get(2).is_some_and(|next| next == ".");
+        let may_be_path = !has(ONLY_COMMAND) && !compares && !saves;
         let is_newer = LATER.iter().any(|later| word == *later);
         if sorted == 1 && may_be_path && (!is_first || is_newer) && exists(&word) {
             if is_first {

@@ -31,6 +31,7 @@ pub mod properties;
 mod rdjson;
 pub mod rules;
 mod sarif;
+pub(crate) mod save_state;
 pub mod show;
 mod shown;
 mod statistics;

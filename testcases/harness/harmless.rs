@@ -45,6 +45,7 @@ const WAYS: &[&[&str]] = &[
     &["--format", "rdjson"],
     &["--format", "markdown"],
     &["--format", "html"],
+    &["state"],
     &["graph"],
     &["graph", "--format", "svg"],
     &["--statistics"],

@@ -325,6 +325,7 @@ pub(super) const WAYS: &[&[&str]] = &[
     &["--format", "rdjson"],
     &["--format", "markdown"],
     &["--format", "html"],
+    &["state"],
     &["graph"],
     &["graph", "--format", "svg"],
     &["--diff", "--unsafe-fixes"],

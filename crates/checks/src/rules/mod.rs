@@ -10,6 +10,12 @@ pub mod rollout {
     pub use super::platform::wording::instructions::Instructions;
 }
 
+/// What `kraftlint state` makes its script of.
+pub mod save_state {
+    pub use super::platform::wording::save_state::commands::{StateCommands, StateOutput, commands};
+    pub use super::platform::wording::save_state::preamble::{Blank, Preamble, quoted};
+}
+
 mod advice;
 mod engine;
 mod lookups;

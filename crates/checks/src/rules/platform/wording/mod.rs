@@ -13,8 +13,10 @@ pub(crate) mod old_disks;
 mod open_port;
 pub(crate) mod probe;
 mod run_tool;
+pub(crate) mod save_state;
 pub(crate) mod set_key;
 pub(crate) mod supply;
+mod target;
 mod tools;
 
 use crate::diagnostic::HelpPart;

@@ -178,6 +178,11 @@ fn is_reachable_inside(node: &Node, one: &AdvertisedListener<'_>, inner_host: Op
             || node.process.is_none())
 }
 
+/// Can a tool use this listener without client settings?
+pub(super) fn is_open(node: &Node, listener: &str) -> bool {
+    access(node, listener) == Access::Open
+}
+
 fn access(node: &Node, listener: &str) -> Access {
     if node.protocol_of(listener) != Some("PLAINTEXT") {
         return Access::NeedsSettings;
@@ -226,6 +231,6 @@ fn strimzis_service(model: &Model, node: &Node, opened: &Listener<'_>) -> Option
 
 /// If the files do not name the release or the namespace, the names of pods have Helm's defaults in
 /// their place.
-fn is_made_up(model: &Model, node: &Node, host: &str) -> bool {
+pub(super) fn is_made_up(model: &Model, node: &Node, host: &str) -> bool {
     model.is_pod(node) && (host.contains("release-name") || host.contains(".default.svc"))
 }

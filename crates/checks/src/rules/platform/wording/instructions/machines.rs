@@ -5,9 +5,9 @@ use crate::rules::changes::rollout::{Action, Step};
 use crate::rules::engine::revision::Revision;
 use crate::rules::platform::wording::apply::is_in_swarm;
 use crate::rules::platform::wording::form::Form;
+use crate::rules::platform::wording::target::compose_options;
 use crate::rules::prelude::*;
 use model::change::NodeChange;
-use reading::compose;
 
 impl Instructions<'_> {
     /// The nodes of a step share a line if they share a command.
@@ -136,20 +136,9 @@ fn container<'m>(model: &'m Model, node: &Node) -> Option<(Option<&'m str>, &'m 
 /// `docker compose`, with the files that it does not find by itself in the folder of the project.
 fn compose_command(revision: &Revision, node: &Node) -> Option<Vec<String>> {
     let project = revision.model.deployment_of(node.process)?;
-    let names = |files: &[FileId]| -> Vec<String> {
-        files
-            .iter()
-            .map(|file| path::relative(revision.report.sources.name(*file), &project.folder))
-            .collect()
-    };
-    let (files, env_files) = (names(&project.files), names(&project.env_files));
-
     let mut words = vec!["docker compose".to_owned()];
-    if !files.iter().all(|name| compose::is_default_file(name)) {
-        words.extend(files.iter().map(|name| format!("-f {}", argument(name))));
-    }
-    if !env_files.iter().all(|name| path::file_name(name) == ".env" && node.host.is_none()) {
-        words.extend(env_files.iter().map(|name| format!("--env-file {}", argument(name))));
+    for (option, file) in compose_options(&revision.report.sources, project, node, Some(&project.folder)) {
+        words.push(format!("{option} {}", argument(&file)));
     }
     Some(words)
 }

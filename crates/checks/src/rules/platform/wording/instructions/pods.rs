@@ -4,6 +4,7 @@ use super::{Instructions, argument, general, nodes_for, once_each, owner};
 use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::platform::rolling::{roll_together, workload};
 use crate::rules::platform::wording::apply::applier;
+use crate::rules::platform::wording::target::namespace;
 use crate::rules::prelude::*;
 use model::Operator;
 
@@ -86,9 +87,7 @@ impl Instructions<'_> {
 }
 
 fn kubectl(model: &Model, node: &Node) -> String {
-    let of_object = || model.pod(node)?.fixed.as_ref()?.object.namespace.as_ref()?.known();
-    let of_deployment = || model.deployment_of(node.process)?.namespace.as_deref();
-    match of_object().or_else(of_deployment) {
+    match namespace(model, node) {
         Some(namespace) => format!("kubectl -n {}", argument(namespace)),
         None => "kubectl".to_owned(),
     }

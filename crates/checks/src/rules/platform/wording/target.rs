@@ -1,0 +1,38 @@
+//! The options that lead `docker compose` and `kubectl` to a node.
+
+use crate::rules::prelude::*;
+use reading::compose;
+use reading::source::Sources;
+
+/// Each option with its file, for the files that Compose does not find by itself when it starts in `folder`,
+/// or else in the working directory.
+pub(super) fn compose_options(
+    sources: &Sources,
+    project: &Deployment,
+    node: &Node,
+    folder: Option<&str>,
+) -> Vec<(&'static str, String)> {
+    let name = |file: &FileId| match folder {
+        Some(folder) => path::relative(sources.name(*file), folder),
+        None => sources.name(*file).to_owned(),
+    };
+    let files = Vec::from_iter(project.files.iter().map(name));
+    let env_files = Vec::from_iter(project.env_files.iter().map(name));
+
+    let mut options = Vec::new();
+    if !files.iter().all(|name| compose::is_default_file(name)) {
+        options.extend(files.into_iter().map(|name| ("-f", name)));
+    }
+    // Compose only finds the `.env` of a home when it starts there.
+    let is_away = folder.is_none() && project.home.is_some();
+    if is_away || !env_files.iter().all(|name| path::file_name(name) == ".env" && node.host.is_none()) {
+        options.extend(env_files.into_iter().map(|name| ("--env-file", name)));
+    }
+    options
+}
+
+/// The namespace of a pod, if the files decide it.
+pub(super) fn namespace<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
+    let of_object = || model.pod(node)?.fixed.as_ref()?.object.namespace.as_ref()?.known();
+    of_object().or_else(|| model.deployment_of(node.process)?.namespace.as_deref())
+}

@@ -1,0 +1,107 @@
+//! The script that `kraftlint state` prints.
+//!
+//! Each cluster has a here-document for `sh`. So the user's shell reads all of it before anything runs, does
+//! not expand it, and stays open if it fails. An interactive zsh would not even accept the comments.
+
+use std::collections::HashSet;
+use std::io;
+
+use super::text::{Audience, plain, tamed};
+use engine::rules::save_state::{Blank, StateCommands, StateOutput, quoted};
+
+const FOLDER: &str = "kafka-state";
+
+/// The first line of the folder's `.gitignore`. A folder without it belongs to the user.
+const MARK: &str = "# Saved for kraftlint. It may hold secrets.";
+
+/// File systems limit the length of a name.
+const LONGEST_NAME: usize = 80;
+
+/// The run that reads the same files again.
+pub(crate) struct NextRun {
+    /// Its options and paths, without quotes.
+    pub(crate) arguments: Vec<String>,
+    /// It also needs `--env`, whose values may be secrets.
+    pub(crate) has_variables: bool,
+}
+
+pub(crate) fn write(clusters: &[StateCommands], next: &NextRun, out: &mut dyn io::Write) -> io::Result<()> {
+    let mut taken = HashSet::new();
+    let mut blocks = Vec::new();
+    for commands in clusters {
+        let is_alone = clusters.len() == 1;
+        let folder = if is_alone { FOLDER.to_owned() } else { folder_for(&commands.cluster, &mut taken) };
+        let state = if is_alone { folder.clone() } else { format!("{}={folder}", commands.cluster) };
+
+        let lines =
+            [preamble(commands, &folder), make_folder(&folder), save(commands), closing(&state, next)];
+        // Without a line break, no text can end a comment or the document.
+        let lines = Vec::from_iter(lines.iter().flatten().map(|line| plain(line)));
+        blocks.push(format!("sh <<'END'\n{}\nEND\n", lines.join("\n")));
+    }
+    tamed(Audience::People, out, |out| out.write_all(blocks.join("\n").as_bytes()))
+}
+
+/// `kafka-state-prod-kafka` for the cluster `prod/kafka`.
+fn folder_for(cluster: &str, taken: &mut HashSet<String>) -> String {
+    let words = cluster.split(|c: char| !c.is_ascii_alphanumeric()).filter(|word| !word.is_empty());
+    let mut folder = Vec::from_iter([FOLDER].into_iter().chain(words)).join("-").to_ascii_lowercase();
+    folder.truncate(LONGEST_NAME);
+
+    if taken.contains(&folder) {
+        folder = format!("{folder}_{}", taken.len() + 1);
+    }
+    taken.insert(folder.clone());
+    folder
+}
+
+fn preamble(commands: &StateCommands, folder: &str) -> Vec<String> {
+    let StateCommands { cluster, preamble, .. } = commands;
+    let mut lines =
+        vec![format!("# Saves the state of the cluster \"{cluster}\" in {folder}. The tools only read.")];
+    lines.extend(preamble.notes.iter().map(|note| format!("# {note}")));
+
+    if !preamble.blanks.is_empty() {
+        lines.push("# First, supply what the files do not say, with `export NAME=value`:".to_owned());
+    }
+    for Blank { variable, meaning } in &preamble.blanks {
+        lines.push(format!(": \"${{{variable}:?export it with {meaning}}}\""));
+    }
+    lines
+}
+
+fn make_folder(folder: &str) -> Vec<String> {
+    vec![
+        format!("dir={folder} mark='{MARK}'"),
+        r#"grep -qsx "$mark" $dir/.gitignore || mkdir -m 700 $dir ||"#.to_owned(),
+        r#"  { echo "Nothing was saved. If $dir has other files, rename it." >&2; exit 1; }"#.to_owned(),
+        r#"printf '%s\n*\n' "$mark" >$dir/.gitignore"#.to_owned(),
+    ]
+}
+
+fn save(commands: &StateCommands) -> Vec<String> {
+    // A command that reads standard input would swallow the rest of the script.
+    let words = commands.entrance.iter().map(String::as_str).chain([r#""$@" </dev/null 2>&1"#]);
+    let mut lines = vec![
+        "run() {".to_owned(),
+        format!("  {} ||", Vec::from_iter(words).join(" ")),
+        r#"    echo "$1 failed; its error is saved in $dir." >&2"#.to_owned(),
+        "}".to_owned(),
+    ];
+
+    let mut started = HashSet::new();
+    for StateOutput { file, command } in &commands.outputs {
+        let redirect = if started.insert(file) { ">" } else { ">>" };
+        lines.push(format!("run {command} {redirect}$dir/{file}"));
+    }
+    lines
+}
+
+fn closing(state: &str, next: &NextRun) -> Vec<String> {
+    let words = ["kraftlint", "--state", state].into_iter().chain(next.arguments.iter().map(String::as_str));
+    let command = Vec::from_iter(words.map(quoted)).join(" ");
+    let lead = if next.has_variables { "Next, with the same --env options, run:" } else { "Next, run:" };
+
+    // Some versions of `echo` would change a backslash.
+    vec!["cat <<'NEXT'".to_owned(), format!("{lead} {command}"), "NEXT".to_owned()]
+}
