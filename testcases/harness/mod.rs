@@ -36,6 +36,7 @@ pub(crate) mod progress;
 mod projects;
 mod quoted_markers;
 mod recorded;
+mod recorded_states;
 mod render;
 mod rollouts;
 mod run;
@@ -73,6 +74,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(ansible::trials());
     trials.extend(clients::trials());
     trials.extend(clusters::trials());
+    trials.extend(recorded_states::trials());
     trials.extend(rollouts::trials());
     trials.extend(followed_plans::trials());
     trials.extend(seeded_faults::trials());

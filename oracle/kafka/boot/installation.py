@@ -24,7 +24,7 @@ PROGRAMS = {
     "kafka-topics.sh": "org.apache.kafka.tools.TopicCommand",
 }
 LOG4J = """\
-log4j.rootLogger=INFO, stdout
+log4j.rootLogger={level}, stdout
 log4j.appender.stdout=org.apache.log4j.ConsoleAppender
 log4j.appender.stdout.layout=org.apache.log4j.PatternLayout
 log4j.appender.stdout.layout.ConversionPattern=[%d] %p %m (%c)%n
@@ -35,7 +35,7 @@ appender.c.type=Console
 appender.c.name=c
 appender.c.layout.type=PatternLayout
 appender.c.layout.pattern=[%d] %p %m (%c)%n
-rootLogger.level=info
+rootLogger.level={level}
 rootLogger.appenderRef.c.ref=c
 """
 
@@ -44,6 +44,10 @@ def run(command: list[str]) -> None:
     done = subprocess.run(command, check=False, cwd=HERE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
     if done.returncode != 0:
         sys.exit(f"{' '.join(command)}\n{done.stdout}failed with {done.returncode}")
+
+
+def minor(release: str) -> tuple[int, ...]:
+    return tuple(map(int, release.split(".")[:2]))
 
 
 def is_compiled(source: pathlib.Path) -> bool:
@@ -60,7 +64,9 @@ def class_path(release: str) -> str:
         if release.startswith("3."):
             maven += ["-Dlog.group=org.slf4j", "-Dlog.binding=slf4j-reload4j", "-Dlog.version=1.7.36"]
         print(f"{release}: resolving its jars", file=sys.stderr)
-        run([*maven, "compile", "dependency:build-classpath", f"-Dmdep.outputFile={known}"])
+        # The clients need a newer API than old releases have.
+        goals = ["compile"] if minor(release) >= (3, 9) else []
+        run([*maven, *goals, "dependency:build-classpath", f"-Dmdep.outputFile={known}"])
     return known.read_text().strip()
 
 
@@ -69,12 +75,12 @@ def archive(release: str) -> pathlib.Path:
     return TARGET / f"{release}.jsa"
 
 
-def java(release: str, hosts: pathlib.Path, megabytes: int = 320) -> list[str]:
+def java(release: str, hosts: pathlib.Path, megabytes: int = 320, level: str = "INFO") -> list[str]:
     """Java with the options that all programs have. A machine knows only the names in `hosts`."""
-    for name, text in ("log4j.properties", LOG4J), ("log4j2.properties", LOG4J2):
+    for name, text in (f"log4j-{level}.properties", LOG4J), (f"log4j2-{level}.properties", LOG4J2):
         if not (TARGET / name).exists():
             TARGET.mkdir(exist_ok=True)
-            (TARGET / name).write_text(text)
+            (TARGET / name).write_text(text.format(level=level))
     classes = archive(release)
     return [
         "java",
@@ -89,18 +95,20 @@ def java(release: str, hosts: pathlib.Path, megabytes: int = 320) -> list[str]:
         "-XX:-BytecodeVerificationRemote",
         "-Djava.net.preferIPv4Stack=true",
         f"-Djdk.net.hosts.file={hosts}",
-        f"-Dlog4j.configuration=file:{TARGET}/log4j.properties",
-        f"-Dlog4j2.configurationFile={TARGET}/log4j2.properties",
+        f"-Dlog4j.configuration=file:{TARGET}/log4j-{level}.properties",
+        f"-Dlog4j2.configurationFile={TARGET}/log4j2-{level}.properties",
     ]
 
 
-def write_programs(folder: pathlib.Path, release: str, hosts: pathlib.Path) -> None:
+def write_programs(folder: pathlib.Path, release: str, hosts: pathlib.Path, level: str = "INFO") -> None:
     """Writes Kafka's shell scripts as a machine has them, for the scripts of the cases."""
     folder.mkdir(exist_ok=True)
-    command = " ".join(f"'{word}'" for word in [*java(release, hosts, 200), "-cp", class_path(release)])
+    command = " ".join(f"'{word}'" for word in [*java(release, hosts, 200, level), "-cp", class_path(release)])
     for name, program in PROGRAMS.items():
         if name == "kafka-console-producer.sh" and release.startswith("3."):
             program = "kafka.tools.ConsoleProducer"
+        if name == "kafka-topics.sh" and minor(release) < (3, 7):
+            program = "kafka.admin.TopicCommand"
         script = folder / name
         script.write_text(f'#!/bin/sh\nexec {command} {program} "$@"\n')
         script.chmod(0o755)

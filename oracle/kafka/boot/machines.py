@@ -45,6 +45,8 @@ class Machines:
 
     # The settings that a server gets unless it has them.
     small = SMALL
+    # What Kafka's tools log.
+    level = "INFO"
 
     def __init__(self, name: str, release: str, network: int = 0) -> None:
         self.release = release
@@ -102,7 +104,8 @@ class Machines:
     def install(self) -> None:
         """Gives each machine the tools of its release."""
         for machine in MACHINES:
-            write_programs(self.home(machine) / "bin", self.release_of(machine), self.home(machine) / "hosts")
+            home = self.home(machine)
+            write_programs(home / "bin", self.release_of(machine), home / "hosts", self.level)
 
     def execute(self, script: pathlib.Path, seconds: int) -> tuple[int | None, str]:
         """Runs a script with Kafka's programs in the PATH. Returns its status (None if it took too long) and output."""

@@ -70,12 +70,12 @@ pub(super) fn trials() -> Vec<Trial> {
     all
 }
 
-fn form(name: &str) -> String {
+pub(super) fn form(name: &str) -> String {
     fs::read_to_string(case::root().join(format!("testcases/harness/answers/forms/{name}.txt"))).unwrap()
 }
 
 /// Writes the files with one `wrong` slot, and some that are `hidden`.
-fn write(name: &str, form: &str, wrong: &str, hidden: &[&str]) -> PathBuf {
+pub(super) fn write(name: &str, form: &str, wrong: &str, hidden: &[&str]) -> PathBuf {
     let (unknown, files) = form.split_once('\n').unwrap();
     let mut files = files.to_owned();
     for slot in &SLOTS {

@@ -8,6 +8,8 @@ mod fixing;
 mod output;
 mod packages;
 mod paths;
+#[cfg(unix)]
+mod save_state;
 mod selection;
 mod show;
 mod standard_input;
@@ -32,6 +34,8 @@ pub(super) fn trials() -> Vec<Trial> {
         standard_input::TESTS,
         commands::TESTS,
         show::TESTS,
+        #[cfg(unix)]
+        save_state::TESTS,
         explain::TESTS,
         upgrade::TESTS,
         packages::TESTS,

@@ -151,8 +151,10 @@ impl Entrance<'_> {
         let of_resource = self.node.member.as_ref().and_then(|member| member.object.namespace.as_ref());
         let name = of_resource.map(Text::as_str).or_else(|| namespace(self.model, self.node));
         if name.is_none() {
-            preamble.note("kubectl uses its current context, and the namespace of that context.");
-            return "kubectl".to_owned();
+            let variable = preamble.variable("KAFKA_NAMESPACE");
+            preamble
+                .note(format!("kubectl uses its current context. For another namespace, export {variable}."));
+            return format!("kubectl ${{{variable}:+-n \"${variable}\"}}");
         }
 
         preamble.note("kubectl uses its current context.");

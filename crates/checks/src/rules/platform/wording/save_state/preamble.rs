@@ -27,9 +27,13 @@ impl Preamble {
         self.notes.push(sentence.into());
     }
 
+    pub(super) fn variable(&self, name: &str) -> String {
+        format!("{name}{}", self.suffix)
+    }
+
     /// The word for a value that the user supplies.
     pub(super) fn ask(&mut self, variable: &str, meaning: &str) -> String {
-        let variable = format!("{variable}{}", self.suffix);
+        let variable = self.variable(variable);
         let word = format!("\"${variable}\"");
         self.blanks.push(Blank { variable, meaning: meaning.to_owned() });
         word
@@ -45,7 +49,7 @@ impl Preamble {
     /// The same for a name that may be different where the files are installed.
     pub(super) fn guess_or_ask(&mut self, name: Option<&str>, variable: &str, meaning: &str) -> String {
         let Some(name) = name.filter(|name| is_name(name)) else { return self.ask(variable, meaning) };
-        let variable = format!("{variable}{}", self.suffix);
+        let variable = self.variable(variable);
         self.note(format!("If your Helm release has other names, export {variable}: {meaning}."));
         format!("\"${{{variable}:-{name}}}\"")
     }
