@@ -69,6 +69,8 @@ pub(super) struct Check {
     #[command(flatten)]
     pub(super) reading: Reading,
     #[command(flatten)]
+    pub(super) state: StateArgs,
+    #[command(flatten)]
     pub(super) rules: RuleArgs,
 
     /// Leave out the findings recorded in FILE; see `kraftlint baseline`
@@ -142,6 +144,8 @@ pub(super) struct Changes {
     #[command(flatten)]
     pub(super) reading: Reading,
     #[command(flatten)]
+    pub(super) state: StateArgs,
+    #[command(flatten)]
     pub(super) rules: RuleArgs,
 
     /// Leave out the findings recorded in FILE; see `kraftlint baseline`
@@ -166,6 +170,8 @@ pub(super) struct Changes {
 pub(super) struct Show {
     #[command(flatten)]
     pub(super) reading: Reading,
+    #[command(flatten)]
+    pub(super) state: StateArgs,
 
     /// Output format; properties writes a server.properties with the settings of one node
     #[arg(long, value_enum, default_value_t = ShowFormat::Text, help_heading = "Output")]
@@ -211,6 +217,8 @@ pub(super) enum BaselineCommand {
 pub(super) struct BaselineArgs {
     #[command(flatten)]
     pub(super) reading: Reading,
+    #[command(flatten)]
+    pub(super) state: StateArgs,
     #[command(flatten)]
     pub(super) rules: RuleArgs,
 
@@ -302,6 +310,14 @@ pub(super) struct List {
     /// When to use colours
     #[arg(long, value_enum, default_value_t = Color::Auto, value_name = "WHEN")]
     pub(super) color: Color,
+}
+
+/// The clusters that run.
+#[derive(Debug, ClapArgs)]
+pub(super) struct StateArgs {
+    /// Compare with the saved output of Kafka's tools in DIR; see `kraftlint state` (may be repeated)
+    #[arg(long = "state", value_name = "[CLUSTER=]DIR", help_heading = "Input")]
+    pub(super) folders: Vec<String>,
 }
 
 /// Which rules are used, and how strictly.

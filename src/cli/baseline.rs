@@ -4,7 +4,7 @@ use std::path::Path;
 
 use super::args::{BaselineArgs, BaselineCommand};
 use super::write::{self, Change};
-use super::{Failure, Outcome, check, note, read};
+use super::{Failure, Outcome, check, note, read, saved_state};
 use crate::input::Input;
 use crate::output::text::{Audience, tame};
 use engine::diagnostic::Baseline;
@@ -15,7 +15,8 @@ const NAME: &str = "kraftlint-baseline.json";
 pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
     let (BaselineCommand::Create(args) | BaselineCommand::Update(args) | BaselineCommand::Prune(args)) =
         command;
-    let input = read::input(&args.reading, &args.rules)?;
+    let mut input = read::input(&args.reading, &args.rules)?;
+    saved_state::read(&mut input, &args.state)?;
     let path = path(args, &input);
     let before = match command {
         BaselineCommand::Create(_) if Path::new(path).exists() => {
@@ -24,7 +25,8 @@ pub(super) fn run(command: &BaselineCommand) -> Result<Outcome, Failure> {
         BaselineCommand::Create(_) => Baseline::default(),
         _ => read::baseline(path)?,
     };
-    let (report, _) = input.lint();
+    let (report, model) = input.lint();
+    saved_state::require_use(&input, &model, &report)?;
     // A wrong folder must not empty a baseline.
     if report.nothing_found() {
         return Ok(check::nothing_found(&input, &report));

@@ -3,7 +3,7 @@
 use super::args::{Changes, ChangesFormat};
 use super::check::{nothing_found, options, outcome};
 use super::progress::Progress;
-use super::{Failure, Outcome, print, read};
+use super::{Failure, Outcome, print, read, saved_state};
 use crate::output::plan;
 use crate::plan::{Plan, Verdict};
 use engine::diagnostic::Severity;
@@ -11,6 +11,7 @@ use engine::settings::{Detail, Settings};
 
 pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     let mut input = read::compared(&args.reading, &args.rules, args.before.is_none())?;
+    saved_state::read(&mut input, &args.state)?;
     read::use_baseline(&mut input, args.baseline.as_deref())?;
     input.settings.detail = Detail::Names;
     input.settings.is_for_plan = true;
@@ -18,6 +19,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     read::earlier(&mut input, args.since.as_deref().or(Some("HEAD")), args.before.as_deref())?;
     let mut after = input.revision(&input.disk());
     drop(progress);
+    saved_state::require_use(&input, &after.model, &after.report)?;
     let Some(before) = &input.known.before else { return Ok(Outcome::Clean) };
     if before.report.node_count() == 0 && after.report.nothing_found() && !args.allow_empty {
         return Ok(nothing_found(&input, &after.report));

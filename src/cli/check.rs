@@ -8,7 +8,7 @@ use super::args::{Check, Color, FormatName};
 use super::mend::mend;
 use super::progress::Progress;
 use super::write::{self, Change};
-use super::{Failure, Outcome, add_ignore, note, read, review};
+use super::{Failure, Outcome, add_ignore, note, read, review, saved_state};
 use crate::fix;
 use crate::input::Input;
 use crate::output::{self, Format, Options};
@@ -30,6 +30,7 @@ fn detail(format: FormatName) -> Detail {
 
 pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     let mut input = read::compared(&args.reading, &args.rules, args.since.is_some())?;
+    saved_state::read(&mut input, &args.state)?;
     read::use_baseline(&mut input, args.baseline.as_deref())?;
     let formats = args.output.iter().map(|(format, _)| *format).chain([args.format]);
     input.settings.detail = formats.map(detail).fold(Detail::Names, Detail::max);
@@ -37,6 +38,7 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
     read::earlier(&mut input, args.since.as_deref(), args.before.as_deref())?;
     let (mut report, model) = input.lint();
     drop(progress);
+    saved_state::require_use(&input, &model, &report)?;
     let remarks = input.remarks(&model, &report.sources);
     let (mut fixed, mut notes, mut review) = (0, Vec::new(), None);
     if args.diff {

@@ -21,6 +21,7 @@ mod progress;
 pub(crate) mod read;
 mod releases;
 mod review;
+mod saved_state;
 mod show;
 mod signals;
 mod stdin;

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use super::args::{RuleArgs, Show, ShowFormat};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, note, print, read};
+use super::{Failure, Outcome, note, print, read, saved_state};
 use crate::input::Input;
 use crate::output;
 use engine::cluster::Model;
@@ -20,7 +20,12 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
         return show_compose(args, &input);
     }
     input.settings.detail = if args.all { Detail::Defaults } else { Detail::Settings };
+    saved_state::read(&mut input, &args.state)?;
     let (mut report, model) = input.lint();
+    saved_state::require_use(&input, &model, &report)?;
+    for flaw in saved_state::flaws(&model, &report.sources) {
+        note(&output::plain(&format!("note: {flaw}")));
+    }
     if let Some(name) = &args.node {
         keep(name, &mut report, &model)?;
     }

@@ -64,6 +64,7 @@ impl Input {
     }
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {
+        self.settings.is_for_plan |= !self.settings.states.is_empty();
         let before = engine::earlier(files, roots, &self.settings);
         self.known.old =
             Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);

@@ -6,9 +6,11 @@ mod node_files;
 mod remarks;
 mod stdin;
 
+use std::borrow::Cow;
 use std::sync::Arc;
 use std::sync::atomic::AtomicUsize;
 
+use crate::plan;
 use engine::cluster::Model;
 use engine::diagnostic::Baseline;
 use engine::report::Report;
@@ -73,7 +75,7 @@ impl Input {
     /// The same, with all that it takes to compare it with the earlier revision.
     pub(crate) fn revision(&self, files: &dyn Files) -> Revision {
         let Known { baseline, old, before, .. } = &self.known;
-        let mut now = engine::lint_since(before.as_ref(), files, &self.roots, &self.settings);
+        let mut now = engine::lint_since(before.as_ref(), files, &self.roots, &self.with_restarts(files));
         let moved = before.as_ref().map(|before| moved::findings(before, &now)).unwrap_or_default();
         let report = &mut now.report;
         let left_out = &mut report.suppressed;
@@ -85,6 +87,16 @@ impl Input {
             !in_baseline && !is_old
         });
         now
+    }
+
+    /// Only a plan shows which nodes restart, and KL973 needs to know. So with a state, one is made first.
+    fn with_restarts(&self, files: &dyn Files) -> Cow<'_, Settings> {
+        let (Some(before), [_, ..]) = (&self.known.before, self.settings.states.as_slice()) else {
+            return Cow::Borrowed(&self.settings);
+        };
+        let without_states = Settings { states: Vec::new(), ..self.settings.clone() };
+        let draft = engine::lint_since(Some(before), files, &self.roots, &without_states);
+        Cow::Owned(Settings { restarts: plan::restarts(before, &draft), ..self.settings.clone() })
     }
 
     /// What git says about the comparison with these files; nothing without `--since`.

@@ -119,8 +119,9 @@ impl<'r> Cluster<'r> {
         };
         let nodes = Nodes::compare(change, old, new, summary.lacks_nodes());
         let findings = all_findings.of(change);
+        let state = change.after.and_then(|cluster| new.revision.clusters.get(cluster)?.state.as_deref());
         let planner = Planner {
-            cluster: Transition { before: old.revision, model: new.model, nodes: &change.nodes },
+            cluster: Transition { before: old.revision, model: new.model, nodes: &change.nodes, state },
             old_cluster: change.before.and_then(|cluster| old.revision.clusters.get(cluster)),
             after: new.revision,
             nodes: &nodes,
@@ -145,6 +146,14 @@ impl<'r> Cluster<'r> {
     pub(crate) fn is_quiet(&self) -> bool {
         self.rollout.verdict == Verdict::Nothing && self.findings.is_empty() && self.unknown.is_empty()
     }
+}
+
+/// The names of the nodes that the change restarts.
+pub(crate) fn restarts(before: &Revision, after: &Revision) -> BTreeSet<String> {
+    let (old, new) = (Snapshot::new(before), Snapshot::new(after));
+    let changes = compare(before.side(), after.side());
+    let nodes = changes.iter().flat_map(|change| Nodes::compare(change, &old, &new, false).restarts);
+    nodes.map(|node| node.name.clone()).collect()
 }
 
 /// All rules run, so the verdict only has a gap if one that is switched off has something new to say.

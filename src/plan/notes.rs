@@ -83,6 +83,28 @@ pub(super) fn on_topics(model: &Model, cluster: Option<&Cluster>, nodes: &Nodes<
     Some(format!("Writes to {names} fail while a broker restarts, because no replica is spare."))
 }
 
+/// The topics of the saved state that stop, step by step.
+pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
+    const MOST: usize = 10;
+    if is_alone(nodes) {
+        return Vec::new();
+    }
+
+    let partitions = cluster.partitions();
+    let mut notes = Vec::new();
+    for step in steps {
+        let Some(what) = partitions.without(&step.down()).describe() else { continue };
+        let names = Vec::from_iter(step.latest().map(Node::title));
+        let verb = if names.len() == 1 { "is" } else { "are" };
+        notes.push(format!("While {} {verb} down, {what}.", join_names(&names)));
+    }
+    if notes.len() > MOST {
+        notes.truncate(MOST);
+        notes.push("Later steps stop topics too; --format json lists them all.".to_owned());
+    }
+    notes
+}
+
 /// The files do not show who votes in a dynamic quorum.
 pub(super) fn on_voters(cluster: Transition<'_>, nodes: &Nodes<'_>) -> Vec<String> {
     let began_alone = |node: &&Node| node.formats.iter().any(|format| format.standalone.is_some());
@@ -93,7 +115,8 @@ pub(super) fn on_voters(cluster: Transition<'_>, nodes: &Nodes<'_>) -> Vec<Strin
     };
 
     let mut notes = Vec::new();
-    if cluster.has_voters_in_log() && nodes.restarts.iter().any(began_alone) {
+    let knows_voters = cluster.state.is_some_and(|state| state.quorum.is_some());
+    if !knows_voters && cluster.has_voters_in_log() && nodes.restarts.iter().any(began_alone) {
         notes.push(
             "This quorum began with one voter: check with `kafka-metadata-quorum describe --status` that the \
              other controllers vote too.",

@@ -29,6 +29,10 @@ pub(crate) struct Step {
     pub(crate) nodes: Vec<String>,
     pub(crate) stops_quorum: bool,
     pub(crate) stops_clients: bool,
+    /// The topics of the saved state that have a partition without a leader meanwhile.
+    pub(crate) offline: Vec<String>,
+    /// The others that refuse writes with `acks=all`.
+    pub(crate) below_minimum: Vec<String>,
 }
 
 /// How to roll out the change of one cluster.
@@ -134,6 +138,7 @@ impl Planner<'_> {
         }
         rollout.notes.extend(notes::on_outages(self.nodes, &outages));
         rollout.notes.extend(notes::on_topics(&self.cluster.before.model, self.old_cluster, self.nodes));
+        rollout.notes.extend(notes::on_real_topics(self.cluster, self.nodes, &steps));
         rollout.notes.extend(notes::on_voters(self.cluster, self.nodes));
         rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
         if self.locks_out_clients() {
@@ -162,7 +167,9 @@ impl Planner<'_> {
     fn with_steps(&self, verdict: Verdict, steps: &[rollout::Step<'_>], outages: &[Vec<Outage>]) -> Rollout {
         let locks_out_clients = self.locks_out_clients();
         let mut rollout = without_steps(verdict, Vec::new());
+        let partitions = self.cluster.partitions();
         for (step, outages) in steps.iter().zip(outages) {
+            let stopped = partitions.without(&step.down());
             let stops_quorum = outages.contains(&Outage::Quorum);
             // Without a quorum, the partitions of a broker that stops get no other leader.
             let has_broker = step.latest().any(Node::serves_clients);
@@ -170,7 +177,11 @@ impl Planner<'_> {
                 action: step.action,
                 nodes: step.latest().map(|node| node.name.clone()).collect(),
                 stops_quorum,
-                stops_clients: locks_out_clients || (has_broker && !outages.is_empty()),
+                stops_clients: locks_out_clients
+                    || stopped.describe().is_some()
+                    || (has_broker && !outages.is_empty()),
+                offline: stopped.offline().into_iter().map(str::to_owned).collect(),
+                below_minimum: stopped.below_minimum().into_iter().map(str::to_owned).collect(),
             });
         }
         rollout.instructions = self.instructions().of(self.cluster, steps);
@@ -195,6 +206,8 @@ fn does_harm(finding: &Diagnostic, running: &HashSet<&str>) -> bool {
     match finding.effect {
         _ if finding.severity == Severity::Info => false,
         Effect::Hygiene => false,
+        // The steps stay the same, and say what stops.
+        _ if finding.code == Code::KL973 => false,
         _ if finding.nodes.is_empty() && is_about_neighbour(finding.code) => false,
         Effect::RefusesStart | Effect::CannotJoin => true,
         _ if finding.code.is_about_change() => true,

@@ -3,31 +3,15 @@
 //! Another spelling, order or unit of the same value is not a difference.
 
 use std::collections::BTreeMap;
-use std::str::FromStr;
 
 use super::difference::{Difference, Kind, Shown, Values};
 use super::pair::Pair;
-use super::side::without_listener;
 use crate::upgrade::{NewDefault, new_defaults};
 use engine::cluster::{Lookup, Node};
 use engine::effective::Value;
-use engine::kafka::catalog::{self, Scope, Type};
-use engine::kafka::data_keys::{Stake, stake};
+use engine::kafka::spelling::normalise;
 use engine::kafka::synonyms;
 use engine::kafka::version::VersionSet;
-use reading::source::path;
-
-/// The lists in which the order does not count.
-const UNORDERED_LISTS: [&str; 8] = [
-    "advertised.listeners",
-    "controller.quorum.bootstrap.servers",
-    "controller.quorum.voters",
-    "listener.security.protocol.map",
-    "listeners",
-    "log.cleanup.policy",
-    "process.roles",
-    "sasl.enabled.mechanisms",
-];
 
 /// The old and the new value of each key.
 type Table<'k> = BTreeMap<&'k str, (Value, Value)>;
@@ -137,34 +121,5 @@ impl Synonym {
         let milliseconds = number.saturating_mul(self.unit).max(-1);
         let place = if let Value::Set(_, span) = self.value { span } else { node.anchor };
         Value::Set(milliseconds.to_string(), place)
-    }
-}
-
-/// One spelling for all that Kafka reads as the same value.
-fn normalise(key: &str, text: &str) -> String {
-    let key = without_listener(key);
-    let mut elements: Vec<&str> = text.split(',').map(str::trim).collect();
-
-    if stake(key) == Some(Stake::Directory) {
-        return Vec::from_iter(elements.into_iter().map(path::normalise)).join(",");
-    }
-    if UNORDERED_LISTS.contains(&key) {
-        elements.sort_unstable();
-        return elements.join(",");
-    }
-
-    match catalog::defs(Scope::Server, key).last().map(|definition| definition.ty) {
-        Some(Type::List) => elements.join(","),
-        Some(Type::Boolean) => text.to_ascii_lowercase(),
-        Some(Type::Int | Type::Short | Type::Long) => normalise_number::<i64>(text),
-        Some(Type::Double) => normalise_number::<f64>(text),
-        _ => text.to_owned(),
-    }
-}
-
-fn normalise_number<N: FromStr + ToString>(text: &str) -> String {
-    match text.parse::<N>() {
-        Ok(number) => number.to_string(),
-        Err(_) => text.to_owned(),
     }
 }

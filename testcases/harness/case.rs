@@ -161,6 +161,11 @@ impl Case {
         self.args.iter().any(|arg| arg == "--config")
     }
 
+    /// True if the case has a saved state, which only the program reads.
+    pub(super) fn has_state(&self) -> bool {
+        self.args.iter().any(|arg| arg == "--state")
+    }
+
     /// True if the case compares two folders, which only the program does.
     pub(super) fn is_change(&self) -> bool {
         self.args.iter().any(|arg| arg == "--before")
@@ -212,7 +217,7 @@ pub(super) fn settings(args: &[String]) -> (Settings, Vec<String>) {
                     _ => None,
                 }
             }
-            "--config" | "--before" => _ = value(),
+            "--config" | "--before" | "--state" => _ = value(),
             "--allow-empty" => {}
             path if !path.starts_with('-') => roots.push(path.to_owned()),
             _ => panic!("testcases/harness/case.rs does not know the argument {arg}"),

@@ -60,6 +60,7 @@ fn found(case: &Case, complaints: &mut Complaints) {
     // The library must report the same for the same files in memory, if there is nothing outside them.
     let is_alone = !ran.out.contains("it is outside the folder being checked")
         && !case.has_settings()
+        && !case.has_state()
         && !case.is_change();
     if let Some(files) = case.files().filter(|_| is_alone) {
         let (mut settings, roots) = case::settings(&case.args);

@@ -25,7 +25,7 @@ fn are_kept(cases: &[Case], subjects: &[Subject], complaints: &mut Complaints) {
     let subjects: BTreeMap<&str, &Subject> = subjects.iter().map(|s| (s.name.as_str(), s)).collect();
     let mut lines = String::new();
     for case in cases {
-        let subject = subjects.get(case.name.as_str()).filter(|_| !case.has_settings());
+        let subject = subjects.get(case.name.as_str()).filter(|_| !case.has_settings() && !case.has_state());
         let found = subject.map(|subject| fingerprints(subject.report())).unwrap_or_default();
         let now = found.iter().cloned().collect::<Vec<_>>().join(" ");
         let line = recorded.get(case.name.as_str()).copied().unwrap_or(&now);

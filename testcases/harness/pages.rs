@@ -158,10 +158,10 @@ fn shows(code: &str, example: &Example, complaints: &mut Complaints) {
     }
 }
 
-/// The findings in an example, as JSON. Only the program reads a settings file, or compares two folders.
+/// The findings in an example, as JSON. Only the program reads a settings file or a state, or compares two folders.
 fn found(code: &str, example: &Example) -> String {
     if example.files.iter().all(|(name, _)| name != "kraftlint.toml")
-        && !example.args.iter().any(|arg| arg == "--before")
+        && !example.args.iter().any(|arg| arg == "--before" || arg == "--state")
     {
         let (settings, roots) = case::settings(&example.args);
         return run::render(&engine::lint(&example.files, &roots, &settings).0, Format::Json);
@@ -220,7 +220,7 @@ fn codes() {
 }
 
 /// The sections of the rules' page, by the start of their codes.
-const THEMES: [(&str, &str); 11] = [
+const THEMES: [(&str, &str); 12] = [
     ("KL0", "Reading the files"),
     ("KL1", "Identity and quorum"),
     ("KL2", "Listeners and addresses"),
@@ -231,6 +231,7 @@ const THEMES: [(&str, &str); 11] = [
     ("KL7", "Security"),
     ("KL8", "Clients and migration"),
     ("KL90", "kraftlint itself"),
+    ("KL94", "The cluster that runs"),
     ("KL9", "Changes to a running cluster"),
 ];
 

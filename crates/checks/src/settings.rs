@@ -69,6 +69,12 @@ pub struct Settings {
     /// The model also gets all that reaches a node and that no rule reads, for `kraftlint changes`.
     #[doc(hidden)]
     pub is_for_plan: bool,
+    /// `--state`: the saved output of Kafka's tools.
+    #[doc(hidden)]
+    pub states: Vec<reading::source::StateFolder>,
+    /// The names of the nodes that the change restarts. Only known with a state.
+    #[doc(hidden)]
+    pub restarts: std::collections::BTreeSet<String>,
 }
 
 impl Settings {

@@ -25,7 +25,7 @@ pub fn load(files: &dyn Files, roots: &[String], settings: &Settings) -> Loaded 
 
 /// The same for files that are applied on top of an `earlier` revision.
 pub(crate) fn load_since(
-    earlier: Option<&Model>,
+    earlier: Option<change::Side<'_>>,
     files: &dyn Files,
     roots: &[String],
     settings: &Settings,
@@ -41,6 +41,7 @@ pub(crate) fn load_since(
         renderer: settings.renderer.as_deref(),
         releases: &settings.releases,
         earlier,
+        states: &settings.states,
         is_compared: settings.is_compared,
     };
     ::load::load(files, roots, &options)

@@ -36,7 +36,7 @@ pub fn lint_since(
     settings: &Settings,
 ) -> Revision {
     let settings = &Settings { is_compared: before.is_some(), ..settings.clone() };
-    let loaded = cluster::load_since(before.map(|before| &before.model), files, roots, settings);
+    let loaded = cluster::load_since(before.map(Revision::side), files, roots, settings);
     let mut now = rules::examine_since(before, loaded, settings);
     let run = fixes::ReportInput { before, files, roots, settings };
     fixes::review(&mut now.report, &now.model, &now.health, &run);

@@ -26,6 +26,8 @@ mod doubts;
 
 mod inputs;
 
+mod state;
+
 mod stages;
 
 pub use options::Options;

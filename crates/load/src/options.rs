@@ -2,8 +2,10 @@
 
 use knowledge::image::Family;
 use knowledge::kafka::version::VersionSet;
-use model::{ClusterGroup, Model};
+use model::ClusterGroup;
+use model::change::Side;
 use reading::compose;
+use reading::source::StateFolder;
 use reading::source::render::{Release, Renderer};
 
 /// The settings that change the model.
@@ -24,7 +26,9 @@ pub struct Options<'s> {
     /// The releases that the user has declared.
     pub releases: &'s [Release],
     /// The revision that runs, if the files are compared with one. An operator remembers its ids.
-    pub earlier: Option<&'s Model>,
+    pub earlier: Option<Side<'s>>,
+    /// The saved output of Kafka's tools.
+    pub states: &'s [StateFolder],
     /// Two revisions are compared, so the passwords in variables count for logins.
     pub is_compared: bool,
     /// The model also gets its `inputs`.

@@ -4,7 +4,7 @@ use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
-use crate::{application, container, discover, doubts, group, host, inputs, paths, release, unread};
+use crate::{application, container, discover, doubts, group, host, inputs, paths, release, state, unread};
 use model::{Loaded, Places};
 use reading::source::Files;
 
@@ -71,5 +71,10 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let mut places = HashSet::default();
     model.left_out = reader.log.left_out;
     model.left_out.retain(|gap| places.insert(gap.span));
-    Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters }
+
+    // A state may be old, so it has no say in how the files are read.
+    let mut loaded =
+        Loaded { sources: reader.sources, notes, comments: reader.log.comments, model, clusters };
+    state::add(&mut loaded, options.states, options.earlier);
+    loaded
 }

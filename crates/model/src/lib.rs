@@ -41,6 +41,7 @@ mod scripts;
 mod siblings;
 pub mod slip;
 mod stack;
+pub mod state;
 pub mod storage;
 mod table;
 mod tables;

@@ -112,6 +112,9 @@ pub struct Model {
     pub paths: Paths,
     /// Shell scripts, systemd units and makefiles.
     pub scripts: Scripts,
+    /// One for each `--state`.
+    #[doc(hidden)]
+    pub states: Vec<crate::state::SavedState>,
 }
 
 impl Model {
@@ -225,6 +228,9 @@ pub struct Cluster {
     pub formats: Vec<Format>,
     /// The users for SCRAM that commands may create in it.
     pub scram_users: Vec<ScramUser>,
+    /// What Kafka's tools have said about it.
+    #[doc(hidden)]
+    pub state: Option<Arc<reading::state::State>>,
 }
 
 /// A value that is not in any file: settings that an image or Kafka adds are shown at `anchor`.

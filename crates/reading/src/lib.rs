@@ -26,6 +26,7 @@ pub mod parallel;
 pub mod properties;
 pub mod size;
 pub mod source;
+pub mod state;
 pub mod text;
 pub mod toml;
 pub mod yaml;

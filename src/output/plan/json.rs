@@ -46,6 +46,10 @@ struct JsonStep<'a> {
     action: &'static str,
     nodes: &'a [String],
     outages: Vec<&'static str>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    offline_topics: &'a [String],
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    topics_below_min_isr: &'a [String],
 }
 
 #[derive(Serialize)]
@@ -116,6 +120,8 @@ fn step(step: &Step) -> JsonStep<'_> {
     JsonStep {
         action: action(step.action),
         nodes: &step.nodes,
+        offline_topics: &step.offline,
+        topics_below_min_isr: &step.below_minimum,
         outages: outages.into_iter().flatten().collect(),
     }
 }

@@ -270,6 +270,7 @@ rules! {
     KL902 "unknown-rule" "a rule that does not exist, in a comment or in the settings" Error Hygiene (None) (None) "0.1.0" log [] hidden_by [];
     KL903 "partly-seen" "something that kraftlint could not see, so some checks were skipped" Info Hygiene (None) (None) "0.1.0" log [] hidden_by [];
     KL904 "policy-violation" "a setting that breaks a rule of your own" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
+    KL940 "differs-from-running-cluster" "a node runs with other settings than the files give it" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
     KL950 "node-id-changed" "a node that keeps its disk gets another id" Error RefusesStart (Some(RefusedBy::Broker)) (None) "0.1.0" log ["Stored node id … doesn't match previous node id …"] hidden_by [];
     KL951 "cluster-id-changed" "a node is formatted at its start with another cluster id than its disk has" Error RefusesStart (Some(RefusedBy::Format)) (None) "0.1.0" log ["Invalid cluster.id in: …. Expected …, but read …"] hidden_by [];
     KL952 "data-directory-changed" "a node no longer finds a directory in which it has data" Warning DataAtRisk (None) (None) "0.1.0" log ["marked stray and renamed to", "Duplicate log directories for … are found"] hidden_by [KL966 Node "KL966 on the same node: Kubernetes refuses the change, so the node keeps its claim"];
@@ -293,4 +294,5 @@ rules! {
     KL970 "data-left-behind" "no node gets the data of a cluster or a controller that is removed" Warning DataAtRisk (None) (None) "0.1.0" log [] hidden_by [KL956 Cluster "KL956 in the same cluster: the controllers leave the quorum", KL968 Cluster "KL968 in the same cluster: their node pool is removed", KL969 Cluster "KL969 in the same cluster: their node pool shrinks"];
     KL971 "topic-removed" "a KafkaTopic is deleted or renamed, or gets fewer partitions" Warning DataAtRisk (None) (None) "0.1.0" log ["Changing spec.topicName is not supported"] hidden_by [];
     KL972 "clients-locked-out" "clients with the earlier settings lose each broker that restarts" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
+    KL973 "restart-stops-topics" "a topic has no replica to spare while a broker restarts" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
 }

@@ -5,7 +5,7 @@
 pub(crate) struct Message(String);
 
 impl Message {
-    pub(super) fn new(words: String) -> Message {
+    pub(crate) fn new(words: String) -> Message {
         Message(words)
     }
 

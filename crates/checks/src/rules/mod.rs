@@ -32,6 +32,7 @@ mod replication;
 mod security;
 mod sizes;
 mod startup;
+mod state;
 mod storage;
 mod syntax;
 

@@ -22,7 +22,7 @@ pub(super) fn withdraw(report: &mut Report, health: &Health, run: &ReportInput<'
         }
 
         let files = Overlay::new(run.files, plan.texts(&report.sources));
-        let loaded = cluster::load_since(Some(&before.model), &files, run.roots, run.settings);
+        let loaded = cluster::load_since(Some(before.side()), &files, run.roots, run.settings);
         let fixed = rules::examine_since(Some(before), loaded, run.settings);
         let harmed: HashSet<&str> = fixed.health.lost_ids(health).collect();
 

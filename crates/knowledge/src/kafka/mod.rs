@@ -24,6 +24,7 @@ pub mod principal;
 pub mod provider;
 pub mod role;
 pub mod setting;
+pub mod spelling;
 pub mod storage_tool;
 pub mod synonyms;
 pub mod trust_store;

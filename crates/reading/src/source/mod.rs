@@ -20,6 +20,7 @@ pub mod path;
 pub mod render;
 mod roots;
 mod search;
+mod state_folder;
 mod walk;
 
 use std::fmt;
@@ -40,6 +41,7 @@ pub use glob::Glob;
 pub use memory::MemoryFiles;
 pub use overlay::Overlay;
 pub use roots::DiskFiles;
+pub use state_folder::StateFolder;
 
 /// The maximum size of a file, in bytes. Real configuration is a thousand times smaller.
 pub const SIZE_LIMIT: u64 = 16 * 1024 * 1024;
@@ -310,12 +312,18 @@ pub struct Sources {
 impl Sources {
     /// Adds a file, or returns the existing one with that name.
     pub fn add(&mut self, name: &str, bytes: impl Into<Vec<u8>>) -> FileId {
+        self.find(name).unwrap_or_else(|| self.share(name, bytes.into().into()))
+    }
+
+    /// The same for contents that are already decoded.
+    #[doc(hidden)]
+    pub fn share(&mut self, name: &str, content: Content) -> FileId {
         if let Some(id) = self.by_name.get(name) {
             return *id;
         }
         let id = FileId(u32::try_from(self.files.len()).unwrap_or(u32::MAX));
         let name: Arc<str> = name.into();
-        self.files.push(File::new(Arc::clone(&name), bytes.into().into()));
+        self.files.push(File::new(Arc::clone(&name), content));
         self.by_name.insert(name, id);
         id
     }

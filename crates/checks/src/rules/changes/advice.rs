@@ -32,3 +32,13 @@ pub(super) fn while_stopped(new: &Node, work: impl IntoIterator<Item = Advice>) 
 pub(super) fn format_new_dirs(cx: &OneChange<'_>, new: &Node) -> Advice {
     Tools::of(cx, new).run(Task::Format { option: "--ignore-formatted" })
 }
+
+/// Lets the cluster forget the brokers that were removed.
+pub(super) fn unregister(tools: &Tools, brokers: &[&Node]) -> Advice {
+    if let [only] = brokers
+        && let Some(id) = only.id()
+    {
+        return tools.run(Task::Unregister { id: id.to_string() });
+    }
+    tools.run_after("For each removed broker,", Task::Unregister { id: "ID".to_owned() })
+}

@@ -1,7 +1,8 @@
 //! KL958: a broker that has data leaves its cluster.
 
-use super::advice::{tools_after, tools_before};
+use super::advice::{tools_after, tools_before, unregister};
 use super::view::Pair;
+use super::what_is_left;
 use crate::english::join_all;
 use crate::rules::platform::wording::old_disks;
 use crate::rules::prelude::*;
@@ -37,7 +38,10 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
             }
             None => gone(cx, old, &successors, survivor),
         };
-        out.extend(removal.map(|removal| with_help(cx, removal, old, survivor)));
+        let Some(removal) = removal else { continue };
+
+        let brokers = removal.brokers.clone();
+        out.push(what_is_left::weigh(with_help(cx, removal, old, survivor), cx, &brokers, survivor));
     }
 }
 
@@ -140,15 +144,6 @@ fn with_help(cx: &OneChange<'_>, removal: Removal<'_>, old: &Node, survivor: &No
         .advise(deleted.unwrap_or_default())
         .advise(if deleted.is_some() { "Reassign the partitions first:" } else { "Reassign them first:" })
         .advise(Advice::Steps(steps))
-}
-
-fn unregister(tools: &Tools, brokers: &[&Node]) -> Advice {
-    if let [only] = brokers
-        && let Some(id) = only.id()
-    {
-        return tools.run(Task::Unregister { id: id.to_string() });
-    }
-    tools.run_after("For each removed broker,", Task::Unregister { id: "ID".to_owned() })
 }
 
 /// `broker 4 and broker 5`

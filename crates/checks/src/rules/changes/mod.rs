@@ -21,6 +21,7 @@ mod node_id_changed;
 mod quorum;
 mod quorum_kind_changed;
 mod release_lowered;
+mod restart_stops_topics;
 pub(super) mod retention_lowered;
 pub(super) mod rollout;
 mod together;
@@ -28,6 +29,7 @@ pub(super) mod unproven;
 pub(super) mod values;
 pub(super) mod view;
 mod voters_changed;
+mod what_is_left;
 pub(super) mod whole;
 mod writes_refused;
 mod zookeeper_dropped;
@@ -53,4 +55,5 @@ pub(super) const CHECKS: &[Check] = &[
     change(no_effect::check, &[KL965]),
     revisions(data_left_behind::check, &[KL970]),
     change(clients_locked_out::check, &[KL972]),
+    change(restart_stops_topics::check, &[KL973]),
 ];

@@ -8,6 +8,7 @@ use crate::rules::engine::revision::Revision;
 use model::change::{ClusterChange, NodeChange};
 use model::storage::disks::DataDir;
 use model::{Cluster, Clusters, Model, Node};
+use reading::state::State;
 
 /// A cluster that has nodes before and after the change.
 ///
@@ -47,8 +48,13 @@ impl<'m> OneChange<'m> {
         Some(OneChange { context, before, nodes: &change.nodes, old_cluster, cluster })
     }
 
+    /// What Kafka's tools have said about it, with `--state`. Its spans are those of the later revision.
+    pub(crate) fn state(&self) -> Option<&'m State> {
+        self.cluster.state.as_deref()
+    }
+
     pub(crate) fn transition(&self) -> Transition<'m> {
-        Transition { before: self.before, model: self.model, nodes: self.nodes }
+        Transition { before: self.before, model: self.model, nodes: self.nodes, state: self.state() }
     }
 
     /// Its nodes before the change.

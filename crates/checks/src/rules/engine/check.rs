@@ -13,9 +13,11 @@ use crate::rules::engine::consequences;
 use crate::rules::engine::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::rules::engine::health::Health;
 use crate::rules::engine::revision::Revision;
+use crate::rules::state::catching_up;
+use crate::rules::state::view::OneState;
 use crate::settings::Settings;
 use model::change::{Side, compare};
-use model::{Cluster, ClusterRef, Deployment, DeploymentRef, Loaded};
+use model::{Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Loaded};
 use reading::parallel;
 
 /// A check, and the rules that it reports. Several rules share a check if they need the same parsed values.
@@ -36,6 +38,7 @@ enum Sees {
     Node(fn(&OneNode<'_>, &mut Sink)),
     Change(fn(&OneChange<'_>, &mut Sink)),
     Revisions(fn(&WholeChange<'_>, &mut Sink)),
+    State(fn(&OneState<'_>, &mut Sink)),
 }
 
 /// Sees everything at once, for example to compare clusters.
@@ -86,6 +89,37 @@ pub(crate) const fn revisions(check: fn(&WholeChange<'_>, &mut Sink), rules: &'s
     Check { sees: Sees::Revisions(check), rules }
 }
 
+/// Sees one cluster and its saved state, if it has one.
+pub(crate) const fn state(check: fn(&OneState<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::State(check), rules }
+}
+
+/// Runs the checks of states. An earlier revision gets none of their findings, so these are never old.
+pub(crate) fn search_states(
+    checks: &[&[Check]],
+    before: Option<&Revision>,
+    cx: &Context<'_>,
+    clusters: &Clusters,
+) -> Sink {
+    let mut found = Sink::new();
+    let is_earlier = cx.settings.is_compared && before.is_none();
+    if cx.model.states.is_empty() || is_earlier {
+        return found;
+    }
+
+    let now = Side { model: cx.model, clusters };
+    let changes = before.map(|before| compare(before.side(), now)).unwrap_or_default();
+    for (at, cluster) in clusters.entries().filter(|(_, cluster)| cluster.state.is_some()) {
+        let change = changes.iter().find(|change| change.after == Some(at) && change.before.is_some());
+        let Some(one) = OneState::new(cx, cluster, change) else { continue };
+        for check in checks.iter().copied().flatten() {
+            let Sees::State(look) = check.sees else { continue };
+            check.run(&mut found, |out| look(&one, out), |finding| finding.cluster = Some(at));
+        }
+    }
+    found
+}
+
 /// Runs the checks of changes. `health` is that of the later revision.
 pub(crate) fn search_changes(
     checks: &[&[Check]],
@@ -120,6 +154,7 @@ fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRe
         check.run(&mut found, |out| look(one, out), |finding| finding.cluster = cluster);
     }
     unproven::weigh(one, &mut found);
+    catching_up::weigh(one, &mut found);
     found
 }
 
@@ -143,7 +178,8 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
             | Sees::Clients(_)
             | Sees::Node(_)
             | Sees::Change(_)
-            | Sees::Revisions(_) => {}
+            | Sees::Revisions(_)
+            | Sees::State(_) => {}
         }
     }
     let deployments: Vec<_> = loaded.model.deployments.entries().collect();
@@ -196,7 +232,8 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
                 | Sees::File(_)
                 | Sees::Deployment(_)
                 | Sees::Change(_)
-                | Sees::Revisions(_) => {}
+                | Sees::Revisions(_)
+                | Sees::State(_) => {}
             }
         }
     }

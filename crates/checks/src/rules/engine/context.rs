@@ -19,6 +19,7 @@ use model::{
 };
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources};
+use reading::state::State;
 use reading::text::Text;
 
 /// What all checks can look up.
@@ -162,6 +163,11 @@ impl<'m> OneCluster<'m> {
     /// Its nodes.
     pub(crate) fn members(&self) -> impl Iterator<Item = &'m Node> + use<'m> {
         self.nodes(self.cluster)
+    }
+
+    /// What Kafka's tools have said about it, with `--state`.
+    pub(crate) fn state(&self) -> Option<&'m State> {
+        self.cluster.state.as_deref()
     }
 
     /// The releases that any of its nodes may run.

@@ -45,7 +45,8 @@ pub fn examine(loaded: Loaded, settings: &Settings) -> (Report, Model, Health) {
 pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &Settings) -> Revision {
     let mut found = check::search(&CHECKS, &loaded, settings);
     let mut clusters = clusters::clusters(&loaded, &found, settings.detail);
-    if !found.is_empty() || before.is_some() || settings.detail >= Detail::Settings {
+    let is_compared = before.is_some() || !settings.states.is_empty();
+    if !found.is_empty() || is_compared || settings.detail >= Detail::Settings {
         hide_passed_secrets(&loaded.model, &mut loaded.sources);
     }
 
@@ -55,6 +56,8 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
     let cx = Context::new(&loaded, settings);
     let suspected = Faults::among(&cx, &found);
     let mut health = keep_causes(&mut found, &loaded);
+    // A state may be old, so its findings hide no others.
+    found.extend(check::search_states(&CHECKS, before, &cx, &loaded.clusters));
     for (cluster, answers) in clusters.iter_mut().zip(answers::of(&cx, &loaded.clusters, &found, &suspected))
     {
         cluster.answers = answers.all;

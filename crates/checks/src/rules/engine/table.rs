@@ -4,11 +4,11 @@ use super::check::Check;
 use crate::diagnostic::code::{self, Code};
 use crate::rules::{
     address, changes, clients, containers, files, identity, image, keys, neighbours, platform, quorum,
-    replication, security, sizes, startup, storage, syntax,
+    replication, security, sizes, startup, state, storage, syntax,
 };
 
 /// The table of checks, a part for each theme.
-pub(super) const CHECKS: [&[Check]; 22] = [
+pub(super) const CHECKS: [&[Check]; 23] = [
     syntax::CHECKS,
     files::CHECKS,
     quorum::CHECKS,
@@ -24,6 +24,7 @@ pub(super) const CHECKS: [&[Check]; 22] = [
     containers::CHECKS,
     clients::CHECKS,
     neighbours::CHECKS,
+    state::CHECKS,
     changes::CHECKS,
     platform::ansible::CHECKS,
     platform::docker::CHECKS,

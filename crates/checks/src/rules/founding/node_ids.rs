@@ -6,7 +6,11 @@ use super::proof::{Missing, Proof, Proven, SINGLE_NODE, Subject, not_applicable}
 use crate::rules::prelude::*;
 
 pub(super) fn is_broken_by(finding: &Finding) -> bool {
-    matches!(finding.code, Code::KL101 | Code::KL102 | Code::KL103 | Code::KL115 | Code::KL608 | Code::KL851)
+    match finding.code {
+        Code::KL101 | Code::KL102 | Code::KL103 | Code::KL115 | Code::KL608 | Code::KL851 => true,
+        Code::KL940 => finding.has_key("node.id") || finding.has_key("broker.id"),
+        _ => false,
+    }
 }
 
 pub(super) fn prove(cx: &Subject<'_>) -> Proof {

@@ -13,6 +13,7 @@ pub(super) fn is_broken_by(finding: &Finding) -> bool {
     match finding.code {
         KL110 | KL111 | KL112 | KL113 | KL114 | KL116 | KL118 | KL119 | KL120 | KL122 | KL123 | KL124
         | KL128 | KL136 | KL140 | KL249 => true,
+        KL940 => finding.has_key(VOTERS),
         KL117 => !finding.has_key("listeners"),
         _ => false,
     }

@@ -6,6 +6,7 @@ use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::neighbour::Created;
 use reading::source::Sources;
+use reading::state::{Quorum, State};
 
 /// What stops if too many brokers fail: the keys for its replicas, and for those that must be in sync.
 const USES: [(&str, &str, &str); 3] = [
@@ -36,7 +37,11 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     if brokers.is_empty() {
         return None;
     }
-    let observers = observers(model, sources, &controllers);
+    let state = cluster.state.as_deref();
+    let observers = match state.and_then(|state| state.quorum.as_ref()) {
+        Some(quorum) => real_observers(quorum, &controllers),
+        None => observers(model, sources, &controllers),
+    };
     let controllers_may_fail = (controllers.len() - observers.len()).saturating_sub(1) / 2;
     // Without a quorum, nobody replaces the leaders that have failed.
     let combined = brokers.iter().filter(|n| n.is_controller()).count();
@@ -75,6 +80,9 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
     });
     let mut uses: Vec<MayFail> = uses.chain(topics).chain(programs).collect();
     uses.dedup();
+    if let Some(state) = state {
+        add_real_topics(&mut uses, state, most);
+    }
     Some(Tolerance {
         nodes: nodes.len(),
         controllers: controllers.len(),
@@ -83,6 +91,33 @@ pub(crate) fn of(model: &Model, sources: &Sources, cluster: &Cluster) -> Option<
         brokers: brokers.len(),
         brokers_may_fail: uses,
     })
+}
+
+/// The saved state only makes an answer worse, because it may be old.
+fn add_real_topics(uses: &mut Vec<MayFail>, state: &State, most: usize) {
+    let known: HashMap<String, usize> = uses.iter().map(|one| one.what.clone()).zip(0..).collect();
+    for (name, topic) in &state.topics {
+        let Some(in_sync) = topic.partitions.iter().map(|partition| partition.in_sync.len()).min() else {
+            continue;
+        };
+        let needed = topic.min_in_sync().and_then(|minimum| usize::try_from(minimum.value).ok()).unwrap_or(1);
+        let number = in_sync.saturating_sub(needed).min(most);
+
+        let what = match name.as_str() {
+            "__consumer_offsets" => "consumer groups".to_owned(),
+            "__transaction_state" => "transactions".to_owned(),
+            _ => format!("topic {name}"),
+        };
+        match known.get(&what).and_then(|at| uses.get_mut(*at)) {
+            Some(from_files) => from_files.number = from_files.number.min(number),
+            None => uses.push(MayFail { what, number }),
+        }
+    }
+}
+
+fn real_observers(quorum: &Quorum, controllers: &[&Node]) -> Vec<String> {
+    let observes = |node: &Node| node.id().is_some_and(|id| !quorum.voters.contains_key(&id));
+    controllers.iter().filter(|node| observes(node)).map(|node| node.title()).collect()
 }
 
 /// The controllers of a dynamic quorum that nothing in the files makes voters.

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use super::saved;
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::once;
-use crate::rules::changes::values::Number;
 use crate::rules::changes::view::Pair;
 use crate::rules::prelude::*;
-use knowledge::kafka::synonyms;
+use crate::rules::state::values::{canonical, in_files, setting};
 use knowledge::script::DynamicSetting;
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -26,7 +26,8 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     for commands in by_key.values() {
         out.extend(once(cx.brokers_with_data(), |pair| {
             let own = commands.iter().filter(|stored| is_for(stored, pair.old));
-            overridden(cx, pair, own.max_by_key(|stored| stored.broker.is_some())?)
+            let stored = own.max_by_key(|stored| stored.broker.is_some())?;
+            saved::weigh(overridden(cx, pair, stored)?, cx, pair, stored.key.as_str())
         }));
     }
 }
@@ -37,8 +38,8 @@ fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Op
     if key == "min.insync.replicas" && pair.old.versions.within(VersionSet::since((4, 1, 0))) {
         return None;
     }
-    let (setting, wanted) = (setting(pair.new, key)?, value(pair.new, key)?);
-    if value(pair.old, key)? == wanted || stored.value.as_ref()?.known()? == wanted {
+    let (setting, wanted) = (setting(pair.new, key)?, in_files(pair.new, key)?);
+    if in_files(pair.old, key)? == wanted || canonical(key, stored.value.as_ref()?.known()?) == wanted {
         return None;
     }
 
@@ -46,7 +47,9 @@ fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Op
         later.key.as_str() == key && is_for(later, pair.new) && cx.concerns(later.key.file(), pair.new)
     };
     let later = Vec::from_iter(cx.model.dynamic_settings().iter().filter(is_same_setting));
-    if later.iter().any(|later| later.value.as_ref().and_then(Text::known).is_none_or(|own| own == wanted)) {
+    if later.iter().any(|later| {
+        later.value.as_ref().and_then(Text::known).is_none_or(|own| canonical(key, own) == wanted)
+    }) {
         return None;
     }
 
@@ -71,20 +74,4 @@ fn overridden(cx: &OneChange<'_>, pair: Pair<'_>, stored: &DynamicSetting) -> Op
 fn is_for(stored: &DynamicSetting, node: &Node) -> bool {
     // An unknown id is usually that of a loop over all brokers.
     stored.broker.as_ref().is_none_or(|id| id.known().is_none() || id.number() == node.id())
-}
-
-/// The line that sets `key`, perhaps in another unit.
-fn setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
-    match synonyms::of(key) {
-        Some((group, _)) => group.iter().find_map(|(key, _)| node.settings.get(key)),
-        None => node.settings.get(key),
-    }
-}
-
-/// What the files give for `key`, in its unit.
-fn value(node: &Node, key: &str) -> Option<String> {
-    match synonyms::GROUPS.into_iter().flatten().find(|(own, _)| *own == key) {
-        Some((key, _)) => Some(Number::of(node, key)?.value.to_string()),
-        None => node.lookup(key).known().map(str::to_owned),
-    }
 }

@@ -2,6 +2,7 @@
 //! the cluster overrides.
 
 mod dynamic;
+mod saved;
 mod scram;
 
 use super::advice::tools_after;
@@ -58,6 +59,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once(cx.pairs_with_data(), |pair| scram::in_format(cx, pair)));
     out.extend(once(cx.pairs_with_data(), |pair| scram::of_bitnami(cx, pair)));
     dynamic::check(cx, out);
+    saved::check(cx, out);
     for default in &TOPIC_DEFAULTS {
         out.extend(once_per_value(cx.brokers_with_data(), |pair| topic_default(cx, pair, default)));
     }
@@ -80,7 +82,7 @@ fn min_insync_replicas(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<OldNu
         .finding(Code::KL965, message, was)
         .help("That value is stored in the cluster, and wins over the files.")
         .advise(tools_after(cx, pair.new).run_after("After this change,", Task::command("configs", alter)));
-    Some(change.found(finding))
+    Some(change.found(saved::weigh(finding, cx, pair, "min.insync.replicas")?))
 }
 
 fn topic_default(cx: &OneChange<'_>, pair: Pair<'_>, default: &TopicDefault) -> Option<Found<OldNumber>> {
@@ -97,7 +99,14 @@ fn topic_default(cx: &OneChange<'_>, pair: Pair<'_>, default: &TopicDefault) -> 
         .severity(severity)
         .help("Kafka only reads it when it creates a topic.")
         .advise(advice(&tools_after(cx, pair.new), is));
-    Some(change.found(finding))
+
+    let real = cx.state().and_then(|state| state.topics.get(topics)?.weakest());
+    Some(change.found(match real {
+        Some(real) if key.ends_with(".factor") && usize::try_from(is) == Ok(real.replicas.len()) => {
+            finding.severity(Severity::Info).related(real.replicas_span, "it already has that many replicas")
+        }
+        _ => finding,
+    }))
 }
 
 fn add_replicas(tools: &Tools, replicas: i64) -> Advice {

@@ -6,12 +6,14 @@
 
 mod order;
 mod outages;
+pub(crate) mod partitions;
 pub(super) mod peer;
 pub(super) mod refusals;
 
 use crate::rules::engine::revision::Revision;
 use model::change::NodeChange;
 use model::{Model, Node};
+use reading::state::State;
 
 /// One cluster on its way from one revision to the next.
 #[derive(Debug, Clone, Copy)]
@@ -22,6 +24,8 @@ pub struct Transition<'m> {
     pub model: &'m Model,
     /// All nodes of the cluster.
     pub nodes: &'m [NodeChange<'m>],
+    /// What Kafka's tools have said about it.
+    pub state: Option<&'m State>,
 }
 
 /// What to do with nodes.
@@ -81,6 +85,16 @@ impl<'m> Transition<'m> {
 }
 
 impl<'m> Step<'m> {
+    /// The ids of the nodes that are down meanwhile, as far as they are known.
+    pub fn down(&self) -> Vec<i32> {
+        match self.action {
+            Action::Stop | Action::Restart => {
+                self.nodes.iter().filter_map(|node| node.before?.id()).collect()
+            }
+            Action::Start | Action::Scale => Vec::new(),
+        }
+    }
+
     /// Its nodes as the later files have them, or else as they were.
     pub fn latest(&self) -> impl Iterator<Item = &'m Node> {
         self.nodes.iter().filter_map(|node| node.after.or(node.before))

@@ -226,6 +226,6 @@ fn strimzis_service(model: &Model, node: &Node, opened: &Listener<'_>) -> Option
 
 /// If the files do not name the release or the namespace, the names of pods have Helm's defaults in
 /// their place.
-fn is_made_up(model: &Model, node: &Node, host: &str) -> bool {
+pub(super) fn is_made_up(model: &Model, node: &Node, host: &str) -> bool {
     model.is_pod(node) && (host.contains("release-name") || host.contains(".default.svc"))
 }

@@ -22,7 +22,8 @@ const REPLICATION: &str = "REPLICATION-9091";
 /// Adds the clusters among the `resources`, with their nodes and topics.
 pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
     let clusters = Named::new(resources, "Kafka");
-    let running = Running::new(resources.first().and_then(|one| one.group.all.reader.options.earlier));
+    let running =
+        Running::new(resources.first().and_then(|one| Some(one.group.all.reader.options.earlier?.model)));
     let mut firsts = Vec::new();
     for (found, mut pools) in clusters.all.iter().zip(strimzi_pools::assign(resources, &clusters)) {
         let resource = Resource::new(found.group, found.object);

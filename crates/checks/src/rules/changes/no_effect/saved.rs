@@ -1,0 +1,79 @@
+//! A setting that changes in the files, while the saved state has a dynamic value for it.
+
+use std::collections::BTreeSet;
+
+use crate::rules::changes::advice::tools_after;
+use crate::rules::changes::together::{Found, once_per_value};
+use crate::rules::changes::view::Pair;
+use crate::rules::prelude::*;
+use crate::rules::state::values::{canonical, in_files, quotable, setting};
+use reading::state::{State, Value};
+
+pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    let Some(state) = cx.state() else { return };
+    let of_brokers = state.brokers.values().flat_map(|broker| broker.dynamic.keys());
+
+    for key in BTreeSet::from_iter(of_brokers.chain(state.defaults.keys())) {
+        out.extend(once_per_value(cx.pairs(), |pair| hidden(cx, state, pair, key)));
+    }
+}
+
+/// What the state makes of a `finding` that only supposes a dynamic value. `None` if [`check`] reports it.
+pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: Pair<'_>, key: &str) -> Option<Finding> {
+    let Some(state) = cx.state() else { return Some(finding) };
+    if overriding(state, pair, key).is_some() {
+        return None;
+    }
+    if !state.shows_dynamic(pair.old.id(), key) {
+        return Some(finding);
+    }
+    Some(finding.severity(Severity::Info).advise("If the saved state is current, no other value is stored."))
+}
+
+/// The dynamic value that keeps the new one from taking effect.
+fn overriding<'s>(state: &'s State, Pair { old, new }: Pair<'_>, key: &str) -> Option<&'s Value> {
+    let (stored, wanted) = (state.dynamic(old.id(), key)?, in_files(new, key)?);
+    let is_written = setting(old, key).or(setting(new, key)).is_some();
+    let changes = match in_files(old, key) {
+        Some(was) => was != wanted,
+        None => setting(old, key).is_none(),
+    };
+    let is_wanted = stored.known().is_some_and(|stored| canonical(key, stored) == wanted);
+    (is_written && changes && !is_wanted).then_some(stored)
+}
+
+fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Option<Found<Span>> {
+    let stored = overriding(state, pair, key)?;
+    let written = setting(pair.new, key);
+    let changed = written.map_or(key, Setting::key);
+
+    let winner = match quotable(cx, key, stored.known(), stored.span) {
+        Some(value) => format!("the dynamic setting {key}={value}"),
+        None => format!("a dynamic {key}"),
+    };
+    let message = format!("{changed} changes in the files, but {winner} wins");
+    let finding = match written {
+        Some(written) => Finding::at(Code::KL965, written.place(), message).label("has no effect"),
+        None => Finding::new(Code::KL965, pair.new.anchor, message).label("no longer sets it"),
+    };
+
+    let finding = finding
+        .related(stored.span, "stored in the cluster")
+        .key(changed)
+        .help("A restart does not change that.")
+        .advise(tools_after(cx, pair.new).run_after("After this change,", cure(state, pair, key)?));
+    Some(Found { was: stored.span, finding })
+}
+
+fn cure(state: &State, Pair { old, new }: Pair<'_>, key: &str) -> Option<Task> {
+    let has_own = |id: &i32| state.brokers.get(id).is_some_and(|broker| broker.dynamic.contains_key(key));
+    let action = match old.id().filter(has_own) {
+        Some(id) => format!("--entity-name {id} --delete-config {key}"),
+        // With eligible leader replicas, Kafka refuses to delete this one.
+        None if key == "min.insync.replicas" => {
+            format!("--entity-default --add-config {key}={}", in_files(new, key)?.parse::<u16>().ok()?)
+        }
+        None => format!("--entity-default --delete-config {key}"),
+    };
+    Some(Task::command("configs", format!("--alter --entity-type brokers {action}")))
+}

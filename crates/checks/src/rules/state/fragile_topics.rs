@@ -1,0 +1,103 @@
+//! KL312, KL313, KL318: real topics that stop while one broker is down.
+
+use crate::rules::lookups::numbers::number;
+use crate::rules::prelude::*;
+use reading::state::Number;
+
+/// Kafka's own topics, with the key for their replicas and with what needs them.
+const INTERNAL: [(&str, &str, &str); 2] = [
+    ("__consumer_offsets", "offsets.topic.replication.factor", "Consumer groups"),
+    ("__transaction_state", "transaction.state.log.replication.factor", "Transactions"),
+];
+
+/// A topic without a spare replica.
+struct Fragile<'m> {
+    name: &'m str,
+    replicas: i64,
+    place: Span,
+    minimum: Option<Number>,
+}
+
+struct Brokers<'m> {
+    first: &'m Node,
+    count: i64,
+    tools: Tools,
+}
+
+pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    let Some(state) = cx.state() else { return };
+    let Some(first) = cx.members().find(|node| node.serves_clients()) else { return };
+    let count =
+        cx.members().filter(|node| node.serves_clients()).map(|node| cx.model.copies(node).unwrap_or(1));
+    let brokers = Brokers { first, count: count.map(i64::from).sum(), tools: Tools::of(cx, first) };
+
+    let (mut single, mut all_needed) = (Vec::new(), Vec::new());
+    for (name, topic) in &state.topics {
+        let Some(partition) = topic.weakest() else { continue };
+        let replicas = i64::try_from(partition.replicas.len()).unwrap_or(i64::MAX);
+        let one = Fragile { name, replicas, place: partition.replicas_span, minimum: topic.min_in_sync() };
+        if replicas == 1 {
+            single.push(one);
+        } else if one.minimum.is_some_and(|minimum| minimum.value >= replicas) {
+            all_needed.push(one);
+        }
+    }
+
+    out.extend(need_all_replicas(&all_needed, &brokers));
+    if brokers.count >= if cx.settings.production { 2 } else { 3 } {
+        out.extend(single.iter().filter_map(|topic| internal(topic, &brokers)));
+        single.retain(|topic| INTERNAL.iter().all(|(name, ..)| *name != topic.name));
+        out.extend(unreplicated(cx, &single, &brokers));
+    }
+}
+
+/// `topic a has`, `topics a and b have`
+fn have(topics: &[Fragile<'_>]) -> String {
+    match Vec::from_iter(topics.iter().map(|topic| topic.name)).as_slice() {
+        [only] => format!("topic {only} has"),
+        names => format!("topics {} have", join_names(names)),
+    }
+}
+
+fn need_all_replicas(topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Finding> {
+    let first = topics.first()?;
+    let needed =
+        topics.iter().filter_map(|topic| topic.minimum).map(|minimum| minimum.value).max()?.saturating_add(1);
+    let lead = if needed > brokers.count { "Add brokers. Then" } else { "" };
+
+    let message = format!("{} no more replicas than min.insync.replicas demands", have(topics));
+    let finding = Finding::new(Code::KL312, first.place, message)
+        .label(format!("{} replicas", first.replicas))
+        .related(first.minimum?.span, "must be in sync")
+        .help("Writes with acks=all fail while one of these brokers is down.")
+        .advise(brokers.tools.run_after(lead, Task::SetReplicas(needed)));
+    Some(finding.key("min.insync.replicas"))
+}
+
+fn internal(topic: &Fragile<'_>, brokers: &Brokers<'_>) -> Option<Finding> {
+    let (name, key, users) = INTERNAL.iter().find(|(name, ..)| *name == topic.name)?;
+    // The files have this finding already.
+    let written = number(brokers.first, key);
+    if written.as_ref().is_some_and(|factor| factor.value == 1) {
+        return None;
+    }
+
+    let message = format!("{name} has a single replica, although the cluster has {} brokers", brokers.count);
+    let finding = Finding::new(Code::KL313, topic.place, message)
+        .label("only one copy")
+        .related_if(written.and_then(|factor| factor.setting), "only counts when the topic is created")
+        .help(format!("{users} stop while one broker is down."))
+        .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
+    Some(finding.key(*key))
+}
+
+fn unreplicated(cx: &Context<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Finding> {
+    let message =
+        format!("{} a single replica, although the cluster has {} brokers", have(topics), brokers.count);
+    let finding = Finding::new(Code::KL318, topics.first()?.place, message)
+        .severity(if cx.settings.production { Severity::Warning } else { Severity::Info })
+        .label("only one copy")
+        .help("A partition is offline while its broker is down, and lost with that broker's disk.")
+        .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));
+    Some(finding.key("replication.factor"))
+}

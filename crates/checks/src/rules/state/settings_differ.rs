@@ -1,0 +1,158 @@
+//! KL940: a node was started with a setting that the files do not have.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::values::{family, in_files, in_state, quotable, real_setting, setting};
+use super::view::{Member, OneState};
+use crate::rules::advice::assignments::Assignments;
+use crate::rules::platform::wording::generated::is_only_modelled;
+use crate::rules::prelude::*;
+use knowledge::kafka::data_keys::{Stake, stake};
+use reading::state::{Broker, Value};
+
+/// One key of one node.
+struct Difference<'m> {
+    node: &'m Node,
+    key: &'m str,
+    /// `None` if the files do not set it.
+    written: Option<&'m Setting>,
+    /// `None` if the file of the running broker does not.
+    real: Option<&'m Value>,
+    /// The place in the state.
+    evidence: Span,
+}
+
+pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+    let mut alike: BTreeMap<_, Vec<Difference<'_>>> = BTreeMap::new();
+    for member in &cx.members {
+        let Some(broker) = cx.broker(*member) else { continue };
+        for key in keys(*member, broker) {
+            if member.revisions().all(|node| differs(broker, node, key))
+                && !is_only_modelled(cx, member.new, setting(member.new, key))
+            {
+                let one = Difference::new(member.new, broker, key);
+                let values = (one.real.map(Value::known), one.written.map(|written| written.value.as_str()));
+                alike.entry((one.key, values, severity(cx, &one))).or_default().push(one);
+            }
+        }
+    }
+    out.extend(alike.values().filter_map(|differences| finding(cx, differences)));
+}
+
+/// One key for each thing that either side sets. The ids have their own check.
+fn keys<'m>(member: Member<'m>, broker: &'m Broker) -> BTreeSet<&'m str> {
+    let written = member.new.settings.iter().map(Setting::key);
+    let all = written.chain(broker.from_file.keys().map(String::as_str));
+    all.filter(|key| !matches!(*key, "node.id" | "broker.id")).filter_map(|key| family(key).pop()).collect()
+}
+
+fn differs(broker: &Broker, node: &Node, key: &str) -> bool {
+    if setting(node, key).is_none() {
+        if !node.is_complete() {
+            return false;
+        }
+        // Kafka hides this value, but it is there. An image makes such keys of any variable.
+        if real_setting(broker, key).is_some_and(|(_, value)| value.known().is_none()) {
+            return node.process.is_none();
+        }
+    }
+    in_files(node, key).zip(in_state(broker, node, key)).is_some_and(|(written, real)| written != real)
+}
+
+impl<'m> Difference<'m> {
+    fn new(node: &'m Node, broker: &'m Broker, key: &'m str) -> Difference<'m> {
+        let written = setting(node, key);
+        match real_setting(broker, key) {
+            Some((key, real)) => Difference { node, key, written, real: Some(real), evidence: real.span },
+            None => {
+                let key = written.map_or(key, Setting::key);
+                let evidence = broker.listed.get(key).copied().unwrap_or(broker.span);
+                Difference { node, key, written, real: None, evidence }
+            }
+        }
+    }
+}
+
+/// Something that was not read may set the value on purpose.
+fn severity(cx: &Context<'_>, Difference { node, key, .. }: &Difference<'_>) -> Severity {
+    let is_certain = node.image_known
+        && node.owners_gap().is_none()
+        && !cx.model.is_in_doubt(*node, Aspect::Settings, *key);
+    if is_certain { Severity::Warning } else { Severity::Info }
+}
+
+fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
+    let first = all.first()?;
+    let message = message(cx, first, &Vec::from_iter(all.iter().map(|one| one.node.name.as_str())));
+    let mut finding = match first.written {
+        Some(written) => Finding::at(Code::KL940, written.place(), message).label("in the files"),
+        None => {
+            Finding::new(Code::KL940, first.node.anchor, message).label(format!("does not set {}", first.key))
+        }
+    };
+
+    for one in all {
+        finding = finding.node(one.node).related_if(one.written, "here too");
+    }
+    let finding = finding.related(first.evidence, format!("{} runs with this", first.node));
+    Some(
+        finding
+            .severity(severity(cx, first))
+            .key(first.key)
+            .help(danger(first.key))
+            .advise(advice(cx, first)),
+    )
+}
+
+fn message(cx: &Context<'_>, one: &Difference<'_>, names: &[&str]) -> String {
+    let key = one.key;
+    let real = match (one.real, real_text(cx, one)) {
+        (_, Some(text)) => format!("with {key}={text}"),
+        (Some(_), None) => format!("with a value for {key}"),
+        (None, None) => format!("without {key}"),
+    };
+    let written = match one.written {
+        None => "do not set it".to_owned(),
+        Some(written) => match quotable(cx, written.key(), written.value.known(), written.value.span()) {
+            Some(text) if written.key() == key && !text.is_empty() => format!("set it to {text}"),
+            Some(text) => format!("have {}={text}", written.key()),
+            None if one.real.is_some() => "have another one".to_owned(),
+            None => "set it".to_owned(),
+        },
+    };
+
+    let run = if names.len() == 1 { "runs" } else { "run" };
+    format!("{} {run} {real}, but the files {written}", join_names(names))
+}
+
+fn real_text<'m>(cx: &Context<'_>, one: &Difference<'m>) -> Option<&'m str> {
+    quotable(cx, one.key, one.real?.known(), one.evidence)
+}
+
+fn danger(key: &str) -> String {
+    let result = match stake(key) {
+        Some(Stake::Directory) => {
+            "With these files, the node no longer finds the data in a directory that they lack."
+        }
+        Some(Stake::Retention) => "If the files keep less, Kafka deletes the rest for good.",
+        _ => "The next deployment overwrites the value that runs.",
+    };
+    format!("It was edited by hand, or these files are not rolled out yet. {result}")
+}
+
+fn advice(cx: &Context<'_>, one: &Difference<'_>) -> Advice {
+    let Difference { node, key, written, real, .. } = *one;
+    if real.is_none() {
+        return format!("To keep what runs, remove {key} from the files.").into();
+    }
+
+    let other_key = written.map(Setting::key).filter(|written| *written != key);
+    let lead = match other_key {
+        Some(other) => format!("To keep what runs, remove {other}, and"),
+        None => "To keep what runs,".to_owned(),
+    };
+    match real_text(cx, one) {
+        Some(text) => Assignments::one(node, key, text).advice_after(lead),
+        None => format!("{lead} copy {key} from the configuration that {node} was started with.").into(),
+    }
+}

@@ -1,0 +1,78 @@
+//! The value of a key in the files and in a state, in a form that can be compared.
+
+use crate::diagnostic::mask;
+use crate::rules::prelude::*;
+use knowledge::kafka::spelling::normalise;
+use knowledge::kafka::synonyms;
+use reading::state::{Broker, Value};
+
+/// A longer value is only shown in its line.
+const LONGEST_QUOTE: usize = 160;
+
+/// The keys that set the same thing as `key`, the strongest first.
+pub(crate) fn family(key: &str) -> Vec<&str> {
+    match synonyms::of(key) {
+        Some((group, _)) => group.iter().map(|(key, _)| *key).collect(),
+        None => vec![key],
+    }
+}
+
+/// One text for all spellings and units of a value.
+pub(crate) fn canonical(key: &str, text: &str) -> String {
+    match (synonyms::of(key), text.trim().parse::<i64>()) {
+        // In every unit, -1 means that there is no limit.
+        (Some((_, unit @ 1..)), Ok(number)) => number.saturating_mul(unit).max(-1).to_string(),
+        _ => normalise(key, text.trim()),
+    }
+}
+
+/// The line that sets `key`, perhaps in another unit.
+pub(crate) fn setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
+    family(key).into_iter().find_map(|key| node.settings.get(key))
+}
+
+/// The same in the file that a broker was started with.
+pub(super) fn real_setting<'b>(broker: &'b Broker, key: &str) -> Option<(&'b String, &'b Value)> {
+    family(key).into_iter().find_map(|key| broker.from_file.get_key_value(key))
+}
+
+/// `None` if it is unknown.
+pub(crate) fn in_files(node: &Node, key: &str) -> Option<String> {
+    match setting(node, key) {
+        Some(setting) => Some(canonical(setting.key(), setting.value.known()?)),
+        None if node.image_known && node.lookup(key).is_unset() => default(node, key),
+        None => None,
+    }
+}
+
+/// What the broker of `node` has from its file. Kafka leaves some keys out, and those are unknown.
+pub(super) fn in_state(broker: &Broker, node: &Node, key: &str) -> Option<String> {
+    match real_setting(broker, key) {
+        Some((key, value)) => Some(canonical(key, value.known()?)),
+        None if family(key).iter().any(|key| broker.listed.contains_key(*key)) => default(node, key),
+        None => None,
+    }
+}
+
+fn default(node: &Node, key: &str) -> Option<String> {
+    let weakest = family(key).pop()?;
+    match Lookup::default_of(Scope::Server, weakest, node.versions) {
+        Lookup::Default(value) => Some(canonical(weakest, value)),
+        Lookup::Unset => Some(String::new()),
+        _ => None,
+    }
+}
+
+/// The `text` of a value, if a message may repeat it.
+pub(crate) fn quotable<'t>(
+    cx: &Context<'_>,
+    key: &str,
+    text: Option<&'t str>,
+    span: Span,
+) -> Option<&'t str> {
+    let (text, place) = (text?.trim(), span.range());
+    let mut hidden = cx.sources.file(span.file).hidden().iter();
+    let is_secret =
+        mask::value(key, text) != text || hidden.any(|part| part.start < place.end && place.start < part.end);
+    (!is_secret && text.len() <= LONGEST_QUOTE && !text.contains(['\n', '\r'])).then_some(text)
+}

@@ -1,0 +1,48 @@
+//! Different ways to write the same value of a server's key.
+
+use std::str::FromStr;
+
+use super::catalog::{self, Scope, Type};
+use super::data_keys::{Stake, stake};
+use reading::source::path;
+
+/// The lists in which the order does not count.
+const UNORDERED_LISTS: [&str; 8] = [
+    "advertised.listeners",
+    "controller.quorum.bootstrap.servers",
+    "controller.quorum.voters",
+    "listener.security.protocol.map",
+    "listeners",
+    "log.cleanup.policy",
+    "process.roles",
+    "sasl.enabled.mechanisms",
+];
+
+/// One spelling for all that Kafka reads as the same value.
+pub fn normalise(key: &str, text: &str) -> String {
+    let key = catalog::strip_listener_prefix(key).map_or(key, |(_, plain)| plain);
+    let mut elements: Vec<&str> = text.split(',').map(str::trim).collect();
+
+    if stake(key) == Some(Stake::Directory) {
+        return Vec::from_iter(elements.into_iter().map(path::normalise)).join(",");
+    }
+    if UNORDERED_LISTS.contains(&key) {
+        elements.sort_unstable();
+        return elements.join(",");
+    }
+
+    match catalog::defs(Scope::Server, key).last().map(|definition| definition.ty) {
+        Some(Type::List) => elements.join(","),
+        Some(Type::Boolean) => text.to_ascii_lowercase(),
+        Some(Type::Int | Type::Short | Type::Long) => normalise_number::<i64>(text),
+        Some(Type::Double) => normalise_number::<f64>(text),
+        _ => text.to_owned(),
+    }
+}
+
+fn normalise_number<N: FromStr + ToString>(text: &str) -> String {
+    match text.parse::<N>() {
+        Ok(number) => number.to_string(),
+        Err(_) => text.to_owned(),
+    }
+}

@@ -1,0 +1,55 @@
+//! Reads each saved state, and gives it to its cluster.
+
+mod owner;
+mod secrets;
+
+use std::sync::Arc;
+
+use model::Loaded;
+use model::change::{Side, compare};
+use model::file_note::FileNote;
+use model::state::{Owner, SavedState};
+use reading::source::{FileId, Sources, StateFolder};
+use reading::state::{self, State};
+
+/// `earlier` is the revision that runs, if there are two. It has been given the same `folders`.
+pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], earlier: Option<Side<'_>>) {
+    for (number, folder) in folders.iter().enumerate() {
+        let files = folder.files.iter().map(|(name, content)| loaded.sources.share(name, content.clone()));
+        let files = Vec::from_iter(files);
+        let mut state = state::parse(&loaded.sources, &files);
+
+        loaded.notes.retain(|note| folder.files.binary_search_by(|(name, _)| name.cmp(&note.path)).is_err());
+        loaded.notes.extend(files.iter().map(|file| note(*file, &state, &loaded.sources)));
+
+        let now = Side { model: &loaded.model, clusters: &loaded.clusters };
+        let inherited = earlier.and_then(|earlier| heir(number, earlier, now));
+        let mut owner = inherited.unwrap_or_else(|| owner::find(&state, folder.cluster.as_deref(), now));
+
+        let models = earlier.iter().chain([&now]).map(|side| side.model);
+        secrets::hide(&mut state, models.flat_map(|model| model.nodes.iter()), &mut loaded.sources);
+
+        let state = Arc::new(state);
+        if let Owner::Cluster(at) = owner
+            && let Some(cluster) = loaded.clusters.get_mut(at)
+            && cluster.state.replace(Arc::clone(&state)).is_some()
+        {
+            owner = Owner::Taken;
+        }
+        loaded.model.states.push(SavedState { folder: folder.path.clone(), state, owner });
+    }
+}
+
+/// What the change makes of the cluster that had this state.
+fn heir(number: usize, earlier: Side<'_>, now: Side<'_>) -> Option<Owner> {
+    let Owner::Cluster(old) = earlier.model.states.get(number)?.owner else { return None };
+    let successors = compare(earlier, now).into_iter().filter(|change| change.before == Some(old));
+    let largest = successors.max_by_key(|change| change.nodes.len())?;
+    Some(largest.after.map_or(Owner::Removed, Owner::Cluster))
+}
+
+fn note(file: FileId, state: &State, sources: &Sources) -> FileNote {
+    let flaw = state.flaws.iter().find(|flaw| flaw.span.file == file);
+    let what = flaw.map_or("saved state".to_owned(), |flaw| format!("it {}", flaw.what));
+    FileNote { path: sources.name(file).to_owned(), used: flaw.is_none(), what }
+}

@@ -1,0 +1,114 @@
+//! Finds the cluster that a state fits.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use crate::shared::prelude::*;
+use knowledge::kafka::cluster_id::IdValue;
+use model::Cluster;
+use model::change::Side;
+use model::state::{Owner, address_in_files, address_of};
+use reading::state::{State, Value};
+
+/// What tells one cluster from another. A set is empty if it is not known.
+#[derive(Default)]
+struct Marks {
+    cluster_ids: BTreeSet<String>,
+    listeners: BTreeSet<String>,
+    voters: BTreeSet<String>,
+    node_ids: BTreeSet<i32>,
+}
+
+/// How well a state fits a cluster. Each part is 1 if it agrees, -1 if it differs, and 0 if it is unknown.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Fit {
+    /// The sum for the cluster id and the addresses. Copies of a cluster often share one of the two.
+    identity: i8,
+    /// Most clusters count from 1, and `kafka-topics` does not show every node, so this only rules one out.
+    node_ids: i8,
+}
+
+pub(super) fn find(state: &State, name: Option<&str>, files: Side<'_>) -> Owner {
+    let mut clusters = files.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty());
+    if let Some(name) = name {
+        return clusters
+            .find(|(_, cluster)| cluster.name == name)
+            .map_or(Owner::Nobody, |(at, _)| Owner::Cluster(at));
+    }
+
+    let saved = Marks::of_state(state);
+    let mut fits =
+        Vec::from_iter(clusters.map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)));
+    fits.sort_by_key(|(fit, _)| Reverse(*fit));
+
+    match *fits.as_slice() {
+        // With a single cluster, one difference is a fault to report.
+        [(only, at)] if only.identity >= -1 => Owner::Cluster(at),
+        [(best, _), (second, _), ..] if best.identity >= 0 && best == second => Owner::Unclear,
+        [(best, at), ..] if best.identity > 0 || (best.identity == 0 && best.node_ids == 0) => {
+            Owner::Cluster(at)
+        }
+        _ => Owner::Nobody,
+    }
+}
+
+impl Marks {
+    fn of_state(state: &State) -> Marks {
+        let voters = state.quorum.iter().flat_map(|quorum| quorum.voters.values());
+        Marks {
+            cluster_ids: state.cluster_id.iter().filter_map(|id| id.text.clone()).collect(),
+            listeners: state.brokers.values().filter_map(|broker| address_of(broker.advertised()?)).collect(),
+            voters: voters
+                .flat_map(|voter| &voter.addresses)
+                .filter_map(Value::known)
+                .map(str::to_lowercase)
+                .collect(),
+            node_ids: state.members().into_keys().collect(),
+        }
+    }
+
+    fn of_files(cluster: &Cluster, model: &Model) -> Marks {
+        let nodes = Vec::from_iter(cluster.nodes.iter().filter_map(|at| model.node(*at)));
+        let mut marks = Marks::default();
+
+        for id in nodes.iter().flat_map(|node| &node.cluster_ids).chain(&cluster.ids) {
+            if let IdValue::Known(text) = &id.value {
+                marks.cluster_ids.extend(text.known().map(|id| id.trim().to_owned()));
+            }
+        }
+        for node in &nodes {
+            marks.listeners.extend(address_in_files(node));
+            marks.voters.extend(controllers(node).map(str::to_lowercase));
+        }
+        if cluster.complete {
+            marks.node_ids = nodes.iter().map(|node| node.id()).collect::<Option<_>>().unwrap_or_default();
+        }
+        marks
+    }
+
+    fn fit(&self, files: &Marks) -> Fit {
+        let addresses = match agreement(&self.listeners, &files.listeners) {
+            0 => agreement(&self.voters, &files.voters),
+            of_listeners => of_listeners,
+        };
+        let has_strangers = !files.node_ids.is_empty() && !self.node_ids.is_subset(&files.node_ids);
+        Fit {
+            identity: agreement(&self.cluster_ids, &files.cluster_ids) + addresses,
+            node_ids: -i8::from(has_strangers),
+        }
+    }
+}
+
+/// Each `host:port` at which a node looks for its quorum.
+fn controllers(node: &Node) -> impl Iterator<Item = &str> {
+    let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
+    let lists = keys.into_iter().filter_map(|key| node.settings.get(key)?.value.known());
+    lists.flat_map(|list| list.split_terminator(',')).filter_map(|entry| entry.trim().rsplit('@').next())
+}
+
+fn agreement(one: &BTreeSet<String>, other: &BTreeSet<String>) -> i8 {
+    if one.is_empty() || other.is_empty() {
+        return 0;
+    }
+    if one.is_disjoint(other) { -1 } else { 1 }
+}

@@ -1,0 +1,106 @@
+//! Why an output, or a part of it, cannot be used.
+
+use crate::source::Span;
+
+/// What is wrong with an output.
+#[derive(Debug, Clone, Copy)]
+pub struct Flaw {
+    /// Where it shows.
+    pub span: Span,
+    /// The end of a sentence that starts with the name of the file.
+    pub what: &'static str,
+    /// What to do.
+    pub help: &'static str,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Cause {
+    what: &'static str,
+    help: &'static str,
+}
+
+impl Cause {
+    pub(super) fn at(self, span: Span) -> Flaw {
+        Flaw { span, what: self.what, help: self.help }
+    }
+}
+
+const WITH_RIGHTS: &str =
+    "Save it again as a user with the rights Describe and DescribeConfigs for the cluster and all topics.";
+
+pub(super) const EMPTY: Cause = Cause {
+    what: "is empty: the tool failed, its user lacks the rights, or there are no topics",
+    help: "Run its command again, and read what it prints. If the cluster has no topics, delete the file.",
+};
+pub(super) const FOREIGN: Cause = Cause {
+    what: "is not a description from kafka-topics, kafka-configs, kafka-metadata-quorum or kafka-features",
+    help: "Move it out of this folder. `kraftlint state` prints the commands whose output can be read.",
+};
+pub(super) const CUT: Cause = Cause { what: "is cut short", help: "Save the whole output again." };
+pub(super) const ONLY_HEADING: Cause =
+    Cause { what: "has a heading but no settings: the tool was refused, or cut short", help: WITH_RIGHTS };
+pub(super) const MIXED: Cause = Cause {
+    what: "contradicts another output in its folder",
+    help: "Use one folder for each cluster, and delete the older outputs.",
+};
+pub(super) const LACKS_TOPIC: Cause = Cause {
+    what: "has a topic that the output of kafka-topics lacks, so that is older or cut short",
+    help: "Save both outputs again.",
+};
+
+const NO_RIGHTS: Cause =
+    Cause { what: "shows that the tool was refused: authorization failed", help: WITH_RIGHTS };
+const NO_LOGIN: Cause = Cause {
+    what: "shows that the tool was refused: authentication failed",
+    help: "Check the login and the trust store in the file for --command-config, and save it again.",
+};
+const NO_ANSWER: Cause = Cause {
+    what: "shows that the tool timed out, or could not connect",
+    help: "Check --bootstrap-server, and save it again. A listener with TLS or a login needs --command-config.",
+};
+const NOT_FOUND: Cause = Cause {
+    what: "shows that the tool or its container was not found",
+    help: "Correct the name in the command, and save it again.",
+};
+const FAILED: Cause =
+    Cause { what: "shows that the tool failed", help: "Fix the error in it, and save it again." };
+
+/// What a tool prints when it gives up, the most telling first.
+const FATAL: [(&str, Cause); 7] = [
+    ("AuthorizationException", NO_RIGHTS),
+    ("uthorization failed", NO_RIGHTS),
+    ("AuthenticationException", NO_LOGIN),
+    ("uthentication failed", NO_LOGIN),
+    ("TimeoutException", NO_ANSWER),
+    ("Timed out", NO_ANSWER),
+    ("Error while executing", FAILED),
+];
+
+/// These also appear beside a good answer, for example if the tool cannot write its log.
+const SUSPECT: [(&str, Cause); 6] = [
+    ("could not be established", NO_ANSWER),
+    ("not found", NOT_FOUND),
+    ("is not running", NOT_FOUND),
+    ("Exception", FAILED),
+    ("o such ", NOT_FOUND),
+    ("Error", FAILED),
+];
+
+/// The error among the `others`: the lines of a file that are not a part of an answer.
+pub(super) fn failure(others: &[(&str, Span)], has_answer: bool) -> Option<Flaw> {
+    let is_passing =
+        |line: &str| has_answer && [" WARN ", " INFO ", " DEBUG "].iter().any(|level| line.contains(level));
+    let suspect = if has_answer { &[][..] } else { &SUSPECT };
+
+    for (sign, cause) in FATAL.iter().chain(suspect) {
+        for (line, span) in others {
+            if let Some(at) = line.find(sign)
+                && !is_passing(line)
+            {
+                let start = span.range().start + at;
+                return Some(cause.at(Span::new(span.file, start..start + sign.len())));
+            }
+        }
+    }
+    None
+}

@@ -1,0 +1,163 @@
+//! Goes through the files line by line. Each line shows which tool has printed it, so names do not matter,
+//! and one file may have several outputs, prompts and log lines.
+
+use std::borrow::Cow;
+
+use super::configs::{self, Section};
+use super::facts::State;
+use super::flaw::{self, CUT, EMPTY, FOREIGN};
+use super::line::Line;
+use super::{quorum, topics};
+use crate::hash::HashSet;
+use crate::source::{FileId, Sources, Span};
+
+/// An error that is further from the start is not looked for.
+const MOST_OTHER_LINES: usize = 10_000;
+
+/// Reads the outputs of one cluster.
+pub fn parse(sources: &Sources, files: &[FileId]) -> State {
+    let mut state = State::default();
+    for file in files {
+        let text = text_of(sources.file(*file).bytes());
+        Output::new(Line { text: &text, file: *file, start: 0 }, &mut state).read();
+    }
+    configs::finish(&mut state);
+    topics::finish(&mut state);
+
+    // The first flaw of a file explains its others.
+    let mut flawed = HashSet::default();
+    state.flaws.retain(|flaw| flawed.insert(flaw.span.file));
+    state
+}
+
+/// One sign for each byte that is not UTF-8 keeps all places.
+fn text_of(bytes: &[u8]) -> Cow<'_, str> {
+    let ascii = |byte: &u8| if byte.is_ascii() { char::from(*byte) } else { '?' };
+    match std::str::from_utf8(bytes) {
+        Ok(text) => Cow::Borrowed(text),
+        Err(_) => bytes.iter().map(ascii).collect(),
+    }
+}
+
+/// One file while it is read.
+struct Output<'t> {
+    whole: Line<'t>,
+    state: &'t mut State,
+    section: Option<Section<'t>>,
+    leader: Option<i32>,
+    /// The status of the quorum has begun here, and its last line is still to come.
+    open_status: Option<Span>,
+    has_answer: bool,
+    cut: Option<Span>,
+    others: Vec<(&'t str, Span)>,
+}
+
+impl<'t> Output<'t> {
+    fn new(whole: Line<'t>, state: &'t mut State) -> Output<'t> {
+        Output {
+            whole,
+            state,
+            section: None,
+            leader: None,
+            open_status: None,
+            has_answer: false,
+            cut: None,
+            others: Vec::new(),
+        }
+    }
+
+    fn read(mut self) {
+        let lines =
+            self.whole.text.split(['\n', '\r']).map(|line| line.trim_start_matches('\u{feff}').trim_end());
+        let mut lines = lines.filter(|line| !line.is_empty()).peekable();
+
+        while let Some(text) = lines.next() {
+            let line = self.whole.part(text.trim_start());
+            let result = match self.section {
+                Some(section) if configs::starts_entry(text) => {
+                    self.entry(line, configs::last_line(text, &mut lines), section)
+                }
+                _ => self.line(line),
+            };
+            if result.is_none() {
+                self.cut.get_or_insert(line.take_while(|c| !matches!(c, ':' | '=')).span());
+            }
+        }
+        self.finish();
+    }
+
+    fn entry(&mut self, first: Line<'t>, last: Option<&'t str>, section: Section<'t>) -> Option<()> {
+        let span = first.span().cover(self.whole.part(last?).span());
+        configs::entry(self.whole.part(self.whole.text.get(span.range())?), section, self.state)
+    }
+
+    /// `None` if the line is cut short.
+    fn line(&mut self, line: Line<'t>) -> Option<()> {
+        let result = match line.text.split_once(':').map_or("", |(label, _)| label) {
+            "Topic" => topics::read(line, self.state),
+            "Feature" => self.feature(line),
+            "Cluster ID" => quorum::cluster_id(line, self.state),
+            "ClusterId" => {
+                self.open_status = Some(line.span());
+                self.not_last(line).and_then(|line| quorum::cluster_id(line, self.state))
+            }
+            "LeaderId" => {
+                self.leader = line.field(":").and_then(|id| id.text.parse().ok());
+                Some(())
+            }
+            "CurrentVoters" => quorum::voters(line, self.leader, self.state),
+            "CurrentObservers" | "Observers" => {
+                self.open_status = None;
+                quorum::observers(line, self.state)
+            }
+            _ => {
+                self.heading_or_other(line);
+                return Some(());
+            }
+        };
+        self.has_answer = true;
+        result
+    }
+
+    /// Half an id looks like another id.
+    fn not_last(&self, line: Line<'t>) -> Option<Line<'t>> {
+        (line.span().end < self.whole.span().end).then_some(line)
+    }
+
+    fn feature(&mut self, line: Line<'t>) -> Option<()> {
+        let (name, level) = (line.field("Feature:")?, line.field("FinalizedVersionLevel:")?);
+        line.after("Epoch")?;
+        self.state.features.insert(name.text.to_owned(), level.value());
+        Some(())
+    }
+
+    fn heading_or_other(&mut self, line: Line<'t>) {
+        if let Some(section) = configs::heading(line, self.state) {
+            self.section = Some(section);
+            self.has_answer |= !matches!(section, Section::Other);
+        } else if self.others.len() < MOST_OTHER_LINES {
+            self.others.push((line.text, line.span()));
+        }
+    }
+
+    fn finish(self) {
+        let failure = flaw::failure(&self.others, self.has_answer);
+        let cut = self.cut.or(self.open_status).map(|span| CUT.at(span));
+        let start = Span::new(self.whole.file, 0..0);
+
+        let flaw = match failure.or(cut) {
+            Some(flaw) => flaw,
+            None if self.has_answer => return,
+            None if self.others.is_empty() => EMPTY.at(start),
+            None => FOREIGN.at(start),
+        };
+        self.state.flaws.push(flaw);
+
+        // The tool prints a heading before it asks, so the last one says nothing.
+        match self.section {
+            Some(Section::Topic(name)) => self.state.topic(name.text, name.span()).own = None,
+            Some(Section::Defaults) => self.state.has_all_defaults = false,
+            _ => {}
+        }
+    }
+}

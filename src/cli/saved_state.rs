@@ -1,0 +1,70 @@
+//! `--state`: reads the folders, and refuses to go on if one is of no use.
+
+use std::path::Path;
+
+use super::Failure;
+use super::args::StateArgs;
+use super::paths::slashes;
+use crate::input::Input;
+use engine::cluster::Model;
+use engine::cluster::state::{Owner, SavedState};
+use engine::report::Report;
+use reading::source::{Sources, StateFolder};
+
+pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
+    for argument in slashes(&args.folders) {
+        let folder = match argument.split_once('=') {
+            Some((cluster, place)) if !Path::new(&argument).exists() => {
+                StateFolder::read(place, Some(cluster))
+            }
+            _ => StateFolder::read(&argument, None),
+        };
+        input.settings.states.push(folder.map_err(|why| Failure(format!("--state: {why}")))?);
+    }
+    Ok(())
+}
+
+/// A run that passes without its state would say more than it has checked.
+pub(super) fn require_use(input: &Input, model: &Model, report: &Report) -> Result<(), Failure> {
+    for (saved, folder) in model.states.iter().zip(&input.settings.states) {
+        if let Some(why) = why_unused(saved, folder.cluster.as_deref(), report) {
+            return Err(Failure(format!("--state: {why}")));
+        }
+    }
+    Ok(())
+}
+
+fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Option<String> {
+    let SavedState { folder, state, owner } = saved;
+    if state.is_empty() {
+        let flaw = state.flaws.iter().min_by_key(|flaw| flaw.span.is_empty())?;
+        return Some(format!("{} {}. {}", report.sources.name(flaw.span.file), flaw.what, flaw.help));
+    }
+
+    // Without nodes, the findings say what is wrong.
+    let clusters = report.clusters.iter().filter(|cluster| !cluster.nodes.is_empty());
+    let names = Vec::from_iter(clusters.map(|cluster| format!("`{}`", cluster.name)));
+    if names.is_empty() {
+        return None;
+    }
+
+    let names = names.join(" or ");
+    let choose = format!("write --state 'CLUSTER={folder}', with {names} for CLUSTER");
+    match (owner, named) {
+        (Owner::Cluster(_) | Owner::Removed, _) => None,
+        (Owner::Taken, _) => {
+            Some(format!("{folder} is for the same cluster as another state; give only one"))
+        }
+        (Owner::Unclear, _) => Some(format!("{folder} fits several clusters; to name one, {choose}")),
+        (Owner::Nobody, Some(name)) => Some(format!("there is no cluster `{name}`; use {names}")),
+        (Owner::Nobody, None) => Some(format!(
+            "the ids and addresses in {folder} fit no cluster in these files; to compare them anyway, {choose}"
+        )),
+    }
+}
+
+/// A sentence for each output that could not be used in full.
+pub(super) fn flaws(model: &Model, sources: &Sources) -> Vec<String> {
+    let flaws = model.states.iter().flat_map(|saved| &saved.state.flaws);
+    flaws.map(|flaw| format!("{} {}", sources.name(flaw.span.file), flaw.what)).collect()
+}
