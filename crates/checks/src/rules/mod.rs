@@ -38,6 +38,7 @@ mod replication;
 mod security;
 mod sizes;
 mod startup;
+mod state;
 mod storage;
 mod syntax;
 
