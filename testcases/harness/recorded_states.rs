@@ -12,12 +12,18 @@ const FOLDER: &str = "testcases/oracle/kafka/states";
 const STATE: &[&str] = &["--state", "kafka-state"];
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = Vec::new();
+    let mut trials = vec![trial("recorded_states::example", example)];
     for entry in fs::read_dir(case::root().join(FOLDER)).unwrap() {
         let name = entry.unwrap().file_name().into_string().unwrap();
         trials.push(trial(format!("recorded_states::{name}"), move |c| replay(&name, c)));
     }
     trials
+}
+
+fn example(c: &mut Complaints) {
+    let folder = docs::copy("recorded-example", "examples/running-cluster");
+    c.equal("exit code without the state", &0, &run::run(&folder, &["check"]).code);
+    c.has(&added_findings(&folder, &["check"]).concat(), &["log.retention.hours=720", "topic payments"]);
 }
 
 fn replay(name: &str, c: &mut Complaints) {
