@@ -84,6 +84,20 @@ pub struct Client {
     pub profile: Option<String>,
     /// What its code and its build files say.
     pub application: Application,
+    /// What its settings say about the records that it writes.
+    #[doc(hidden)]
+    pub output: Output,
+}
+
+/// What the settings of a client say about the records that it writes.
+#[derive(Debug, Default)]
+pub struct Output {
+    /// The topics that they name. Its code may name others.
+    pub topics: Vec<Text>,
+    /// It writes with Kafka's Java producer.
+    pub has_java_producer: bool,
+    /// One of them may limit the size of its messages, under any name.
+    pub names_limit: bool,
 }
 
 impl Client {
@@ -111,6 +125,7 @@ impl Client {
             versions: VersionSet::NONE,
             profile: None,
             application: Application::default(),
+            output: Output::default(),
         }
     }
 

@@ -38,6 +38,8 @@ mod rest_proxy;
 mod schema_registry;
 mod spring;
 mod telegraf;
+#[doc(hidden)]
+pub mod topic_keys;
 pub mod variables;
 mod vector;
 

@@ -18,6 +18,7 @@ mod mentions;
 mod misread;
 mod mounted_settings;
 mod on_host;
+mod outputs;
 mod own_container;
 mod program_files;
 mod property_sources;
@@ -99,6 +100,14 @@ fn describe(reader: &mut Reader<'_>, model: &mut Model) {
     for (client, found) in model.clients.iter_mut().zip(found) {
         (client.login, client.is_whole) = (found.settings, found.is_whole);
         client.parts.extend(found.parts);
+    }
+
+    let found = outputs::find(reader, model);
+    for (client, found) in model.clients.iter_mut().zip(found) {
+        // The resource of a connector has named its topic already.
+        if client.output.topics.is_empty() {
+            client.output = found;
+        }
     }
 
     model.foreign_settings = misread::foreign_settings(reader, model);

@@ -74,7 +74,7 @@ fn altered_topics(script: &Script) -> Vec<CreateTopic> {
         let words: Vec<&Text> = words.collect();
         let has = |word: &str| words.iter().any(|w| w.as_str() == word);
         let value = |option: &str| command.value(option).map(Slice::to_text);
-        if !has("--alter") || !(has("topics") || has("--topic")) {
+        if !has("--alter") || !(has("topics") || has("--entity-type=topics") || value("--topic").is_some()) {
             continue;
         }
         let added = value("--add-config").unwrap_or_else(|| Text::at(command.span));

@@ -134,6 +134,7 @@ pub(crate) fn program(file: FileId, name: &str, folder: &str, inside: Inside) ->
         versions: VersionSet::all(),
         profile: None,
         application: Default::default(),
+        output: Default::default(),
     }
 }
 

@@ -69,6 +69,11 @@ impl<'s> Sample<'s> {
         Some(Sample { notation, is_variable, file, start: Span::new(span.file, at..at), name: span, line })
     }
 
+    /// Is it in a mapping such as `{a: 1, b: 2}`?
+    pub(crate) fn is_in_braces(&self) -> bool {
+        matches!(self.notation, Notation::Mapping { .. }) && self.line.before.contains(": {")
+    }
+
     /// Does its block have a line for `name` that does not reach the node? A second one would not either.
     fn has_beside(&self, indent: &str, name: &str) -> bool {
         let (starts, own) = (self.file.lines(), self.file.line_of(self.start.start));

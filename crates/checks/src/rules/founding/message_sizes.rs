@@ -2,11 +2,10 @@
 
 use super::proof::{Missing, Proof, Proven, Subject, first_hole, not_applicable};
 use crate::rules::prelude::*;
-use crate::rules::sizes::client_limits::MAX_REQUEST_SIZE;
-use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, topic_limits};
-
-/// Kafka's default for `max.request.size`.
-const DEFAULT_REQUEST: i64 = 1_048_576;
+use crate::rules::sizes::accepted::{Accepted, UNKNOWN, is_internal};
+use crate::rules::sizes::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
+use crate::rules::sizes::limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES};
+use reading::state::{Number, State};
 
 const WRITE_NUMBER: &str = "Write the number there, or give its variable a value.";
 const COMPARE: &str = "Make sure that it fits the limits of the producers.";
@@ -36,6 +35,13 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
     }
 
     let accepted = common_limit(cx, &brokers)?;
+    let state = cx.cluster.state.as_deref();
+    let running = state.map(|state| Accepted::new(cx, cx.cluster, Some(state)));
+    let accepted = match running.as_ref().and_then(|running| running.inherited) {
+        Some(cap) if cap.bytes == UNKNOWN => return Err(changed_by_command(cap.place())),
+        Some(cap) => cap.bytes,
+        None => accepted,
+    };
     exclude_loose_limit(cx, accepted)?;
     let Some(largest) = largest else {
         return not_applicable(&format!(
@@ -43,11 +49,25 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
         ));
     };
 
-    let accepted = lowest_limit(cx, accepted)?;
+    exclude_unknown_limits(cx)?;
+    let in_files = lowest_limit(cx, &Accepted::new(cx, cx.cluster, None));
+    let accepted = running.as_ref().map_or(in_files, |running| lowest_limit(cx, running));
     let Request { client, bytes, place } = largest;
     if bytes > accepted {
         let what = format!("{} may send {bytes} bytes, and some topics only accept {accepted}", client.name);
         return Err(Missing::beyond_files(what, place, "Make sure that its own topics accept its messages."));
+    }
+    if bytes > in_files {
+        let what = format!("only the saved state shows that {bytes} bytes are accepted");
+        return Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."));
+    }
+    // Brokers that restart get the limit of their files.
+    if let Some(Number { value, span }) = state.and_then(|state| lowest_saved(state, &brokers))
+        && bytes > value
+        && cx.settings.restarts.is_empty()
+    {
+        let what = format!("{} may send {bytes} bytes, but the saved state shows {value}", client.name);
+        return Err(Missing::beyond_files(what, span, "Apply the files, and save the state again."));
     }
     Ok(Proven::Holds(format!("producers send at most {bytes} bytes, and {accepted} are accepted")))
 }
@@ -105,18 +125,23 @@ fn exclude_loose_limit(cx: &Subject<'_>, accepted: i64) -> Result<(), Missing> {
     Err(Missing::beyond_files(what, limit.place, help))
 }
 
-/// The lowest limit of any topic, given that of the brokers.
-fn lowest_limit(cx: &Subject<'_>, of_brokers: i64) -> Result<i64, Missing> {
+fn changed_by_command(place: Span) -> Missing {
+    Missing::beyond_files(format!("a command changes {MESSAGE_MAX_BYTES}"), place, COMPARE)
+}
+
+fn exclude_unknown_limits(cx: &Subject<'_>) -> Result<(), Missing> {
+    // Only a state shows whether a command has run.
+    let state = cx.cluster.state.as_deref();
+    let is_saved = state.is_some_and(|state| state.defaults.contains_key(MESSAGE_MAX_BYTES));
     for stored in cx.model.dynamic_settings() {
-        if stored.key.as_str() == MESSAGE_MAX_BYTES && cx.concerns(stored.key.file(), cx.first) {
-            let what = format!("a command changes {MESSAGE_MAX_BYTES}");
-            return Err(Missing::beyond_files(what, stored.key.span(), COMPARE));
+        if !is_saved && stored.key.as_str() == MESSAGE_MAX_BYTES && cx.concerns(stored.key.file(), cx.first) {
+            return Err(changed_by_command(stored.key.span()));
         }
     }
 
     let topics = cx.cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at));
     for (key, value) in topics.flat_map(|topic| &topic.configs) {
-        let hole = if key.as_str() == MAX_MESSAGE_BYTES { first_hole(value) } else { first_hole(key) };
+        let hole = if key.as_str() == MAX_MESSAGE_BYTES { not_a_number(value) } else { first_hole(key) };
         if let Some(place) = hole {
             return Err(Missing::to_supply(
                 format!("{MAX_MESSAGE_BYTES} of a topic is not known"),
@@ -125,8 +150,40 @@ fn lowest_limit(cx: &Subject<'_>, of_brokers: i64) -> Result<i64, Missing> {
             ));
         }
     }
+    Ok(())
+}
 
-    let own = topic_limits(cx, cx.cluster);
-    let lowest = own.iter().map(|limit| limit.bytes).min().unwrap_or(of_brokers);
-    Ok(if own.len() == cx.cluster.topics.len() { lowest } else { lowest.min(of_brokers) })
+fn not_a_number(value: &Text) -> Option<Span> {
+    value.number::<i64>().is_none().then(|| first_hole(value).unwrap_or(value.span()))
+}
+
+/// The lowest limit of any topic. A producer may write to more topics than its settings name.
+fn lowest_limit(cx: &Subject<'_>, accepted: &Accepted<'_>) -> i64 {
+    let clients = cx.cluster.clients.iter().filter_map(|at| cx.model.clients.get(*at));
+    let named = clients.flat_map(|client| &client.output.topics).map(|name| accepted.of_topic(name.as_str()));
+    let inherited = if accepted.all_override { None } else { accepted.inherited };
+
+    let all = accepted.of_users().chain(named).chain([inherited]);
+    all.flatten().map(|cap| cap.bytes).min().unwrap_or_default()
+}
+
+/// The lowest limit that was in effect. The files may not have been applied yet.
+fn lowest_saved(state: &State, brokers: &[&Node]) -> Option<Number> {
+    let mut all = Vec::new();
+    for (_, topic) in state.topics.iter().filter(|(name, _)| !is_internal(name)) {
+        let default = Number { value: DEFAULT_LIMIT, span: topic.span };
+        all.extend(topic.own.and_then(|own| own.max_bytes));
+        all.extend(topic.in_effect.map(|shown| shown.max_bytes.unwrap_or(default)));
+    }
+
+    for node in brokers.iter().filter(|node| state.dynamic(node.id(), MESSAGE_MAX_BYTES).is_none()) {
+        let Some(broker) = node.id().and_then(|id| state.brokers.get(&id)) else { continue };
+        let Some(&span) = broker.listed.get(MESSAGE_MAX_BYTES) else { continue };
+        let at_start = broker.from_file.get(MESSAGE_MAX_BYTES).and_then(|value| value.number());
+        let at_start = at_start.unwrap_or(Number { value: DEFAULT_LIMIT, span });
+        if node.lookup(MESSAGE_MAX_BYTES).known() != Some(&at_start.value.to_string()) {
+            all.push(at_start);
+        }
+    }
+    all.into_iter().min_by_key(|limit| limit.value)
 }

@@ -3,9 +3,13 @@
 use super::limits::number;
 use crate::rules::prelude::*;
 use knowledge::neighbour::connect;
+use knowledge::neighbour::variables::{is_message_size_limit, keys_in};
 
 /// The key of a producer for the largest message.
 pub(crate) const MAX_REQUEST_SIZE: &str = "max.request.size";
+
+/// Kafka's default for it.
+pub(crate) const DEFAULT_REQUEST: i64 = 1_048_576;
 
 /// The producer or the consumer of a client.
 pub(crate) struct Side<'m> {
@@ -57,8 +61,6 @@ pub(super) struct ProducerLimit<'m> {
     pub(super) names: Vec<&'m str>,
     pub(super) bytes: i64,
     pub(super) setting: &'m Setting,
-    /// Each of the producers compresses its records.
-    pub(super) compresses: bool,
 }
 
 pub(super) fn producer_limits<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<ProducerLimit<'m>> {
@@ -67,16 +69,31 @@ pub(super) fn producer_limits<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec
 
     for producer in clients(cx, cluster, ClientKind::Producer) {
         let Some((bytes, setting)) = written(&producer, MAX_REQUEST_SIZE) else { continue };
-        let compresses = !matches!(producer.text("compression.type"), None | Some("" | "none"));
 
         let position = *positions.entry(setting.value.span()).or_insert(limits.len());
         match limits.get_mut(position) {
-            Some(shared) => {
-                shared.names.push(producer.name);
-                shared.compresses &= compresses;
-            }
-            None => limits.push(ProducerLimit { names: vec![producer.name], bytes, setting, compresses }),
+            Some(shared) => shared.names.push(producer.name),
+            None => limits.push(ProducerLimit { names: vec![producer.name], bytes, setting }),
         }
     }
     limits
+}
+
+/// May anything give the client another limit than the default?
+pub(super) fn may_set_limit(cx: &Context<'_>, client: &Client) -> bool {
+    let mut keys = client.all_settings().flat_map(KafkaSettings::iter).map(Setting::key);
+    if keys.any(is_message_size_limit) {
+        return true;
+    }
+
+    let mut doubts = cx.model.doubts(client, Aspect::Settings);
+    if doubts.any(|doubt| doubt.subject.as_deref().is_none_or(is_message_size_limit)) {
+        return true;
+    }
+
+    let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { return false };
+    process.environment.iter().any(|variable| {
+        let value = variable.value.as_ref().map_or("", Text::as_str);
+        is_message_size_limit(variable.name.as_str()) || keys_in(value).any(is_message_size_limit)
+    })
 }

@@ -9,6 +9,9 @@ pub(crate) const MESSAGE_MAX_BYTES: &str = "message.max.bytes";
 /// The key of a topic that overrides it.
 pub(crate) const MAX_MESSAGE_BYTES: &str = "max.message.bytes";
 
+/// Kafka's default for both.
+pub(crate) const DEFAULT_LIMIT: i64 = 1_048_588;
+
 /// A limit in bytes, and what set it.
 #[derive(Clone, Copy)]
 pub(super) struct Limit<'m> {

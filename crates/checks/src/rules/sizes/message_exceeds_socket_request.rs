@@ -52,7 +52,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.push(if is_own { f.severity(Severity::Error) } else { f });
         }
     }
-    for ProducerLimit { names, bytes, setting, .. } in producer_limits(cx, cluster) {
+    for ProducerLimit { names, bytes, setting } in producer_limits(cx, cluster) {
         if let Some((node, cap)) = socket.filter(|(_, cap)| bytes > cap.bytes) {
             // librdkafka has its own name for it.
             let key = Some(setting.name.as_str())

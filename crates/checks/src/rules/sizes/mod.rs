@@ -1,5 +1,6 @@
 //! Message size limits of producers, brokers, topics and fetches.
 
+pub(super) mod accepted;
 mod batch_exceeds_request;
 pub(super) mod client_limits;
 mod fetch_below_message_size;

@@ -85,6 +85,9 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
     }
     if let Some(operator) = of_operator(node) {
         what = format!("{what} under {}", operator.settings);
+        if changed < lines.len() && Sample::of_node(cx, node).is_some_and(|sample| sample.is_in_braces()) {
+            what.push_str(", inside its braces and with a comma between the entries");
+        }
     }
     vec![HelpPart::Text(sentence(&new.lead, &format!("{what}:"))), HelpPart::Lines(lines)]
 }

@@ -1,10 +1,61 @@
 //! Brokers of one cluster with different limits.
 
+use super::raise;
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::prelude::*;
+use crate::rules::sizes::accepted::{self, Cap, UNKNOWN};
 use crate::rules::sizes::limits::{BrokerLimit, MESSAGE_MAX_BYTES, has_room_for};
 
-pub(super) fn check(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
+const DIFFERENT: &str = "brokers of one cluster accept messages of different sizes";
+const WHY: &str = "Whether a large message is accepted depends on which broker leads its partition, and that \
+                   changes over time.";
+
+pub(super) fn check(cx: &OneCluster<'_>, limits: &[BrokerLimit<'_>]) -> Vec<Finding> {
+    let in_files = in_files(limits);
+    if in_files.is_none() && cx.state().is_none() {
+        return Vec::new();
+    }
+
+    let mut running = accepted::of_brokers(cx, cx.cluster, cx.state());
+    running.retain(|(_, cap)| cap.bytes != UNKNOWN);
+    let in_files = in_files.map(|finding| unless_overridden(finding, &running));
+    in_files.into_iter().chain(in_state(cx, &running)).collect()
+}
+
+/// Dynamic values that even out the files only last as long as the cluster.
+fn unless_overridden(finding: Finding, running: &[(&Node, Cap<'_>)]) -> Finding {
+    let Some((_, dynamic)) = running.iter().find(|(_, cap)| cap.is_dynamic()) else { return finding };
+    if running.iter().any(|(_, cap)| cap.bytes != dynamic.bytes) {
+        return finding;
+    }
+    finding.severity(Severity::Warning).related(dynamic.place(), "hides the difference while it is set")
+}
+
+fn in_state(cx: &Context<'_>, running: &[(&Node, Cap<'_>)]) -> Option<Finding> {
+    let (low_node, low) = running.iter().min_by_key(|(_, cap)| cap.bytes)?;
+    let (high_node, high) = running.iter().max_by_key(|(_, cap)| cap.bytes)?;
+    let saved = [low, high].into_iter().find(|cap| cap.is_from_state())?;
+    if low.bytes == high.bytes {
+        return None;
+    }
+
+    let advice = if running.iter().all(|(node, _)| has_room_for(node, high.bytes)) {
+        let raise = raise::on_one_broker(high.bytes);
+        Tools::of(cx, low_node).run_after("For every broker with a lower limit,", raise)
+    } else {
+        "Give every broker the same dynamic limit.".into()
+    };
+
+    let message = format!("{DIFFERENT}: {} bytes on {low_node}, {} on {high_node}", low.bytes, high.bytes);
+    let finding = Finding::new(Code::KL401, saved.place(), message)
+        .severity(Severity::Warning)
+        .label("a dynamic value, which wins over the files")
+        .help(WHY)
+        .advise(advice);
+    Some(high.show(low.show(finding)).node(low_node).node(high_node).key(MESSAGE_MAX_BYTES))
+}
+
+fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
     let lowest = limits.iter().min_by_key(|limit| limit.bytes)?;
     let highest = limits.iter().max_by_key(|limit| limit.bytes)?;
     if lowest.bytes == highest.bytes {
@@ -31,10 +82,7 @@ pub(super) fn check(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
 
 fn finding(lowest: &BrokerLimit<'_>, highest: &BrokerLimit<'_>) -> Finding {
     let BrokerLimit { node, bytes, setting } = lowest;
-    let message = format!(
-        "brokers of one cluster accept messages of different sizes: {bytes} bytes on {node}, {} on {}",
-        highest.bytes, highest.node
-    );
+    let message = format!("{DIFFERENT}: {bytes} bytes on {node}, {} on {}", highest.bytes, highest.node);
 
     let finding = match setting {
         Some(setting) => {
@@ -44,8 +92,5 @@ fn finding(lowest: &BrokerLimit<'_>, highest: &BrokerLimit<'_>) -> Finding {
             .label(format!("{node} does not set {MESSAGE_MAX_BYTES}: {bytes} by default")),
     };
 
-    finding.node(node).key(MESSAGE_MAX_BYTES).help(
-        "Whether a large message is accepted depends on which broker leads its partition, and that changes \
-         over time.",
-    )
+    finding.node(node).key(MESSAGE_MAX_BYTES).help(WHY)
 }

@@ -6,7 +6,9 @@
 
 mod brokers_disagree;
 mod producer_exceeds_limit;
+mod producers;
 mod producers_keep_default;
+mod raise;
 
 use super::limits::{MESSAGE_MAX_BYTES, broker_limits, brokers};
 use crate::rules::prelude::*;
@@ -15,7 +17,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let brokers = brokers(cx, cx.cluster);
     let limits = broker_limits(&brokers, MESSAGE_MAX_BYTES);
 
-    out.extend(brokers_disagree::check(&limits));
+    out.extend(brokers_disagree::check(cx, &limits));
     out.extend(producer_exceeds_limit::check(cx, &brokers, &limits));
     out.extend(producers_keep_default::check(cx, &brokers, &limits));
 }

@@ -1,138 +1,148 @@
 //! A producer that may send more than any of its topics accepts.
 
-use crate::rules::advice::assignments::Assignments;
+use super::producers::{self, Producer};
+use super::raise;
 use crate::rules::prelude::*;
-use crate::rules::sizes::client_limits::{
-    MAX_REQUEST_SIZE, ProducerLimit, clients, producer_limits, written,
-};
-use crate::rules::sizes::limits::{
-    BrokerLimit, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, TopicLimit, broker_limits, has_room_for, topic_limits,
-};
-use model::Topic;
+use crate::rules::sizes::accepted::{Accepted, Cap, Holder, UNKNOWN};
+use crate::rules::sizes::client_limits::{MAX_REQUEST_SIZE, clients, written};
+use crate::rules::sizes::limits::{BrokerLimit, DEFAULT_LIMIT, MESSAGE_MAX_BYTES, broker_limits};
 
-/// Kafka's default for `message.max.bytes`.
-const DEFAULT_LIMIT: i64 = 1_048_588;
-
-/// The limits that a message meets in the cluster.
-struct Accepted<'m> {
-    /// The highest limit of a topic, because the producer may write to just that one.
-    topic: Option<TopicLimit<'m>>,
-    /// The lowest limit of a broker, because each may be the leader. `None` if all topics override it.
-    broker: Option<BrokerLimit<'m>>,
-}
+const WHY: &str = "The broker rejects messages between the two limits (RecordTooLargeException).";
 
 pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimit<'_>]) -> Vec<Finding> {
-    let producers = producer_limits(cx, cx.cluster);
-    if producers.is_empty() || cx.topics().any(has_unknown_limit) {
+    let producers = producers::all(cx);
+    if producers.is_empty() {
         return Vec::new();
     }
 
-    let topics = topic_limits(cx, cx.cluster);
-    let all_topics_override = !topics.is_empty() && topics.len() == cx.cluster.topics.len();
-    let topic = topics.into_iter().max_by_key(|limit| limit.bytes);
-    let broker = limits.iter().copied().min_by_key(|limit| limit.bytes);
+    let judge = Judge {
+        cx,
+        files: Accepted::new(cx, cx.cluster, None),
+        running: cx.state().map(|state| Accepted::new(cx, cx.cluster, Some(state))),
+        largest_fetch: largest_fetch(cx, brokers),
+    };
+    let findings = producers.iter().filter_map(|producer| judge.producer(producer));
 
-    let configured = Accepted { topic, broker };
-    let is_certain = configured.bytes().is_some_and(|bytes| expects_larger_messages(cx, brokers, bytes));
-    let accepted = if all_topics_override { Accepted { topic, broker: None } } else { configured };
-    let Some(bytes) = accepted.bytes() else { return Vec::new() };
-
-    let mut findings = Vec::new();
-    for producer in producers.iter().filter(|producer| producer.bytes > bytes) {
-        let finding = finding(producer, &accepted, bytes).severity(severity(producer, is_certain));
-        findings.push(finding.advise(advice(producer, &accepted, bytes, limits)));
-    }
-    findings
-}
-
-impl Accepted<'_> {
-    /// The size up to which some topic accepts a message.
-    fn bytes(&self) -> Option<i64> {
-        let of_topic = self.topic.map(|limit| limit.bytes);
-        let of_broker = self.broker.map(|limit| limit.bytes);
-        of_topic.max(of_broker)
+    // The node is a part of the fingerprint, so the state has no say in it.
+    match limits.iter().min_by_key(|limit| limit.bytes) {
+        Some(lowest) if !judge.files.all_override => findings.map(|one| one.node(lowest.node)).collect(),
+        _ => findings.collect(),
     }
 }
 
-fn has_unknown_limit(topic: &Topic) -> bool {
-    topic.configs.iter().any(|(key, value)| {
-        key.slice().has_hole() || (key.as_str() == MAX_MESSAGE_BYTES && value.slice().has_hole())
-    })
-}
-
-/// A producer's limit only says what it may send. Someone who has also raised that of a broker, a topic, a
-/// consumer or the replicas does expect large messages.
-fn expects_larger_messages(cx: &OneCluster<'_>, brokers: &[&Node], accepted: i64) -> bool {
-    if accepted > DEFAULT_LIMIT {
-        return true;
-    }
-
+/// The highest limit that someone has given a consumer or the replicas.
+fn largest_fetch(cx: &OneCluster<'_>, brokers: &[&Node]) -> i64 {
     let consumers = clients(cx, cx.cluster, ClientKind::Consumer);
-    let mut fetch_limits = consumers.filter_map(|consumer| written(&consumer, "max.partition.fetch.bytes"));
-    if fetch_limits.any(|(bytes, _)| bytes > accepted) {
-        return true;
-    }
+    let of_consumers = consumers.filter_map(|consumer| written(&consumer, "max.partition.fetch.bytes"));
 
-    let replica_limits = broker_limits(brokers, "replica.fetch.max.bytes");
-    replica_limits.iter().any(|limit| limit.bytes > accepted && limit.set_by_user().is_some())
+    let mut of_replicas = broker_limits(brokers, "replica.fetch.max.bytes");
+    of_replicas.retain(|limit| limit.set_by_user().is_some());
+
+    of_consumers.map(|(bytes, _)| bytes).chain(of_replicas.iter().map(|limit| limit.bytes)).fold(0, i64::max)
 }
 
-fn severity(producer: &ProducerLimit<'_>, is_certain: bool) -> Severity {
-    if is_certain {
-        Severity::Error
-    } else if producer.compresses {
-        // The broker measures the compressed batch, which may still fit.
-        Severity::Info
-    } else {
-        Severity::Warning
-    }
+struct Judge<'m> {
+    cx: &'m Context<'m>,
+    files: Accepted<'m>,
+    /// The same with the saved state.
+    running: Option<Accepted<'m>>,
+    largest_fetch: i64,
 }
 
-fn finding(producer: &ProducerLimit<'_>, accepted: &Accepted<'_>, bytes: i64) -> Finding {
-    let message = format!(
-        "{} may send requests of {} bytes, but only {bytes} bytes are accepted",
-        join_names(&producer.names),
-        producer.bytes
-    );
-    let mut finding = Finding::at(Code::KL401, producer.setting.place(), message)
-        .label("more than is accepted")
-        .help("The broker rejects messages between the two limits (RecordTooLargeException).")
-        .keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]);
+impl Judge<'_> {
+    fn producer(&self, producer: &Producer<'_>) -> Option<Finding> {
+        let topics = producer.topic_names();
+        let is_too_low = |cap: &Cap<'_>| cap.bytes < producer.bytes;
+        let in_files = producer.setting.and(self.files.most(&topics)).filter(is_too_low);
+        let severity = self.severity(producer, in_files);
 
-    if let Some(TopicLimit { topic, bytes, value }) = accepted.topic {
-        finding = finding.related_text(value, format!("topic {} accepts {bytes} bytes", topic.name));
-    }
-
-    if let Some(BrokerLimit { node, bytes, setting }) = accepted.broker {
-        finding = finding.node(node);
-        finding = match setting {
-            Some(setting) => finding.related_value(setting.place(), format!("the limit of {node}")),
-            None => finding.related(node.anchor, format!("{node} has Kafka's default, {bytes} bytes")),
+        let running = self.running.as_ref().unwrap_or(&self.files);
+        let Some(real) = running.most(&topics).filter(|cap| cap.bytes != UNKNOWN) else {
+            return Some(self.rejected(producer, &self.files, in_files?).severity(severity));
         };
+        if !is_too_low(&real) {
+            return Some(only_in_files(producer, in_files?, real));
+        }
+
+        // Whoever lowers a limit in the files beside a producer knows what that one sends.
+        if producer.setting.is_none() && !real.is_from_state() {
+            return None;
+        }
+        let finding = self.rejected(producer, running, real).severity(severity);
+        match self.files.most(&topics) {
+            Some(promised) if !is_too_low(&promised) && !real.is_from_state() => {
+                Some(finding.related(promised.place(), "the saved state does not have this limit"))
+            }
+            _ => Some(finding),
+        }
     }
-    finding
+
+    fn severity(&self, producer: &Producer<'_>, in_files: Option<Cap<'_>>) -> Severity {
+        if in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
+            Severity::Error
+        } else if producer.compresses {
+            // The broker measures the compressed batch, which may still fit.
+            Severity::Info
+        } else {
+            Severity::Warning
+        }
+    }
+
+    fn is_proven(&self, producer: &Producer<'_>, cap: Cap<'_>) -> bool {
+        // Its code may send the large messages to another topic, and a command may never have run.
+        let fits_elsewhere = self.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes);
+        if fits_elsewhere || cap.is_dynamic() {
+            return false;
+        }
+
+        let of_brokers = self.files.inherited.map_or(0, |cap| cap.bytes);
+        if producer.topics.is_empty() && !(cap.bytes..producer.bytes).contains(&of_brokers) {
+            return false;
+        }
+
+        // A producer's limit only says what it may send. Someone who has also raised that of a broker, a
+        // topic, a consumer or the replicas does expect large messages.
+        let accepted = cap.bytes.max(of_brokers);
+        accepted > DEFAULT_LIMIT || self.largest_fetch > accepted
+    }
+
+    fn rejected(&self, producer: &Producer<'_>, all: &Accepted<'_>, cap: Cap<'_>) -> Finding {
+        let bytes = cap.bytes;
+        let lower = match producer.setting {
+            Some(setting) => format!("Lower the producer's {} to {bytes}.", setting.name),
+            None => format!("Set the producer's {MAX_REQUEST_SIZE} to {bytes}."),
+        };
+
+        let mut finding = finding(producer, &format!("only {bytes} bytes are accepted")).help(WHY);
+        if let Holder::Topic(name) = cap.holder {
+            let named = producer.topics.iter().find(|topic| topic.as_str() == name);
+            finding = finding.related_if(named.copied(), "its topic");
+        }
+
+        let finding = cap.show(finding).advise(lower);
+        match raise::instead(self.cx, all, cap, producer.bytes) {
+            Some(raise) => finding.advise(raise),
+            None => finding,
+        }
+    }
 }
 
-fn advice(
-    producer: &ProducerLimit<'_>,
-    accepted: &Accepted<'_>,
-    bytes: i64,
-    limits: &[BrokerLimit<'_>],
-) -> Advice {
-    let lower = Advice::from(format!("Lower the producer's {} to {bytes}.", producer.setting.name));
-    if !limits.iter().all(|limit| has_room_for(limit.node, producer.bytes)) {
-        return lower;
-    }
+/// The state may be old, so the finding stays as a hint.
+fn only_in_files(producer: &Producer<'_>, in_files: Cap<'_>, real: Cap<'_>) -> Finding {
+    let finding = finding(producer, &format!("the files only allow {}", in_files.bytes));
+    real.show(in_files.show(finding)).severity(Severity::Info).label("more than the files allow").help(
+        "The saved state shows a limit that is high enough, but a cluster that is built from these files \
+         will not have it. Add that limit to the files.",
+    )
+}
 
-    if accepted.topic.is_some() {
-        let needed = producer.bytes;
-        return lower
-            .then(format!("Or set {MAX_MESSAGE_BYTES} to {needed} on each topic that it writes to."));
-    }
-    let Some(broker) = accepted.broker else { return lower };
-
-    // All brokers need the same limit, and none should get a lower one than it has.
-    let needed = limits.iter().map(|limit| limit.bytes).fold(producer.bytes, i64::max);
-    let raised = Assignments::numbers(broker.node, &[MESSAGE_MAX_BYTES], needed);
-    lower.then(raised.advice_after("Or, for every broker,"))
+fn finding(producer: &Producer<'_>, but: &str) -> Finding {
+    let names = join_names(&producer.names);
+    let message = format!("{names} may send requests of {} bytes, but {but}", producer.bytes);
+    let finding = match producer.setting {
+        Some(setting) => Finding::at(Code::KL401, setting.place(), message).label("more than is accepted"),
+        None => Finding::new(Code::KL401, producer.anchor, message)
+            .label(format!("keeps the default of {MAX_REQUEST_SIZE}")),
+    };
+    finding.keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES])
 }

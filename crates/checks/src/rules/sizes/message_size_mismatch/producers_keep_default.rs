@@ -4,10 +4,9 @@
 //! `CONFIGURATION.md`.
 
 use crate::rules::prelude::*;
-use crate::rules::sizes::client_limits::MAX_REQUEST_SIZE;
+use crate::rules::sizes::client_limits::{MAX_REQUEST_SIZE, may_set_limit};
 use crate::rules::sizes::limits::{BrokerLimit, MESSAGE_MAX_BYTES, number};
 use knowledge::neighbour::connect;
-use knowledge::neighbour::variables::{is_message_size_limit, keys_in};
 
 const WORKER_KEY: &str = "producer.max.request.size";
 const CONNECTOR_KEY: &str = "producer.override.max.request.size";
@@ -55,24 +54,6 @@ fn may_send_large_messages(cx: &Context<'_>, client: &Client) -> bool {
     let neighbour = client.process.and_then(|at| cx.model.neighbour_of(at));
     matches!(client.kind, ClientKind::Producer | ClientKind::Service)
         && neighbour.is_none_or(|neighbour| neighbour.program.carries_data)
-}
-
-fn may_set_limit(cx: &Context<'_>, client: &Client) -> bool {
-    let mut keys = client.all_settings().flat_map(KafkaSettings::iter).map(Setting::key);
-    if keys.any(is_message_size_limit) {
-        return true;
-    }
-
-    let mut doubts = cx.model.doubts(client, Aspect::Settings);
-    if doubts.any(|doubt| doubt.subject.as_deref().is_none_or(is_message_size_limit)) {
-        return true;
-    }
-
-    let Some(process) = client.process.and_then(|at| cx.model.process(at)) else { return false };
-    process.environment.iter().any(|variable| {
-        let value = variable.value.as_ref().map_or("", Text::as_str);
-        is_message_size_limit(variable.name.as_str()) || keys_in(value).any(is_message_size_limit)
-    })
 }
 
 /// The producers' key is raised on a broker. That shows that large messages are meant to be sent.

@@ -11,6 +11,7 @@ use crate::shared::references::without_references;
 use crate::shared::value::{MISSING, Value};
 use knowledge::kafka::catalog::Scope;
 use knowledge::neighbour::clients::ClientSetting;
+use knowledge::neighbour::topic_keys::topic_of_connector;
 use model::{ClientKind, Instance, Networking, Phase, Workload};
 use reading::jinja;
 
@@ -67,6 +68,8 @@ struct Side {
     servers: Option<(Text, Text)>,
     /// Later ones override earlier ones.
     settings: Vec<(ClientSetting, Setting)>,
+    /// The only topic that it writes to.
+    topic: Option<Text>,
     only_reads: bool,
     /// Without an address, Confluent's operator looks for the cluster in the same namespace.
     discovers: bool,
@@ -78,7 +81,7 @@ impl Side {
         let mut entries = resource::settings(part).into_iter();
         let servers =
             entries.find(|(key, _)| matches!(key.as_str(), "bootstrapServers" | "bootstrapEndpoint"));
-        Side { servers, settings: Vec::new(), only_reads: false, discovers: false }
+        Side { servers, settings: Vec::new(), topic: None, only_reads: false, discovers: false }
     }
 
     fn reading(part: &Value) -> Side {
@@ -136,6 +139,7 @@ fn connector<'r, 'm>(
         [only] => worker(workers.all.get(only)?.spec),
         _ => Side::to(&MISSING),
     };
+    let side = Side { topic: topic_of_connector(&resource::settings(config)), ..side };
     Some(side.with(config, "producer.override.", PRODUCER).with(config, "consumer.override.", CONSUMER))
 }
 
@@ -173,6 +177,7 @@ fn add_client(found: &Found<'_>, name: String, side: Side, model: &mut Model) {
     };
     let mut client = Client::of_process(name, at, (deployment, &process), bootstrap);
     client.parts = by_kind(side.settings);
+    client.output.topics.extend(side.topic);
     if side.only_reads {
         client.kind = ClientKind::Consumer;
     }

@@ -1,0 +1,242 @@
+//! How large a message may be in each topic.
+//!
+//! A topic's own limit wins over the dynamic one of a broker, that over the dynamic one for all brokers, and
+//! that over the broker's file.
+
+use std::collections::BTreeMap;
+
+use super::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, brokers, limit, number};
+use crate::rules::prelude::*;
+use knowledge::script::DynamicSetting;
+use model::Topic;
+use reading::state::{self, State};
+
+/// Stands for a limit that is not known, which may be high enough for anything.
+pub(crate) const UNKNOWN: i64 = i64::MAX;
+
+/// A limit that a message meets.
+#[derive(Clone, Copy)]
+pub(crate) struct Cap<'m> {
+    pub(crate) bytes: i64,
+    pub(super) holder: Holder<'m>,
+    pub(super) source: Source<'m>,
+}
+
+/// Who has a limit, and so how it is changed.
+#[derive(Clone, Copy)]
+pub(super) enum Holder<'m> {
+    Topic(&'m str),
+    /// A dynamic value for this broker alone.
+    OneBroker(&'m Node),
+    /// A dynamic value for all brokers.
+    AllBrokers,
+    /// The settings with which this broker starts.
+    File(&'m Node),
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum Source<'m> {
+    Written(Slice<'m>),
+    /// Kafka's default, at the place of the broker.
+    Default(Span),
+    State(Span),
+}
+
+impl Cap<'_> {
+    pub(crate) fn place(&self) -> Span {
+        match self.source {
+            Source::Written(value) => value.span(),
+            Source::Default(place) | Source::State(place) => place,
+        }
+    }
+
+    pub(super) fn is_from_state(&self) -> bool {
+        matches!(self.source, Source::State(_))
+    }
+
+    pub(super) fn is_dynamic(&self) -> bool {
+        matches!(self.holder, Holder::OneBroker(_) | Holder::AllBrokers)
+    }
+
+    /// Adds a label that points to it.
+    pub(super) fn show(&self, finding: Finding) -> Finding {
+        let bytes = self.bytes;
+        let label = match (self.holder, self.source) {
+            (Holder::Topic(name), _) => format!("topic {name} accepts {bytes} bytes"),
+            (Holder::OneBroker(node), _) => format!("the dynamic limit of {node}"),
+            (Holder::AllBrokers, _) => "the dynamic limit of all brokers".to_owned(),
+            (Holder::File(node), Source::Default(_)) => format!("{node} has Kafka's default, {bytes} bytes"),
+            (Holder::File(node), _) => format!("the limit of {node}"),
+        };
+        match self.source {
+            Source::Written(value) => finding.related_value(value, label),
+            _ => finding.related(self.place(), label),
+        }
+    }
+}
+
+/// The limits of one cluster.
+pub(crate) struct Accepted<'m> {
+    /// Those of the brokers for which one is known.
+    pub(crate) brokers: Vec<(&'m Node, Cap<'m>)>,
+    /// The lowest of them, because each broker may be the leader.
+    pub(crate) inherited: Option<Cap<'m>>,
+    /// The topics by name; `None` for one that has no limit of its own.
+    topics: BTreeMap<&'m str, Option<Cap<'m>>>,
+    /// The highest limit of a topic whose name is not known.
+    unnamed: Option<Cap<'m>>,
+    /// The highest limit of any topic.
+    highest: Option<Cap<'m>>,
+    /// There are topics, and each has a limit of its own.
+    pub(crate) all_override: bool,
+}
+
+impl<'m> Accepted<'m> {
+    /// By the files, and by `state` wherever that has an answer.
+    pub(crate) fn new(cx: &Context<'m>, cluster: &'m Cluster, state: Option<&'m State>) -> Accepted<'m> {
+        let brokers = of_brokers(cx, cluster, state);
+        let inherited = brokers.iter().map(|(_, cap)| *cap).min_by_key(|cap| cap.bytes);
+
+        let declared = Vec::from_iter(cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at)));
+        let unnamed = declared.iter().filter(|topic| topic.name.known().is_none());
+        let unnamed = highest(unnamed.filter_map(|topic| of_declared(topic)));
+
+        let mut topics = of_topics(&declared);
+        if let Some(state) = state {
+            topics.extend(state.topics.iter().map(|(name, own)| (name.as_str(), of_saved(state, name, own))));
+            // An operator brings the topic back to its resource.
+            let resources = declared.iter().filter(|topic| topic.owner.is_some());
+            topics.extend(resources.filter_map(|own| Some((own.name.as_str(), Some(of_declared(own)?)))));
+        }
+
+        let has_list = !declared.is_empty() || state.is_some_and(|state| state.has_all_partitions);
+        let mut all = Accepted { brokers, inherited, topics, unnamed, highest: None, all_override: false };
+        all.highest = highest(all.of_users().flatten());
+        all.all_override = has_list && all.highest.is_some() && all.of_users().all(|own| own.is_some());
+        all
+    }
+
+    /// The own limit of each topic that is not internal.
+    pub(crate) fn of_users(&self) -> impl Iterator<Item = Option<Cap<'m>>> {
+        self.topics.iter().filter(|(name, _)| !is_internal(name)).map(|(_, own)| *own)
+    }
+
+    pub(crate) fn of_topic(&self, name: &str) -> Option<Cap<'m>> {
+        self.topics.get(name).copied().flatten().or(self.inherited)
+    }
+
+    /// The most that one of these topics accepts, because the large messages may go to just that one. Without
+    /// names, it may be any topic.
+    pub(super) fn most(&self, names: &[&str]) -> Option<Cap<'m>> {
+        if names.is_empty() {
+            let inherited = if self.all_override { None } else { self.inherited };
+            return highest(inherited.into_iter().chain(self.highest));
+        }
+
+        let mut all = Vec::from_iter(self.unnamed);
+        for name in names {
+            all.push(self.of_topic(name)?);
+        }
+        highest(all.into_iter())
+    }
+}
+
+/// Kafka's own topics start with two underscores, and those of Confluent's programs with one.
+pub(crate) fn is_internal(topic: &str) -> bool {
+    topic.starts_with("__") || topic.starts_with("_confluent") || topic == "_schemas"
+}
+
+fn highest<'m>(caps: impl Iterator<Item = Cap<'m>>) -> Option<Cap<'m>> {
+    caps.max_by_key(|cap| cap.bytes)
+}
+
+fn written<'m>(holder: Holder<'m>, value: &'m Text) -> Cap<'m> {
+    let bytes = value.known().and_then(number).unwrap_or(UNKNOWN);
+    Cap { bytes, holder, source: Source::Written(value.slice()) }
+}
+
+fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<Cap<'m>>> {
+    let mut topics = BTreeMap::new();
+    let mut files = HashMap::default();
+    for topic in declared {
+        let name = topic.name.as_str();
+        let earlier: &mut Option<Cap<'_>> = topics.entry(name).or_default();
+        let Some(own) = of_declared(topic) else { continue };
+
+        // Only the commands of one file have an order.
+        let follows = files.insert(name, topic.span.file) == Some(topic.span.file) && !name.contains(HOLE);
+        if follows || earlier.is_none_or(|earlier| earlier.bytes < own.bytes) {
+            *earlier = Some(own);
+        }
+    }
+    topics
+}
+
+fn of_declared(topic: &Topic) -> Option<Cap<'_>> {
+    let holder = Holder::Topic(topic.name.as_str());
+    if let Some((key, _)) = topic.configs.iter().find(|(key, _)| key.slice().has_hole()) {
+        return Some(written(holder, key));
+    }
+    let (_, value) = topic.configs.iter().rfind(|(key, _)| key.as_str() == MAX_MESSAGE_BYTES)?;
+    Some(written(holder, value))
+}
+
+fn of_saved<'m>(state: &State, name: &'m str, topic: &state::Topic) -> Option<Cap<'m>> {
+    let own = topic.own.and_then(|settings| settings.max_bytes);
+    let shown = topic.in_effect.and_then(|settings| settings.max_bytes);
+    let limit = own.or(shown.filter(|limit| !state.inherited_limits.contains(&limit.value)))?;
+    Some(Cap { bytes: limit.value, holder: Holder::Topic(name), source: Source::State(limit.span) })
+}
+
+/// The limit in effect on each broker for which one is known.
+pub(super) fn of_brokers<'m>(
+    cx: &Context<'m>,
+    cluster: &'m Cluster,
+    state: Option<&State>,
+) -> Vec<(&'m Node, Cap<'m>)> {
+    let stored = cx.model.dynamic_settings().iter();
+    let commands = Vec::from_iter(stored.filter(|stored| stored.key.as_str() == MESSAGE_MAX_BYTES));
+
+    let mut all = Vec::new();
+    for node in brokers(cx, cluster) {
+        let mut dynamic = state.and_then(|state| in_state(state, node));
+        if dynamic.is_none() && !state.is_some_and(|own| own.shows_dynamic(node.id(), MESSAGE_MAX_BYTES)) {
+            dynamic = in_commands(cx, &commands, node);
+        }
+        all.extend(dynamic.or_else(|| in_file(node)).map(|cap| (node, cap)));
+    }
+    all
+}
+
+fn in_state<'m>(state: &State, node: &'m Node) -> Option<Cap<'m>> {
+    let value = state.dynamic(node.id(), MESSAGE_MAX_BYTES)?;
+    let is_for_all = state.defaults.get(MESSAGE_MAX_BYTES).is_some_and(|all| all.span == value.span);
+    Some(Cap {
+        bytes: value.number().map_or(UNKNOWN, |limit| limit.value),
+        holder: if is_for_all { Holder::AllBrokers } else { Holder::OneBroker(node) },
+        source: Source::State(value.span),
+    })
+}
+
+fn in_commands<'m>(cx: &Context<'_>, commands: &[&'m DynamicSetting], node: &'m Node) -> Option<Cap<'m>> {
+    let (mut own, mut for_all) = (Vec::new(), Vec::new());
+    for command in commands.iter().filter(|command| cx.concerns(command.key.file(), node)) {
+        // A command that deletes it may be the way back, which nobody has taken.
+        let Some(value) = &command.value else { continue };
+        match &command.broker {
+            None => for_all.push(written(Holder::AllBrokers, value)),
+            // An unknown id is usually that of a loop over all brokers.
+            Some(id) if id.known().is_none() || id.number() == node.id() => {
+                own.push(written(Holder::OneBroker(node), value));
+            }
+            Some(_) => {}
+        }
+    }
+    highest(own.into_iter()).or(highest(for_all.into_iter()))
+}
+
+fn in_file(node: &Node) -> Option<Cap<'_>> {
+    let limit = limit(node, MESSAGE_MAX_BYTES)?;
+    let source = limit.setting.map_or(Source::Default(node.anchor), |own| Source::Written(own.place()));
+    Some(Cap { bytes: limit.bytes, holder: Holder::File(node), source })
+}

@@ -1,0 +1,55 @@
+//! The advice to raise a limit in the place where it takes effect.
+
+use crate::rules::advice::assignments::Assignments;
+use crate::rules::prelude::*;
+use crate::rules::sizes::accepted::{Accepted, Cap, Holder, UNKNOWN};
+use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for};
+
+/// The alternative to a lower limit of the producer. `None` if such messages fit no request or segment.
+pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes: i64) -> Option<Advice> {
+    if !all.brokers.iter().all(|(node, _)| has_room_for(node, bytes)) {
+        return None;
+    }
+
+    // All brokers need the same limit, and none should get a lower one than it has.
+    let limits = all.brokers.iter().map(|(_, cap)| cap.bytes);
+    let common = limits.filter(|limit| *limit != UNKNOWN).fold(bytes, i64::max);
+
+    match cap.holder {
+        Holder::Topic(_) if cap.is_from_state() => {
+            let (node, _) = all.brokers.first()?;
+            let task = Task::SetTopic { key: MAX_MESSAGE_BYTES, value: bytes.to_string() };
+            Some(Tools::of(cx, node).run_after("Or, for that topic,", task))
+        }
+        Holder::Topic(_) => {
+            Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that it writes to.").into())
+        }
+        Holder::File(node) if !all.brokers.iter().any(|(_, cap)| cap.is_dynamic() && cap.bytes < common) => {
+            let raised = Assignments::numbers(node, &[MESSAGE_MAX_BYTES], common);
+            Some(raised.advice_after("Or, for every broker,"))
+        }
+        _ if cap.is_dynamic() && !cap.is_from_state() => {
+            Some(format!("Or change the value in that command to {common}, and run it again.").into())
+        }
+        _ if all.brokers.iter().any(|(_, cap)| matches!(cap.holder, Holder::OneBroker(_))) => {
+            let (node, _) = all.brokers.first()?;
+            Some(Tools::of(cx, node).run_after("Or, for every broker,", on_one_broker(common)))
+        }
+        _ => {
+            let (node, _) = all.brokers.first()?;
+            let lead = "Or, because the dynamic value wins over the files,";
+            Some(Tools::of(cx, node).run_after(lead, alter("--entity-default", common)))
+        }
+    }
+}
+
+/// This wins over every other value that a broker has.
+pub(super) fn on_one_broker(bytes: i64) -> Task {
+    alter("--entity-name ID", bytes)
+}
+
+fn alter(entity: &str, bytes: i64) -> Task {
+    let arguments =
+        format!("--alter --entity-type brokers {entity} --add-config {MESSAGE_MAX_BYTES}={bytes}");
+    Task::command("configs", arguments)
+}
