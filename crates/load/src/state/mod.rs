@@ -1,5 +1,6 @@
 //! Reads each saved state, and gives it to its cluster.
 
+mod limits;
 mod owner;
 mod secrets;
 
@@ -28,6 +29,13 @@ pub(crate) fn add(loaded: &mut Loaded, folders: &[StateFolder], earlier: Option<
 
         let models = earlier.iter().chain([&now]).map(|side| side.model);
         secrets::hide(&mut state, models.flat_map(|model| model.nodes.iter()), &mut loaded.sources);
+
+        let earlier_owner = earlier.and_then(|side| Some((side, &side.model.states.get(number)?.owner)));
+        if let (side, Owner::Cluster(at)) = earlier_owner.unwrap_or((now, &owner))
+            && let Some(cluster) = side.clusters.get(*at)
+        {
+            limits::add(&mut state, cluster.nodes.iter().filter_map(|at| side.model.node(*at)));
+        }
 
         let state = Arc::new(state);
         if let Owner::Cluster(at) = owner

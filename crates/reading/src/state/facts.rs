@@ -1,6 +1,6 @@
 //! What the outputs of one cluster say.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::flaw::Flaw;
 use crate::source::Span;
@@ -24,6 +24,9 @@ pub struct State {
     pub topics: BTreeMap<String, Topic>,
     /// There are topics, and nothing shows that one of them or a partition is missing.
     pub has_all_partitions: bool,
+    /// The values of `message.max.bytes` on the brokers that run, from the outputs or else from their files.
+    /// A topic that shows one of these probably has no limit of its own.
+    pub inherited_limits: BTreeSet<i64>,
     /// What could not be used.
     pub flaws: Vec<Flaw>,
 }
