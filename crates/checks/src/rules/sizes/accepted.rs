@@ -86,7 +86,7 @@ pub(crate) struct Accepted<'m> {
     /// The highest limit of a topic whose name is not known.
     unnamed: Option<Cap<'m>>,
     /// The highest limit of any topic.
-    highest: Option<Cap<'m>>,
+    pub(super) highest: Option<Cap<'m>>,
     /// There are topics, and each has a limit of its own.
     pub(crate) all_override: bool,
 }

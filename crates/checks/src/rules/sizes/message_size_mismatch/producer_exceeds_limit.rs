@@ -21,13 +21,17 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
         running: cx.state().map(|state| Accepted::new(cx, cx.cluster, Some(state))),
         largest_fetch: largest_fetch(cx, brokers),
     };
-    let findings = producers.iter().filter_map(|producer| judge.producer(producer));
+    let lowest = limits.iter().min_by_key(|limit| limit.bytes);
 
-    // The node is a part of the fingerprint, so the state has no say in it.
-    match limits.iter().min_by_key(|limit| limit.bytes) {
-        Some(lowest) if !judge.files.all_override => findings.map(|one| one.node(lowest.node)).collect(),
-        _ => findings.collect(),
+    let mut findings = Vec::new();
+    for producer in &producers {
+        let Some(finding) = judge.producer(producer) else { continue };
+        findings.push(match lowest {
+            Some(lowest) if judge.involves_brokers(producer) => finding.node(lowest.node),
+            _ => finding,
+        });
     }
+    findings
 }
 
 /// The highest limit that someone has given a consumer or the replicas.
@@ -77,6 +81,12 @@ impl Judge<'_> {
         }
     }
 
+    /// The node is a part of the fingerprint, so the state has no say in it.
+    fn involves_brokers(&self, producer: &Producer<'_>) -> bool {
+        let cap = self.files.most(&producer.topic_names());
+        !self.files.all_override || cap.is_some_and(|cap| matches!(cap.holder, Holder::File(_)))
+    }
+
     fn severity(&self, producer: &Producer<'_>, in_files: Option<Cap<'_>>) -> Severity {
         if in_files.is_some_and(|cap| self.is_proven(producer, cap)) {
             Severity::Error
@@ -119,8 +129,10 @@ impl Judge<'_> {
             finding = finding.related_if(named.copied(), "its topic");
         }
 
-        let finding = cap.show(finding).advise(lower);
-        match raise::instead(self.cx, all, cap, producer.bytes) {
+        // A higher limit of the brokers does not help if it writes to a topic that has its own.
+        let to_raise = if producer.topics.is_empty() { all.highest.unwrap_or(cap) } else { cap };
+        let finding = cap.show(to_raise.show(finding)).advise(lower);
+        match raise::instead(self.cx, all, to_raise, producer.bytes) {
             Some(raise) => finding.advise(raise),
             None => finding,
         }

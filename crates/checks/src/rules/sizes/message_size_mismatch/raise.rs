@@ -19,7 +19,7 @@ pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes:
         Holder::Topic(_) if cap.is_from_state() => {
             let (node, _) = all.brokers.first()?;
             let task = Task::SetTopic { key: MAX_MESSAGE_BYTES, value: bytes.to_string() };
-            Some(Tools::of(cx, node).run_after("Or, for that topic,", task))
+            Some(Tools::of(cx, node).run_after("Or, for each topic that it writes to,", task))
         }
         Holder::Topic(_) => {
             Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that it writes to.").into())

@@ -1,0 +1,8 @@
+apiVersion: kafka.strimzi.io/v1beta2
+kind: Kafka
+metadata: {name: log, namespace: shop}
+spec:
+  kafka:
+    version: 4.1.0
+    listeners: [{name: plain, port: 9092, type: internal, tls: false}]
+    config: {num.partitions: 3}
