@@ -18,7 +18,7 @@
 //! A last row compares `--render` with the runs of Helm that it needs, if that is installed. `cargo bench --bench speed -- render` prints only this row.
 //! `-- ansible` does the same for a row that compares 100 hosts with `ansible-playbook`, which renders their files on this machine.
 //!
-//! `cargo bench --bench speed -- editor` only prints what an edit costs the language server.
+//! `cargo bench --bench speed -- editor` only prints what an edit costs the language server, and `-- state` what `--state` costs.
 //!
 //! `cargo bench --bench speed -- against OLD [NEW [FOLDER…]]` compares two builds in turns, on generated files and on the folders. By default,
 //! NEW is the build of this checkout.
@@ -32,6 +32,7 @@
 mod editor;
 mod growth;
 mod inputs;
+mod state;
 
 use std::error::Error;
 use std::ffi::OsStr;
@@ -82,15 +83,44 @@ fn main() -> Outcome<()> {
             against([fs::canonicalize(old)?, fs::canonicalize(new)?], folders)
         }
         ["changes", "--bench"] => changes(),
+        ["state", "--bench"] => states(),
         ["editor", "--bench"] => edits(),
         arguments if arguments.contains(&"--bench") => compare()
             .and_then(|()| changes())
+            .and_then(|()| states())
             .and_then(|()| edits())
             .and_then(|()| grow(FEW_NODES))
             .and_then(|()| render())
             .and_then(|()| ansible()),
         _ => Ok(()),
     }
+}
+
+/// A cluster with 100 brokers and 200,000 partitions, against a tenth of that.
+fn states() -> Outcome<()> {
+    let kraftlint = Path::new(env!("CARGO_BIN_EXE_kraftlint"));
+    let folders =
+        ["small", "large"].map(|size| Path::new(env!("CARGO_TARGET_TMPDIR")).join("bench/state").join(size));
+    state::write(&folders[0], 10)?;
+    state::write(&folders[1], 100)?;
+
+    println!("\nuser + system time in ms, median of {RUNS} runs in turns\n");
+    println!("{:<32} {:>11} {:>12} {:>6} {:>6}", "with --state", "10 brokers", "100 brokers", "ratio", "MB");
+    for way in ["check before", "show before", "changes --before before after"] {
+        let arguments = Vec::from_iter(way.split(' ').chain(["--state", "state"]).map(OsStr::new));
+        let mut taken: [Vec<Usage>; 2] = Default::default();
+        for at in (0..2 * RUNS).map(|turn| (turn + turn / 2) % 2) {
+            taken[at].push(measure(kraftlint, &arguments, &folders[at])?);
+        }
+
+        let ratio =
+            middle(taken[0].iter().zip(&taken[1]).map(|(small, large)| ms(large.cpu) / ms(small.cpu)));
+        let [small, large] = taken.map(median);
+        let memory = large.memory / 1_000_000;
+        println!("{way:<32} {:>11.1} {:>12.1} {ratio:>6.1} {memory:>6}", ms(small.cpu), ms(large.cpu));
+    }
+    println!("\nTargets: a ratio of at most 13, and less than 500 MB.");
+    Ok(())
 }
 
 /// Parses every YAML file below `folder` and does nothing with it.

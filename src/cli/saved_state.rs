@@ -9,7 +9,7 @@ use crate::input::Input;
 use engine::cluster::Model;
 use engine::cluster::state::{Owner, SavedState};
 use engine::report::Report;
-use reading::source::{Sources, StateFolder};
+use reading::source::StateFolder;
 
 pub(super) fn read(input: &mut Input, args: &StateArgs) -> Result<(), Failure> {
     for argument in slashes(&args.folders) {
@@ -61,10 +61,4 @@ fn why_unused(saved: &SavedState, named: Option<&str>, report: &Report) -> Optio
             "the ids and addresses in {folder} fit no cluster in these files; to compare them anyway, {choose}"
         )),
     }
-}
-
-/// A sentence for each output that could not be used in full.
-pub(super) fn flaws(model: &Model, sources: &Sources) -> Vec<String> {
-    let flaws = model.states.iter().flat_map(|saved| &saved.state.flaws);
-    flaws.map(|flaw| format!("{} {}", sources.name(flaw.span.file), flaw.what)).collect()
 }

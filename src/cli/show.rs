@@ -23,8 +23,8 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     saved_state::read(&mut input, &args.state)?;
     let (mut report, model) = input.lint();
     saved_state::require_use(&input, &model, &report)?;
-    for flaw in saved_state::flaws(&model, &report.sources) {
-        note(&output::plain(&format!("note: {flaw}")));
+    for flaw in model.states.iter().flat_map(|saved| &saved.state.flaws) {
+        note(&output::plain(&format!("note: {} {}", report.sources.name(flaw.span.file), flaw.what)));
     }
     if let Some(name) = &args.node {
         keep(name, &mut report, &model)?;

@@ -58,6 +58,7 @@ mod unrelated;
 mod verdict_first;
 mod verdicts;
 mod view;
+mod with_state;
 mod writing;
 
 use libtest_mimic::{Failed, Trial};
@@ -103,6 +104,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(harmless::trials());
     trials.extend(writing::trials());
     trials.extend(cli::trials());
+    trials.extend(with_state::trials());
     trials.extend(library::trials());
     #[cfg(target_os = "linux")]
     trials.extend(pipelines::trials());

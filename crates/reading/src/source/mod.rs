@@ -348,6 +348,13 @@ impl Sources {
         }
     }
 
+    /// Has [`Sources::hide`] marked a part of `span`?
+    #[doc(hidden)]
+    pub fn is_hidden(&self, span: Span) -> bool {
+        let place = span.range();
+        self.file(span.file).hidden.iter().any(|part| part.start < place.end && place.start < part.end)
+    }
+
     /// The path of `id` for display.
     pub fn name(&self, id: FileId) -> &str {
         self.file(id).name()

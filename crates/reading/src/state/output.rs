@@ -87,7 +87,7 @@ impl<'t> Output<'t> {
     }
 
     fn entry(&mut self, first: Line<'t>, last: Option<&'t str>, section: Section<'t>) -> Option<()> {
-        let span = first.span().cover(self.whole.part(last?).span());
+        let span = first.span().cover(self.whole.part(last?.trim_start()).span());
         configs::entry(self.whole.part(self.whole.text.get(span.range())?), section, self.state)
     }
 

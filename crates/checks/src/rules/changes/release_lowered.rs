@@ -82,7 +82,7 @@ fn too_old(cx: &OneChange<'_>, new: &Node) -> Option<Finding> {
     let finding = Finding::new(Code::KL960, place_of_release(new), message)
         .label("too old")
         .related(saved.span, "in the running cluster")
-        .help(downgrade::outcome(cx.model, new))
+        .help("A node cannot run with that release.")
         .advise(format!(
             "Use Kafka {}.{} or later: that version can rarely be lowered.",
             needed.major, needed.minor

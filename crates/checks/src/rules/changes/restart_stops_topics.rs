@@ -77,11 +77,13 @@ fn finding(cx: &OneChange<'_>, reason: Reason, restarts: &Restarts<'_>) -> Optio
         format!("the restarts of brokers {ids}")
     };
 
-    let in_sync = format!("{} in sync, {} needed", example.partition.in_sync.len(), example.needed);
+    let Replica { topic, partition, needed } = example;
+    let in_sync =
+        format!("{topic}-{}: {} in sync, {needed} needed", partition.number, partition.in_sync.len());
     let finding =
         Finding::new(Code::KL973, first.new.anchor, format!("during {when}, {}", stopped.describe()?))
             .label("this change restarts it")
-            .related(example.partition.in_sync_span, in_sync)
+            .related(partition.in_sync_span, in_sync)
             .node(first.new);
 
     let tools = tools_before(cx, first.old);

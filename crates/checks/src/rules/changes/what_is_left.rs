@@ -24,13 +24,13 @@ pub(super) fn weigh(mut finding: Finding, cx: &OneChange<'_>, brokers: &[&Node],
         several => (format!("brokers {} are removed", join_names(several)), "they still have"),
     };
 
-    if let Some((_, place)) = topics.first_key_value() {
+    if let Some((topic, place)) = topics.first_key_value() {
         let names = join_names(&Vec::from_iter(topics.keys()));
         finding.message = Message::new(format!("{removed}, but {has} partitions of {names}"));
         if let Some(stops) = cx.transition().partitions().without(&ids).describe() {
             finding.advice.splice(..1, [format!("Afterwards, {stops}.").into()]);
         }
-        return finding.related(*place, "still on a removed broker");
+        return finding.related(*place, format!("a partition of {topic}"));
     }
     if !state.has_all_partitions {
         return finding;

@@ -12,6 +12,7 @@ use crate::rules::engine::check::*;
 
 pub(super) const CHECKS: &[Check] = &[
     cluster(cluster_id_mismatch::check, &[KL130]),
+    state(cluster_id_mismatch::running::check, &[KL130]),
     cluster(missing_cluster_id::check, &[KL131]),
     cluster(invalid_cluster_id::check, &[KL132]),
     cluster(random_cluster_id::check, &[KL133]),

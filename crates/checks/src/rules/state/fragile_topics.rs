@@ -67,7 +67,7 @@ fn need_all_replicas(topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Fi
 
     let message = format!("{} no more replicas than min.insync.replicas demands", have(topics));
     let finding = Finding::new(Code::KL312, first.place, message)
-        .label(format!("{} replicas", first.replicas))
+        .label(format!("{} has {} replicas", first.name, first.replicas))
         .related(first.minimum?.span, "must be in sync")
         .help("Writes with acks=all fail while one of these brokers is down.")
         .advise(brokers.tools.run_after(lead, Task::SetReplicas(needed)));

@@ -4,8 +4,6 @@
 //! it, such as the limit of a topic, stay in their own themes.
 
 pub(super) mod catching_up;
-mod cluster_id;
-mod flawed_output;
 mod fragile_topics;
 mod node_ids;
 mod settings_differ;
@@ -18,8 +16,6 @@ use crate::rules::engine::check::*;
 pub(super) const CHECKS: &[Check] = &[
     state(node_ids::check, &[KL101, KL940]),
     state(voters::check, &[KL114, KL116]),
-    state(cluster_id::check, &[KL130]),
     state(settings_differ::check, &[KL940]),
     cluster(fragile_topics::check, &[KL312, KL313, KL318]),
-    state(flawed_output::check, &[KL903]),
 ];

@@ -70,9 +70,7 @@ pub(crate) fn quotable<'t>(
     text: Option<&'t str>,
     span: Span,
 ) -> Option<&'t str> {
-    let (text, place) = (text?.trim(), span.range());
-    let mut hidden = cx.sources.file(span.file).hidden().iter();
-    let is_secret =
-        mask::value(key, text) != text || hidden.any(|part| part.start < place.end && place.start < part.end);
+    let text = text?.trim();
+    let is_secret = mask::value(key, text) != text || cx.sources.is_hidden(span);
     (!is_secret && text.len() <= LONGEST_QUOTE && !text.contains(['\n', '\r'])).then_some(text)
 }

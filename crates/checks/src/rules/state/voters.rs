@@ -101,7 +101,7 @@ fn without_vote(cx: &OneState<'_>, quorum: &Quorum) -> Option<Finding> {
     let message =
         format!("{names} {verb} not vote: the running quorum only has {}", describe(quorum.voters.keys()));
     let danger = match quorum.voters.len() {
-        0..3 => "The quorum stops as soon as one voter is down.",
+        0..3 => "An observer cannot take over, so the quorum stops as soon as one voter is down.",
         _ => "An observer does not count for the majority.",
     };
 

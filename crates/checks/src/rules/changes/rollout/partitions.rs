@@ -16,7 +16,7 @@ pub struct Partitions<'m>(BTreeMap<i32, Vec<Replica<'m>>>);
 /// A partition on one of its brokers.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Replica<'m> {
-    topic: &'m str,
+    pub(crate) topic: &'m str,
     pub(crate) partition: &'m Partition,
     /// How many replicas a write with `acks=all` needs.
     pub(crate) needed: usize,

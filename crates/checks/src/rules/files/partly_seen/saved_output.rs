@@ -1,9 +1,9 @@
 //! KL903: a saved output that is empty, cut short or refused.
 
-use super::view::OneState;
 use crate::rules::prelude::*;
+use crate::rules::state::view::OneState;
 
-pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     for flaw in &cx.state.flaws {
         let message = format!("{} {}", path::file_name(cx.sources.name(flaw.span.file)), flaw.what);
         out.push(

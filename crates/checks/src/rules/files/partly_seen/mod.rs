@@ -1,5 +1,7 @@
 //! KL903: input that kraftlint could not see, so that checks were skipped.
 
+pub(super) mod saved_output;
+
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 

@@ -3,6 +3,8 @@
 //! Formatting writes the cluster id to a node's disk, and the node sends it with each request to the quorum.
 //! The others answer a different id with `INCONSISTENT_CLUSTER_ID`, so that node never joins.
 
+pub(super) mod running;
+
 use std::collections::BTreeMap;
 
 use super::cluster_ids::{comparable, effective, source};

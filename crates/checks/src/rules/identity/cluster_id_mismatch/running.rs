@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use super::view::OneState;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
+use crate::rules::state::view::OneState;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 
-pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let Some(saved) = &cx.state.cluster_id else { return };
     let Some(real) = saved.known() else { return };
 
