@@ -125,7 +125,7 @@ fn bytes_in_checks(complaints: &mut Complaints) {
     let files = ["sources.file(", "sources.text("];
     let homes = "syntax/ advice/new_lines.rs advice/yaml_lines.rs platform/variants/ engine/ report/";
     // These make an id from the files, or look at how one value is written.
-    let rest = "identity/missing_cluster_id.rs files/partly_seen.rs \
+    let rest = "identity/missing_cluster_id.rs files/partly_seen/mod.rs \
         platform/kubernetes/pod_name_as_id.rs platform/kubernetes/pod_names.rs";
     only_in_checks(&files, &[homes, rest], complaints);
 

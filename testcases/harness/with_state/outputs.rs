@@ -38,8 +38,8 @@ fn from_a_terminal(complaints: &mut Complaints) {
     let log = log.replace('\n', "\r\n").replace('\t', "    ");
 
     let folder = cluster.write("terminal");
-    run::write(&folder, "after/all.log", Vec::from_iter(log.encode_utf16().flat_map(u16::to_le_bytes)));
-    let ran = run::run(&folder, &["after", "--state", "after/all.log", "--strict"]);
+    run::write(&folder, "after/brokers.txt", Vec::from_iter(log.encode_utf16().flat_map(u16::to_le_bytes)));
+    let ran = run::run(&folder, &["after", "--state", "after/brokers.txt", "--strict"]);
     for words in ["[KL940]", "[KL312]", "[KL130]", "Found 3 warnings"] {
         says(&ran, words, complaints);
     }

@@ -25,6 +25,10 @@ pub(crate) fn look(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         if marks.count() < 2 {
             continue;
         }
+        if found.properties.iter().any(|property| property.value.as_str().contains(" synonyms={")) {
+            reader.log.note(&candidate.path, false, "the output of kafka-configs; --state reads it");
+            continue;
+        }
         let name = path::file_name(&candidate.path);
         if is_copy(name) {
             reader.log.note(
