@@ -11,7 +11,7 @@ use super::view::{View, text};
 use super::{Complaints, run, sample, trial};
 
 /// The options whose value is a path.
-const WITH_PATH: [&str; 3] = ["--before", "--config", "--env-file"];
+const WITH_PATH: [&str; 4] = ["--before", "--config", "--env-file", "--state"];
 
 pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
     let one = |case: &Case| {
