@@ -55,7 +55,7 @@ fn replay(c: &mut Complaints, project: &Value) {
         }
         for (key, value) in real {
             let own = node.settings.get(key).map(|setting| setting.value.as_str());
-            if key.starts_with("unknown.") {
+            if key.starts_with("unknown.") || (key.starts_with("either.") && own != Some(value)) {
                 let fits = own.map_or(node.incomplete.is_some(), |own| {
                     own.contains(HOLE) && engine::script::fits(own, value)
                 });

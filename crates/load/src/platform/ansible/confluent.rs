@@ -57,6 +57,28 @@ pub(super) fn owns(repository: &mut Repository<'_, '_>, playbook: &str) -> bool 
     says("namespace", "confluent") && says("name", "platform")
 }
 
+/// The variables that a playbook of the user sets around the plays or roles of cp-ansible.
+pub(super) fn variables_of_caller(repository: &mut Repository<'_, '_>, playbook: &str) -> Vec<Layer> {
+    let reader = &repository.reader;
+    let calls =
+        reader.sources.find(playbook).is_some_and(|file| reader.mentions(file, &["confluent.platform"]));
+    if !calls || owns(repository, playbook) {
+        return Vec::new();
+    }
+
+    let (mut found, mut entries) = (Vec::new(), repository.value(playbook).listed().to_vec());
+    while let Some(entry) = entries.pop() {
+        for (key, value) in entry.entries() {
+            match key.source().rsplit('.').next() {
+                Some("vars" | "set_fact") => found.push(Layer::Doubted(value.clone())),
+                Some("pre_tasks" | "roles" | "tasks" | "block") => entries.extend_from_slice(value.listed()),
+                _ => {}
+            }
+        }
+    }
+    found
+}
+
 /// A node for each host in each of the two groups.
 pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
     let (inventory, mut found) = (&run.world.inventory.clone(), Machines::default());
@@ -72,18 +94,26 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
         let Some(group) = inventory.group(&format!("kafka_{kind}")) else { continue };
         // All that is not from a variable counts as written at the name of the group.
         let (place, mut context) = (group.name.place(), Context::default());
-        context
-            .variables
-            .parameters
-            .push(Layer::Known(Value::map([(Value::string("kind", place), Value::string(kind, place))])));
         for (number, host) in group.hosts.iter().filter_map(|number| Some((*number, hosts.get(*number)?))) {
-            let (filled, version, is_combined) = run.evaluate(number, &context, |evaluator| {
-                let filled = evaluator.file(Text::decoded(&template, place).slice());
+            let version =
+                run.evaluate(number, &context, |evaluator| evaluator.variable("confluent_package_version"));
+            let installed = version.place().and_then(|place| release(version.text(place).as_str(), place));
+            let has_both =
+                ["kafka_broker", CONTROLLERS].iter().all(|group| host.groups.iter().any(|own| own == group));
+            let takes = run.evaluate(number, &context, |evaluator| {
+                takes_node_id(required.as_ref().or(installed.as_ref()), has_both, evaluator)
+            });
+            context.variables.parameters = vec![Layer::Known(Value::map([
+                (Value::string("kind", place), Value::string(kind, place)),
                 (
-                    filled,
-                    evaluator.variable("confluent_package_version"),
-                    evaluator.variable("kraft_combined").truth(),
-                )
+                    Value::string("takes_node_id", place),
+                    takes.map_or(Value::Unknown, |takes| Value::Bool(takes, place)),
+                ),
+            ]))];
+
+            let (filled, is_combined) = run.evaluate(number, &context, |evaluator| {
+                let filled = evaluator.file(Text::decoded(&template, place).slice());
+                (filled, evaluator.variable("kraft_combined").truth())
             });
             let Some(text) =
                 filled.as_ref().and_then(nodes::server_text).filter(|_| is_combined != Some(true))
@@ -91,10 +121,7 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
                 continue;
             };
             let alias = run.evaluate(number, &context, alias);
-            let (reader, has_both) = (
-                &mut *run.repository.reader,
-                ["kafka_broker", CONTROLLERS].iter().all(|group| host.groups.iter().any(|own| own == group)),
-            );
+            let reader = &mut *run.repository.reader;
             let text = rendered::as_file(reader, &text);
             let (mut node, _) = nodes::node(reader, host, has_both.then_some(kind), &text);
             node.template = Some("the nodes".to_owned());
@@ -104,11 +131,8 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             if kind == "controller" {
                 node.alias = alias.map(Box::new);
             }
-            let named = version
-                .place()
-                .and_then(|place| release(version.text(place).as_str(), place))
-                .or(required.clone());
-            named
+            installed
+                .or(required.clone())
                 .filter(|_| reader.options.kafka_version.is_none())
                 .into_iter()
                 .for_each(|evidence| node.conclude(evidence));
@@ -131,6 +155,22 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
         found.clients = confluent_clients::read(run, hosts, broker);
     }
     found
+}
+
+/// Does a broker take its id from `node_id`? Before 8.1, only controllers do.
+fn takes_node_id(
+    release: Option<&Evidence>,
+    is_controller: bool,
+    evaluator: &mut Evaluator<'_>,
+) -> Option<bool> {
+    if let Some(release) = release {
+        return Some(!release.words.starts_with("7.") && !release.words.starts_with("8.0"));
+    }
+    // From 8.1 on, cp-ansible stops if the two differ.
+    if evaluator.variable("broker_id").is_defined() == Some(true) {
+        return Some(false);
+    }
+    (!is_controller).then_some(true)
 }
 
 /// What `resolve_hostname` calls a host, unless the user writes the voters.

@@ -43,7 +43,7 @@ const FOR_RUNS: [&str; 4] = ["_deployment_strategy", "_health_check", "_pause_ro
 pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind: &str) -> Vec<Item> {
     let mut names = BTreeSet::new();
     for layer in run.world.hosts.get(host).into_iter().flat_map(|host| &host.written) {
-        if let Layer::Known(all) = layer
+        if let Layer::Known(all) | Layer::Doubted(all) = layer
             && run.spend(all.size())
         {
             names.extend(all.entries().map(|(name, _)| name.source()).filter(|name| concerns(name, kind)));
@@ -53,7 +53,10 @@ pub(super) fn items(run: &Run<'_, '_, '_>, host: usize, context: &Context, kind:
     let (mut marker, mut items) = (Marker::new(run, host, context), Vec::new());
     for name in names {
         let written = run.variables(host, context).variable(None, name);
-        marker.holes_of_value(&written);
+        match written {
+            Value::Unknown => marker.value(name, &Value::list(run.variables(host, context).candidates(name))),
+            _ => marker.holes_of_value(&written),
+        }
         marker.name(format!("a value in {name}"));
         // These are compared as settings.
         if name == format!("kafka_{kind}_custom_properties") || name == "kafka_controller_quorum_voters" {

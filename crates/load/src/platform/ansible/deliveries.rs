@@ -1,55 +1,16 @@
 //! Records each task that may concern Kafka, whatever its module is, so that a plan can compare it.
 
 use super::marks::{Marker, leaves};
-use super::nodes;
 use super::repository::Goal;
 use super::run::{Context, Hosts, Run};
 use super::task::{self, Chance, Module, Task};
+use super::{followed, nodes};
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use model::inputs::Takes;
 use reading::jinja::{Filled, Value};
 use reading::text::HOLE;
-
-/// The keys of a task that do not name its module.
-const KEYWORDS: [&str; 35] = [
-    "any_errors_fatal",
-    "args",
-    "async",
-    "become",
-    "become_flags",
-    "become_method",
-    "become_user",
-    "changed_when",
-    "check_mode",
-    "collections",
-    "connection",
-    "delay",
-    "delegate_facts",
-    "delegate_to",
-    "diff",
-    "environment",
-    "failed_when",
-    "ignore_errors",
-    "ignore_unreachable",
-    "loop",
-    "loop_control",
-    "name",
-    "no_log",
-    "notify",
-    "poll",
-    "register",
-    "remote_user",
-    "retries",
-    "run_once",
-    "tags",
-    "throttle",
-    "timeout",
-    "until",
-    "vars",
-    "when",
-];
 
 /// These modules leave a host as it is.
 const IDLE: [&str; 16] = [
@@ -117,7 +78,7 @@ struct AnyTask<'t> {
 
 impl<'t> AnyTask<'t> {
     fn of(written: &'t Value, known: Option<&'t Task<'t>>) -> Option<AnyTask<'t>> {
-        let is_module = |key: &str| !KEYWORDS.contains(&key) && !key.starts_with("with_");
+        let is_module = |key: &str| !followed::is_keyword_of_task(key);
         let (key, options) = match known {
             Some(task) => (task.name, &task.options),
             None => {

@@ -1,15 +1,13 @@
 //! Finds the inventories. One may have any name, so its contents decide.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::inventory::{ALL, Inventory, UNGROUPED};
-use super::{data, ini};
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, is_stage, says_kafka};
 use crate::shared::yaml_slips;
 use knowledge::spelling;
-use reading::budget::{Budget, Limit, beyond};
+use reading::budget::{Limit, beyond};
 use reading::container::Gap;
 
 /// The folders in which people keep their inventories.
@@ -59,74 +57,12 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     found
 }
 
-/// Reads them. The files in the folder of one stage are one inventory if each has its own groups.
-pub(super) fn read(reader: &mut Reader<'_>, found: &[Found]) -> Vec<Inventory> {
-    let mut by_folder: BTreeMap<String, Vec<Found>> = BTreeMap::new();
-    for one in found {
-        by_folder.entry(path::parent(reader.sources.name(one.sign.file)).to_owned()).or_default().push(*one);
-    }
-    let (budget, mut all) = (Budget::shared_by(found.len()), Vec::new());
-    for (folder, files) in by_folder {
-        let may_be_split =
-            is_stage(path::file_name(&folder)) || FOLDERS.contains(&path::file_name(path::parent(&folder)));
-        if may_be_split {
-            all.extend(within(&budget, reader, &files, |reader| of_stage(reader, &files, &budget)));
-            continue;
-        }
-        for one in files {
-            all.extend(within(&budget, reader, &[one], |reader| {
-                Vec::from_iter(of_files(reader, &[one], &budget))
-            }));
-        }
-    }
-    all.retain(|one| one.groups.get(ALL).is_some_and(|all| !all.hosts.is_empty()));
-    all
-}
-
-/// What `read` makes of the `files`, unless it meets a limit.
-fn within(
-    budget: &Budget,
-    reader: &mut Reader<'_>,
-    files: &[Found],
-    read: impl FnOnce(&mut Reader<'_>) -> Vec<Inventory>,
-) -> Vec<Inventory> {
-    let outcome = budget.part(|| read(reader));
-    reader.log.left_out.extend(files.iter().filter_map(|one| left_out(&outcome, one.sign)));
-    outcome.map(|(inventories, _)| inventories).unwrap_or_default()
-}
-
 /// Names the limit that the work on the inventory at `place` has met, if any.
 pub(super) fn left_out<T>(outcome: &Result<(T, Option<Limit>), Limit>, place: Span) -> Option<Gap> {
     Some(match outcome {
         Ok((_, noted)) => beyond((*noted)?, place, "this Ansible inventory was only checked in part"),
         Err(limit) => beyond(limit, place, "this Ansible inventory was not checked"),
     })
-}
-
-fn of_stage(reader: &mut Reader<'_>, files: &[Found], budget: &Budget) -> Vec<Inventory> {
-    let each = Vec::from_iter(files.iter().filter_map(|one| of_files(reader, &[*one], budget)));
-    let mut seen = HashSet::default();
-    let mut groups = each.iter().flat_map(|one| one.groups.iter().skip(UNGROUPED + 1));
-    let is_split = each.len() > 1
-        && groups.all(|group| {
-            group.hosts.is_empty() || !group.children.is_empty() || seen.insert(group.name.as_str())
-        });
-    if is_split { Vec::from_iter(of_files(reader, files, budget)) } else { each }
-}
-
-fn of_files(reader: &mut Reader<'_>, files: &[Found], budget: &Budget) -> Option<Inventory> {
-    let mut inventory = Inventory::new(files.iter().map(|one| one.sign.file).collect(), files.first()?.sign);
-    for Found { sign, is_yaml } in files {
-        if *is_yaml {
-            let groups = data::read(reader, sign.file);
-            groups
-                .entries()
-                .try_for_each(|(name, contents)| inventory.add_yaml(name, contents, budget).map(drop))?;
-        } else {
-            ini::read(reader, sign.file, &mut inventory, budget)?;
-        }
-    }
-    inventory.finish(budget)
 }
 
 /// A quick look that rules out nearly all compose files, which may have `extra_hosts`.

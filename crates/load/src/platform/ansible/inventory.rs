@@ -26,6 +26,10 @@ pub(super) const UNGROUPED: usize = 1;
 #[derive(Clone)]
 pub(super) struct Inventory {
     pub(super) files: Vec<FileId>,
+    /// Where its `group_vars` and `host_vars` are.
+    pub(super) folders: Vec<String>,
+    /// A plugin or a script may add hosts, groups and variables.
+    pub(super) is_open: bool,
     /// What stands for it as a whole.
     pub(super) place: Span,
     pub(super) hosts: Vec<Host>,
@@ -57,8 +61,16 @@ impl Inventory {
     /// One without hosts, which will be read from `files`. `place` stands for it as a whole.
     pub(super) fn new(files: Vec<FileId>, place: Span) -> Inventory {
         let (host_numbers, group_numbers) = Default::default();
-        let mut inventory =
-            Inventory { files, place, hosts: Vec::new(), groups: Vec::new(), host_numbers, group_numbers };
+        let mut inventory = Inventory {
+            files,
+            folders: Vec::new(),
+            is_open: false,
+            place,
+            hosts: Vec::new(),
+            groups: Vec::new(),
+            host_numbers,
+            group_numbers,
+        };
         ["all", "ungrouped"]
             .into_iter()
             .for_each(|name| _ = inventory.number_of_group(&Traced::new(name, place)));
@@ -72,6 +84,28 @@ impl Inventory {
 
     pub(super) fn group(&self, name: &str) -> Option<&Group> {
         self.groups.get(*self.group_numbers.get(name)?)
+    }
+
+    /// May a task mean this group by a name with holes? Those with hosts in the files are not made by tasks.
+    pub(super) fn may_mean(&self, pattern: &str, name: &str) -> bool {
+        pattern == name
+            || (script::fits(pattern, name) && self.group(name).is_none_or(|group| group.hosts.is_empty()))
+    }
+
+    /// The names of the groups that have such a group below them, apart from `all`.
+    pub(super) fn groups_above(&self, pattern: &str) -> Vec<String> {
+        let groups = || self.groups.iter().enumerate().skip(UNGROUPED + 1);
+        let meant = groups().filter(|(_, group)| self.may_mean(pattern, group.name.as_str()));
+        let mut level = BTreeSet::from_iter(meant.map(|(number, _)| number));
+
+        let mut names = Vec::new();
+        while !level.is_empty() {
+            let has_one = |group: &Group| group.children.iter().any(|child| level.contains(child));
+            let parents = Vec::from_iter(groups().filter(|(_, group)| has_one(group)));
+            names.extend(parents.iter().map(|(_, group)| group.name.as_str().to_owned()));
+            level = parents.iter().map(|(number, _)| *number).collect();
+        }
+        names
     }
 
     /// The number of the group with this name, which may be new.

@@ -134,9 +134,14 @@ impl<'m, 'u, 'r, 'a> Marker<'m, 'u, 'r, 'a> {
         if is_of_inventory || !self.followed.insert(name.to_owned()) {
             return;
         }
-        let written = self.run.variables(self.host, self.context).variable(None, name);
-        self.may_use_vault |= matches!(written, Value::Unknown);
-        self.value(name, &written);
+        let variables = self.run.variables(self.host, self.context);
+        match variables.variable(None, name) {
+            Value::Unknown => {
+                self.use_vaults();
+                self.value(name, &Value::list(variables.candidates(name)));
+            }
+            written => self.value(name, &written),
+        }
     }
 
     /// A file that a lookup reads, or that a template includes.

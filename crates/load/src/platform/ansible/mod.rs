@@ -4,10 +4,13 @@
 
 // Values and hosts.
 mod batches;
+mod config;
 mod data;
+mod followed;
 mod ini;
 pub(crate) mod inventories;
 mod inventory;
+mod inventory_folders;
 mod patterns;
 mod rehearsal;
 mod variables;
@@ -15,9 +18,13 @@ mod words;
 
 // What a playbook does to each host.
 mod deliveries;
+mod facts;
 mod firewall;
+mod flow;
 mod marks;
 mod modules;
+mod plays;
+mod progress;
 mod regroup;
 mod repository;
 mod results;
@@ -25,6 +32,7 @@ mod roles;
 mod run;
 mod setup;
 mod task;
+mod written;
 
 // What that means for Kafka.
 mod beside;
@@ -100,6 +108,13 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         return applied;
     }
 
+    for (_, file) in candidates.iter().filter(|(candidate, _)| is_real(&candidate.path)) {
+        if repository.reader.mentions(*file, &["ansible-playbook"]) {
+            let text = repository.reader.sources.file(*file).bytes();
+            repository.extra_variables.extend(config::extra_variables(text));
+        }
+    }
+
     let mut others = first_playbooks(&mut repository, Goal::Surroundings, &playbooks);
     others.retain(|playbook| {
         !repository.leads_to(Goal::Server, playbook, path::parent(playbook), 0)
@@ -107,7 +122,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     });
     let firewall_scripts = beside::firewall_scripts(repository.reader, candidates);
 
-    let all = inventories::read(repository.reader, &found);
+    let all = inventory_folders::read(&mut repository, &found);
     let (budget, mut folders) = (Budget::shared_by(all.len()), HashSet::default());
     // The other playbooks must not cost an inventory its nodes.
     let for_others = Budget::shared_by(all.len());
@@ -124,12 +139,13 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         // In a repository with several projects, it belongs to the one with the nearest playbook.
         let nearness = |playbook: &&str| path::common(path::parent(playbook), &file).len();
         let nearest = playbooks.iter().map(nearness).max();
-        let [own, others] = [&for_kafka, &others].map(|all| {
+        let [own, others, near] = [&for_kafka, &others, &playbooks].map(|all| {
             Vec::from_iter(all.iter().copied().filter(|playbook| Some(nearness(playbook)) == nearest))
         });
         let folder = folder.as_ref().unwrap_or(&file);
         let mut slips = Vec::new();
-        let outcome = budget.part(|| follow(&mut repository, &inventory, folder, &own, &budget, &mut slips));
+        let outcome =
+            budget.part(|| follow(&mut repository, &inventory, folder, &own, &near, &budget, &mut slips));
         if report(repository.reader, Some(folder.clone()), slips) {
             stopped.extend(inventory.files.iter().copied());
         }
@@ -242,7 +258,7 @@ fn first_playbooks<'p>(repository: &mut Repository<'_, '_>, goal: Goal, all: &[&
                 .value(file)
                 .listed()
                 .iter()
-                .filter_map(|entry| run::imported(entry, file))
+                .filter_map(|entry| plays::imported(entry, file))
                 .filter(|other| other != file),
         );
     }
@@ -310,12 +326,13 @@ fn play(
     results
 }
 
-/// The same, and cp-ansible if they give no node.
+/// The same, and cp-ansible if they give no node. Any of the `callers` may run it.
 fn follow(
     repository: &mut Repository<'_, '_>,
     inventory: &Inventory,
     folder: &str,
     playbooks: &[&str],
+    callers: &[&str],
     budget: &Budget,
     slips: &mut Vec<Slip>,
 ) -> (VariantKind, Vec<Played>) {
@@ -328,12 +345,15 @@ fn follow(
             .first()
             .map_or("", |file| path::parent(repository.reader.sources.name(*file)))
             .to_owned();
+        let given =
+            Vec::from_iter(callers.iter().flat_map(|one| confluent::variables_of_caller(repository, one)));
         repository.used.clear();
         let Some(mut run) = Run::new(repository, inventory, &home, budget) else {
             return (VariantKind::CpAnsible, results);
         };
         let hosts = hosts(&run, folder);
         slips.extend(slips::played::find(&mut run));
+        run.world.hosts.iter_mut().for_each(|host| host.written.extend_from_slice(&given));
         let each = vec![confluent::read(&mut run, &hosts)];
         results.push(Played { each, files: std::mem::take(&mut repository.used), ..Played::default() });
         return (VariantKind::CpAnsible, results);

@@ -1,13 +1,13 @@
-//! What single tasks do: they set variables, write files, and run commands.
+//! What single tasks do: they write files and run commands.
 
+use super::config;
 use super::firewall::changes::{self, Change, Changes};
 use super::firewall::tasks as firewall;
-use super::rehearsal;
 use super::repository::{CLIENT_SIGNS, TOOL_SIGNS, may_configure_server};
-use super::run::{BYTES_OF_VARIABLE, Context, Hosts, Run};
+use super::run::{Context, Hosts, Run, Step};
 use super::setup::{Setup, Shell, ToolTask, Written};
 use super::task::{Chance, Module, Task};
-use super::variables::Layer;
+use super::variables::{BYTES_OF_VARIABLE, Layer};
 use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
@@ -18,17 +18,6 @@ use reading::text::HOLE;
 
 /// About the memory of a task, a command or a file that is kept for a host, without its text.
 const BYTES_OF_ENTRY: usize = 1024;
-
-/// One round of a task on one host.
-#[derive(Clone, Copy)]
-struct Step<'s> {
-    task: &'s Task<'s>,
-    /// The task with all of its keywords.
-    written: &'s Value,
-    host: usize,
-    context: &'s Context,
-    chance: Chance,
-}
 
 impl Run<'_, '_, '_> {
     /// Follows a task that includes no others. `task` has its parts if its module matters.
@@ -54,14 +43,16 @@ impl Run<'_, '_, '_> {
                 let step = Step { task, written, host, context, chance };
                 run.failures.take();
                 match task.module {
-                    Module::SetFact => run.set_facts(step, written, hosts),
-                    Module::IncludeVars => run.include_variables(step),
+                    Module::SetFact => run.set_facts(step, hosts),
+                    Module::IncludeVars => run.include_variables(step, hosts),
+                    Module::Guard => run.guard(step),
+                    Module::Opaque => {
+                        let (owners, _) = run.owners(step, hosts);
+                        owners.iter().for_each(|owner| run.forget(*owner, &HOLE.to_string()));
+                    }
                     Module::Regroup => {}
-                    Module::Meta => {
-                        let ends = task
-                            .option(&[""])
-                            .is_some_and(|what| matches!(what.source(), "end_host" | "end_play"));
-                        run.ended.extend((ends && chance == Chance::Always).then_some(host));
+                    _ if context.is_dry => {}
+                    Module::Command | Module::Firewall | Module::Download if chance == Chance::Unfollowed => {
                     }
                     Module::Command => _ = run.command(step),
                     Module::Firewall => run.firewall(step),
@@ -79,6 +70,9 @@ impl Run<'_, '_, '_> {
                 run.keep_failures(step, written);
             });
         }
+
+        let acting =
+            &Vec::from_iter(acting.iter().copied().filter(|(_, chance)| *chance > Chance::Unfollowed));
         let mut results = HashMap::default();
         if self.world.rehearsal.is_some() {
             results = self.rehearse(written, acting, context);
@@ -112,23 +106,7 @@ impl Run<'_, '_, '_> {
         }
     }
 
-    fn set(&mut self, host: usize, name: &str, value: Value) {
-        let Some(own) = self.world.hosts.get_mut(host) else { return };
-        let bytes = value.bytes();
-        match own.facts.insert(name.to_owned(), value) {
-            Some(old) => self.budget.keep(bytes.saturating_sub(old.bytes())),
-            None => self.budget.keep(BYTES_OF_VARIABLE + name.len() + bytes),
-        };
-        // `localhost` is not among the hosts until it has something to tell.
-        if self.world.hostvars.get(own.name.as_str()).is_none() {
-            self.world.hostvars = self
-                .world
-                .hostvars
-                .combine(&Value::map([(own.name.clone().into(), Value::Host(host))]), false);
-        }
-    }
-
-    fn option(&self, step: Step<'_>, names: &[&str]) -> Option<Traced> {
+    pub(super) fn option(&self, step: Step<'_>, names: &[&str]) -> Option<Traced> {
         self.text(step.host, step.context, step.task.option(names)?)
     }
 
@@ -139,72 +117,13 @@ impl Run<'_, '_, '_> {
         self.setups.get_mut(step.host)
     }
 
-    fn set_facts(&mut self, step: Step<'_>, written: &Value, all: &Hosts) {
-        let facts = self.evaluate(step.host, step.context, |evaluator| evaluator.value(&step.task.options));
-        let delegate = step
-            .context
-            .delegate
-            .as_ref()
-            .filter(|_| written.get("delegate_facts").is_some_and(|on| on.truth() != Some(false)));
-        let owners = match delegate {
-            Some(name) => Vec::from_iter(
-                self.text(step.host, step.context, name).and_then(|name| self.host(name.as_str())),
-            ),
-            None if step.context.runs_once => all.iter().map(|(host, _)| *host).collect(),
-            None => vec![step.host],
-        };
-        for (key, _) in step.task.options.entries() {
-            if !self.spend(owners.len()) {
-                return;
-            }
-            let value =
-                facts.get(key.source()).filter(|value| self.is_set_to(step, key.source(), value)).cloned();
-            let name = key.place().and_then(|place| {
-                self.text(step.host, step.context, &Value::written(Text::decoded(key.source(), place)))
-            });
-            for owner in &owners {
-                name.iter().for_each(|name| {
-                    self.set(*owner, name.as_str(), value.clone().unwrap_or(Value::Unknown))
-                });
-            }
-        }
-    }
-
-    /// Is it known that a fact has this value afterwards?
-    fn is_set_to(&self, step: Step<'_>, name: &str, value: &Value) -> bool {
-        let is_rehearsal = self.world.rehearsal.is_some();
-        if value.is_defined() != Some(true)
-            || (is_rehearsal && step.context.runs_once && !self.play.is_exact_batch)
-        {
-            return false;
-        }
-        if is_rehearsal && step.chance == Chance::Perhaps {
-            let old = self.evaluate(step.host, step.context, |evaluator| evaluator.variable(name));
-            return rehearsal::fills_gap(&old, value);
-        }
-        step.chance == Chance::Always
-    }
-
-    fn include_variables(&mut self, step: Step<'_>) {
-        let mut layers = match (step.task.option(&["", "file"]), self.option(step, &["dir"])) {
-            (Some(file), _) => self.variables_in(step.host, step.context, file, step.chance),
-            (None, Some(folder)) => {
-                let any = Value::string(format!("{}/{HOLE}", folder.as_str()), folder.place());
-                self.variables_in(step.host, step.context, &any, step.chance)
-            }
-            (None, None) => vec![Layer::Unreadable],
-        };
-        if let Some(name) = self.option(step, &["name"]) {
-            let all =
-                if let [Layer::Known(only)] = layers.as_slice() { only.clone() } else { Value::Unknown };
-            layers = vec![Layer::Known(Value::map([(name.into(), all)]))];
-        }
-        self.budget.keep(layers.len() * BYTES_OF_VARIABLE);
-        self.world.hosts.get_mut(step.host).into_iter().for_each(|host| host.included.append(&mut layers));
+    /// Whether an option is on, if that is known.
+    fn switch(&self, step: Step<'_>, name: &str, default: bool) -> Option<bool> {
+        self.option(step, &[name]).map_or(Some(default), |word| word.known().map(config::is_yes))
     }
 
     /// `template` and `copy`.
-    fn write(&mut self, step: Step<'_>) -> Option<()> {
+    fn write(&mut self, mut step: Step<'_>) -> Option<()> {
         let mut path = self.option(step, &["dest"])?.as_str().to_owned();
         // Property files cost the most, and have no cluster id.
         if self.world.rehearsal.is_some() && path.ends_with(".properties") {
@@ -212,6 +131,20 @@ impl Run<'_, '_, '_> {
         }
         let place = step.task.option(&["dest"])?.place()?;
         self.touch(step, &path);
+
+        let is_new = self.setups.get(step.host)?.has(&path).opposite();
+        step.chance = step.chance.min(match self.switch(step, "force", true) {
+            Some(true) => Chance::Always,
+            Some(false) => is_new,
+            None => is_new.max(Chance::Perhaps),
+        });
+        if step.chance == Chance::Never {
+            return None;
+        }
+        if step.chance == Chance::Unfollowed || self.switch(step, "remote_src", false) != Some(false) {
+            self.may_write(step, &path);
+            return None;
+        }
 
         let (template, contents) = match step.task.option(&["content"]) {
             Some(content) => {
@@ -244,11 +177,12 @@ impl Run<'_, '_, '_> {
                     self.may_write(step, &path);
                     return None;
                 }
-                let is_usual = !step
-                    .task
-                    .options
-                    .entries()
-                    .any(|(key, _)| key.source().ends_with("_string") || key.source() == "trim_blocks");
+                let strips = self.switch(step, "lstrip_blocks", false) != Some(false)
+                    && text
+                        .as_str()
+                        .lines()
+                        .any(|line| line.starts_with([' ', '\t']) && line.trim_start().starts_with("{% "));
+                let is_usual = !strips && step.task.module.follows(&step.task.options);
                 let contents = match is_template {
                     true => self.evaluate(step.host, step.context, |evaluator| evaluator.file(text.slice())),
                     false => Some(Filled::verbatim(text.slice())),
@@ -270,6 +204,10 @@ impl Run<'_, '_, '_> {
     fn may_write(&mut self, step: Step<'_>, path: &str) {
         if let Some(setup) = self.setup(step, path.len()) {
             setup.other_paths.push(path.to_owned());
+            // Under a condition, this mostly restores a backup.
+            if step.chance != Chance::Perhaps {
+                setup.forget(path);
+            }
         }
     }
 

@@ -5,17 +5,20 @@ use std::borrow::Cow;
 use super::inventory::Inventory;
 use super::run::{Context, Hosts, Run};
 use super::task::{Chance, Task};
-use super::variables;
+use super::{rehearsal, variables};
 use reading::budget::Budget;
 use reading::jinja::{Traced, Value};
+use reading::source::Span;
+use reading::text::HOLE;
 
 const FOR_HOST: [&str; 3] = ["name", "hostname", "host"];
 const FOR_GROUPS: [&str; 3] = ["groupname", "groups", "group"];
 
 /// What one round of such a task asks for.
 struct Joining {
-    /// `None` if it may not join, or is not in the inventory.
+    /// `None` if it is unknown, or not in the inventory.
     host: Option<usize>,
+    is_certain: bool,
     groups: Vec<Traced>,
     parents: Vec<Traced>,
     variables: Vec<(Value, Value)>,
@@ -36,19 +39,44 @@ impl Run<'_, '_, '_> {
         }
 
         let mut inventory = self.world.inventory.reopened();
-        let mut unknown = Vec::from_iter(self.world.groups.entries().cloned());
-        unknown.retain(|(_, hosts)| matches!(hosts, Value::Unknown));
         for joining in &all {
             if joining.apply(&mut inventory, self.budget).is_none() {
-                let groups = joining.groups.iter().chain(&joining.parents);
-                unknown.extend(groups.map(|name| (name.clone().into(), Value::Unknown)));
+                self.leave_open(joining);
             }
         }
 
         let Some(inventory) = inventory.finish(self.budget) else { return };
-        self.world.groups = variables::groups(&inventory).combine(&Value::map(unknown), false);
+        let open = &self.world.open_groups;
+        self.spend(open.len() * inventory.groups.len());
+        let listed = inventory.groups.iter().map(|group| group.name.as_str());
+        let listed = listed.filter(|name| open.iter().any(|pattern| inventory.may_mean(pattern, name)));
+        let names = listed.chain(open.iter().map(String::as_str).filter(|name| !name.contains(HOLE)));
+        let unknown = Value::map(names.map(|name| (Value::string(name, inventory.place), Value::Unknown)));
+
+        self.world.groups = variables::groups(&inventory).combine(&unknown, false);
         self.world.inventory = Cow::Owned(inventory);
         self.read_written_variables();
+    }
+
+    /// The groups may have gained a host, and so may those above them.
+    fn leave_open(&mut self, joining: &Joining) {
+        let inventory = &self.world.inventory;
+        let mut names = Vec::from_iter(joining.host.is_none().then(|| "all".to_owned()));
+        for name in joining.groups.iter().chain(&joining.parents) {
+            if self.spend(inventory.groups.len()) {
+                names.push(name.as_str().to_owned());
+                names.extend(inventory.groups_above(name.as_str()));
+            }
+        }
+
+        if let Some(host) = joining.host
+            && let Some(variables) = self.world.hosts.get_mut(host)
+        {
+            let own = inventory.group_names(host);
+            names.retain(|name| own.iter().all(|own| own.as_str() != name));
+            variables.may_join.extend(names.iter().cloned());
+        }
+        self.world.open_groups.extend(names);
     }
 
     fn joining(&self, task: &Task<'_>, host: usize, context: &Context, chance: Chance) -> Joining {
@@ -56,11 +84,13 @@ impl Run<'_, '_, '_> {
         self.budget.keep(options.bytes());
         let first = |keys: &[&str]| keys.iter().find_map(|key| options.get(key)).unwrap_or(&Value::Null);
         let inventory = &self.world.inventory;
+        let names = |groups: &Value| names(groups, inventory.place);
         let is_certain = chance == Chance::Always;
 
         if !adds_host(task) {
             return Joining {
-                host: is_certain.then_some(host),
+                host: Some(host),
+                is_certain,
                 groups: names(first(&["key"])),
                 parents: names(first(&["parents"])),
                 variables: Vec::new(),
@@ -69,9 +99,13 @@ impl Run<'_, '_, '_> {
 
         let mut variables = Vec::from_iter(options.entries().cloned());
         variables.retain(|(key, _)| !FOR_HOST.contains(&key.source()) && !FOR_GROUPS.contains(&key.source()));
-        let is_known = is_certain && self.play.is_exact_batch;
+        let is_certain = is_certain && self.play.is_exact_batch;
+        if !is_certain {
+            variables.iter_mut().for_each(|(_, value)| *value = Value::Unknown);
+        }
         Joining {
-            host: if is_known { inventory.host(first(&FOR_HOST).source()) } else { None },
+            host: inventory.host(first(&FOR_HOST).source()),
+            is_certain,
             groups: names(first(&FOR_GROUPS)),
             parents: Vec::new(),
             variables,
@@ -83,6 +117,9 @@ impl Joining {
     fn apply(&self, inventory: &mut Inventory, budget: &Budget) -> Option<()> {
         let host = self.host?;
         inventory.hosts.get_mut(host)?.variables.extend_from_slice(&self.variables);
+        let has_names = self.groups.iter().chain(&self.parents).all(|name| name.known().is_some());
+        (self.is_certain && has_names).then_some(())?;
+
         for name in &self.groups {
             let group = inventory.add_group(name, budget)?;
             inventory.groups.get_mut(group)?.hosts.push(host);
@@ -99,10 +136,13 @@ fn adds_host(task: &Task<'_>) -> bool {
     task.name.source().ends_with("add_host")
 }
 
-/// The known names in a list, or in a string with commas.
-fn names(groups: &Value) -> Vec<Traced> {
+/// The names in a list, or in a string with commas. They may have holes.
+fn names(groups: &Value, place_of_unknown: Span) -> Vec<Traced> {
     let mut found = Vec::new();
-    for (text, place) in groups.listed().iter().filter_map(|one| one.as_str().zip(one.place())) {
+    for one in groups.listed() {
+        let place = one.place().unwrap_or(place_of_unknown);
+        let text = one.text(place);
+        let text = rehearsal::with_plain_holes(text.as_str());
         let names = text.split(',').map(str::trim).filter(|name| !name.is_empty());
         found.extend(names.map(|name| Traced::new(name.replace(' ', "-"), place)));
     }

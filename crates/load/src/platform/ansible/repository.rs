@@ -1,7 +1,9 @@
 //! The files of Ansible: where it finds roles, variables and templates, and which of them lead to Kafka.
 
-use std::cell::{Cell, OnceCell};
+use std::cell::{Cell, OnceCell, RefCell};
+use std::rc::Rc;
 
+use super::config::Config;
 use super::data;
 use super::variables::Layer;
 use crate::shared::prelude::*;
@@ -78,6 +80,14 @@ pub(super) struct Repository<'r, 'a> {
     used_words: OnceCell<HashSet<String>>,
     /// By the path of a file or a role.
     leads_to: HashMap<(Goal, String), bool>,
+    /// By the folder for which they count.
+    configs: RefCell<HashMap<String, Rc<Config>>>,
+    /// By a folder such as `group_vars`: the lines of `.gitignore` that may keep files out of it.
+    ignore_lines: HashMap<String, Vec<String>>,
+    /// The names of the repository's own modules that set variables.
+    pub(super) fact_modules: HashSet<String>,
+    /// The variables that scripts pass to Ansible.
+    pub(super) extra_variables: HashSet<String>,
 }
 
 impl<'r, 'a> Repository<'r, 'a> {
@@ -93,8 +103,10 @@ impl<'r, 'a> Repository<'r, 'a> {
                 known.push(path::parent(part).to_owned());
             }
         }
-        let (values, slips, used_words, leads_to) = Default::default();
+        let (values, slips, used_words, leads_to, configs, ignore_lines, extra_variables) =
+            Default::default();
         Repository {
+            fact_modules: fact_modules(reader, &paths),
             reader,
             used: Vec::new(),
             steps: Cell::new(0),
@@ -104,6 +116,9 @@ impl<'r, 'a> Repository<'r, 'a> {
             slips,
             used_words,
             leads_to,
+            configs,
+            ignore_lines,
+            extra_variables,
         }
     }
 
@@ -154,6 +169,69 @@ impl<'r, 'a> Repository<'r, 'a> {
         files.iter().map(|file| self.layer(file)).collect()
     }
 
+    /// What stands for the files at such a path that are missing because git ignores them.
+    pub(super) fn kept_out_of_git(&mut self, stem: &str, has_none: bool) -> Vec<Layer> {
+        let folder = path::parent(stem);
+        if !self.ignore_lines.contains_key(folder) {
+            self.ignore_lines.insert(folder.to_owned(), self.find_ignore_lines(folder));
+        }
+        let Some(lines) = self.ignore_lines.get(folder).filter(|lines| !lines.is_empty()) else {
+            return Vec::new();
+        };
+
+        let mut names = Vec::new();
+        if has_none {
+            names.extend([".yml", ".yaml"].map(|ending| [stem, ending].concat()));
+        }
+        let is_folder = self.kind(stem) == Kind::Directory;
+        for line in lines.iter().filter(|line| is_folder || (has_none && line.contains("_vars/"))) {
+            names.push(path::child(stem, path::file_name(line)));
+        }
+        names.retain(|name| {
+            has_variables(path::file_name(name)) && self.kind(name) == Kind::Missing && self.is_ignored(name)
+        });
+        names
+            .iter()
+            .map(
+                |name| {
+                    if data::is_vault(&name.replace('*', "")) {
+                        Layer::Vault(None)
+                    } else {
+                        Layer::Unreadable
+                    }
+                },
+            )
+            .collect()
+    }
+
+    fn find_ignore_lines(&self, folder: &str) -> Vec<String> {
+        let mut found = Vec::new();
+        for above in path::upwards(folder) {
+            let text = self.reader.files.read(&path::child(above, ".gitignore")).unwrap_or_default();
+            let counts = |line: &&str| {
+                above == folder || line.contains(path::file_name(folder)) || data::is_vault(line)
+            };
+            found.extend(signs::lines(&text).map(|line| line.text).filter(counts).map(str::to_owned));
+        }
+
+        // A checkout that has some of the ignored files is the one in which Ansible runs.
+        let is_unlisted = || self.kind(folder) == Kind::Directory && self.below(folder).next().is_none();
+        if found.is_empty() || is_unlisted() || self.below(folder).any(|file| self.is_ignored(file)) {
+            return Vec::new();
+        }
+        found
+    }
+
+    pub(super) fn is_ignored(&self, name: &str) -> bool {
+        self.count(STEPS_OF_FILE);
+        self.reader.files.is_ignored(name)
+    }
+
+    /// The files in a folder, and in the folders below it.
+    pub(super) fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
+        path::all_below(&self.paths, folder)
+    }
+
     /// The file at a path that may lack its ending, such as `tasks/main`.
     pub(super) fn with_ending(&self, stem: &str) -> Option<String> {
         ENDINGS
@@ -182,13 +260,16 @@ impl<'r, 'a> Repository<'r, 'a> {
         folders.iter().map(in_folder).find(|found| !found.is_empty()).unwrap_or_default()
     }
 
-    /// The folder of a role for a playbook in `home`. `roles_path` may come from anywhere, so the nearest role with that name counts.
+    /// The folder of a role for a playbook in `home`. `roles_path` may also come from the environment, so
+    /// the nearest role with that name is the last resort.
     pub(super) fn role(&self, name: &str, home: &str) -> Option<String> {
         let own = path::file_name(name.trim_end_matches('/'));
         // `namespace.collection.role`
         let all = self.roles.get(own).or_else(|| self.roles.get(own.splitn(3, '.').nth(2)?))?;
         self.count(all.len());
-        let usual = [path::join(&path::child(home, "roles"), name), path::join(home, name)];
+        let folders =
+            [vec![path::child(home, "roles")], self.config(home).roles_path.clone(), vec![home.to_owned()]];
+        let usual = Vec::from_iter(folders.iter().flatten().map(|folder| path::join(folder, name)));
         let nearest =
             || all.iter().min_by_key(|role| (usize::MAX - path::common(role, home).len(), role.len()));
         usual.iter().find(|role| all.contains(role)).or_else(nearest).cloned()
@@ -219,13 +300,14 @@ impl<'r, 'a> Repository<'r, 'a> {
         found
     }
 
-    /// Does `ansible.cfg` in this folder or above say that dictionaries are merged?
-    pub(super) fn merges_dictionaries(&mut self, home: &str) -> bool {
-        let settings = path::upwards(home)
-            .find_map(|folder| self.reader.files.read(&path::child(folder, "ansible.cfg")).ok());
-        settings.is_some_and(|text| {
-            signs::lines(&text).any(|line| line.pair() == Some(("hash_behaviour", "merge")))
-        })
+    /// The `ansible.cfg` in this folder, or the nearest one above it.
+    pub(super) fn config(&self, home: &str) -> Rc<Config> {
+        let read = |folder: &str| {
+            let text = self.reader.files.read(&path::child(folder, "ansible.cfg")).ok()?;
+            Some(Config::parse(&text, folder))
+        };
+        let nearest = || Rc::new(path::upwards(home).find_map(read).unwrap_or_default());
+        Rc::clone(self.configs.borrow_mut().entry(home.to_owned()).or_insert_with(nearest))
     }
 
     /// May this file of a playbook in `home` set up the `goal`, itself or through the roles and files that it
@@ -297,6 +379,20 @@ pub(super) fn may_configure_server(file: &str, text: &[u8]) -> bool {
         || signs::server_settings(text).is_some()
         || starts_containers()
             && signs::lines(text).any(|line| line.text.contains("image") && signs::says_kafka(line.text))
+}
+
+fn fact_modules(reader: &Reader<'_>, paths: &[String]) -> HashSet<String> {
+    let mut found = HashSet::default();
+    for file in paths {
+        let is_module = matches!(
+            path::file_name(path::parent(file)),
+            "library" | "action_plugins" | "modules" | "action"
+        );
+        if is_module && reader.files.read(file).is_ok_and(|text| has_any(&text, &["ansible_facts"])) {
+            found.extend(path::file_name(file).split('.').next().map(str::to_owned));
+        }
+    }
+    found
 }
 
 fn has_variables(name: &str) -> bool {

@@ -91,7 +91,7 @@ impl Run<'_, '_, '_> {
         let is_known = match round.chance {
             Chance::Always => true,
             Chance::Perhaps => rehearsal.file(round.machine, path).is_none(),
-            Chance::OnSomeHosts | Chance::Never => false,
+            Chance::OnSomeHosts | Chance::Unfollowed | Chance::Never => false,
         };
         if self.budget.keep(path.len() + contents.bytes()) {
             let contents = if is_known { contents } else { Value::Unknown };

@@ -1,27 +1,12 @@
 //! A role as a play or a task uses it: its folder, its variables, and the roles that it depends on.
 
+use super::followed;
 use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
 use super::variables::Layer;
 use crate::shared::prelude::*;
 use crate::shared::signs::says_kafka;
 use reading::budget::Budget;
 use reading::jinja::Value;
-
-/// The keys of an entry in `roles` that are no parameters.
-const KEYWORDS: [&str; 12] = [
-    "role",
-    "name",
-    "vars",
-    "when",
-    "tags",
-    "become",
-    "become_user",
-    "delegate_to",
-    "run_once",
-    "environment",
-    "ignore_errors",
-    "no_log",
-];
 
 /// It takes about as long to find a role as these steps of a template do.
 const STEPS_OF_ROLE: usize = 200;
@@ -33,6 +18,10 @@ pub(super) struct Role {
     /// The entry that names it, with `when` and `vars`.
     pub(super) entry: Value,
     pub(super) dependencies: Vec<Role>,
+    /// `allow_duplicates`
+    pub(super) may_repeat: bool,
+    /// A task names it, with these variables.
+    pub(super) included_with: Option<Value>,
     /// Those of its dependencies, then its own.
     pub(super) defaults: Vec<Layer>,
     pub(super) variables: Vec<Layer>,
@@ -70,6 +59,8 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
             folder,
             entry: entry.clone(),
             dependencies: Vec::new(),
+            may_repeat: false,
+            included_with: None,
             defaults: Vec::new(),
             variables: Vec::new(),
         };
@@ -84,6 +75,7 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
             .repository
             .with_ending(&path::child(folder, "meta/main"))
             .map(|file| self.repository.value(&file));
+        role.may_repeat = meta.as_ref().and_then(|meta| meta.get("allow_duplicates")?.truth()) == Some(true);
         role.dependencies = self.all(meta.as_ref().and_then(|meta| meta.get("dependencies")), depth + 1);
         for other in &role.dependencies {
             role.defaults.extend_from_slice(&other.defaults);
@@ -103,10 +95,31 @@ impl<'l, 'r, 'a> Roles<'l, 'r, 'a> {
 }
 
 impl Role {
+    /// A play runs the roles that are the same in this only once.
+    pub(super) fn identity(&self) -> String {
+        let counts =
+            |key: &str| matches!(key, "when" | "tags" | "vars") || !followed::is_keyword_of_task(key);
+        let entries = self.entry.entries().filter(|(key, _)| counts(key.source()));
+        let mut parts =
+            Vec::from_iter(entries.map(|(key, value)| format!("{}={}", key.source(), spelling(value))));
+        parts.sort();
+        format!("{:?} {:?} {parts:?}", self.folder, self.included_with.as_ref().map(spelling))
+    }
+
     /// The keys of its entry that are variables.
     pub(super) fn parameters(&self) -> Layer {
         Layer::Known(Value::map(
-            self.entry.entries().filter(|(key, _)| !KEYWORDS.contains(&key.source())).cloned(),
+            self.entry.entries().filter(|(key, _)| !followed::is_keyword_of_task(key.source())).cloned(),
         ))
+    }
+}
+
+/// A value as it is written. A list of one item is the same as that item.
+fn spelling(value: &Value) -> String {
+    match (value, value.place()) {
+        (Value::Template(_), _) => value.source().to_owned(),
+        (_, Some(place)) => value.text(place).as_str().to_owned(),
+        (Value::List(_), _) => Vec::from_iter(value.listed().iter().map(spelling)).join(","),
+        _ => Vec::from_iter(value.entries().flat_map(|(key, value)| [key, value].map(spelling))).join(":"),
     }
 }

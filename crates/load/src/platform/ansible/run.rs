@@ -2,41 +2,43 @@
 
 use std::borrow::Cow;
 use std::cell::RefCell;
+use std::collections::BTreeSet;
+use std::rc::Rc;
 
-use super::inventory::{ALL, Inventory};
+use super::config::Config;
+use super::inventory::Inventory;
+use super::progress::Progress;
 use super::repository::{MAX_DEPTH, Repository, TOO_DEEP};
 use super::roles::{Role, Roles};
 use super::setup::Setup;
 use super::task::{self, Chance, Module, Task};
 use super::variables::{self, HostVariables, Layer, PlayVariables, TaskVariables, Variables, World};
-use super::{batches, data, patterns, rehearsal};
+use super::{followed, rehearsal};
 use crate::shared::prelude::*;
 use reading::budget::Budget;
 use reading::jinja::{Evaluator, Failures, Traced, Value};
+use reading::text::HOLE;
 
 /// It takes about as long to go to a task or a play as these steps of a template do.
 const STEPS_OF_TASK: usize = 50;
 
 /// The same for one round of a task on one host, and for going into a role or a file of tasks.
-const STEPS_OF_ROUND: usize = 10;
+pub(super) const STEPS_OF_ROUND: usize = 10;
 const STEPS_OF_INCLUDE: usize = 1000;
 
 /// The same for making the variables of one item of a loop.
 const STEPS_OF_ITEM: usize = 30;
 
 /// The same for giving a host one of its groups or variables.
-const STEPS_OF_MEMBER: usize = 10;
-
-/// About the memory of a variable without its value.
-pub(super) const BYTES_OF_VARIABLE: usize = 128;
+pub(super) const STEPS_OF_MEMBER: usize = 10;
 
 pub(super) struct Run<'u, 'r, 'a> {
     pub(super) repository: &'u mut Repository<'r, 'a>,
     pub(super) world: World<'u>,
     /// By host.
     pub(super) setups: Vec<Setup>,
-    /// The hosts that have left the current play.
-    pub(super) ended: HashSet<usize>,
+    pub(super) config: Rc<Config>,
+    pub(super) progress: Progress,
     pub(super) play: PlayVariables,
     pub(super) budget: &'u Budget,
     /// The folder of the playbook with the current play.
@@ -48,37 +50,95 @@ pub(super) struct Run<'u, 'r, 'a> {
 /// The hosts that come to a task.
 pub(super) type Hosts = [(usize, Chance)];
 
+/// One round of a task on one host.
+#[derive(Clone, Copy)]
+pub(super) struct Step<'s> {
+    pub(super) task: &'s Task<'s>,
+    /// The task with all of its keywords.
+    pub(super) written: &'s Value,
+    pub(super) host: usize,
+    pub(super) context: &'s Context,
+    pub(super) chance: Chance,
+}
+
 /// What a task takes over from the roles, includes and blocks around it.
 #[derive(Default, Clone)]
 pub(super) struct Context {
     pub(super) variables: TaskVariables,
-    conditions: Vec<Value>,
+    pub(super) conditions: Vec<Value>,
     /// The roles and the task files, the innermost last. Relative paths start there.
     pub(super) roles: Vec<String>,
-    files: Vec<String>,
+    pub(super) files: Vec<String>,
     pub(super) runs_once: bool,
     pub(super) delegate: Option<Value>,
+    pub(super) delegates_facts: bool,
+    /// `check_mode`
+    pub(super) is_dry: bool,
+    pub(super) is_handler: bool,
+    pub(super) notifies: Vec<Value>,
+    /// That of the innermost role in [`Progress`].
+    pub(super) role_number: Option<usize>,
+    tags: Vec<Value>,
+    /// A keyword around it is not followed.
+    is_in_doubt: bool,
     depth: usize,
 }
 
 impl Context {
     /// What it takes to copy it.
     fn size(&self) -> usize {
-        self.variables.layers() + self.conditions.len() + self.roles.len() + self.files.len()
+        let keywords = self.conditions.len() + self.tags.len() + self.notifies.len();
+        self.variables.layers() + keywords + self.roles.len() + self.files.len()
     }
 
-    /// With the keywords of a task, a block or a role.
-    fn within(&self, entry: &Value) -> Context {
+    /// With the keywords of a task, a block, a role or a play.
+    pub(super) fn within(&self, entry: &Value) -> Context {
         let mut inner = Context { depth: self.depth + 1, ..self.clone() };
-        inner.variables.own.extend(entry.get("vars").map(layer));
-        inner.conditions.extend(entry.get("when").into_iter().flat_map(Value::listed).cloned());
-        inner.runs_once |= entry.get("run_once").is_some_and(|once| once.truth() != Some(false));
-        inner.delegate = entry.get("delegate_to").cloned().or(inner.delegate);
+        for (key, value) in entry.entries() {
+            let is_on = matches!(value, Value::Bool(true, _));
+            match key.source() {
+                "vars" => inner.variables.own.push(layer(value)),
+                "when" => inner.conditions.extend_from_slice(value.listed()),
+                "tags" => inner.tags.extend_from_slice(value.listed()),
+                "notify" => inner.notifies = value.listed().to_vec(),
+                "run_once" => inner.runs_once = value.truth() != Some(false),
+                "delegate_to" => inner.delegate = Some(value.clone()),
+                "delegate_facts" => inner.delegates_facts = value.truth() != Some(false),
+                "check_mode" => inner.is_dry = is_on,
+                _ => {}
+            }
+            inner.is_in_doubt |= followed::keyword(key.source(), value, None) == Some(false);
+        }
         inner
+    }
+
+    /// With the keywords and variables of the role in `folder`.
+    pub(super) fn in_role(&self, role: &Role, folder: &str) -> Context {
+        let mut inner = self.within(&role.entry);
+        let variables = &mut inner.variables;
+        variables.own.clone_from(&self.variables.own);
+        variables.defaults.extend_from_slice(&role.defaults);
+        variables.of_role.extend(role.variables.iter().cloned().chain(role.entry.get("vars").map(layer)));
+        variables.parameters.push(role.parameters());
+        inner.roles.push(folder.to_owned());
+        inner
+    }
+
+    /// Whether a task runs, as far as its tags and its keywords that are not followed decide.
+    fn chance(&self, config: &Config) -> Chance {
+        let tags = self.tags.iter().flat_map(Value::listed).flat_map(|tags| tags.source().split(','));
+        let tags = Vec::from_iter(tags.map(str::trim));
+        if tags.iter().any(|tag| tag.contains("{{")) {
+            return Chance::Perhaps;
+        }
+        if !self.is_handler && !config.runs(&tags) {
+            return Chance::Never;
+        }
+        if self.is_in_doubt { Chance::Perhaps } else { Chance::Always }
     }
 }
 
-fn layer(variables: &Value) -> Layer {
+pub(super) fn layer(variables: &Value) -> Layer {
     if matches!(variables, Value::Map(_) | Value::Null) {
         Layer::Known(variables.clone())
     } else {
@@ -103,21 +163,33 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let local = inventory.groups.first().map(|all| Traced::new("localhost", all.name.place()));
         let names = inventory.hosts.iter().map(|host| host.name.clone()).chain(local);
         let hosts = Vec::from_iter(names.map(|name| {
-            let (written, of_play, included, facts) = Default::default();
-            HostVariables { name, written, of_play, included, facts }
+            let (written, of_play, included, facts, assigned, may_join) = Default::default();
+            HostVariables { name, written, of_play, included, facts, assigned, may_join }
         }));
+        let config = repository.config(home);
         let world = World {
             inventory: Cow::Borrowed(inventory),
             groups: variables::groups(inventory),
             hostvars: Value::map((0..inventory.hosts.len()).map(|host| (name(&host), Value::Host(host)))),
-            merges: repository.merges_dictionaries(home),
+            open_groups: BTreeSet::new(),
+            from_outside: repository.extra_variables.clone(),
+            merges: config.merges,
             rehearsal: None,
             hosts,
         };
         let setups = world.hosts.iter().map(|_| Setup::default()).collect();
-        let (ended, play, home) = (HashSet::default(), PlayVariables::default(), home.to_owned());
-        let mut run =
-            Run { repository, world, setups, ended, play, budget, home, failures: RefCell::default() };
+        let (progress, play, home) = (Progress::default(), PlayVariables::default(), home.to_owned());
+        let mut run = Run {
+            repository,
+            world,
+            setups,
+            config,
+            progress,
+            play,
+            budget,
+            home,
+            failures: RefCell::default(),
+        };
         run.read_written_variables();
         Some(run)
     }
@@ -128,55 +200,11 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
     }
 
     /// The same for going to a play or a task.
-    fn enter(&self, hosts: usize, context: &Context) -> bool {
+    pub(super) fn enter(&self, hosts: usize, context: &Context) -> bool {
         if context.depth > MAX_DEPTH {
             self.budget.stop(TOO_DEEP);
         }
         self.spend(STEPS_OF_TASK + hosts + context.size())
-    }
-
-    /// Gives each host the variables of the inventory, and of `group_vars` and `host_vars` beside it and beside the playbook.
-    pub(super) fn read_written_variables(&mut self) {
-        let inventory = &self.world.inventory;
-        let own = inventory
-            .files
-            .first()
-            .map_or("", |file| path::parent(self.repository.reader.sources.name(*file)));
-        let mut folders = vec![own.to_owned(), self.home.clone()];
-        folders.dedup();
-        let mut sources = |kind: &str, name: &Traced, variables: &[(Value, Value)]| {
-            let beside = folders.iter().map(|folder| {
-                self.repository.layers(&path::child(&path::child(folder, kind), name.as_str()))
-            });
-            Vec::from_iter(
-                [vec![Layer::Known(Value::map(variables.iter().cloned()))]].into_iter().chain(beside),
-            )
-        };
-        let of_groups = Vec::from_iter(
-            inventory.groups.iter().map(|group| sources("group_vars", &group.name, &group.variables)),
-        );
-        for (number, host) in self.world.hosts.iter_mut().enumerate() {
-            let (groups, variables) =
-                inventory.hosts.get(number).map_or((&[][..], &[][..]), |own| (&own.groups, &own.variables));
-            let from = |source: usize, groups: &[usize]| {
-                Vec::from_iter(
-                    groups.iter().filter_map(|group| of_groups.get(*group)?.get(source)).flatten().cloned(),
-                )
-            };
-            let of_all_and_groups = [
-                from(0, &[ALL]),
-                from(0, groups),
-                from(1, &[ALL]),
-                from(2, &[ALL]),
-                from(1, groups),
-                from(2, groups),
-            ];
-            host.written =
-                [of_all_and_groups.concat(), sources("host_vars", &host.name, variables).concat()].concat();
-            if !self.budget.spend(STEPS_OF_MEMBER + host.written.len() + variables.len()) {
-                return;
-            }
-        }
     }
 
     /// Gives `work` an evaluator for a task on a host.
@@ -238,6 +266,11 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
 
     /// The files that a task may mean. `kind` is the folder of a role that has such files.
     pub(super) fn find(&self, context: &Context, kind: &str, written: &str) -> Vec<String> {
+        self.repository.find(&self.folders(context, kind), &rehearsal::with_plain_holes(written))
+    }
+
+    /// Where Ansible looks for them.
+    pub(super) fn folders(&self, context: &Context, kind: &str) -> Vec<String> {
         let of_files = || context.files.iter().rev().map(|file| path::parent(file));
         let folders = context
             .roles
@@ -249,152 +282,35 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         let mut folders =
             Vec::from_iter(folders.flat_map(|folder| [path::child(folder, kind), folder.to_owned()]));
         folders.splice(0..0, of_files().filter(|_| kind == "tasks").map(str::to_owned));
-        self.repository.find(&folders, &rehearsal::with_plain_holes(written))
-    }
-
-    pub(super) fn playbook(&mut self, file: &str, context: &Context) {
-        let plays = self.repository.value(file);
-        for play in plays.listed() {
-            match imported(play, file) {
-                _ if !self.enter(self.world.hosts.len(), context) => return,
-                Some(other) => self.playbook(&other, &context.within(play)),
-                None => {
-                    if self.home != path::parent(file) {
-                        path::parent(file).clone_into(&mut self.home);
-                        self.read_written_variables();
-                    }
-                    self.play(play, context);
-                }
-            }
-        }
-    }
-
-    fn play(&mut self, play: &Value, context: &Context) {
-        let prompts = play
-            .get("vars_prompt")
-            .into_iter()
-            .flat_map(Value::listed)
-            .filter_map(|prompt| prompt.get("name"));
-        let own = play
-            .get("vars")
-            .map(layer)
-            .into_iter()
-            .chain([Layer::Known(Value::map(prompts.map(|name| (name.clone(), self.answer(name)))))]);
-        self.play = PlayVariables { own: own.collect(), ..PlayVariables::default() };
-        self.world.hosts.iter_mut().for_each(|host| host.of_play.clear());
-        self.ended.clear();
-        let Some(numbers) = self.hosts_of(play).filter(|hosts| !hosts.is_empty() && !is_skipped(play)) else {
-            return;
-        };
-        let is_ordered = play.get("order").is_none_or(|order| order.source() == "inventory");
-        let all = if is_ordered { self.names(&numbers) } else { Value::Unknown };
-        self.play.special.extend([("ansible_play_hosts_all", all.clone()), ("ansible_play_hosts", all)]);
-
-        let roles = Roles::new(self.repository, &self.home, self.budget).all(play.get("roles"), 0);
-        roles.iter().for_each(|role| self.share(role));
-        for file in play.get("vars_files").into_iter().flat_map(Value::listed) {
-            for host in &numbers {
-                if !self.spend(STEPS_OF_ROUND) {
-                    return;
-                }
-                let layers = self.variables_in(*host, context, file, Chance::Always);
-                self.world
-                    .hosts
-                    .get_mut(*host)
-                    .into_iter()
-                    .for_each(|host| host.of_play.extend_from_slice(&layers));
-            }
-        }
-
-        let serial = match (play.get("serial"), numbers.first()) {
-            (None, _) => Value::Null,
-            (Some(serial), Some(first)) if is_ordered => {
-                self.evaluate(*first, context, |evaluator| evaluator.value(serial))
-            }
-            _ => Value::Unknown,
-        };
-        for batch in batches::of(&numbers, &serial) {
-            let names = if is_ordered && batch.is_exact { self.names(batch.hosts) } else { Value::Unknown };
-            self.play.special.extend([("ansible_play_batch", names.clone()), ("play_hosts", names)]);
-            self.play.is_exact_batch = batch.is_exact;
-
-            let hosts = Vec::from_iter(batch.hosts.iter().map(|host| (*host, Chance::Always)));
-            self.tasks(play.get("pre_tasks"), &hosts, context);
-            roles.iter().for_each(|role| self.role(role, "main", &hosts, context));
-            ["tasks", "post_tasks"].into_iter().for_each(|part| self.tasks(play.get(part), &hosts, context));
-        }
-    }
-
-    fn names(&self, hosts: &[usize]) -> Value {
-        Value::list(hosts.iter().filter_map(|host| Some(self.world.hosts.get(*host)?.name.clone().into())))
-    }
-
-    /// What the user types at a prompt, which is the same for all hosts.
-    fn answer(&self, name: &Value) -> Value {
-        let (Some(_), Some(place)) = (&self.world.rehearsal, name.place()) else { return Value::Unknown };
-        Traced::hole(place).into()
-    }
-
-    fn hosts_of(&self, play: &Value) -> Option<Vec<usize>> {
-        let pattern = Evaluator::new(&self.play, self.budget).value(play.get("hosts")?);
-        let pattern = pattern.listed().iter().map(Value::as_str).collect::<Option<Vec<_>>>()?;
-        let pattern = pattern.join(if pattern.iter().any(|part| part.contains(',')) { "," } else { ":" });
-        self.host(&pattern)
-            .map(|only| vec![only])
-            .or_else(|| patterns::hosts(&self.world.inventory, &pattern, self.budget))
-    }
-
-    /// The variables in a file that a play or a task names. If it is unknown which file that is, so are the variables of all that fit.
-    pub(super) fn variables_in(
-        &mut self,
-        host: usize,
-        context: &Context,
-        written: &Value,
-        chance: Chance,
-    ) -> Vec<Layer> {
-        let Some(name) = self.text(host, context, written) else { return vec![Layer::Unreadable] };
-        let mut files = self.find(context, "vars", name.as_str());
-        let is_certain = chance == Chance::Always
-            && (name.known().is_some()
-                || !path::file_name(name.as_str()).contains(reading::text::HOLE) && files.len() == 1);
-        files.retain(|file| is_certain || !file.contains("/vars/main."));
-        let layers = files.iter().map(|file| match self.repository.layer(file) {
-            Layer::Known(all)
-                if !is_certain && self.budget.keep(all.entries().count() * BYTES_OF_VARIABLE) =>
-            {
-                Layer::Known(Value::map(all.entries().map(|(name, _)| (name.clone(), Value::Unknown))))
-            }
-            layer => layer,
-        });
-        let missing = if data::is_vault(name.as_str()) { Layer::Vault(None) } else { Layer::Unseen };
-        layers.chain(files.is_empty().then_some(missing)).collect()
+        folders
     }
 
     /// All tasks of the play see the variables of this role.
-    fn share(&mut self, role: &Role) {
+    pub(super) fn share(&mut self, role: &Role) {
         self.play.defaults.extend_from_slice(&role.defaults);
         self.play.of_roles.extend_from_slice(&role.variables);
     }
 
-    fn role(&mut self, role: &Role, first: &str, hosts: &Hosts, context: &Context) {
-        if role.folder.is_none() {
-            self.miss_role(&role.entry, hosts);
-        }
-        let Some(folder) = role.folder.as_ref().filter(|_| !is_skipped(&role.entry)) else { return };
+    pub(super) fn role(&mut self, role: &Role, first: &str, hosts: &Hosts, context: &Context) {
+        let Some(folder) = &role.folder else { return self.miss_role(&role.entry, hosts) };
         if !self.spend(STEPS_OF_INCLUDE + context.size() + role.entry.size()) {
             return;
         }
-        let mut inner = context.within(&role.entry);
-        let variables = &mut inner.variables;
-        variables.own.clone_from(&context.variables.own);
-        variables.defaults.extend_from_slice(&role.defaults);
-        variables.of_role.extend(role.variables.iter().cloned().chain(role.entry.get("vars").map(layer)));
-        variables.parameters.push(role.parameters());
-        inner.roles.push(folder.clone());
+        let mut inner = context.in_role(role, folder);
         role.dependencies.iter().for_each(|other| self.role(other, "main", hosts, &inner));
-        if let Some(file) = self.repository.with_ending(&path::join(&path::child(folder, "tasks"), first)) {
-            self.file(&file, hosts, inner);
+
+        let hosts = self.yet_to_run(role, hosts, &mut inner);
+        let left_outer = std::mem::take(&mut self.progress.left_role);
+        let tasks = path::child(folder, "tasks");
+        if first.contains(HOLE) {
+            for file in self.repository.find(&[tasks], &format!("{first}{HOLE}")) {
+                self.file(&file, &at_most(Chance::Unfollowed, &hosts), inner.clone());
+            }
+        } else if let Some(file) = self.repository.with_ending(&path::join(&tasks, first)) {
+            self.file(&file, &hosts, inner);
         }
+        let left = std::mem::replace(&mut self.progress.left_role, left_outer);
+        self.close(left);
     }
 
     fn file(&mut self, file: &str, hosts: &Hosts, mut context: Context) {
@@ -407,35 +323,56 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         // A file that includes itself is a loop. One more round makes unknown all that it sets.
         match times {
             0 => self.tasks(Some(&tasks), hosts, &context),
-            1 => self.tasks(Some(&tasks), &perhaps(hosts), &context),
+            1 => self.tasks(Some(&tasks), &at_most(Chance::Perhaps, hosts), &context),
             _ => {}
         }
     }
 
-    fn tasks(&mut self, tasks: Option<&Value>, hosts: &Hosts, context: &Context) {
+    pub(super) fn tasks(&mut self, tasks: Option<&Value>, hosts: &Hosts, context: &Context) {
         for task in tasks.into_iter().flat_map(Value::listed) {
             if !self.enter(hosts.len() + task.size() / 4, context) {
                 return;
             }
-            if is_skipped(task) {
-                continue;
+            let present =
+                hosts.iter().map(|(host, chance)| (*host, self.progress.presence(*host).min(*chance)));
+            let present = Vec::from_iter(present.filter(|(_, chance)| *chance > Chance::Never));
+            if present.is_empty() {
+                return;
             }
-            let inner = context.within(task);
-            if task.get("block").is_some() {
-                self.tasks(task.get("block"), hosts, &inner);
-                self.tasks(task.get("rescue"), &perhaps(hosts), &inner);
-                self.tasks(task.get("always"), hosts, &inner);
-                continue;
+            self.task(task, &present, context);
+        }
+    }
+
+    fn task(&mut self, written: &Value, hosts: &Hosts, outer: &Context) {
+        let mut context = outer.within(written);
+        if written.get("block").is_some() {
+            return self.block(written, hosts, &context);
+        }
+
+        let own_modules = &self.repository.fact_modules;
+        let own =
+            |key: &str, _: &Value| own_modules.contains(key.rsplit('.').next()?).then_some(Module::Opaque);
+        let task = Task::of(written).or_else(|| Task::with(written, own));
+        context.is_in_doubt |= task.as_ref().is_some_and(|task| !task.is_followed(written));
+        if let Some(import @ Task { module: Module::ImportTasks | Module::ImportRole, .. }) = &task {
+            return self.include(written, import, hosts, context);
+        }
+
+        let chance = context.chance(&self.config);
+        if chance == Chance::Never {
+            return;
+        }
+        let hosts = &at_most(chance, hosts);
+        if let Some(meta @ Task { module: Module::Meta, .. }) = &task {
+            return self.meta(written, meta, hosts, &context);
+        }
+
+        self.note_task(hosts, &context);
+        match &task {
+            Some(include @ Task { module: Module::IncludeTasks | Module::IncludeRole, .. }) => {
+                self.include_each(written, include, hosts, outer);
             }
-            match Task::of(task) {
-                Some(import) if matches!(import.module, Module::ImportTasks | Module::ImportRole) => {
-                    self.include(&import, hosts, inner);
-                }
-                Some(include) if matches!(include.module, Module::IncludeTasks | Module::IncludeRole) => {
-                    self.include_each(task, &include, hosts, &inner);
-                }
-                parts => self.step(task, parts.as_ref(), hosts, &inner),
-            }
+            _ => self.step(written, task.as_ref(), hosts, &context),
         }
     }
 
@@ -462,7 +399,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             }
             let chance = chance
                 .min(run.evaluate(host, context, |evaluator| task::chance(&context.conditions, evaluator)));
-            if chance > Chance::Never && !run.ended.contains(&host) {
+            if chance > Chance::Never {
                 work(run, context, chance);
             }
         };
@@ -481,8 +418,12 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
         }
     }
 
-    /// `include_tasks` and `include_role`: their conditions count once, and their variables are parameters.
-    fn include_each(&mut self, task: &Value, include: &Task<'_>, hosts: &Hosts, context: &Context) {
+    /// `include_tasks` and `include_role`: their keywords only count for themselves, and their variables are
+    /// parameters.
+    fn include_each(&mut self, task: &Value, include: &Task<'_>, hosts: &Hosts, outer: &Context) {
+        let context = &outer.within(task);
+        let hosts =
+            if context.runs_once && !outer.runs_once { hosts.get(..1).unwrap_or_default() } else { hosts };
         if !self.may_begin(task, hosts, context) {
             return;
         }
@@ -502,18 +443,30 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 let number = *numbers.entry((count, item)).or_insert(groups.len());
                 if number == groups.len() {
                     run.spend(STEPS_OF_TASK + context.size());
-                    groups.push((Context { conditions: Vec::new(), ..context.clone() }, Vec::new()));
+                    groups.push((
+                        Context { variables: context.variables.clone(), ..outer.clone() },
+                        Vec::new(),
+                    ));
                 }
                 groups.get_mut(number).into_iter().for_each(|(_, hosts)| hosts.push((*host, chance)));
             });
         }
         for (mut context, hosts) in groups {
             context.variables.parameters.extend(task.get("vars").map(layer));
-            self.include(include, &hosts, context);
+            // Old releases take `include: tasks.yml id=1`.
+            if !include.module.follows(&include.options) {
+                context.variables.parameters.push(layer(&include.options).doubted());
+            }
+            self.include(
+                task,
+                include,
+                &hosts,
+                context.within(include.option(&["apply"]).unwrap_or(&Value::Null)),
+            );
         }
     }
 
-    fn include(&mut self, include: &Task<'_>, hosts: &Hosts, context: Context) {
+    fn include(&mut self, written: &Value, include: &Task<'_>, hosts: &Hosts, context: Context) {
         let is_role = matches!(include.module, Module::ImportRole | Module::IncludeRole);
         let mut targets: Vec<([String; 2], Vec<_>)> = Vec::new();
         for (host, chance) in hosts {
@@ -524,7 +477,7 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
                 Some(self.text(*host, &context, include.option(names)?)?.as_str().to_owned())
             };
             let target = [
-                text(&["", "file", "name"]).unwrap_or_default(),
+                text(&["", "file", "name", "role"]).unwrap_or_default(),
                 text(&["tasks_from"]).unwrap_or_else(|| "main".to_owned()),
             ];
             match targets.iter_mut().find(|(known, _)| *known == target) {
@@ -533,43 +486,58 @@ impl<'u, 'r, 'a> Run<'u, 'r, 'a> {
             }
         }
         for ([name, first], mut hosts) in targets {
-            if let Some(place) = include.name.place().filter(|_| is_role) {
-                let files = include.options.entries().filter(|(key, _)| key.source().ends_with("s_from"));
-                let role = Roles::new(self.repository, &self.home, self.budget).one(
-                    &Value::string(name, place),
-                    &Value::map(files.cloned()),
-                    0,
-                );
-                if include.module == Module::ImportRole
-                    || include.option(&["public"]).and_then(Value::truth) == Some(true)
-                {
+            if is_role {
+                let Some(role) = self.included_role(written, include, &name) else { continue };
+                // The play has shared those that it imports itself.
+                let is_shared = include.module == Module::ImportRole
+                    && context.files.is_empty()
+                    && include.option(&["name"]).and_then(Value::as_str).is_some();
+                if self.is_public(include) && !is_shared {
                     self.share(&role);
                 }
+                self.progress.add_handlers(&role);
                 self.role(&role, &first, &hosts, &context);
                 continue;
             }
+
             let mut files = self.find(&context, "tasks", &name);
-            if path::file_name(&name).contains(reading::text::HOLE) {
-                hosts = perhaps(&hosts);
+            if path::file_name(&name).contains(HOLE) {
+                hosts = at_most(Chance::Perhaps, &hosts);
                 files.retain(|file| !path::file_name(file).starts_with("main."));
+            } else if files.len() > 1 {
+                hosts = at_most(Chance::Perhaps, &hosts);
+            } else if files.is_empty() {
+                let missing = [self.missing(&context, "tasks", &name)];
+                hosts.iter().for_each(|(host, _)| self.add_layers(*host, &missing));
             }
             files.iter().for_each(|file| self.file(file, &hosts, context.clone()));
         }
     }
+
+    pub(super) fn included_role(&mut self, written: &Value, include: &Task<'_>, name: &str) -> Option<Role> {
+        let files = Value::map(
+            include.options.entries().filter(|(key, _)| key.source().ends_with("s_from")).cloned(),
+        );
+        let name = Value::string(name, include.name.place()?);
+        let role = Roles::new(self.repository, &self.home, self.budget).one(&name, &files, 0);
+        if role.folder.is_none() {
+            self.share(&role);
+        }
+        Some(Role {
+            may_repeat: include.option(&["allow_duplicates"]).and_then(Value::truth) != Some(false),
+            included_with: Some(written.get("vars").cloned().unwrap_or(Value::Null)),
+            ..role
+        })
+    }
+
+    /// Does the play see the variables of the role that this task names?
+    pub(super) fn is_public(&self, include: &Task<'_>) -> bool {
+        let default = include.module == Module::ImportRole && !self.config.has_private_roles;
+        include.option(&["public"]).and_then(Value::truth).unwrap_or(default)
+    }
 }
 
 /// The same hosts for tasks that may not run.
-fn perhaps(hosts: &Hosts) -> Vec<(usize, Chance)> {
-    hosts.iter().map(|(host, chance)| (*host, Chance::Perhaps.min(*chance))).collect()
-}
-
-/// The playbook that an entry of the one in `file` imports.
-pub(super) fn imported(entry: &Value, file: &str) -> Option<String> {
-    let (_, name) = entry.entries().find(|(key, _)| key.source().ends_with("import_playbook"))?;
-    Some(path::join(path::parent(file), name.source()))
-}
-
-/// It only runs if somebody asks for its tag.
-fn is_skipped(entry: &Value) -> bool {
-    entry.get("tags").is_some_and(|tags| tags.listed().iter().any(|tag| tag.source() == "never"))
+pub(super) fn at_most(limit: Chance, hosts: &Hosts) -> Vec<(usize, Chance)> {
+    hosts.iter().map(|(host, chance)| (*host, limit.min(*chance))).collect()
 }

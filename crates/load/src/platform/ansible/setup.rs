@@ -93,6 +93,22 @@ impl Setup {
         edits
     }
 
+    /// The file at `path` has other contents from now on.
+    pub(super) fn forget(&mut self, path: &str) {
+        if !path.contains(reading::text::HOLE) {
+            self.files.iter_mut().filter(|file| file.path == path).for_each(|file| file.contents = None);
+        }
+    }
+
+    /// Whether a task has put a file at `path`.
+    pub(super) fn has(&self, path: &str) -> Chance {
+        match self.files.iter().find(|file| file.path == path) {
+            Some(file) => file.chance,
+            None if self.other_paths.iter().any(|other| other == path) => Chance::OnSomeHosts,
+            None => Chance::Never,
+        }
+    }
+
     pub(super) fn write(&mut self, mut new: Written) {
         // Two paths with holes may differ.
         let is_same = |old: &Written| {

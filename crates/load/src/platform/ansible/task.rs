@@ -1,37 +1,16 @@
 //! The parts of one task: its module, its options, its conditions and its loop.
 
-use super::words;
+pub(super) use super::followed::Module;
+use super::{followed, words};
 use crate::shared::prelude::*;
 use reading::jinja::{Evaluator, Value};
-
-/// The modules that matter for Kafka, or for the variables of later tasks.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Module {
-    ImportTasks,
-    IncludeTasks,
-    ImportRole,
-    IncludeRole,
-    IncludeVars,
-    SetFact,
-    /// `add_host` and `group_by`.
-    Regroup,
-    Meta,
-    Template,
-    Copy,
-    Command,
-    Download,
-    Container,
-    Edit,
-    /// `file`, if it makes a link.
-    Link,
-    /// The module of a firewall, or that for its service.
-    Firewall,
-}
 
 /// Whether something happens on a host.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Chance {
     Never,
+    /// It is in a handler, or in a play for unknown hosts. It adds nothing, and what it changes is unknown.
+    Unfollowed,
     /// It depends on the name or the address that the machine has.
     OnSomeHosts,
     /// It depends on something else that is unknown, such as the state of the machine.
@@ -39,7 +18,19 @@ pub(super) enum Chance {
     Always,
 }
 
-/// A task with one of these modules.
+impl Chance {
+    /// That it does not happen.
+    pub(super) fn opposite(self) -> Chance {
+        match self {
+            Chance::Never => Chance::Always,
+            Chance::Always => Chance::Never,
+            Chance::OnSomeHosts => Chance::OnSomeHosts,
+            Chance::Unfollowed | Chance::Perhaps => Chance::Perhaps,
+        }
+    }
+}
+
+/// A task with a module that is followed.
 pub(super) struct Task<'t> {
     pub(super) module: Module,
     /// The key that names the module.
@@ -50,11 +41,11 @@ pub(super) struct Task<'t> {
 
 impl<'t> Task<'t> {
     pub(super) fn of(task: &'t Value) -> Option<Task<'t>> {
-        Task::with(task, module)
+        Task::with(task, followed::module)
     }
 
     /// The same for the modules that `module` recognises.
-    pub(super) fn with(task: &'t Value, module: fn(&str, &Value) -> Option<Module>) -> Option<Task<'t>> {
+    pub(super) fn with(task: &'t Value, module: impl Fn(&str, &Value) -> Option<Module>) -> Option<Task<'t>> {
         let (module, name, written) = task
             .entries()
             .find_map(|(name, written)| Some((module(name.as_str()?, written)?, name, written)))?;
@@ -80,38 +71,18 @@ impl<'t> Task<'t> {
         })
     }
 
+    /// Are all keywords of the task as it is `written`, and all of its options, followed?
+    pub(super) fn is_followed(&self, written: &Value) -> bool {
+        let mut keywords = written.entries().filter(|(key, _)| key.source() != self.name.source());
+        self.module.follows(&self.options)
+            && keywords
+                .all(|(key, value)| followed::keyword(key.source(), value, Some(self.module)) == Some(true))
+    }
+
     /// The first of these options that it has, as it is written.
     pub(super) fn option(&self, names: &[&str]) -> Option<&Value> {
         names.iter().find_map(|name| self.options.get(name).filter(|value| !matches!(value, Value::Null)))
     }
-}
-
-fn module(key: &str, options: &Value) -> Option<Module> {
-    let says = |option: &str, word: &str| options.get(option).unwrap_or(options).source().contains(word);
-    Some(match key.rsplit('.').next()? {
-        "import_tasks" => Module::ImportTasks,
-        "include_tasks" | "include" => Module::IncludeTasks,
-        "import_role" => Module::ImportRole,
-        "include_role" => Module::IncludeRole,
-        "include_vars" => Module::IncludeVars,
-        "set_fact" => Module::SetFact,
-        "add_host" | "group_by" => Module::Regroup,
-        "meta" => Module::Meta,
-        "template" => Module::Template,
-        "copy" => Module::Copy,
-        "command" | "shell" => Module::Command,
-        "file" if says("state", "link") => Module::Link,
-        "ufw" | "firewalld" | "iptables" => Module::Firewall,
-        "service" | "systemd" | "systemd_service"
-            if says("name", "firewalld") || says("name", "ufw") || says("state", "stopped") =>
-        {
-            Module::Firewall
-        }
-        "get_url" | "unarchive" => Module::Download,
-        name if super::containers::STARTING.contains(&name) => Module::Container,
-        name if super::containers::EDITING.contains(&name) => Module::Edit,
-        _ => return None,
-    })
 }
 
 fn as_text(value: &Value) -> Option<Text> {

@@ -1,6 +1,8 @@
 //! Which value a variable has for a task on a host: Ansible's order of precedence, and the variables that it adds itself.
 
 use std::borrow::Cow;
+use std::collections::BTreeSet;
+use std::rc::Rc;
 
 use super::data;
 use super::inventory::Inventory;
@@ -10,17 +12,24 @@ use reading::budget::Budget;
 use reading::jinja::{Scope, StandIn, StandInKind, Traced, Value};
 use reading::text::HOLE;
 
+/// About the memory of a variable without its value.
+pub(super) const BYTES_OF_VARIABLE: usize = 128;
+
 /// Variables from one place.
 #[derive(Clone)]
 pub(super) enum Layer {
     /// A dictionary.
     Known(Value),
-    /// It may set any secret that nothing else sets. Its file may not be here.
+    /// One that may not count.
+    Doubted(Value),
+    /// It may set any secret that nothing else sets, and replace a placeholder. Its file may not be here.
     Vault(Option<FileId>),
-    /// A file or a role that is not here. It may set any variable that nothing else sets.
+    /// A file or a role that is not here. The same goes for it, with any variable.
     Unseen,
     /// It may set any variable.
     Unreadable,
+    /// It may set any variable whose name fits this one, which has holes.
+    Fitting(Rc<str>),
 }
 
 /// What stays the same from play to play, or only grows.
@@ -31,6 +40,10 @@ pub(super) struct World<'i> {
     /// The variables `groups` and `hostvars`.
     pub(super) groups: Value,
     pub(super) hostvars: Value,
+    /// The groups that may have gained hosts during the run. Their names may have holes.
+    pub(super) open_groups: BTreeSet<String>,
+    /// The variables that the command line sets.
+    pub(super) from_outside: HashSet<String>,
     /// `hash_behaviour = merge`
     pub(super) merges: bool,
     pub(super) rehearsal: Option<Rehearsal>,
@@ -47,6 +60,33 @@ pub(super) struct HostVariables {
     pub(super) included: Vec<Layer>,
     /// From `set_fact` and `register`.
     pub(super) facts: HashMap<String, Value>,
+    /// The name and the written value of a fact, each time that `set_fact` may set one.
+    pub(super) assigned: Vec<(String, Value)>,
+    /// The open groups that it may be in.
+    pub(super) may_join: BTreeSet<String>,
+}
+
+/// How much the tasks have set for a host at some time.
+#[derive(Clone, Copy)]
+pub(super) struct Moment {
+    included: usize,
+    assigned: usize,
+}
+
+impl HostVariables {
+    pub(super) fn now(&self) -> Moment {
+        Moment { included: self.included.len(), assigned: self.assigned.len() }
+    }
+
+    /// The tasks since then may not have run.
+    pub(super) fn doubt_since(&mut self, moment: Moment) {
+        for layer in self.included.iter_mut().skip(moment.included) {
+            *layer = layer.doubted();
+        }
+        for (name, _) in self.assigned.iter().skip(moment.assigned) {
+            self.facts.insert(name.clone(), Value::Unknown);
+        }
+    }
 }
 
 /// The variables of a play, and those that its roles share with all of its tasks.
@@ -59,6 +99,10 @@ pub(super) struct PlayVariables {
     pub(super) special: HashMap<&'static str, Value>,
     /// `run_once` is known to run once for all hosts that are being followed.
     pub(super) is_exact_batch: bool,
+    /// Those hosts.
+    pub(super) batch: Vec<usize>,
+    /// It is known which of them comes first to each task.
+    pub(super) is_in_order: bool,
 }
 
 /// The variables of a task, and of the roles, includes and blocks around it.
@@ -90,8 +134,18 @@ impl Layer {
     fn get(&self, name: &str) -> Option<Value> {
         match self {
             Layer::Known(variables) => variables.get(name).cloned(),
+            Layer::Doubted(variables) => variables.get(name).map(|_| Value::Unknown),
             Layer::Vault(_) | Layer::Unseen => None,
             Layer::Unreadable => Some(Value::Unknown),
+            Layer::Fitting(pattern) => script::fits(pattern, name).then_some(Value::Unknown),
+        }
+    }
+
+    /// The same variables if they may not be set.
+    pub(super) fn doubted(&self) -> Layer {
+        match self {
+            Layer::Known(all) => Layer::Doubted(all.clone()),
+            other => other.clone(),
         }
     }
 
@@ -110,6 +164,9 @@ impl Scope for PlayVariables {
 
 /// The variable `groups`.
 pub(super) fn groups(inventory: &Inventory) -> Value {
+    if inventory.is_open {
+        return Value::Unknown;
+    }
     let name = |host: &usize| Some(inventory.hosts.get(*host)?.name.clone().into());
     let groups = inventory.groups.iter();
     Value::map(
@@ -134,24 +191,14 @@ impl Scope for Variables<'_> {
         if let Some(special) = self.special(number, &host.name, name) {
             return special;
         }
+        if self.world.from_outside.contains(name) {
+            let given = self.given(Some(number), name);
+            return given.map_or(Value::Unknown, |given| given.at(host.name.place()));
+        }
         let fact = host.facts.get(name).cloned();
-        let (play, task) = (self.play, self.task);
         let (above, below): (&[Layer], &[&[Layer]]) = match of {
             Some(_) => (&[], &[&host.written, &host.included]),
-            None => (
-                &task.parameters,
-                &[
-                    &play.defaults,
-                    &task.defaults,
-                    &host.written,
-                    &play.own,
-                    &host.of_play,
-                    &play.of_roles,
-                    &task.of_role,
-                    &task.own,
-                    &host.included,
-                ],
-            ),
+            None => (&self.task.parameters, &self.below_facts(host)),
         };
         let layers = above.len() + below.iter().map(|layers| layers.len()).sum::<usize>();
         if !self.budget.spend(1 + layers / 4) {
@@ -176,6 +223,13 @@ impl Scope for Variables<'_> {
             {
                 StandIn::new(StandInKind::Given, text.place()).at(text.place())
             }
+            Some(value) if is_placeholder(&value) && !host.facts.contains_key(name) => {
+                let mut later =
+                    above.iter().rev().chain(below().rev()).take_while(|layer| set(layer).is_none());
+                let may_replace = later.any(|layer| matches!(layer, Layer::Vault(_)))
+                    || below().any(|layer| matches!(layer, Layer::Unseen));
+                if may_replace { Value::Unknown } else { value }
+            }
             Some(value) => value,
             None if name == "ansible_managed" => Traced::hole(host.name.place()).into(),
             None if name == "ansible_host" && of.is_none() => match self.variable(None, "ansible_ssh_host") {
@@ -191,6 +245,41 @@ impl Scope for Variables<'_> {
 }
 
 impl Variables<'_> {
+    fn below_facts<'l>(&'l self, host: &'l HostVariables) -> [&'l [Layer]; 9] {
+        let (play, task) = (self.play, self.task);
+        [
+            &play.defaults,
+            &task.defaults,
+            &host.written,
+            &play.own,
+            &host.of_play,
+            &play.of_roles,
+            &task.of_role,
+            &task.own,
+            &host.included,
+        ]
+    }
+
+    /// The written values that an unknown variable may have. A plan must notice if one of them changes.
+    pub(super) fn candidates(&self, name: &str) -> Vec<Value> {
+        let Some(host) = self.world.hosts.get(self.host) else { return Vec::new() };
+        self.budget.spend(host.assigned.len() / 4);
+        let facts = host.assigned.iter().filter(|(own, _)| own == name);
+        let mut found = Vec::from_iter(facts.map(|(_, written)| written.clone()));
+
+        for layer in self.below_facts(host).into_iter().flatten().chain(&self.task.parameters).rev() {
+            if let Layer::Known(all) | Layer::Doubted(all) = layer
+                && let Some(value) = all.get(name)
+            {
+                found.push(value.clone());
+                if matches!(layer, Layer::Known(_)) {
+                    break;
+                }
+            }
+        }
+        found
+    }
+
     /// What a rehearsal has for a fact, or for a secret in an encrypted file.
     fn stand_in(&self, host: usize, name: &str, place: Span) -> Option<Value> {
         let given = self.given(Some(host), name)?;
@@ -214,6 +303,11 @@ impl Variables<'_> {
             "inventory_hostname" => host.clone().into(),
             "inventory_hostname_short" if address::is_ip(host.as_str()) => Value::Unknown,
             "inventory_hostname_short" => Value::string(host.as_str().split('.').next()?, host.place()),
+            "group_names"
+                if self.world.inventory.is_open || !self.world.hosts.get(number)?.may_join.is_empty() =>
+            {
+                Value::Unknown
+            }
             "group_names" => Value::list(
                 self.world.inventory.group_names(number).into_iter().map(|name| name.clone().into()),
             ),
@@ -222,6 +316,15 @@ impl Variables<'_> {
             "ansible_check_mode" => Value::Bool(false, host.place()),
             _ => self.play.special.get(name)?.clone(),
         })
+    }
+}
+
+/// Is it a default that is meant to be replaced?
+pub(super) fn is_placeholder(value: &Value) -> bool {
+    const WORDS: [&str; 7] = ["", "changeme", "change_me", "change-me", "replace_me", "replace-me", "todo"];
+    match value {
+        Value::Text(text) => WORDS.iter().any(|word| word.eq_ignore_ascii_case(text.as_str())),
+        other => matches!(other, Value::Null),
     }
 }
 

@@ -13,7 +13,9 @@ use model::connections::{Answer, Onward, Place, Route};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for connection in cx.connections() {
-        if let Route::Controller(answer) = connection.route {
+        if let Route::Controller(answer) = connection.route
+            && !may_answer(connection, answer.node)
+        {
             out.push(to_controller(connection, answer));
         }
     }
@@ -68,6 +70,12 @@ pub(crate) fn alone(cx: &OneCluster<'_>, out: &mut Sink) {
     let connections = cx.connections().iter();
     let asked = connections.filter(|c| matches!(c.place, Place::Container(at) if is_known(at)));
     out.extend(asked.filter_map(|c| itself(cx, c)));
+}
+
+/// Up to 7.6, the controllers of Confluent Server answer this tool. Apache's has a name with `.sh`.
+fn may_answer(connection: &Connection<'_>, controller: &Node) -> bool {
+    connection.call().is_some_and(|call| call.tool == "kafka-metadata-quorum")
+        && controller.versions.meets(VersionSet::before((3, 7, 0)))
 }
 
 fn to_controller(connection: &Connection<'_>, answer: Answer<'_>) -> Finding {

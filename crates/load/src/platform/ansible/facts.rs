@@ -1,0 +1,224 @@
+//! The tasks that set variables, or make them unknown.
+
+use super::marks::leaves;
+use super::run::{Context, Hosts, Run, Step};
+use super::task::{self, Chance};
+use super::variables::{self, BYTES_OF_VARIABLE, Layer};
+use super::{data, rehearsal};
+use crate::shared::prelude::*;
+use reading::jinja::Value;
+use reading::text::HOLE;
+
+/// How deep `include_vars` is taken to look into a folder.
+const LEVELS: usize = 4;
+
+impl Run<'_, '_, '_> {
+    pub(super) fn set(&mut self, host: usize, name: &str, value: Value) {
+        let Some(own) = self.world.hosts.get_mut(host) else { return };
+
+        let bytes = value.bytes();
+        match own.facts.insert(name.to_owned(), value) {
+            Some(old) => self.budget.keep(bytes.saturating_sub(old.bytes())),
+            None => self.budget.keep(BYTES_OF_VARIABLE + name.len() + bytes),
+        };
+        // `localhost` is not among the hosts until it has something to tell.
+        if self.world.hostvars.get(own.name.as_str()).is_none() {
+            self.world.hostvars = self
+                .world
+                .hostvars
+                .combine(&Value::map([(own.name.clone().into(), Value::Host(host))]), false);
+        }
+    }
+
+    /// Any variable whose name fits the `pattern` may have been set.
+    pub(super) fn forget(&mut self, host: usize, pattern: &str) {
+        let Some(own) = self.world.hosts.get_mut(host) else { return };
+        self.budget.spend(own.facts.len());
+        own.facts.retain(|name, _| !script::fits(pattern, name));
+        self.add_layers(host, &[Layer::Fitting(pattern.into())]);
+    }
+
+    pub(super) fn add_layers(&mut self, host: usize, layers: &[Layer]) {
+        if let Some(own) = self.world.hosts.get_mut(host)
+            && self.budget.keep(layers.len() * BYTES_OF_VARIABLE)
+        {
+            own.included.extend_from_slice(layers);
+        }
+    }
+
+    /// The hosts that get the variables of a step, and whether they do. `all` have come to its task.
+    pub(super) fn owners(&self, step: Step<'_>, all: &Hosts) -> (Vec<usize>, Chance) {
+        let unsure = step.chance.min(Chance::Perhaps);
+        match &step.context.delegate {
+            Some(name) if step.context.delegates_facts => {
+                match self.text(step.host, step.context, name).as_ref().and_then(|name| name.known()) {
+                    Some(name) => (Vec::from_iter(self.host(name)), step.chance),
+                    None => ((0..self.world.hosts.len()).collect(), unsure),
+                }
+            }
+            _ if step.context.runs_once => {
+                let hosts = self.play.batch.iter().copied();
+                let is_sure = self.play.is_in_order && all.iter().all(|(_, own)| *own > Chance::Unfollowed);
+                (hosts.collect(), if is_sure { step.chance } else { unsure })
+            }
+            _ => (vec![step.host], step.chance),
+        }
+    }
+
+    pub(super) fn set_facts(&mut self, step: Step<'_>, all: &Hosts) {
+        let facts = self.evaluate(step.host, step.context, |evaluator| evaluator.value(&step.task.options));
+        let (owners, chance) = self.owners(step, all);
+        // All names come from an expression.
+        if !matches!(facts, Value::Map(_)) || step.task.option(&[""]).is_some() {
+            return owners.iter().for_each(|owner| self.forget(*owner, &HOLE.to_string()));
+        }
+
+        for (key, value) in facts.entries() {
+            let Some(place) = key.place() else { continue };
+            let written = Value::written(Text::decoded(key.source(), place));
+            let Some(name) = self.text(step.host, step.context, &written) else { continue };
+            if !self.spend(owners.len()) {
+                return;
+            }
+
+            let is_known = self.is_set_to(Step { chance, ..step }, key.source(), value);
+            let written = step.task.options.get(key.source()).unwrap_or(&Value::Null);
+            for owner in &owners {
+                if let Some(own) = self.world.hosts.get_mut(*owner)
+                    && self.budget.keep(size_of::<(String, Value)>() + name.as_str().len())
+                {
+                    own.assigned.push((name.as_str().to_owned(), written.clone()));
+                }
+                match name.known() {
+                    Some(name) => {
+                        self.set(*owner, name, if is_known { value.clone() } else { Value::Unknown })
+                    }
+                    None => self.forget(*owner, &rehearsal::with_plain_holes(name.as_str())),
+                }
+            }
+        }
+    }
+
+    /// Is it known that a fact has this value afterwards?
+    fn is_set_to(&self, step: Step<'_>, name: &str, value: &Value) -> bool {
+        let is_rehearsal = self.world.rehearsal.is_some();
+        if value.is_defined() != Some(true)
+            || (is_rehearsal && step.context.runs_once && !self.play.is_exact_batch)
+        {
+            return false;
+        }
+        if is_rehearsal && step.chance == Chance::Perhaps {
+            let old = self.evaluate(step.host, step.context, |evaluator| evaluator.variable(name));
+            return rehearsal::fills_gap(&old, value);
+        }
+        step.chance == Chance::Always
+    }
+
+    /// A run only gets past `assert` or `fail` if the placeholders that they refuse are replaced from outside.
+    pub(super) fn guard(&mut self, step: Step<'_>) {
+        let demands = step.task.option(&["that"]).map(Value::listed);
+        let conditions = demands.or(step.written.get("when").map(Value::listed)).unwrap_or_default();
+
+        let mut names = Vec::new();
+        self.evaluate(step.host, step.context, |evaluator| {
+            for condition in conditions {
+                if demands.is_some()
+                    && task::chance(std::slice::from_ref(condition), evaluator) == Chance::Always
+                {
+                    continue;
+                }
+                let words = condition.source().split(|c: char| !c.is_alphanumeric() && c != '_');
+                names.extend(words.filter(|word| variables::is_placeholder(&evaluator.variable(word))));
+            }
+        });
+        self.failures.take();
+        // Otherwise a result of the run decides, which says nothing about the variables.
+        if step.chance == Chance::Always {
+            self.world.from_outside.extend(names.into_iter().map(str::to_owned));
+        }
+    }
+
+    pub(super) fn include_variables(&mut self, step: Step<'_>, all: &Hosts) {
+        let (owners, chance) = self.owners(step, all);
+        let mut layers = match (step.task.option(&["", "file"]), self.option(step, &["dir"])) {
+            (Some(file), _) => self.variables_in(step.host, step.context, file, chance),
+            (None, Some(folder)) => self.variables_below(step.context, folder.as_str()),
+            (None, None) => Vec::new(),
+        };
+        if layers.is_empty() {
+            layers.push(Layer::Unreadable);
+        }
+        if self.option(step, &["", "file"]).is_some_and(|name| name.known().is_none()) {
+            layers.splice(0..0, self.variables_to_choose_from(step));
+        }
+
+        if let Some(name) = self.option(step, &["name"]) {
+            layers = vec![match (layers.as_slice(), chance, name.known()) {
+                ([Layer::Known(only)], Chance::Always, Some(_)) => {
+                    Layer::Known(Value::map([(name.into(), only.clone())]))
+                }
+                _ => Layer::Fitting(name.as_str().into()),
+            }];
+        }
+        owners.iter().for_each(|owner| self.add_layers(*owner, &layers));
+    }
+
+    /// Those of the files and folders that a task names for `first_found` or `fileglob`, all unknown.
+    fn variables_to_choose_from(&mut self, step: Step<'_>) -> Vec<Layer> {
+        let search = task::loop_of(step.written).filter(|(key, _)| key.source().starts_with("with_f"));
+        let lists = search.map(|(_, items)| items).into_iter().chain(step.written.get("vars"));
+
+        let mut layers = Vec::new();
+        for (_, written) in lists.flat_map(|list| leaves("", list)) {
+            let Some(name) = self.text(step.host, step.context, written) else { continue };
+            let name = name.as_str().replace('*', &HOLE.to_string());
+            let patterns = [format!("{name}/{HOLE}"), name];
+            let mut files = patterns.map(|pattern| self.find(step.context, "vars", &pattern)).concat();
+            files.retain(|file| !file.contains("/vars/main."));
+            layers.extend(self.doubted(&files));
+        }
+        layers
+    }
+
+    /// Those of all files in a folder, all unknown.
+    fn variables_below(&mut self, context: &Context, folder: &str) -> Vec<Layer> {
+        let patterns = (1..=LEVELS).map(|level| [folder, &format!("/{HOLE}").repeat(level)].concat());
+        let files = Vec::from_iter(patterns.flat_map(|pattern| self.find(context, "vars", &pattern)));
+        self.doubted(&files)
+    }
+
+    fn doubted(&mut self, files: &[String]) -> Vec<Layer> {
+        files.iter().map(|file| self.repository.layer(file).doubted()).collect()
+    }
+
+    /// The variables in a file that a play or a task names. If it is unknown which file that is, so are the
+    /// variables of all that fit.
+    pub(super) fn variables_in(
+        &mut self,
+        host: usize,
+        context: &Context,
+        written: &Value,
+        chance: Chance,
+    ) -> Vec<Layer> {
+        let Some(name) = self.text(host, context, written) else { return vec![Layer::Unreadable] };
+        let mut files = self.find(context, "vars", name.as_str());
+        let has_name = !path::file_name(name.as_str()).contains(HOLE);
+        files.retain(|file| has_name || !file.contains("/vars/main."));
+
+        let is_certain = has_name && chance == Chance::Always;
+        match files.as_slice() {
+            [] if data::is_vault(name.as_str()) => vec![Layer::Vault(None)],
+            [] if is_certain => vec![Layer::Unreadable],
+            [] => vec![self.missing(context, "vars", name.as_str())],
+            [only] if is_certain => vec![self.repository.layer(only)],
+            _ => self.doubted(&files),
+        }
+    }
+
+    /// What stands for a file that is not here. One that git ignores is probably there when Ansible runs.
+    pub(super) fn missing(&self, context: &Context, kind: &str, written: &str) -> Layer {
+        let written = written.trim_start_matches([HOLE, '/']);
+        let is_ignored = |folder: &String| self.repository.is_ignored(&path::join(folder, written));
+        if self.folders(context, kind).iter().any(is_ignored) { Layer::Unreadable } else { Layer::Unseen }
+    }
+}

@@ -1,0 +1,3 @@
+- import_playbook: confluent.platform.all
+  vars:
+    enable_node_id: false

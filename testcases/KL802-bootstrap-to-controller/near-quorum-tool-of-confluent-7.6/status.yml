@@ -1,0 +1,3 @@
+- hosts: kafka_broker
+  tasks:
+    - command: kafka-metadata-quorum --bootstrap-server oak:9093 describe --status
