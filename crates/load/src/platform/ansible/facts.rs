@@ -114,7 +114,7 @@ impl Run<'_, '_, '_> {
         step.chance == Chance::Always
     }
 
-    /// A run only gets past `assert` or `fail` if the placeholders that they refuse are replaced from outside.
+    /// A run only gets past `assert` or `fail` if the command line replaces the placeholders they refuse.
     pub(super) fn guard(&mut self, step: Step<'_>) {
         let demands = step.task.option(&["that"]).map(Value::listed);
         let conditions = demands.or(step.written.get("when").map(Value::listed)).unwrap_or_default();
@@ -132,6 +132,7 @@ impl Run<'_, '_, '_> {
             }
         });
         self.failures.take();
+        names.retain(|name| *name != "item");
         // Otherwise a result of the run decides, which says nothing about the variables.
         if step.chance == Chance::Always {
             self.world.from_outside.extend(names.into_iter().map(str::to_owned));

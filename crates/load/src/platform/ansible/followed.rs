@@ -1,6 +1,6 @@
 //! The keywords, modules and options of Ansible that are followed. Any other makes unknown what it can set.
 //!
-//! Source: `fattributes` of `Play`, `Block` and `Task`, the modules, and `config/base.yml` of ansible-core 2.19.
+//! Source: `fattributes` of `Play` and `Task`, the modules, and `config/base.yml` of ansible-core 2.19.
 
 use reading::jinja::Value;
 

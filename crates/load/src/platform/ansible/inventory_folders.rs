@@ -111,7 +111,9 @@ fn of_source(
         return each;
     }
 
-    let Some(mut whole) = of_files(repository.reader, &files, place, budget) else { return Vec::new() };
+    let Some(mut whole) = of_files(repository.reader, &files, place, budget).filter(has_hosts) else {
+        return each;
+    };
     let folder = |one: &String| match repository.below(one).next() {
         Some(_) => one.clone(),
         None => path::parent(one).to_owned(),

@@ -229,7 +229,7 @@ impl<'r, 'a> Repository<'r, 'a> {
 
     /// The files in a folder, and in the folders below it.
     pub(super) fn below(&self, folder: &str) -> impl Iterator<Item = &String> {
-        path::all_below(&self.paths, folder)
+        path::all_below(&self.paths, folder).filter(move |file| *file != folder)
     }
 
     /// The file at a path that may lack its ending, such as `tasks/main`.
