@@ -8,8 +8,9 @@ use crate::output::Format;
 use engine::diagnostic::Severity;
 
 /// Checks the configuration of Apache Kafka clusters in KRaft mode before you start them.
-/// Reads the compose files, .env files, property files and scripts under each PATH, works out the settings of every node,
-/// and reports what would fail or does not fit together.
+/// Reads the Compose files, Kubernetes manifests, Helm values, Ansible playbooks, property files and scripts
+/// under each PATH, works out the settings of every node, and reports what would fail or does not fit
+/// together.
 #[derive(Debug, Parser)]
 #[command(
     name = "kraftlint",
@@ -269,12 +270,15 @@ pub(super) struct Init {
     /// Folder to write it to
     #[arg(value_name = "PATH", default_value = ".")]
     pub(super) folder: String,
+    /// Run helm and kustomize on the charts and overlays that deploy Kafka
+    #[arg(long)]
+    pub(super) render: bool,
 }
 
 #[derive(Debug, ClapArgs)]
 pub(super) struct Explain {
     /// A rule (KL101, duplicate-node-id), a Kafka key (log.dirs, KAFKA_LOG_DIRS), or a log: a file, a line in quotes, or - for
-    /// standard input
+    /// standard input. More log files may follow
     #[arg(value_name = "RULE|KEY|LOG")]
     pub(super) what: String,
     #[command(flatten)]
@@ -352,7 +356,7 @@ pub(super) struct RuleArgs {
 }
 
 /// What is read, and how.
-#[derive(Debug, Default, ClapArgs)]
+#[derive(Debug, Default, Clone, ClapArgs)]
 pub(super) struct Reading {
     /// Files and folders to read; - is standard input [default: .]
     #[arg(value_name = "PATH")]
@@ -452,7 +456,9 @@ impl FormatName {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub(super) enum ChangesFormat {
+    #[value(alias = "full")]
     Text,
+    Concise,
     Json,
     Markdown,
 }

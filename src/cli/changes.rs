@@ -33,6 +33,7 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
     plan.unknown.extend(remarks.unknown);
     print(|out| match args.format {
         ChangesFormat::Text => plan::text(&plan, &options(args.color.wanted(), false), out),
+        ChangesFormat::Concise => plan::concise(&plan, &options(args.color.wanted(), false), out),
         ChangesFormat::Json => plan::json(&plan, out),
         ChangesFormat::Markdown => plan::markdown(&plan, out),
     })?;

@@ -1,39 +1,29 @@
 //! `kraftlint explain`: a rule's page, what is known about a key and where the files set it, or what went wrong in a log.
 
-use std::fs::File;
-use std::io::{self, Read};
 use std::path::Path;
 
 use super::args::{Explain, RuleArgs};
 use super::check::{nothing_found, options};
-use super::{Failure, Outcome, note, print, read, stdin};
+use super::logs::{self, Log};
+use super::{Failure, Outcome, print, read, stdin};
 use crate::key_names::one_key;
-use crate::output::{self, key, plain, rules};
+use crate::output::{key, plain, rules};
 use engine::diagnostic::code::META;
-use engine::diagnostic::{Code, Severity, mask};
+use engine::diagnostic::{Code, mask};
 use engine::image::{Family, variable};
 use engine::kafka::catalog;
 use engine::kafka::version::VersionSet;
-use engine::report::Report;
-use engine::rules::log::faults;
 use engine::settings::Detail;
-use reading::source::Content;
 
 /// How many keys are suggested for an unknown one.
 const SUGGESTIONS: usize = 3;
-
-/// The rest of a longer log is not read, in bytes.
-const LONGEST_LOG: u64 = 64 << 20;
-
-/// The first bytes of a compressed log.
-const GZIP: &[u8] = b"\x1f\x8b";
 
 pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
     if let Some(code) = one_rule(&args.what) {
         return print(|out| rules::explain(code, &options(args.color.wanted(), false), out));
     }
     if args.what == stdin::PATH {
-        return explain_log(&read_log(io::stdin().lock(), "standard input")?, args);
+        return logs::explain(Log::of_stdin()?, args);
     }
     let Some(key) = one_key(&args.what) else {
         if read::input(&args.reading, &RuleArgs::default())
@@ -42,11 +32,12 @@ pub(super) fn run(args: &Explain) -> Result<Outcome, Failure> {
             return print(|out| rules::explain(Code::KL904, &options(args.color.wanted(), false), out));
         }
         if is_file(&args.what) {
-            let file =
-                File::open(&args.what).map_err(|e| Failure(format!("cannot read {}: {e}", args.what)))?;
-            return explain_log(&read_log(file, &args.what)?, args);
+            return logs::explain(Log::of_file(&args.what)?, args);
         }
-        return if is_log(&args.what) { explain_log(&args.what, args) } else { Err(unknown(&args.what)) };
+        if is_log(&args.what) {
+            return logs::explain(Log::of_line(&args.what), args);
+        }
+        return Err(unknown(&args.what));
     };
     let mut input = read::input(&args.reading, &RuleArgs::default())?;
     input.settings.detail = Detail::Settings;
@@ -66,70 +57,10 @@ fn is_file(name: &str) -> bool {
         || is_path && !name.contains(char::is_whitespace)
 }
 
-/// The text of a log, in any of the encodings and with any of the line ends that files may have.
-fn read_log(source: impl Read, name: &str) -> Result<String, Failure> {
-    let mut bytes = Vec::new();
-    let read = source.take(LONGEST_LOG).read_to_end(&mut bytes);
-    let length = read.map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
-    if bytes.starts_with(GZIP) {
-        return Err(Failure(format!("{name} is compressed: use `zcat FILE | kraftlint explain -`")));
-    }
-    if length as u64 == LONGEST_LOG {
-        note(&plain(&format!(
-            "kraftlint: only the first {} MiB of {name} are read; `tail` gives the end",
-            LONGEST_LOG >> 20
-        )));
-    }
-    Ok(String::from_utf8_lossy(Content::from(bytes).bytes()).replace("\r\n", "\n").replace('\r', "\n"))
-}
-
 /// Is `text` from a log? Sentences are, and names such as `UnknownHostException` and `INCONSISTENT_CLUSTER_ID`.
 fn is_log(text: &str) -> bool {
     let is_name = text.starts_with("KL") || text.starts_with("KAFKA_");
     text.trim().contains(char::is_whitespace) || text.contains(char::is_uppercase) && !is_name
-}
-
-fn explain_log(log: &str, args: &Explain) -> Result<Outcome, Failure> {
-    let is_word = !log.trim().contains(char::is_whitespace);
-    let input = read::input(&args.reading, &RuleArgs::default()).map_err(|failure| match failure {
-        Failure(why) if is_word && !args.reading.paths.is_empty() => {
-            Failure(format!("{why}; put a line of a log in quotes"))
-        }
-        failure => failure,
-    })?;
-    let (report, _) = input.lint();
-    let is_one_line = log.trim().lines().nth(1).is_none();
-    let Some(faults) = faults(log, &report.diagnostics) else {
-        return Err(unknown_log(log, is_one_line, &report));
-    };
-    if faults.is_empty() {
-        let what =
-            if is_one_line { "this line".to_owned() } else { format!("these {} lines", log.lines().count()) };
-        note(&format!("No errors and no known faults in {what}"));
-        return Ok(Outcome::Clean);
-    }
-    let is_known = faults.iter().any(|fault| !fault.rules.is_empty());
-    if is_known || !is_one_line {
-        print(|out| output::log::write(log, &faults, &report, &options(args.color.wanted(), false), out))?;
-    }
-    let first = faults.first().and_then(|fault| log.lines().nth(fault.number));
-    if is_known { Ok(Outcome::Clean) } else { Err(unknown_log(first.unwrap_or(log), is_one_line, &report)) }
-}
-
-/// One line, with the next step.
-fn unknown_log(log: &str, is_one_line: bool, report: &Report) -> Failure {
-    let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
-    let mut words = log.split(|c| !is_part(c)).map(|word| word.trim_end_matches('.'));
-    let key = words.find(|word| word.contains(['.', '_']) && one_key(word).is_some());
-    let next = match (key, report.count(Severity::Error)) {
-        (Some(key), _) => format!("it names a setting: `kraftlint explain {key}`"),
-        (None, 0) if !is_one_line => "no rule is about this log".to_owned(),
-        (None, 0) => "an earlier error in the log may be the cause: `kraftlint explain FILE` reads all of it"
-            .to_owned(),
-        (None, 1) => "but there is an error in your files: `kraftlint` shows it".to_owned(),
-        (None, errors) => format!("but there are {errors} errors in your files: `kraftlint` shows them"),
-    };
-    Failure(format!("the cause is not known; {next}"))
 }
 
 /// Is `name` a rule or a key?

@@ -19,7 +19,12 @@ pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
     if Path::new(&target).exists() {
         return Err(Failure(format!("{target} exists already")));
     }
-    let reading = Reading { paths: vec![args.folder.clone()], isolated: true, ..Reading::default() };
+    let reading = Reading {
+        paths: vec![args.folder.clone()],
+        isolated: true,
+        render: args.render,
+        ..Reading::default()
+    };
     let (report, _) = read::input(&reading, &RuleArgs::default())?.lint();
     let text = text(&report, &path::normalise(&args.folder));
     write::files(&[Change { path: &target, old: None, new: text.as_bytes() }])?;
@@ -106,18 +111,37 @@ fn text(report: &Report, folder: &str) -> String {
         ],
     );
     let mut lines = Vec::new();
-    let clusters: Vec<&Cluster> = report.clusters.iter().filter(|c| !c.nodes.is_empty()).collect();
-    for cluster in clusters.iter().take(20) {
+    for cluster in report.clusters.iter().filter(|c| can_be_declared(c, report, folder)).take(20) {
         let paths: Vec<String> = paths(cluster, folder).iter().map(|p| quoted(p)).collect();
         lines.push("[[cluster]]".to_owned());
         lines.push(format!("name = {}", quoted(&cluster.name)));
         lines.push(format!("paths = [{}]", paths.join(", ")));
     }
-    if lines.is_empty() {
-        lines = vec!["[[cluster]]".to_owned(), "name = \"orders\"".to_owned(), "paths = [\".\"]".to_owned()];
+    if !lines.is_empty() {
+        part("Which nodes form one cluster, if the files do not say. Found here:", &lines);
     }
-    part("Which nodes form one cluster, if the files do not say. Found here:", &lines);
     out
+}
+
+/// Do its paths stand for this cluster, and for no other? Inventories and overlays share their files.
+fn can_be_declared(cluster: &Cluster, report: &Report, folder: &str) -> bool {
+    // A declared cluster counts as complete.
+    if cluster.nodes.is_empty() || cluster.lacks_nodes() {
+        return false;
+    }
+
+    let own = Vec::from_iter(paths(cluster, folder).iter().map(|own| path::join(folder, own)));
+    let is_inside = |file: &String| own.iter().any(|own| path::is_below(file, own));
+    let others = report.clusters.iter().filter(|other| !std::ptr::eq(*other, cluster));
+    let is_shared = others.flat_map(|other| &other.nodes).flat_map(|node| &node.files).any(is_inside);
+
+    !is_shared && !cluster.nodes.iter().flat_map(|node| &node.files).any(|file| may_be_base(file))
+}
+
+/// With `--render`, each overlay makes a cluster of such a file.
+fn may_be_base(file: &str) -> bool {
+    let names = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+    path::folders_above(file).any(|folder| names.iter().any(|name| Path::new(folder).join(name).exists()))
 }
 
 /// `3.9.1 (host1/kafka, host2/kafka)`, the most frequent first.

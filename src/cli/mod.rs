@@ -14,6 +14,7 @@ mod example;
 pub(crate) mod explain;
 mod graph;
 mod init;
+mod logs;
 mod lsp;
 mod mend;
 mod paths;

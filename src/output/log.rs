@@ -33,7 +33,7 @@ pub fn write(
                 writeln!(out)?;
             }
             quote(log, line, &mask, options, out)?;
-            about(line, report, options, out)?;
+            about(log, line, report, options, out)?;
         }
         match known.len().saturating_sub(MOST_LINES) {
             0 => Ok(()),
@@ -72,7 +72,13 @@ fn shortened(text: &str) -> String {
     start.chain(" ... ".chars()).chain(end).collect()
 }
 
-fn about(line: &KnownLine, report: &Report, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+fn about(
+    log: &str,
+    line: &KnownLine,
+    report: &Report,
+    options: &Options,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     let (dim, off) = if options.color { (DIM, RESET) } else { ("", "") };
     if line.rules.is_empty() {
         return writeln!(out, "\n  The cause of this error is not known.");
@@ -86,7 +92,11 @@ fn about(line: &KnownLine, report: &Report, options: &Options, out: &mut dyn io:
         }
     }
     let mut found: Vec<_> = report.diagnostics.iter().filter(|d| line.confirmed.contains(&d.code)).collect();
-    found.sort_by_key(|finding| std::cmp::Reverse(finding.severity));
+    let text = log.lines().nth(line.number).unwrap_or_default();
+    found.sort_by_cached_key(|finding| {
+        let is_named = finding.keys.first().is_some_and(|key| text.contains(key));
+        std::cmp::Reverse((is_named, finding.severity))
+    });
     let views = Views::new(&report.sources);
     for (i, finding) in found.iter().take(MOST_FINDINGS).enumerate() {
         write!(out, "{}  ", if i == 0 { "\n  In your files:\n\n" } else { "" })?;

@@ -1,5 +1,6 @@
-//! The output of `kraftlint changes`, one format a file. Here are the words that the two formats for people share.
+//! The output of `kraftlint changes`, one format a file. Here are the words that the formats for people share.
 
+mod concise;
 mod json;
 mod markdown;
 mod text;
@@ -10,6 +11,7 @@ use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
 use engine::cluster::Node;
 use engine::rules::join_names;
 
+pub(crate) use concise::write as concise;
 pub(crate) use json::write as json;
 pub(crate) use markdown::write as markdown;
 pub(crate) use text::write as text;

@@ -11,6 +11,9 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("explain a key", explain_key),
     ("explain a log", explain_log),
     ("explain a log file", explain_file),
+    ("explain several logs", several_logs),
+    ("explain prefers what the files confirm", confirmed_causes),
+    ("explain the messages of tools and of Kubernetes", other_programs),
 ];
 
 fn rules(c: &mut Complaints) {
@@ -129,4 +132,64 @@ fn explain_file(c: &mut Complaints) {
 
     refused(&explain("kafka.log.gz", b"\x1f\x8b\x08"), "is compressed", c);
     refused(&run::run(&folder, &["explain", "gone.log"]), "cannot read gone.log", c);
+}
+
+fn several_logs(c: &mut Complaints) {
+    let folder = cluster("several-logs", "KL130");
+    run::write(&folder, "up.log", "INFO Kafka Server started\n");
+    run::write(&folder, "tls.txt", "ERROR PKIX path building failed\n");
+    run::write(&folder, "odd.txt", "ERROR The disk is on fire\n");
+    run::write(&folder, "server.log.1", "ERROR Unexpected error INCONSISTENT_CLUSTER_ID in VOTE response\n");
+
+    let ran = run::run(&folder, &["explain", "odd.txt", "tls.txt", "server.log.1", "up.log", "."]);
+    let titles = Vec::from_iter(ran.out.lines().filter_map(|line| line.strip_prefix("=== ")));
+    c.equal("order", &vec!["server.log.1 ===", "tls.txt ===", "odd.txt ===", "up.log ==="], &titles);
+    c.has(&ran.out, &["error[KL130]"]);
+    c.lacks(&ran.out, &["may be solved"]);
+    c.equal("exit code", &0, &ran.code);
+    c.equal("without a cause", &2, &run::run(&folder, &["explain", "odd.txt", "up.log"]).code);
+    refused(&run::run(&folder, &["explain", "up.log", "gone.log"]), "cannot read gone.log", c);
+
+    run::write(&folder, "a.log.properties", "node.id=1\n");
+    c.lacks(&run::run(&folder, &["explain", "tls.txt", "a.log.properties"]).out, &["==="]);
+}
+
+fn confirmed_causes(c: &mut Complaints) {
+    let folder = empty("confirmed-causes");
+    let service = "services:\n  bus:\n    image: apache/kafka:3.9.1\n    environment:\n      \
+                   KAFKA_PROCESS_ROLES: broker,controller\n      KAFKA_NUM_IO_THREADS: many\n";
+    run::write(&folder, "compose.yml", service);
+    let explain = |log| piped(&folder, &["explain", "-"], log).out;
+
+    let hidden = "If using process.roles, either controller.quorum.bootstrap.servers must contain the set \
+                  of bootstrap controllers or controller.quorum.voters must contain a parseable set";
+    c.has(&explain(hidden), &["error[KL604]"]);
+    c.has(&explain("ERROR Stopped\nx.PluginException: check 'num.io.threads'."), &["error[KL505]"]);
+    c.has(&explain("The plugin dislikes num.io.threads."), &["error[KL505]"]);
+    for log in ["INFO Read num.io.threads", "ERROR Stopped\nnum.io.threads = 1", "ERROR x.num.io.threads"] {
+        c.lacks(&explain(log), &["KL505"]);
+    }
+}
+
+fn other_programs(c: &mut Complaints) {
+    let folder = empty("other-programs");
+    let explain = |line: &str| run::run(&folder, &["explain", line]).out;
+    let unformatted = |folder| {
+        let question = "have you run `kafka-storage.sh` to format the directory?";
+        format!("No `meta.properties` found in {folder} ({question})")
+    };
+    let scram = "Authentication failed during authentication due to invalid credentials with SASL mechanism \
+                 SCRAM-SHA-512";
+    for (line, wanted) in [
+        ("error: argument --cluster-id/-t: expected one argument", "KL126"),
+        ("Broker 12 only supports versions 1-19", "still registered"),
+        ("reason: OOMKilled", "KL615"),
+        ("bus-0 0/1 ImagePullBackOff 0 3m", "KL606"),
+        (scram, "KL807"),
+        (scram, "KL965"),
+        (&unformatted(""), "KL301"),
+    ] {
+        c.has(&explain(line), &[wanted]);
+    }
+    c.lacks(&explain(&unformatted("/data")), &["KL301"]);
 }

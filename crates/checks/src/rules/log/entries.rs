@@ -54,6 +54,14 @@ impl Container {
         self.lines.get(after.saturating_sub(1)).map_or(0, |(_, number)| *number)
     }
 
+    /// The numbers of the lines of an entry.
+    pub(super) fn lines_of(&self, entry: usize) -> impl Iterator<Item = usize> {
+        let first_line = |entry: usize| self.entries.get(entry).map_or(usize::MAX, |entry| entry.line);
+        let (first, end) = (first_line(entry), first_line(entry + 1));
+        let before = self.lines.partition_point(|(_, number)| *number < first);
+        self.lines.iter().skip(before).map(|(_, number)| *number).take_while(move |number| *number < end)
+    }
+
     /// Does an entry with this time come from another file, as in `cat *.log`? Then the time goes back.
     fn is_left_by(&self, entry: &Entry) -> bool {
         let times = entry.time.zip(self.entries.last().and_then(|last| last.time));

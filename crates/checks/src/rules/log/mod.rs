@@ -3,6 +3,7 @@
 //! The known lines come from the pages of the rules, where they are in double backticks or in `text` blocks, and from `signs`.
 
 mod entries;
+mod findings;
 mod letters;
 mod signs;
 
@@ -11,9 +12,10 @@ use std::collections::{BTreeMap, BTreeSet};
 
 #[doc(hidden)]
 pub use crate::diagnostic::mask::message::LogMask;
-use crate::diagnostic::{Code, Diagnostic, Effect, Severity};
+use crate::diagnostic::{Code, Diagnostic, Severity};
 pub use entries::without_colours;
 use entries::{Container, Level, seconds};
+use findings::Findings;
 use letters::{Match, Patterns};
 use signs::{Kind, NO_CONTROLLER};
 
@@ -52,15 +54,12 @@ pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
     let containers = entries::containers(log);
     let levels: BTreeSet<Level> =
         containers.iter().flat_map(|c| &c.entries).map(|entry| entry.level).collect();
-    let mut found = BTreeMap::new();
-    for finding in findings {
-        let worst = found.entry(finding.code).or_insert(finding.severity);
-        *worst = finding.severity.max(*worst);
-    }
-    let keep_out = findings.iter().filter(|d| d.effect == Effect::CannotJoin && d.severity > Severity::Info);
-    let keep_out = keep_out.map(|finding| finding.code).collect();
-    let judge =
-        Judge { patterns: Patterns::new(), found, keep_out, is_excerpt: !levels.contains(&Level::Info) };
+    let judge = Judge {
+        patterns: Patterns::new(),
+        findings: Findings::new(findings),
+        lines: log.lines().collect(),
+        is_excerpt: !levels.contains(&Level::Info),
+    };
     let mut faults: Vec<(Level, KnownLine)> = containers.iter().flat_map(|one| judge.faults(one)).collect();
 
     judge.drop_consequences(&mut faults);
@@ -77,12 +76,10 @@ pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
     (!lines.is_empty() || !judge.is_excerpt).then_some(lines)
 }
 
-struct Judge {
+struct Judge<'j> {
     patterns: Patterns,
-    /// The worst finding of each rule.
-    found: BTreeMap<Code, Severity>,
-    /// The rules whose errors and warnings keep a node out of its cluster.
-    keep_out: BTreeSet<Code>,
+    findings: Findings<'j>,
+    lines: Vec<&'j str>,
     /// True if the log has no ordinary lines: somebody has picked these, because they worry about them.
     is_excerpt: bool,
 }
@@ -99,7 +96,7 @@ struct Hit {
     others: BTreeSet<Code>,
 }
 
-impl Judge {
+impl Judge<'_> {
     fn faults(&self, log: &Container) -> Vec<(Level, KnownLine)> {
         let hits = self.hits(log);
         let last = |kind| hits.iter().rfind(|hit| hit.kind == kind).map(|hit| hit.entry);
@@ -119,7 +116,10 @@ impl Judge {
         let mut faults = Vec::new();
         for ((kind, _, is_over), all) in kinds {
             let Some(hit) = all.iter().min_by_key(|hit| Reverse(level(hit.entry))) else { continue };
-            let (level, confirmed) = (level(hit.entry), self.confirmed(hit));
+            let (level, mut confirmed) = (level(hit.entry), self.confirmed(hit));
+            if confirmed.is_empty() && kind == Kind::Cause {
+                confirmed.extend(self.findings.hiding(&hit.rules));
+            }
             let is_fault = match kind {
                 Kind::Cause | Kind::Symptom => true,
                 Kind::Passing => {
@@ -142,8 +142,37 @@ impl Judge {
         let mut entries = log.entries.iter().enumerate().take(stopping);
         let unknown =
             entries.find(|(i, entry)| entry.level == Level::Error && !is_over(*i) && !explained.contains(i));
-        faults.extend(unknown.map(|(_, entry)| (Level::Error, KnownLine::unknown(entry.line))));
+        if let Some((entry, _)) = unknown {
+            faults.push((Level::Error, self.by_settings(log, entry)));
+        } else if faults.is_empty() && self.is_excerpt && self.lines.len() == 1 {
+            // People often copy a message without its level.
+            let line = self.by_settings(log, 0);
+            faults.extend((!line.rules.is_empty()).then_some((level(0), line)));
+        }
         faults
+    }
+
+    /// An error that no rule knows may still name a setting that has a finding.
+    fn by_settings(&self, log: &Container, entry: usize) -> KnownLine {
+        let first = log.entries.get(entry).map_or(0, |entry| entry.line);
+        for number in log.lines_of(entry) {
+            let line = self.lines.get(number).copied().unwrap_or_default();
+            let rules = Vec::from_iter(BTreeSet::from_iter(self.findings.named_in(line)));
+            // What else follows an error may be a list of all settings.
+            let is_message = number == first || line.contains("Exception: ");
+            if is_message && !rules.is_empty() {
+                let meaning = "No rule knows this error, but it names a setting that has a finding.";
+                let confirmed = rules.clone();
+                return KnownLine {
+                    rules,
+                    confirmed,
+                    meaning,
+                    is_symptom: true,
+                    ..KnownLine::unknown(number)
+                };
+            }
+        }
+        KnownLine::unknown(first)
     }
 
     /// A cause explains the symptoms that the files do not, and a known error the unknown ones after it.
@@ -189,12 +218,12 @@ impl Judge {
 
     /// The rules of `hit` that have a finding. A hint is only enough for a line that names its cause.
     fn confirmed(&self, hit: &Hit) -> Vec<Code> {
-        let is_found = |rule: &&Code| match self.found.get(rule) {
+        let is_found = |rule: &&Code| match self.findings.worst.get(rule) {
             Some(Severity::Info) => hit.kind == Kind::Cause && hit.rules.contains(rule),
             found => found.is_some(),
         };
         let is_about_joining = NO_CONTROLLER.iter().all(|rule| hit.rules.contains(rule));
-        let keep_out = self.keep_out.iter().filter(|_| is_about_joining);
+        let keep_out = self.findings.keep_out.iter().filter(|_| is_about_joining);
         let all: BTreeSet<&Code> = hit.rules.union(&hit.others).filter(is_found).chain(keep_out).collect();
         all.into_iter().copied().collect()
     }

@@ -68,6 +68,47 @@ pub(super) const SIGNS: &[Sign] = &[
         meaning: "",
         rules: &[KL233, KL718, KL803],
     },
+    Sign {
+        kind: Kind::Cause,
+        lines: &[
+            "Authentication failed during authentication due to invalid credentials with SASL mechanism \
+             SCRAM-SHA-256",
+        ],
+        meaning: "",
+        rules: &[KL710, KL807, KL965],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["argument --cluster-id/-t: expected one argument"],
+        meaning: "The cluster id is empty, or begins with a dash.",
+        rules: &[KL126, KL131],
+    },
+    Sign {
+        kind: Kind::Cause,
+        // The name of the folder is empty.
+        lines: &["No meta.properties found in (have you run kafka-storage.sh to format the directory?)"],
+        meaning: "",
+        rules: &[KL301],
+    },
+    Sign {
+        kind: Kind::Cause,
+        lines: &["Controller 5 only supports versions", "Broker 5 only supports versions"],
+        meaning: "The node with this id runs an older release, or it was removed and is still registered.",
+        rules: &[KL508, KL958],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        // The word alone is also in `"OOMKilled": false`.
+        lines: &["Reason: OOMKilled"],
+        meaning: "The container needed more memory than it could get.",
+        rules: &[KL615],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["Back-off pulling image", "Failed to pull image", "ImagePullBackOff", "ErrImagePull"],
+        meaning: "The image does not exist, or its registry does not answer or needs a login.",
+        rules: &[KL606],
+    },
     Sign { kind: Kind::Cause, lines: &["is Denied operation"], meaning: "", rules: &[KL711, KL719] },
     Sign {
         kind: Kind::Cause,

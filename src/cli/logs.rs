@@ -1,0 +1,184 @@
+//! `kraftlint explain LOG…`: what went wrong in the logs, and where the files have the cause.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::Path;
+
+use super::args::{Explain, Reading, RuleArgs};
+use super::check::options;
+use super::{Failure, Outcome, note, print, read};
+use crate::key_names::one_key;
+use crate::output::text::{Audience, tame};
+use crate::output::{self, Options, plain};
+use engine::diagnostic::Severity;
+use engine::report::Report;
+use engine::rules::log::{KnownLine, faults};
+use reading::source::{Content, Role, path, role_of};
+
+/// The rest of a longer log is not read, in bytes.
+const LONGEST_LOG: u64 = 64 << 20;
+
+/// The first bytes of a compressed log.
+const GZIP: &[u8] = b"\x1f\x8b";
+
+pub(super) struct Log {
+    name: String,
+    text: String,
+}
+
+impl Log {
+    pub(super) fn of_line(line: &str) -> Log {
+        Log { name: "the given line".to_owned(), text: line.to_owned() }
+    }
+
+    pub(super) fn of_stdin() -> Result<Log, Failure> {
+        let name = "standard input".to_owned();
+        Ok(Log { text: read_log(io::stdin().lock(), &name)?, name })
+    }
+
+    pub(super) fn of_file(name: &str) -> Result<Log, Failure> {
+        let file = File::open(name).map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
+        Ok(Log { name: name.to_owned(), text: read_log(file, name)? })
+    }
+}
+
+/// The text of a log, in any of the encodings and with any of the line ends that files may have.
+fn read_log(source: impl Read, name: &str) -> Result<String, Failure> {
+    let mut bytes = Vec::new();
+    let read = source.take(LONGEST_LOG).read_to_end(&mut bytes);
+    let length = read.map_err(|e| Failure(format!("cannot read {name}: {e}")))?;
+    if bytes.starts_with(GZIP) {
+        return Err(Failure(format!("{name} is compressed: use `zcat FILE | kraftlint explain -`")));
+    }
+    if length as u64 == LONGEST_LOG {
+        note(&plain(&format!(
+            "kraftlint: only the first {} MiB of {name} are read; `tail` gives the end",
+            LONGEST_LOG >> 20
+        )));
+    }
+    Ok(String::from_utf8_lossy(Content::from(bytes).bytes()).replace("\r\n", "\n").replace('\r', "\n"))
+}
+
+/// Explains `first`, and the logs among the paths of `args`.
+pub(super) fn explain(first: Log, args: &Explain) -> Result<Outcome, Failure> {
+    let (others, paths): (Vec<String>, _) =
+        args.reading.paths.iter().cloned().partition(|name| is_another_log(name, &args.what));
+    let lacks_quotes = !first.text.trim().contains(char::is_whitespace) && !paths.is_empty();
+    let input = match read::input(&Reading { paths, ..args.reading.clone() }, &RuleArgs::default()) {
+        Err(Failure(why)) if lacks_quotes => Err(Failure(format!("{why}; put a line of a log in quotes"))),
+        input => input,
+    }?;
+
+    let (report, _) = input.lint();
+    let options = options(args.color.wanted(), false);
+    if others.is_empty() {
+        return explain_one(&first.text, &report, &options);
+    }
+
+    let mut sections = vec![Section::of(&first, &report, &options)];
+    for name in others {
+        sections.push(Section::of(&Log::of_file(&name)?, &report, &options));
+    }
+    explain_several(sections, &report)
+}
+
+/// Is this path named like a log, as `server.log.1` is, or like the `first` one?
+fn is_another_log(name: &str, first: &str) -> bool {
+    let (file, first) = (Path::new(name), Path::new(first));
+    if file.is_dir() || !matches!(role_of(name), None | Some(Role::Lookalike)) {
+        return false;
+    }
+
+    let name = path::file_name(name);
+    let is_like_first = first.exists() && file.extension() == first.extension() && !name.starts_with('.');
+    is_like_first || name.split('.').skip(1).any(|ending| matches!(ending, "log" | "out"))
+}
+
+fn explain_one(log: &str, report: &Report, options: &Options) -> Result<Outcome, Failure> {
+    let is_one_line = log.trim().lines().nth(1).is_none();
+    let Some(faults) = faults(log, &report.diagnostics) else {
+        return Err(unknown_log(log, is_one_line, report));
+    };
+    if faults.is_empty() {
+        let what =
+            if is_one_line { "this line".to_owned() } else { format!("these {} lines", log.lines().count()) };
+        note(&format!("No errors and no known faults in {what}"));
+        return Ok(Outcome::Clean);
+    }
+
+    let is_known = Cause::of(&faults) <= Cause::Known;
+    if is_known || !is_one_line {
+        print(|out| output::log::write(log, &faults, report, options, out))?;
+    }
+    let first = faults.first().and_then(|fault| log.lines().nth(fault.number));
+    if is_known { Ok(Outcome::Clean) } else { Err(unknown_log(first.unwrap_or(log), is_one_line, report)) }
+}
+
+/// What a log says about the cause of its faults, the most useful first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Cause {
+    Confirmed,
+    Known,
+    Unknown,
+    NoFault,
+}
+
+impl Cause {
+    fn of(faults: &[KnownLine]) -> Cause {
+        let of_line = |line: &KnownLine| match (line.confirmed.is_empty(), line.rules.is_empty()) {
+            (false, _) => Cause::Confirmed,
+            (true, false) => Cause::Known,
+            (true, true) => Cause::Unknown,
+        };
+        faults.iter().map(of_line).min().unwrap_or(Cause::NoFault)
+    }
+}
+
+/// The answer for one of several logs. Each is judged alone: that one node starts says nothing about another.
+struct Section {
+    cause: Cause,
+    text: Vec<u8>,
+}
+
+impl Section {
+    fn of(log: &Log, report: &Report, options: &Options) -> Section {
+        let faults = faults(&log.text, &report.diagnostics);
+        let mut text = format!("=== {} ===\n\n", tame(&plain(&log.name), Audience::People)).into_bytes();
+        match faults.as_deref() {
+            None => text.extend(b"No known lines\n"),
+            Some([]) => text.extend(b"No errors and no known faults\n"),
+            // Into memory, writing cannot fail.
+            Some(faults) => _ = output::log::write(&log.text, faults, report, options, &mut text),
+        }
+
+        let unknown = if log.text.trim().is_empty() { Cause::NoFault } else { Cause::Unknown };
+        Section { cause: faults.as_deref().map_or(unknown, Cause::of), text }
+    }
+}
+
+fn explain_several(mut sections: Vec<Section>, report: &Report) -> Result<Outcome, Failure> {
+    sections.sort_by_key(|section| section.cause);
+    let text = Vec::from_iter(sections.iter().map(|section| section.text.as_slice())).join(&b'\n');
+    print(|out| out.write_all(&text))?;
+
+    match sections.first() {
+        Some(Section { cause: Cause::Unknown, .. }) => Err(unknown_log("", false, report)),
+        _ => Ok(Outcome::Clean),
+    }
+}
+
+/// One line, with the next step.
+fn unknown_log(log: &str, is_one_line: bool, report: &Report) -> Failure {
+    let is_part = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-');
+    let mut words = log.split(|c| !is_part(c)).map(|word| word.trim_end_matches('.'));
+    let key = words.find(|word| word.contains(['.', '_']) && one_key(word).is_some());
+    let next = match (key, report.count(Severity::Error)) {
+        (Some(key), _) => format!("it names a setting: `kraftlint explain {key}`"),
+        (None, 0) if !is_one_line => "no rule is about this log".to_owned(),
+        (None, 0) => "an earlier error in the log may be the cause: `kraftlint explain FILE` reads all of it"
+            .to_owned(),
+        (None, 1) => "but there is an error in your files: `kraftlint` shows it".to_owned(),
+        (None, errors) => format!("but there are {errors} errors in your files: `kraftlint` shows them"),
+    };
+    Failure(format!("the cause is not known; {next}"))
+}

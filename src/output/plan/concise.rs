@@ -1,0 +1,20 @@
+//! A plan in short, for a hook: one line for each finding, and the verdict.
+
+use std::io;
+
+use super::verdict;
+use crate::output::text::{Audience, tamed};
+use crate::output::{Options, Views, concise, plain};
+use crate::plan::{Plan, Verdict};
+
+pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
+    let views = Views::new(&plan.report.sources);
+    let has_more = plan.verdict() != Verdict::Nothing || !plan.is_certain();
+    let more = if has_more { "; --format text shows the plan" } else { "" };
+
+    tamed(Audience::People, out, |out| {
+        plan.all_findings().try_for_each(|finding| concise::line(finding, &views, options, out))?;
+        plan.notes.iter().try_for_each(|note| writeln!(out, "note: {}", plain(note)))?;
+        writeln!(out, "Verdict: {}{more}", verdict(plan.verdict(), plan.is_certain()))
+    })
+}
