@@ -5,7 +5,7 @@ use gen_lsp_types::{
 };
 
 use super::context::{self, Context, Form};
-use super::cursor::Cursor;
+use super::cursor::{Cursor, configures};
 use super::editor::{Editor, Texts};
 use crate::output::key;
 use engine::cluster::{DocumentKind, Model, Node};
@@ -98,6 +98,10 @@ impl Default for Place<'_> {
 
 /// The node, or the client of a property file, whose settings are in `context`.
 fn place<'m>(context: &Context, name: &str, sources: &Sources, model: &'m Model) -> Option<Place<'m>> {
+    if context.form == Form::Config(Scope::Topic) {
+        return Some(Place { scope: Scope::Topic, ..Place::default() });
+    }
+
     let file = sources.find(name)?;
     let document = model.documents.iter().find(|document| document.file == file);
     if let Some(DocumentKind::Client(kind)) = document.map(|document| document.kind) {
@@ -108,7 +112,7 @@ fn place<'m>(context: &Context, name: &str, sources: &Sources, model: &'m Model)
         let is_named = context.service.as_ref().is_none_or(|name| {
             service.is_some_and(|service| service.name.as_str() == name && service.file == file)
         });
-        is_named && node.files.contains(&file)
+        is_named && configures(file, node, sources)
     };
     let node = model.nodes.iter().find(is_it)?;
     let others = model.nodes.iter().filter(|other| *other != node).collect();
@@ -121,7 +125,7 @@ impl Place<'_> {
         match &context.key {
             Some(name) => {
                 let key = match context.form {
-                    Form::Properties => Some(name.clone()),
+                    Form::Properties | Form::Config(_) => Some(name.clone()),
                     _ => variable::property(self.family(), name, self.versions),
                 };
                 key.map(|key| self.values(&key)).unwrap_or_default()
@@ -147,7 +151,7 @@ impl Place<'_> {
         let choice = |key: &'static str| {
             let def = self.def(key).filter(|def| !def.internal)?;
             let text = match form {
-                Form::Properties => key.to_owned(),
+                Form::Properties | Form::Config(_) => key.to_owned(),
                 _ => variable::variable(self.family(), key, self.versions)?,
             };
             Some(Choice { text, about: key::now(key, def), is_deprecated: deprecated(key) })

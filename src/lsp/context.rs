@@ -1,5 +1,6 @@
 //! What is being typed: a key or a value, in what kind of file. Only the text counts, because a file with half a word is often not valid.
 
+use engine::kafka::catalog::Scope;
 use reading::source::{File, Role, role_of_named};
 
 /// See the module's documentation.
@@ -29,13 +30,15 @@ pub(super) enum Form {
     EnvFile,
     /// `key=value` of a property file.
     Properties,
+    /// `key: value` in a resource of Strimzi, or in the values of Bitnami's chart.
+    Config(Scope),
 }
 
 impl Form {
     /// What is between key and value.
     pub(super) fn separator(self) -> &'static str {
         match self {
-            Form::Mapping => ": ",
+            Form::Mapping | Form::Config(_) => ": ",
             Form::Manifest => "",
             Form::List | Form::EnvFile | Form::Properties => "=",
         }
@@ -60,9 +63,11 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
                 let (key, start) = (key.map(str::to_owned), offset - last_word(word).len());
                 return Some(Context { form: Form::Manifest, service: None, key, start, is_at_end });
             }
-            let service = environment(&lines, &before)?;
-            let is_item = before.trim_start().starts_with('-');
-            (if is_item { Form::List } else { Form::Mapping }, service)
+            match config(&lines, &before) {
+                Some(scope) => (Form::Config(scope), None),
+                None if before.trim_start().starts_with('-') => (Form::List, environment(&lines, &before)?),
+                None => (Form::Mapping, environment(&lines, &before)?),
+            }
         }
         _ if is_env_file(file.name()) => (Form::EnvFile, None),
         Role::Properties if !is_for_ansible(file.name()) => (Form::Properties, None),
@@ -71,7 +76,7 @@ pub(super) fn at(file: &File, offset: usize) -> Option<Context> {
     let typed = before.trim_start();
     let typed = if form == Form::List { typed.trim_start_matches('-').trim_start() } else { typed };
     let typed = typed.trim_start_matches(['"', '\'']);
-    let (key, word) = match typed.split_once(if form == Form::Mapping { ':' } else { '=' }) {
+    let (key, word) = match typed.split_once(form.separator().trim_end()) {
         Some((key, value)) => (Some(key.trim().trim_matches(['"', '\''])), value),
         None => (None, typed),
     };
@@ -99,7 +104,18 @@ fn variable_of_container<'t>(above: &[&'t str], before: &'t str) -> Option<(Opti
     }
 }
 
-/// `.env`, `kafka.env`, `.env.prod`
+/// Whose settings the line that starts with `before` has, if it is in a mapping of Kafka's own keys.
+fn config(above: &[&str], before: &str) -> Option<Scope> {
+    let kind = above.iter().rev().find_map(|line| line.strip_prefix("kind:")).map(str::trim);
+    match (parents(above, before).as_slice(), kind) {
+        (["overrideConfiguration", ..], _) | (["config", "kafka", "spec"], Some("Kafka")) => {
+            Some(Scope::Server)
+        }
+        (["config", "spec"], Some("KafkaTopic")) => Some(Scope::Topic),
+        _ => None,
+    }
+}
+
 /// An inventory, or a template of something else. Their lines look like properties.
 fn is_for_ansible(name: &str) -> bool {
     let has_folder = name.split('/').any(|part| matches!(part, "inventory" | "inventories"));
@@ -107,6 +123,7 @@ fn is_for_ansible(name: &str) -> bool {
     (has_folder || has_end) && !name.contains(".properties")
 }
 
+/// `.env`, `kafka.env`, `.env.prod`
 pub(super) fn is_env_file(name: &str) -> bool {
     let name = reading::source::path::file_name(name);
     name.starts_with(".env") || name.ends_with(".env")

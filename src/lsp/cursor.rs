@@ -5,6 +5,7 @@ use super::editor::Editor;
 use engine::cluster::Deployment;
 use engine::cluster::{Node, Setting};
 use reading::dotenv;
+use reading::source::render::Origin;
 use reading::source::{File, FileId, Sources, Span};
 use reading::text::{Slice, Text};
 
@@ -27,8 +28,40 @@ impl<'s> Cursor<'s> {
     }
 
     /// Is it inside `span` or at one of its ends?
-    pub(super) fn is_on(&self, span: Span) -> bool {
+    pub(super) fn is_in(&self, span: Span) -> bool {
         span.file == self.file && span.start <= self.offset && self.offset <= span.end
+    }
+
+    /// The same, or on the template or the variable that `span` was rendered from.
+    pub(super) fn is_on(&self, span: Span) -> bool {
+        match self.sources().file(span.file).rendering() {
+            Some(rendering) => rendering.origins.iter().any(|origin| self.leads_to(span, origin)),
+            None => self.is_in(span),
+        }
+    }
+
+    /// Does `origin` bring what is here into the rendered `span`?
+    fn leads_to(&self, span: Span, origin: &Origin) -> bool {
+        let Origin { rendered, source, through } = *origin;
+        if rendered.end <= span.start || span.end <= rendered.start {
+            return false;
+        }
+        if self.is_in(source) && self.sources().text(source) == self.sources().text(rendered) {
+            return (span.start..=span.end).contains(&(rendered.start + (self.offset - source.start)));
+        }
+        through.is_some_and(|tag| self.is_in(tag) || self.is_in(source) || self.is_on_name_of(source))
+    }
+
+    /// Is it on the name in `name: value` or `name=value`?
+    fn is_on_name_of(&self, value: Span) -> bool {
+        let gap = self.text().bytes().get(self.word().end as usize..value.start as usize);
+        value.file == self.file && gap.is_some_and(|gap| gap.iter().all(|byte| b":= \"'[".contains(byte)))
+    }
+
+    /// The place in the user's files that has the very text of `span`; `None` if a template computes it.
+    pub(super) fn written(&self, span: Span) -> Option<Span> {
+        let origin = self.sources().origin(span);
+        (self.sources().text(origin) == self.sources().text(span)).then_some(origin)
     }
 
     /// Is it on some of the bytes that `slice` came from?
@@ -93,4 +126,9 @@ impl<'s> Cursor<'s> {
         let entries = files.flat_map(|id| dotenv::parse(*id, self.sources().file(*id).content()).entries);
         entries.filter_map(|entry| Some((entry.key, entry.value?.text))).collect()
     }
+}
+
+/// Does `file` configure the node, by itself or as a template?
+pub(super) fn configures(file: FileId, node: &Node, sources: &Sources) -> bool {
+    node.files.iter().any(|own| sources.template_of(*own) == file)
 }

@@ -2,7 +2,7 @@
 
 use gen_lsp_types::{Contents, Hover};
 
-use super::cursor::Cursor;
+use super::cursor::{Cursor, configures};
 use super::markup::{self, Block};
 use crate::key_names::one_key;
 use crate::output::{key, plain};
@@ -42,7 +42,8 @@ fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
     let settings = cursor.settings();
     let word = cursor.word();
     let name = cursor.sources().text(word).into_owned();
-    let (span, key) = match settings.first() {
+    // A variable may go into several settings. The shortest has the least besides it.
+    let (span, key) = match settings.iter().min_by_key(|(_, setting)| setting.value.as_str().len()) {
         // On one part of a value, the whole value is meant.
         Some((_, setting)) if cursor.is_on(setting.name.span()) => {
             (setting.name.span(), setting.key().to_owned())
@@ -50,7 +51,13 @@ fn about_key(cursor: &Cursor<'_>) -> Option<(Span, Vec<Block>)> {
         Some((_, setting)) => (setting.value.place(), setting.key().to_owned()),
         None => (word, one_key(&name)?),
     };
-    let nodes: Vec<&Node> = settings.iter().map(|(node, _)| *node).collect();
+    let span = if span.file == cursor.file { span } else { word };
+
+    let mut nodes: Vec<&Node> = settings.iter().map(|(node, _)| *node).collect();
+    if nodes.is_empty() {
+        let all = cursor.check.model.nodes.iter();
+        nodes.extend(all.filter(|node| configures(cursor.file, node, cursor.sources())));
+    }
     let releases = nodes.iter().fold(VersionSet::NONE, |all, node| all.or(node.versions));
     let releases = if releases.is_empty() { VersionSet::all() } else { releases };
     let mut text = vec![Block::Title(key.clone())];

@@ -9,7 +9,7 @@ use engine::diagnostic::{Diagnostic, Edit, Severity};
 use engine::kafka::listener::Listener;
 use engine::kafka::voter::Voter;
 use engine::report::Report;
-use reading::source::FileId;
+use reading::source::{FileId, Span};
 use reading::text::Slice;
 use std::collections::BTreeMap;
 
@@ -33,7 +33,7 @@ struct Found<'s> {
 /// The range and the text of the name at the cursor, if it can be renamed.
 pub(super) fn prepare(cursor: &Cursor<'_>) -> Option<PrepareRenameResult> {
     let Found { name, .. } = found(cursor)?;
-    let range = cursor.editor.encoding.range(cursor.sources(), name.span());
+    let range = cursor.editor.encoding.range(cursor.sources(), written_here(cursor, name)?);
     let placeholder = name.as_str().to_owned();
     Some(PrepareRenameResult::PrepareRenamePlaceholder(PrepareRenamePlaceholder { range, placeholder }))
 }
@@ -42,6 +42,10 @@ pub(super) fn prepare(cursor: &Cursor<'_>) -> Option<PrepareRenameResult> {
 pub(super) fn rename(cursor: &Cursor<'_>, new: &str) -> Result<WorkspaceEdit, String> {
     let new = new.trim();
     let found = found(cursor).ok_or("only the id of a node and the name of a listener can be renamed")?;
+    if written_here(cursor, found.name).is_none() {
+        return Err("a template fills this in; rename the value of its variable".to_owned());
+    }
+
     let places = match found.subject {
         Subject::Id { id, node } => ids(&found.cluster, id, node, new)?,
         Subject::Listener(old) => listeners(&found.cluster, old, new)?,
@@ -49,7 +53,7 @@ pub(super) fn rename(cursor: &Cursor<'_>, new: &str) -> Result<WorkspaceEdit, St
     let mut edits: Vec<Edit> = Vec::new();
     for place in places {
         let Some(edit) = place.text().edit_at_source(place.bounds(), new) else {
-            let span = place.span();
+            let span = cursor.sources().origin(place.span());
             let file = cursor.sources().file(span.file);
             return Err(format!(
                 "{}:{} has only a part of it, or an escape; change it there by hand",
@@ -57,6 +61,9 @@ pub(super) fn rename(cursor: &Cursor<'_>, new: &str) -> Result<WorkspaceEdit, St
                 file.position(span.start).0
             ));
         };
+        // What a template computes follows its variables. If it does not, that shows as a new error.
+        let Some(span) = cursor.written(edit.span) else { continue };
+        let edit = Edit { span, ..edit };
         // Nodes may share a setting.
         if !edits.contains(&edit) {
             edits.push(edit);
@@ -68,8 +75,17 @@ pub(super) fn rename(cursor: &Cursor<'_>, new: &str) -> Result<WorkspaceEdit, St
     Ok(cursor.editor.changes(cursor.sources(), &edits))
 }
 
+/// The place of `name`, if it is written out at the cursor.
+fn written_here(cursor: &Cursor<'_>, name: Slice<'_>) -> Option<Span> {
+    let places = std::iter::once(name.span()).chain(name.spans());
+    places.filter_map(|span| cursor.written(span)).find(|span| cursor.is_in(*span))
+}
+
 fn found<'s>(cursor: &Cursor<'s>) -> Option<Found<'s>> {
-    cursor.settings().into_iter().find_map(|(node, setting)| {
+    // A variable may give both the id of a node and its entry among the voters.
+    let mut settings = cursor.settings();
+    settings.sort_by_key(|(_, setting)| setting.key() == "controller.quorum.voters");
+    settings.into_iter().find_map(|(node, setting)| {
         let (subject, name) = match setting.key() {
             "node.id" | "broker.id" => {
                 let name = Some(setting.value.slice().trim()).filter(|name| cursor.is_on_part(*name))?;

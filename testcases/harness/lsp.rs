@@ -22,6 +22,8 @@ pub(super) fn trials() -> Vec<Trial> {
         ("variables and their file", variables),
         ("a byte order mark and wide characters", encodings),
         ("completion in a manifest", manifest),
+        ("completion in resources and values", config_keys),
+        ("a template and its variables", template),
         ("text in a hover stays text", hover_text),
         ("a large folder has the findings of a whole check", large),
         ("an edit in a large folder reads only its cluster", only_its_cluster),
@@ -506,6 +508,62 @@ fn manifest(c: &mut Complaints) {
     let talk = session.end();
     c.has(&talk.result(name).to_string(), &[r#""newText":"KAFKA_NUM_PARTITIONS""#]);
     c.has(&talk.result(value).to_string(), &[r#""newText":"broker""#]);
+}
+
+fn config_keys(c: &mut Complaints) {
+    let head = "apiVersion: kafka.strimzi.io/v1beta2\nmetadata: {name: bus}\nkind:";
+    for (text, wanted) in [
+        (format!("{head} Kafka\nspec:\n  kafka:\n    config:\n      ret"), Some("log.retention.ms: ")),
+        (format!("{head} KafkaTopic\nspec:\n  config:\n    ret"), Some("retention.ms: ")),
+        (format!("{head} KafkaConnector\nspec:\n  config:\n    ret"), None),
+        ("controller:\n  overrideConfiguration:\n    ret".to_owned(), Some("log.retention.ms: ")),
+    ] {
+        let folder = empty("lsp-config");
+        run::write(&folder, "values.yaml", &text);
+        let mut session = Session::new(&folder);
+        session.open("values.yaml", &text);
+        let asked = session.ask_at("completion", "values.yaml", &text, " ret|");
+        let answer = session.end().result(asked).to_string();
+        match wanted {
+            Some(key) => c.has(&answer, &[&format!(r#""newText":"{key}""#)]),
+            None => c.lacks(&answer, &["newText"]),
+        }
+    }
+}
+
+fn template(c: &mut Complaints) {
+    const TEMPLATE: &str = "roles/kafka/templates/server.properties.j2";
+    const STAGING: &str = "inventories/staging/hosts.ini";
+    const PRODUCTION: &str = "inventories/production/hosts.ini";
+    let folder = fs::canonicalize(copy("lsp-template", "examples/ansible")).unwrap();
+    let read = |name: &str| fs::read_to_string(folder.join(name)).unwrap();
+    let mut session = Session::new(&folder);
+    let hovers = [
+        (TEMPLATE, "log.ret|ention"),
+        (TEMPLATE, "kafka_ret|ention"),
+        ("roles/kafka/defaults/main.yml", "kafka_ret|ention"),
+    ];
+    let hovers = hovers.map(|(name, at)| session.ask_at("hover", name, &read(name), at));
+    let mut rename =
+        |name, at, new: &str| session.ask_more("rename", name, &read(name), at, json!({ "newName": new }));
+    let id = rename(STAGING, "id=|3", "7");
+    let double = rename(PRODUCTION, "13 kafka_node_id=|2", "3");
+    let listener = rename(TEMPLATE, "names=CON|TROLLER", "QUORUM");
+    let tag = rename(TEMPLATE, "{{ kafka_no|de_id", "7");
+    let talk = session.end();
+
+    for hover in hovers {
+        c.has(&talk.result(hover).to_string(), &["log.retention.hours", "4.1.0", "336"]);
+    }
+    for (asked, name, old, new) in [
+        (id, STAGING, "id=3", "id=7"),
+        (double, PRODUCTION, "13 kafka_node_id=2", "13 kafka_node_id=3"),
+        (listener, TEMPLATE, "CONTROLLER", "QUORUM"),
+    ] {
+        let expected = BTreeMap::from([(name.to_owned(), read(name).replace(old, new))]);
+        c.equal(&talk.answers[&asked].to_string(), &expected, &talk.changed(&folder, talk.result(asked)));
+    }
+    c.has(&talk.answers[&tag].to_string(), &["rename the value of its variable"]);
 }
 
 fn hover_text(c: &mut Complaints) {
