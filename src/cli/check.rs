@@ -172,6 +172,7 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         note(&output::not_checked(report, WIDTH));
         return Outcome::NothingFound;
     }
+    let is_yaml = |root: &String| root.ends_with(".yml") || root.ends_with(".yaml");
     let why = match report.files.as_slice() {
         _ if place == "changes" => "that is a PATH here; for the command, write `kraftlint changes --since HEAD`".to_owned(),
         _ if place == "state" => "that is a PATH here; for the command, write `kraftlint state .`".to_owned(),
@@ -182,6 +183,11 @@ pub(super) fn nothing_found(input: &Input, report: &Report) -> Outcome {
         files if files.iter().any(|file| file.path.ends_with("Chart.yaml")) => {
             "no Helm chart there seems to deploy Kafka; if one does, name it under [[release]] in kraftlint.toml, and add --render".to_owned()
         }
+        [first, ..] if input.roots.iter().all(is_yaml) => format!(
+            "{} configures no Kafka server or client by itself; for a playbook or a values file, give the \
+             folder that also has its inventory or chart",
+            first.path
+        ),
         [one] => format!("{} was looked at ({}) and configures no Kafka server or client", one.path, one.what),
         [first, ..] => format!(
             "{} files were looked at, such as {} ({}), and configure no Kafka server or client; --show-files lists them",

@@ -73,7 +73,7 @@ pub(super) fn item(d: &Diagnostic, views: &Views<'_>) -> String {
     }
     if !d.help.is_empty() {
         // A line that begins with this element is not read as Markdown (CommonMark, "HTML blocks", kind 6).
-        let help = as_html(&help_parts(d), "<br>", html);
+        let help = as_html(&help_parts(d), "<br>", html, html);
         out.push_str(&format!("  <details><summary>What to do</summary>{help}</details>\n"));
     }
     out
@@ -172,7 +172,7 @@ mod tests {
              - `host1/compose.yml:4:22`: kafka-1\n  \
              - `host2/server.properties:2:9`: kafka-2\n  \
              <details><summary>What to do</summary>Give each node an id of its own.</details>\n\n\
-             2 files -- 1 error\n"
+             1 error -- 2 files\n"
         );
     }
 
@@ -180,7 +180,7 @@ mod tests {
     fn a_clean_run_is_one_line() {
         assert_eq!(
             render(&Report::default(), Format::Markdown),
-            "**kraftlint**: 0 files -- no findings; no Kafka node was found, so no cluster was checked\n"
+            "**kraftlint**: no findings -- 0 files; no Kafka node was found, so no cluster was checked\n"
         );
     }
 
@@ -212,6 +212,6 @@ mod tests {
             text.contains(&format!("**{} more findings are left out here**", 100 - told)),
             "{told} of 100 are told"
         );
-        assert!(text.ends_with("\n2 files -- 100 errors\n"));
+        assert!(text.ends_with("\n100 errors -- 2 files\n"));
     }
 }

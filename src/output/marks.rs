@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use std::fmt;
 
 use engine::diagnostic::{Code, Diagnostic, Severity};
-use engine::report::Report;
+use engine::kafka::catalog::{self, Scope};
+use engine::report::{Client, Report};
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources, Span};
 
@@ -14,6 +15,8 @@ pub(super) struct Marks<'r> {
     sources: &'r Sources,
     nodes: HashMap<&'r str, Vec<&'r Diagnostic>>,
     places: HashMap<FileId, Vec<(Span, &'r Diagnostic)>>,
+    /// How many nodes and clients each file configures.
+    readers: HashMap<&'r str, usize>,
 }
 
 /// The rules of some findings, errors first. Never empty.
@@ -22,8 +25,18 @@ pub(super) struct Mark(BTreeSet<(Reverse<Severity>, Code)>);
 
 impl<'r> Marks<'r> {
     pub(super) fn new(report: &'r Report) -> Marks<'r> {
-        let mut marks =
-            Marks { sources: &report.sources, nodes: HashMap::default(), places: HashMap::default() };
+        let mut marks = Marks {
+            sources: &report.sources,
+            nodes: HashMap::default(),
+            places: HashMap::default(),
+            readers: HashMap::default(),
+        };
+        let clients = report.clusters.iter().flat_map(|cluster| &cluster.clients);
+        for file in
+            report.nodes().flat_map(|node| &node.files).chain(clients.flat_map(|client| &client.files))
+        {
+            *marks.readers.entry(file).or_default() += 1;
+        }
         for finding in report.diagnostics.iter().filter(|d| d.severity > Severity::Info) {
             for node in finding.at_fault() {
                 marks.nodes.entry(node).or_default().push(finding);
@@ -40,6 +53,14 @@ impl<'r> Marks<'r> {
         Mark::of(self.nodes.get(name)?.iter().copied())
     }
 
+    /// The findings about the addresses of a client, and about its settings in files that are only its own.
+    pub(super) fn of_client(&self, client: &Client) -> Option<Mark> {
+        let own = client.files.iter().filter(|file| self.readers.get(file.as_str()) == Some(&1));
+        let labels = own.filter_map(|file| self.places.get(&self.sources.find(file)?)).flatten();
+        let settings = labels.filter(|(_, finding)| is_about_client(finding)).map(|(span, _)| *span);
+        self.at(client.connections.iter().map(|connection| connection.span).chain(settings))
+    }
+
     /// The findings that point to one of these places.
     pub(super) fn at(&self, places: impl IntoIterator<Item = Span>) -> Option<Mark> {
         let there = places.into_iter().map(|place| self.sources.origin(place)).flat_map(|place| {
@@ -48,6 +69,11 @@ impl<'r> Marks<'r> {
         });
         Mark::of(there.map(|(_, finding)| *finding))
     }
+}
+
+fn is_about_client(finding: &Diagnostic) -> bool {
+    let Some(key) = finding.keys.first() else { return false };
+    [Scope::Producer, Scope::Consumer].into_iter().any(|scope| !catalog::defs(scope, key).is_empty())
 }
 
 impl Mark {

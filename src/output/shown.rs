@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::View;
 use engine::diagnostic::{Diagnostic, mask};
+use reading::comments;
 
 /// A finding is compared with this many words of a line. The others stay hidden.
 const MOST_WORDS: usize = 64;
@@ -27,6 +28,23 @@ impl View<'_> {
     /// May the 0-based `line` be shown beside a finding?
     pub(super) fn is_context(&self, line: usize) -> bool {
         mask::is_configuration(self.file) && self.is_harmless(self.line_range(line))
+    }
+
+    /// The 0-based `line` of the finding `d`, without a comment at its end that would only be stars.
+    pub(super) fn shown_line(&self, line: usize, d: &Diagnostic) -> Range<usize> {
+        let whole = self.line_range(line);
+        if !self.file.is_utf8() || self.is_harmless(whole.clone()) {
+            return whole;
+        }
+
+        let text = self.file.text(whole.clone());
+        let end = whole.start + comments::blank(self.file.name(), &text).trim_end().len();
+        let is_marked = d.labels().any(|(label, _)| {
+            let marked = label.span.range();
+            label.span.file == self.id && marked.start <= whole.end && end < marked.end
+        });
+        let stays = is_marked || end == whole.start || self.is_harmless(end..whole.end);
+        if stays { whole } else { whole.start..end }
     }
 
     /// What to hide in `range`, which is on a line of the finding `d`: secrets, and unknown words that it is not about. Sorted.

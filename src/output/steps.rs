@@ -12,8 +12,13 @@ pub(super) fn help_parts(finding: &Diagnostic) -> Vec<HelpPart> {
     parts
 }
 
-/// `parts` as HTML.
-pub(super) fn as_html(parts: &[HelpPart], line_break: &str, escape: impl Fn(&str) -> String) -> String {
+/// `parts` as HTML: `escape` writes the lines to paste, and `prose` the rest.
+pub(super) fn as_html(
+    parts: &[HelpPart],
+    line_break: &str,
+    escape: impl Fn(&str) -> String,
+    prose: impl Fn(&str) -> String,
+) -> String {
     let mut html = String::new();
     for part in parts {
         html += &match part {
@@ -24,10 +29,10 @@ pub(super) fn as_html(parts: &[HelpPart], line_break: &str, escape: impl Fn(&str
                 )
             }
             HelpPart::Steps(steps) => {
-                let steps = Vec::from_iter(steps.iter().map(|step| escape(step)));
+                let steps = Vec::from_iter(steps.iter().map(|step| prose(step)));
                 format!("<ol><li>{}</li></ol>", steps.join("</li><li>"))
             }
-            other => escape(&HelpPart::join(std::slice::from_ref(other))),
+            other => prose(&HelpPart::join(std::slice::from_ref(other))),
         };
     }
     html

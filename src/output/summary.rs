@@ -2,7 +2,8 @@
 
 use super::{answers, count, plain};
 use engine::diagnostic::Severity;
-use engine::report::Report;
+use engine::report::{Cluster, Report};
+use reading::source::path;
 
 /// Names of clusters, nodes and files beyond these are counted.
 const CLUSTERS: usize = 4;
@@ -18,7 +19,7 @@ pub(super) fn files(report: &Report) -> usize {
     }
 }
 
-/// What was read and what was found, in one line without its end.
+/// What was found and what was read, in one line without its end.
 pub fn summary(report: &Report) -> String {
     let found: Vec<String> = [Severity::Error, Severity::Warning, Severity::Info]
         .into_iter()
@@ -27,7 +28,7 @@ pub fn summary(report: &Report) -> String {
         .map(|(n, s)| count(n, noun(s)))
         .collect();
     let found = if found.is_empty() { "no findings".to_owned() } else { found.join(", ") };
-    format!("{} -- {found}{}{}", checked(report), left_out(report), not_checked(report))
+    format!("{found}{} -- {}{}", left_out(report), checked(report), not_checked(report))
 }
 
 /// `; not fully checked: chart/Chart.yaml`; nothing if all was read and there are nodes.
@@ -54,35 +55,39 @@ pub(super) fn noun(severity: Severity) -> &'static str {
     if severity == Severity::Info { "hint" } else { severity.name() }
 }
 
-/// What was read: files, clusters with their nodes, clients.
+/// What was read: the counts, then the clusters, or the nodes of the only one.
 pub(super) fn checked(report: &Report) -> String {
-    let mut out = count(files(report), "file");
     let clusters: Vec<_> = report.clusters.iter().filter(|c| !c.nodes.is_empty()).collect();
+    let mut counts = vec![count(files(report), "file")];
     if !clusters.is_empty() {
-        out.push_str("; ");
-        out.push_str(&count(clusters.len(), "cluster"));
-        out.push_str(": ");
-        let names = clusters.iter().map(|cluster| {
-            let nodes = cluster.nodes.iter().map(|node| {
-                let name = node.name.strip_prefix(&format!("{}/", cluster.name)).unwrap_or(&node.name);
-                match node.id {
-                    Some(id) => format!("{name} id {id}"),
-                    None => name.to_owned(),
-                }
-            });
-            let open = if cluster.lacks_nodes() { ", not all of its nodes" } else { "" };
-            format!("{} ({}{open})", cluster.name, list(nodes, NODES))
-        });
-        out.push_str(&plain(&list(names, CLUSTERS)));
+        counts.push(count(clusters.len(), "cluster"));
     }
     if report.node_count() + report.client_count() > 0 {
-        out.push_str(&format!(
-            "; {}, {}",
-            count(report.node_count(), "node"),
-            count(report.client_count(), "client")
-        ));
+        counts.extend([count(report.node_count(), "node"), count(report.client_count(), "client")]);
     }
-    out
+
+    let open = |cluster: &Cluster| if cluster.lacks_nodes() { " (not all of its nodes)" } else { "" };
+    let names = match clusters.as_slice() {
+        [] => return counts.join(", "),
+        [only] => nodes(only) + open(only),
+        all => list(all.iter().map(|cluster| format!("{}{}", cluster.name, open(cluster))), CLUSTERS),
+    };
+    format!("{}: {}", counts.join(", "), plain(&names))
+}
+
+fn nodes(cluster: &Cluster) -> String {
+    let folder = shared_folder(cluster);
+    let titles = cluster.nodes.iter().map(|node| {
+        let name = node.name.strip_prefix(&folder).unwrap_or(&node.name);
+        node.id.map_or_else(|| name.to_owned(), |id| format!("{name} id {id}"))
+    });
+    list(titles, NODES)
+}
+
+/// The folder with which the names of all its nodes begin, and a slash.
+pub(super) fn shared_folder(cluster: &Cluster) -> String {
+    let folders = cluster.nodes.iter().map(|node| path::parent(&node.name));
+    format!("{}/", folders.reduce(path::common).unwrap_or_default())
 }
 
 /// How many findings are not listed, and why: ` (2 ignored by comments)`; nothing if all are.
@@ -124,6 +129,6 @@ mod tests {
     #[test]
     fn says_what_was_found() {
         let report = super::super::tests::two_hosts();
-        assert_eq!(summary(&report), "2 files -- 1 error");
+        assert_eq!(summary(&report), "1 error -- 2 files");
     }
 }

@@ -179,7 +179,7 @@ impl Snippet {
             marks.sort_by_key(|m| (m.range.start, m.range.end));
             let start = part.text.len();
             part.lines.push(Line { start, number });
-            let places = draw(view, d, view.line_range(number), &marks, room, gap, &mut part.text);
+            let places = draw(view, d, view.shown_line(number, d), &marks, room, gap, &mut part.text);
             let mut end = part.text.len();
             for (mark, place) in marks.iter().zip(places) {
                 let mut place = place;

@@ -166,7 +166,11 @@ impl Page<'_> {
     fn fault(&self, fault: &Fault<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
         let d = fault.first;
         let severity = noun(d.severity);
-        writeln!(out, "<article class=\"{severity}\"{id}>\n<h4><b>{severity}</b> {}</h4>", text(&d.message))?;
+        writeln!(
+            out,
+            "<article class=\"{severity}\"{id}>\n<h4><b>{severity}</b> {}</h4>",
+            prose(&d.message)
+        )?;
         source::write(d, &self.views, out)?;
         if !fault.others.is_empty() {
             let places =
@@ -180,7 +184,7 @@ impl Page<'_> {
             )?;
         }
         if !d.help.is_empty() {
-            writeln!(out, "<div class=\"help\">{}</div>", as_html(&fault.help(), "\n", text))?;
+            writeln!(out, "<div class=\"help\">{}</div>", as_html(&fault.help(), "\n", text, prose))?;
         }
         let (code, name) = (d.code.id(), text(d.rule_name()));
         writeln!(out, "<p class=\"dim\">{code} {name}: <code>kraftlint explain {code}</code></p>\n</article>")
@@ -225,6 +229,18 @@ impl Page<'_> {
         }
         writeln!(out, "</ul>\n</details>")
     }
+}
+
+/// Sentences, with `<code>` for what they have in backticks.
+fn prose(sentences: &str) -> String {
+    let (mut html, mut rest) = (String::new(), sentences);
+    while let Some((before, open)) = rest.split_once('`')
+        && let Some((code, after)) = open.split_once('`')
+    {
+        html += &format!("{}<code>{}</code>", text(before), text(code));
+        rest = after;
+    }
+    html + &text(rest)
 }
 
 /// The verdict on each cluster with a link to it, if the page has several parts.

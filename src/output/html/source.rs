@@ -3,7 +3,7 @@
 use std::io;
 use std::ops::Range;
 
-use super::text;
+use super::{prose, text};
 use crate::output::{View, Views, drawn_labels};
 use engine::diagnostic::{Diagnostic, Label, mask};
 
@@ -18,7 +18,7 @@ pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) 
         let Some(view) = views.get(label.span.file) else { continue };
         let place = text(&views.place(label.span));
         let what =
-            if label.message.is_empty() { String::new() } else { format!(": {}", text(&label.message)) };
+            if label.message.is_empty() { String::new() } else { format!(": {}", prose(&label.message)) };
         writeln!(
             out,
             "<figure>\n<figcaption><code>{place}</code>{what}</figcaption>\n<pre>{}</pre>\n</figure>",
@@ -37,7 +37,7 @@ fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> 
     let last = (line + around).min(view.file.lines().len().saturating_sub(1));
     let mut out = String::new();
     for number in (line.saturating_sub(around)..=last).filter(|n| *n == line || view.is_context(*n)) {
-        let range = view.line_range(number);
+        let range = view.shown_line(number, d);
         out.push_str(&format!("<i>{:>4}</i> ", number + 1));
         if number == line {
             let start = label.span.range().start.clamp(range.start, range.end);

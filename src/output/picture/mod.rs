@@ -11,6 +11,7 @@ use std::io;
 
 use super::Views;
 use super::marks::{Mark, Marks};
+use super::summary::shared_folder;
 use super::verdict::{self, Verdict};
 use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
@@ -118,7 +119,9 @@ impl Picture {
         let errors = verdict.iter().flat_map(|v| v.obstacles).filter(|o| o.severity == Severity::Error);
         let out: HashSet<&String> = errors.flat_map(|obstacle| &obstacle.nodes).collect();
         let mut cards: Vec<Card> = cluster.clients.iter().map(|client| of_client(client, marks)).collect();
+        let (folder, domain) = (shared_folder(cluster), shared_domain(cluster).unwrap_or_default());
         cards.extend(nodes.iter().map(|node| Card {
+            title: title(node, &folder, domain).to_owned(),
             mark: marks.of_node(&node.name),
             is_out: out.contains(&node.name),
             ..of_node(node, has_hosts, views)
@@ -178,6 +181,26 @@ fn kind(node: &Node) -> Kind {
     if node.roles.iter().flatten().any(|role| role == "controller") { Kind::Controller } else { Kind::Broker }
 }
 
+/// The name of a node without its host, or else without the `folder` and the `domain` that all have.
+fn title<'n>(node: &'n Node, folder: &str, domain: &str) -> &'n str {
+    if let Some(host) = &node.host
+        && let Some(name) = node.name.strip_prefix(&format!("{host}/"))
+    {
+        return name;
+    }
+    let name = node.name.strip_prefix(folder).unwrap_or(&node.name);
+    name.strip_suffix(domain).unwrap_or(name)
+}
+
+/// `.example.net`, if all nodes are named after hosts in that domain.
+fn shared_domain(cluster: &Cluster) -> Option<&str> {
+    let first = path::file_name(cluster.nodes.first()?.host.as_ref()?);
+    let mut domains = first.match_indices('.').filter_map(|(dot, _)| first.get(dot..));
+    let shared = domains.find(|domain| cluster.nodes.iter().all(|node| node.name.ends_with(domain)))?;
+    // The end of an IP address is not a domain.
+    shared.ends_with(char::is_alphabetic).then_some(shared)
+}
+
 /// `has_hosts` says whether the nodes of its cluster are on several.
 fn of_node(node: &Node, has_hosts: bool, views: &Views<'_>) -> Card {
     let value = |key: &str| {
@@ -207,12 +230,13 @@ fn of_node(node: &Node, has_hosts: bool, views: &Views<'_>) -> Card {
         mask::mask_lines(&format!("{name} {address}{protocol}")).into_owned()
     });
     lines.extend(few(listeners.collect()));
-    let of_host = node.host.as_ref().map(|host| format!("{host}/"));
     Card {
         kind: kind(node),
         name: node.name.clone(),
-        title: of_host.and_then(|host| node.name.strip_prefix(&host)).unwrap_or(&node.name).to_owned(),
-        brief: host.map_or(id.clone(), |host| format!("{id}, {}", path::file_name(host))),
+        brief: match host {
+            Some(host) if *host != node.name => format!("{id}, {}", path::file_name(host)),
+            _ => id,
+        },
         lines,
         host: node.host.clone(),
         ..Card::default()
@@ -242,7 +266,7 @@ fn of_client(client: &Client, marks: &Marks<'_>) -> Card {
         title: path::file_name(&client.name).to_owned(),
         brief: client.kind.to_owned(),
         lines: std::iter::once(what).chain(few(addresses)).collect(),
-        mark: marks.at(client.connections.iter().map(|connection| connection.span)),
+        mark: marks.of_client(client),
         ..Card::default()
     }
 }

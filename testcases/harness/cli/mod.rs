@@ -4,6 +4,7 @@ mod commands;
 mod completions;
 mod exit_codes;
 mod explain;
+mod first_steps;
 mod fixing;
 mod output;
 mod packages;
@@ -37,6 +38,7 @@ pub(super) fn trials() -> Vec<Trial> {
         #[cfg(unix)]
         save_state::TESTS,
         explain::TESTS,
+        first_steps::TESTS,
         upgrade::TESTS,
         packages::TESTS,
         completions::TESTS,

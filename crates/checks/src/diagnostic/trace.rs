@@ -56,7 +56,7 @@ pub(crate) fn add_variables(finding: &mut Diagnostic, sources: &Sources) {
         }
     }
     if parts.len() <= MOST_VARIABLES && !sources.text(whole).contains(',') {
-        parts.into_iter().for_each(|part| finding.push_related(part, "a part of it"));
+        parts.into_iter().for_each(|part| finding.push_related(part, "goes into that value"));
     }
 }
 

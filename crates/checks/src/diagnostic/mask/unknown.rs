@@ -40,6 +40,9 @@ pub fn unknown(file: &File) -> Vec<Range<usize>> {
     if jinja::is_template(real_name(file)) || text.contains("hostvars") {
         words.retain(|word| !is_variable(&text, word));
     }
+    if text.contains(".Values.") {
+        words.retain(|word| !is_name_in_chart(&text, word));
+    }
     if is_list_of_hosts(file) {
         words.retain(|word| !is_host(&text, word));
     }
@@ -58,13 +61,24 @@ fn is_host(text: &str, word: &Range<usize>) -> bool {
         && text.get(word.clone()).is_some_and(is_ordinary)
 }
 
-/// Is the word in a tag of Jinja, and no more than names such as `hostvars[peer]['id']`?
-fn is_variable(text: &str, word: &Range<usize>) -> bool {
+/// The text from the last `{{` or `{%` before the word to the end of the word.
+fn tag_up_to<'t>(text: &'t str, word: &Range<usize>) -> Option<&'t str> {
     // A tag is much shorter.
     const LONGEST_TAG: usize = 200;
     let start = (word.start.saturating_sub(LONGEST_TAG)..word.start)
-        .rfind(|at| matches!(text.get(*at..at + 2), Some("{{" | "{%")));
-    start.and_then(|start| text.get(start + 2..word.end)).is_some_and(|tag| {
+        .rfind(|at| matches!(text.get(*at..at + 2), Some("{{" | "{%")))?;
+    text.get(start + 2..word.end)
+}
+
+/// Is the word a name in a tag of Helm, before any string or comment?
+fn is_name_in_chart(text: &str, word: &Range<usize>) -> bool {
+    tag_up_to(text, word).is_some_and(|tag| !tag.contains(QUOTES) && !tag.contains('/'))
+        && is_variable(text, word)
+}
+
+/// Is the word in a tag of Jinja, and no more than names such as `hostvars[peer]['id']`?
+fn is_variable(text: &str, word: &Range<usize>) -> bool {
+    tag_up_to(text, word).is_some_and(|tag| {
         let (own, quotes) = (
             tag.len().saturating_sub(word.len()),
             Vec::from_iter(tag.match_indices(QUOTES).map(|(at, _)| at)),
@@ -174,11 +188,12 @@ impl WordScanner {
             if !value.has_begun && matches!(text, "-" | ":") {
                 continue;
             }
+            let ends_name = value.trust > Trust::Nothing && word.is_suffix();
             value.pass(gap);
             if text.starts_with('#') || text.starts_with("//") {
                 value = Value::default();
             }
-            let least = if start < names { Trust::Ordinary } else { self.least };
+            let least = if start < names || ends_name { Trust::Ordinary } else { self.least };
             let given = value.trust.max(least);
             let is_key = word.is_key();
             let is_harmless = given == Trust::Everything
@@ -262,6 +277,13 @@ impl<'t> Word<'t> {
 
     fn is_variable(&self) -> bool {
         ["${", "$(", "{{ ", "{{"].iter().any(|open| self.before.ends_with(open))
+    }
+
+    /// The end of a name such as `{{ .Release.Name }}-headless`.
+    fn is_suffix(&self) -> bool {
+        self.gap.trim_start() == "}}"
+            && self.text.starts_with('-')
+            && self.text.chars().all(|c| c == '-' || c.is_ascii_lowercase())
     }
 
     /// Is it the name of a variable, a function or a YAML anchor?

@@ -61,7 +61,8 @@ fn static_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
 
     let new = cx.later().find(|node| node.is_controller())?;
     let (setting, _) = new.voters()?;
-    let (was, is) = (listed(&voters.old), listed(&voters.new));
+    let nodes = |ids: &[i32]| format!("{} {}", if ids.len() == 1 { "node" } else { "nodes" }, listed(ids));
+    let (was, is) = (nodes(&voters.old), nodes(&voters.new));
 
     let message = format!("the static voters change from {was} to {is}");
     let finding = Finding::at(Code::KL956, setting.place(), message)
