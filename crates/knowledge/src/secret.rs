@@ -161,10 +161,44 @@ pub const PARTS: [&str; 19] = [
     "licence",
 ];
 
+/// For each pair of letters, whether one of the [`PARTS`] starts with it: a row of bits for each first letter.
+#[expect(clippy::indexing_slicing, reason = "runs in the compiler")]
+const STARTS: [u32; 32] = {
+    let (mut starts, mut at) = ([0; 32], 0);
+    while at < PARTS.len() {
+        let part = PARTS[at].as_bytes();
+        starts[letter(part[0])] |= 1 << letter(part[1]);
+        at += 1;
+    }
+    starts
+};
+
+/// The same number for both cases of a letter.
+const fn letter(byte: u8) -> usize {
+    (byte % 32) as usize
+}
+
+/// Does `text` contain one of the [`PARTS`], in any case? Every key and every line is asked, so this takes
+/// one pass, and has nothing to set up.
+pub fn has_part(text: &str) -> bool {
+    let mut rest = text.as_bytes();
+    while let [first, tail @ ..] = rest
+        && let Some(second) = tail.first()
+    {
+        let is_here =
+            |part: &&str| rest.get(..part.len()).is_some_and(|own| own.eq_ignore_ascii_case(part.as_bytes()));
+        let seconds = STARTS.get(letter(*first)).copied().unwrap_or(0);
+        if (seconds >> letter(*second)) & 1 == 1 && PARTS.iter().any(is_here) {
+            return true;
+        }
+        rest = tail;
+    }
+    false
+}
+
 /// False for keys that [`is_secret_key`] need not check, which is nearly all of them.
 fn may_be_secret(key: &str) -> bool {
-    let lower = key.to_ascii_lowercase();
-    PARTS.iter().any(|part| lower.contains(part)) || key.bytes().any(|b| matches!(b, b'\\' | b'"' | b'\''))
+    has_part(key) || memchr::memchr3(b'\\', b'"', b'\'', key.as_bytes()).is_some()
 }
 
 /// `${NAME}`, `$NAME` or `${file:/x:key}`: refers to a secret but does not contain it. `$name` without braces
@@ -199,6 +233,14 @@ fn is_provided(reference: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn finds_each_part_anywhere_and_in_any_case() {
+        for part in PARTS {
+            assert!(has_part(part) && has_part(&format!("\u{e9}_{}", part.to_uppercase())), "{part}");
+            assert!(!has_part(&part[..part.len() - 1]), "{part}");
+        }
+    }
 
     #[test]
     fn knows_secret_keys() {

@@ -318,7 +318,9 @@ impl Look<'_, '_> {
     fn speaks_in(&mut self, name: &str) -> bool {
         let Ok(file) = self.reader.open(name) else { return true };
         let speaks = |code: Text| code.as_str().len() > code::LARGEST || speaks(code.as_str());
-        !self.not_theirs.contains(&file) && speaks(self.reader.code(file))
+        !self.not_theirs.contains(&file)
+            && may_speak(self.reader.sources.file(file).bytes())
+            && speaks(self.reader.code(file))
     }
 }
 
@@ -338,6 +340,12 @@ fn variable_speaks(variable: &Variable) -> bool {
 fn speaks_anywhere(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
     ["sasl", "jaas", "java.security"].iter().any(|word| text.contains(word))
+}
+
+/// Rules out most files before their comments are taken out.
+fn may_speak(bytes: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
+    text.len() > code::LARGEST || text.contains("kafka") || speaks_anywhere(&text)
 }
 
 fn speaks(text: &str) -> bool {

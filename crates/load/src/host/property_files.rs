@@ -205,6 +205,7 @@ fn filled_in(
     let others = candidates.iter().filter(|(candidate, _)| candidate.role != Role::Properties);
     let mut open = Vec::from_iter(read.iter().map(|(file, _)| reader.parse(*file)));
     open.retain(|file| file.properties.iter().any(|line| placeholder::is_in(line.value.as_str())));
+    open.retain(|file| owner::is_server(file));
     if open.is_empty() {
         return Reach::default();
     }
@@ -230,7 +231,7 @@ fn filled_in(
 /// The names in `${…}`, in the files of servers.
 fn variables_in(servers: &[Arc<Properties>]) -> BTreeSet<String> {
     let mut names = BTreeSet::new();
-    for server in servers.iter().filter(|parsed| owner::is_server(parsed)) {
+    for server in servers {
         for after_brace in server.properties.iter().flat_map(|line| line.value.as_str().split("${").skip(1)) {
             names.extend(after_brace.split(['}', ':']).next().map(str::to_owned));
         }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::docker;
 use crate::shared::cloud_init;
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use crate::shared::yaml_fields::{at, items};
 use knowledge::neighbour::variables::{is_servers_option, names_servers};
 use knowledge::script::{DockerRun, Shell};
@@ -67,8 +68,6 @@ pub(crate) fn deployments(reader: &mut Reader<'_>, candidates: &[(Candidate, Fil
 /// The scripts in a file that may start containers: the file itself, the jobs of a workflow, or cloud-init's `runcmd`.
 fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<Script>> {
     let bytes = reader.sources.file(file).bytes();
-    let has = |word: &str| memmem::find(bytes, word.as_bytes()).is_some();
-    let may_run = || has(" run") && ["docker", "podman", "nerdctl"].into_iter().any(has);
     // A loop or a function may give each container its name. It may also choose another machine for each.
     let repeated = |script: &Script, text: &Text| {
         let is_open = |run: &DockerRun| {
@@ -80,13 +79,13 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
             .filter(|repeated| !repeated.commands.is_empty())
     };
     let texts = match candidate.role {
-        Role::Script if !may_run() && !has("[Container]") => return Vec::new(),
+        Role::Script if !may_run(bytes) && !reader.mentions(file, &["[Container]"]) => return Vec::new(),
         Role::Script => {
             let script = reader.script(file);
             let text = script::is_shell_script(&candidate.path).then(|| script::text_of(file, bytes));
             return vec![text.and_then(|text| repeated(&script, &text)).map_or(script, Arc::new)];
         }
-        Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run() => steps(&reader.yaml(file)),
+        Role::Yaml if candidate.path.contains(WORKFLOWS) && may_run(bytes) => steps(&reader.yaml(file)),
         Role::Yaml => {
             cloud_init::commands(reader, file, " run ").map(|text| vec![text]).into_iter().collect()
         }
@@ -100,7 +99,15 @@ fn scripts(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Arc<
         commands: steps.iter().flat_map(commands).collect(),
         ..Script::default()
     };
-    texts.iter().map(join).map(Arc::new).collect()
+    let starts_container = |steps: &&Vec<Text>| steps.iter().any(|step| may_run(step.as_str().as_bytes()));
+    texts.iter().filter(starts_container).map(join).map(Arc::new).collect()
+}
+
+/// Every workflow has `run:` and `runs-on:`, and those are not the command.
+fn may_run(text: &[u8]) -> bool {
+    const RUN: &str = " run";
+    let is_word = |at: usize| !matches!(text.get(at + RUN.len()), Some(b':' | b'-' | b'a'..=b'z'));
+    memmem::find_iter(text, RUN).any(is_word) && has_any(text, &["docker", "podman", "nerdctl"])
 }
 
 /// The scripts in the steps of a GitHub workflow, in groups whose containers run at the same time.

@@ -109,7 +109,7 @@ pub(crate) fn read_yaml(
     let used = model.files_of_deployments();
     for (_, file) in candidates.iter().filter(|(c, file)| c.role == Role::Yaml && !used.contains(file)) {
         // Most YAML files are for something else.
-        if !reader.mentions(*file, &["kafka"]) {
+        if !reader.mentions(*file, &["kafka"]) || is_manifest_or_workflow(reader, *file) {
             continue;
         }
         let tree = reader.yaml(*file);
@@ -118,6 +118,11 @@ pub(crate) fn read_yaml(
             applications.extend(found);
         }
     }
+}
+
+fn is_manifest_or_workflow(reader: &Reader<'_>, file: FileId) -> bool {
+    let has_all = |keys: [&str; 2]| keys.iter().all(|key| reader.mentions(file, &[key]));
+    has_all(["\nkind:", "\nmetadata:"]) || has_all(["\njobs:", "\non:"])
 }
 
 /// The clients in each application, if it has any, and the profile that somebody has to choose for it.

@@ -76,7 +76,13 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
 
 /// Are these the settings of a server, whatever their file is called?
 pub(crate) fn is_server(properties: &Properties) -> bool {
-    matches!(of("", properties), Some(Owner::Server))
+    let is_of_server = |key: &str| {
+        SERVER.contains(&key)
+            || PERHAPS_SERVER.contains(&key)
+            || !catalog::defs(Scope::Server, key).is_empty()
+    };
+    properties.properties.iter().any(|line| is_of_server(line.key.as_str()))
+        && matches!(of("", properties), Some(Owner::Server))
 }
 
 /// For a file without a decisive key, counts the keys that only one kind of program has.

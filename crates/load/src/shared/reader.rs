@@ -19,7 +19,7 @@ use memchr::memmem;
 use reading::comments;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
-use reading::source::{FileId, Files, ReadError, Role, Sources, Span, path, role_of};
+use reading::source::{Content, FileId, Files, ReadError, Role, Sources, Span, path, role_of};
 use reading::text::{Encoding, Text};
 use reading::yaml::{self, Tree};
 
@@ -76,7 +76,12 @@ impl<'a> Reader<'a> {
 
     /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.
     pub(crate) fn mentions(&self, file: FileId, words: &[&str]) -> bool {
-        has_any(self.sources.file(file).bytes(), words)
+        // For a short text, setting up the faster search takes longer than it saves.
+        const SHORT: usize = 4096;
+        match self.sources.file(file).content() {
+            Content::Text(text) if text.len() < SHORT => words.iter().any(|word| text.contains(word)),
+            content => has_any(content.bytes(), words),
+        }
     }
 
     pub(crate) fn open(&mut self, name: &str) -> Result<FileId, ReadError> {

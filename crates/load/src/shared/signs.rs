@@ -1,8 +1,10 @@
 //! Signs of Kafka in a text of any form. They work line by line, because a template cannot be parsed. A comment is no sign.
 
 use std::ops::Range;
+use std::sync::LazyLock;
 
-use crate::shared::reader::has_any;
+use memchr::memmem::Finder;
+
 use knowledge::kafka::mention;
 use reading::source::path;
 
@@ -83,7 +85,8 @@ pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     let plain: Vec<u8> =
         text.iter().map(|byte| if *byte == b'_' { b'.' } else { byte.to_ascii_lowercase() }).collect();
     // Most files are ruled out without a look at their lines.
-    KEYS.iter().filter(|key| has_any(&plain, &[key])).nth(1)?;
+    static FINDERS: LazyLock<[Finder<'_>; KEYS.len()]> = LazyLock::new(|| KEYS.map(Finder::new));
+    FINDERS.iter().filter(|key| key.find(&plain).is_some()).nth(1)?;
     let keys = || lines(text).flat_map(Line::server_keys);
     let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
     keys().any(|(key, _)| key != first).then_some(place)

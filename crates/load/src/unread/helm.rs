@@ -80,10 +80,13 @@ fn is_values(file: &str) -> bool {
 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
 pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
-    let says = |words: &[&str]| {
-        has_any(text, words) && signs::lines(text).any(|line| has_any(line.text.as_bytes(), words))
-    };
-    (says(&["helm", "chart", "Chart"]) && says(&["kafka", "kraft", "cp-"])).then_some(())?;
+    const WORDS: [&[&str]; 2] = [&["kafka", "kraft", "cp-"], &["helm", "chart", "Chart"]];
+    let says =
+        |words: &&[&str]| signs::lines(text).any(|line| words.iter().any(|word| line.text.contains(word)));
+    if !WORDS.iter().all(|words| has_any(text, words)) || !WORDS.iter().all(says) {
+        return None;
+    }
+
     let mut is_in_command = false;
     signs::lines(text).find_map(|line| {
         let words = || line.text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@']));
@@ -129,10 +132,9 @@ pub(super) fn releases_and_values(
     let with_release: HashSet<&str> =
         found.iter().map(|one| path::parent(reader.sources.name(one.span.file))).collect();
     let may_be_values = |(candidate, file): &&(Candidate, FileId)| {
-        let text = reader.sources.file(*file).bytes();
-        let has_all = |keys: &&[&str]| keys.iter().all(|key| has_any(text, &[key]));
+        let has_all = |keys: &&[&str]| keys.iter().all(|key| reader.mentions(*file, &[key]));
         candidate.role == Role::Yaml
-            && !has_any(text, &["\nkind:"])
+            && !reader.mentions(*file, &["\nkind:"])
             && OWN_VALUES.iter().chain(&COMMON_VALUES).any(has_all)
     };
     for (candidate, file) in candidates.iter().filter(may_be_values) {

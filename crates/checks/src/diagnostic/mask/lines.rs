@@ -7,13 +7,12 @@ use reading::source::File;
 
 use super::harmless::{Trust, trust};
 use super::phrases::{announces_block, inside, is_key_char};
-use knowledge::secret::{LONGEST_KEY, PARTS, is_reference, is_secret_key};
+use knowledge::secret::{LONGEST_KEY, has_part, is_reference, is_secret_key};
 
 /// False for a text in which [`inside`] and [`leading`] find no secret; a URL may still have one.
 fn may_show_secret(text: &str) -> bool {
     const MARKS: [&str; 6] = ["curl", "--user", "user_", "-u ", "-----BEGIN", "\\"];
-    let lower = text.to_ascii_lowercase();
-    PARTS.iter().any(|part| lower.contains(part)) || MARKS.iter().any(|mark| text.contains(mark))
+    has_part(text) || MARKS.iter().any(|mark| text.contains(mark))
 }
 
 /// False for a line without a password in an address: lists of listeners have no `@`.

@@ -33,8 +33,11 @@ fn hide_variables<'m>(variables: impl Iterator<Item = &'m Variable>, sources: &m
 }
 
 fn hide_values<'m>(values: impl Iterator<Item = (&'m str, &'m Text)>, sources: &mut Sources) {
-    let is_secret = |(key, value): &(&str, &Text)| {
-        mask::is_secret_key(key) && value.known().is_some_and(|value| mask::value(key, value) != value)
+    // Thousands of nodes have the same few keys.
+    let mut keys = HashMap::default();
+    let is_secret = |(key, value): &(&'m str, &Text)| {
+        *keys.entry(*key).or_insert_with(|| mask::is_secret_key(key))
+            && value.known().is_some_and(|value| mask::value(key, value) != value)
     };
     for (_, value) in values.filter(is_secret) {
         let text = value.as_str();
