@@ -9,8 +9,6 @@ mod fixing;
 mod output;
 mod packages;
 mod paths;
-#[cfg(unix)]
-mod save_state;
 mod selection;
 mod show;
 mod standard_input;
@@ -35,8 +33,6 @@ pub(super) fn trials() -> Vec<Trial> {
         standard_input::TESTS,
         commands::TESTS,
         show::TESTS,
-        #[cfg(unix)]
-        save_state::TESTS,
         explain::TESTS,
         first_steps::TESTS,
         upgrade::TESTS,

@@ -2,6 +2,8 @@
 
 mod cluster;
 mod outputs;
+#[cfg(unix)]
+mod saving;
 mod situations;
 
 use libtest_mimic::Trial;
@@ -9,6 +11,11 @@ use libtest_mimic::Trial;
 use super::trial;
 
 pub(super) fn trials() -> Vec<Trial> {
-    let outputs = outputs::TESTS.iter().map(|(name, test)| trial(format!("with_state::{name}"), *test));
-    outputs.chain(situations::trials()).collect()
+    let tests = [
+        outputs::TESTS,
+        #[cfg(unix)]
+        saving::TESTS,
+    ];
+    let tests = tests.into_iter().flatten().map(|(name, test)| trial(format!("with_state::{name}"), *test));
+    tests.chain(situations::trials()).collect()
 }

@@ -4,9 +4,9 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-use super::super::run::{self, Ran};
-use super::super::{Complaints, Test, answers, render};
-use super::empty;
+use crate::harness::cli::empty;
+use crate::harness::run::{self, Ran};
+use crate::harness::{Complaints, Test, answers, render};
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("state-on-each-platform", on_each_platform),
