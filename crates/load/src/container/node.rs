@@ -36,6 +36,9 @@ pub(super) fn read(
     if matches!(image.family, Family::NotKafka | Family::Tool) || run.program < Program::Unknown {
         return None;
     }
+    if !image_known && run.program != Program::Server && only_shares_env_file(reader, deployment, process) {
+        return None;
+    }
     let is_guessed = !image_known && run.program != Program::Server && !container.is_foreign(run);
     let name =
         process.instance.ordinal.map_or_else(|| name.to_owned(), |ordinal| format!("{name}-{ordinal}"));
@@ -91,6 +94,21 @@ pub(super) fn read(
     files::use_bitnamis_jaas_file(reader, container, &mut node);
     node.certificate = files::certificate(reader, container, &node).map(Box::new);
     Some(node)
+}
+
+/// Are all its variables for a server from an env file that a known image of Kafka gets, too? Projects often
+/// give one `.env` to every service.
+fn only_shares_env_file(reader: &Reader<'_>, deployment: &Deployment, process: &Process) -> bool {
+    let mut signs = process.environment.iter().filter(|v| variable::names_server(v.name.as_str()));
+    let Some(first) = signs.next().filter(|v| v.from_file) else { return false };
+    let file = first.name.file();
+    let is_its_server = |other: &Process| {
+        let Some(image) = &other.image else { return false };
+        other.environment.iter().any(|v| v.name.file() == file)
+            && image::recognise(image, reader.options.images).family.is_kafka()
+    };
+
+    signs.all(|v| v.name.file() == file) && deployment.processes.iter().any(is_its_server)
 }
 
 fn stack(process: &Process, at: ProcessRef, deployment: &Deployment) -> Stack {

@@ -134,7 +134,20 @@ impl<'m> Look<'_, 'm> {
                 self.cx.wording(node.process).own_name
             ),
         };
+
+        let is_for_outside = |other: &AdvertisedListener<'_>| {
+            other.listener.host().is_some_and(address::is_loopback)
+                && process
+                    .instance
+                    .ports
+                    .iter()
+                    .any(|p| other.opened.port().is_some_and(|n| p.target.covers(n)))
+        };
+        // Programs that are given no address ask this port.
+        let is_usual = port.published.is_none_or(|range| range.covers(9092));
+        let is_spare = between && !is_usual && node.advertised_listeners().iter().any(is_for_outside);
         let finding = Finding::at(Code::KL228, advertised.listener.entry, message)
+            .severity(if is_spare { Severity::Info } else { Severity::Warning })
             .label("no host: Kafka uses the name of the container")
             .related_text(&port.text, "published for programs outside, which cannot resolve the id")
             .help(format!(

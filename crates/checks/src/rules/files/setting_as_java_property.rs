@@ -3,6 +3,7 @@
 //! Source: `kafka.Kafka` reads its settings from a file and from `--override`, and no system properties.
 
 use crate::rules::containers::jvm;
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
@@ -35,8 +36,10 @@ fn finding(name: &Text, value: &Text) -> Option<Finding> {
         return None;
     }
     let (option, key) = jvm::options(value).find_map(|option| Some((option, setting(option)?)))?;
+    let is_costly = jvm::options(value).filter_map(setting).any(cost::matters);
     let message = format!("Kafka does not read {key} from the options for Java");
     let finding = Finding::at(Code::KL020, option, message)
+            .severity(cost::severity(is_costly))
             .label("has no effect here")
             .help(format!("{name} is for Java itself. Write {key} into the configuration of Kafka. In a container, that is a variable of its own."))
             .key(key);

@@ -2,6 +2,7 @@
 //!
 //! Compose only replaces `${NAME}` in the compose file by it: https://docs.docker.com/compose/how-tos/environment-variables/
 
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::image::variable;
 use model::EnvEntry;
@@ -33,9 +34,11 @@ fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[E
     let mut lost = unused
         .filter_map(|name| Some((name, sets_kafka(name.as_str()).filter(|_| !is_passed(name.as_str()))?)));
     let (name, key) = lost.next()?;
+    let is_costly = cost::matters(&key) || lost.clone().any(|(_, key)| cost::matters(&key));
     let (place, own) = (name.span(), name.as_str());
     let message = format!("{own} in {} does not reach {node}", cx.sources.name(place.file));
     let mut finding = Finding::new(Code::KL018, place, message)
+        .severity(cost::severity(is_costly))
         .label("no container gets it")
         .help(format!(
             "Compose only uses .env to fill in ${{{own}}} in the compose file. Add `{own}: ${{{own}}}` to the environment of the service, or \

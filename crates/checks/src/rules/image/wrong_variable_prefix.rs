@@ -1,6 +1,7 @@
 //! KL601: a variable with the prefix of another image, or spelt differently.
 
 use super::node_settings::{has, is_blank, lacking};
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::image::variable;
 use knowledge::spelling::is_slip;
@@ -191,11 +192,7 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
         let by = if image { RefusedBy::Image } else { RefusedBy::Config };
         finding = finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(by));
     }
-    // The node has these values anyway.
-    if lost
-        .iter()
-        .all(|l| l.value.known().is_some_and(|value| node.lookup(&l.key).known() == Some(value.trim())))
-    {
+    if needed.is_empty() && !lost.iter().any(|l| cost::is_costly_on(node, &l.key, l.value.as_str())) {
         finding = finding.severity(Severity::Info);
     }
     for lost in lost {

@@ -5,6 +5,7 @@
 
 use super::finding::{at, rename, shown};
 use super::owner::Owner;
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 
 /// The mechanisms with a dash in their names, as variables without `___` spell them.
@@ -40,7 +41,7 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let head = key.len().checked_sub(own.len())?;
     let right = format!("{}{own}", key.get(..head)?.to_ascii_lowercase());
     let message = format!("{} is never read: Kafka looks for the {what} in lower case", shown(setting));
-    let mut finding = at(Code::KL510, setting, message).label("has capitals in its prefix").help(
+    let mut finding = at(Code::KL510, setting, message).severity(cost::severity(!cost::is_tuning(own))).label("has capitals in its prefix").help(
         "Keys are case-sensitive, and Kafka looks up the settings of listeners and mechanisms by their names in lower case. Write \
          the prefix in lower case. As it is, the listener uses the settings that apply to all listeners.",
     );
@@ -85,7 +86,7 @@ fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         "{} is never read: one underscore in a variable becomes a dot, but Kafka looks for {right}",
         shown(setting)
     );
-    let mut finding = at(Code::KL501, setting, message)
+    let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(own)))
         .label(if listener.is_some() { "read as a setting of another listener" } else { "unknown key" })
         .help(if has_escapes(node.image.family, setting.name.as_str()) {
             "Write two underscores for an underscore in the name of a listener or mechanism, and three for a dash."
@@ -125,7 +126,7 @@ fn misspelt(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     };
     let right = format!("{}{near}", key.strip_suffix(own)?);
     let message = format!("Kafka has no setting {}; did you mean {right}?", shown(setting));
-    let mut finding = at(Code::KL501, setting, message).label("unknown key").help(
+    let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(&near))).label("unknown key").help(
         "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.",
     );
     if let Some(edit) = rename(owner, setting, &right) {

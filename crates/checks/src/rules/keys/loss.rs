@@ -1,11 +1,11 @@
-//! What it costs that a setting has no effect. If the program does the same without it, the setting is a leftover and only worth a
-//! hint. If a limit, a retention time or a guarantee differs from what the file says, people may rely on it.
+//! What a misplaced or unknown key was meant to do, and whether it is costly that this does not happen.
 
 use super::owner::Owner;
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::kafka::catalog::Nearest;
 
-/// What the program does instead of what the ignored setting asks for. `None` if that is the same, or unknown.
+/// What the program does instead of what the ignored setting asks for. `None` if that is harmless, or unknown.
 pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
     let wanted = setting.value.known().map(str::trim).filter(|v| !v.is_empty())?;
     let key = setting.key();
@@ -24,18 +24,15 @@ pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
     }
     let meant = meant(owner, key)?;
     let actual = actual(owner, meant)?;
-    let differs = match (wanted.parse::<i64>(), actual.parse::<i64>()) {
-        // More than a limit allows will fail; less always fits.
-        (Ok(wanted), Ok(actual)) if is_size(key) => wanted > actual,
-        (Ok(wanted), Ok(actual)) => wanted != actual,
-        // Not a valid number: another rule reports that.
-        (Err(_), Ok(_)) => false,
-        _ => !wanted.eq_ignore_ascii_case(&actual),
-    };
-    differs.then(|| format!("On this {}, {meant} is {actual}.", owner.what))
+    // Another rule reports that.
+    let is_invalid = wanted.parse::<i64>().is_err() && actual.parse::<i64>().is_ok();
+    // More than another program's limit allows will fail; less always fits.
+    let fits = is_size(key) && !cost::may_exceed(wanted, &actual);
+    let is_costly = !is_invalid && !fits && cost::is_costly(meant, wanted, Some(&actual));
+    is_costly.then(|| format!("On this {}, {meant} is {actual}.", owner.what))
 }
 
-/// Does anything change because Kafka does not know this key? `near` is the one that was probably meant.
+/// Is it costly that Kafka does not know this key? `near` is the one that was probably meant.
 pub(super) fn by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> bool {
     // What people rely on, even if it is unclear which key they meant.
     const RELIED_ON: [&str; 8] =
@@ -52,28 +49,15 @@ pub(super) fn by_unknown(owner: &Owner<'_>, setting: &Setting, near: Option<&Nea
     match (owner.node, near.filter(|near| owner.scopes.contains(&near.scope))) {
         (Some(node), _) if key == "create.topics" => !are_created_anyway(node, wanted),
         (Some(_), _) if key == "fetch.message.max.bytes" => exceeds(limit()),
-        (Some(node), Some(near)) if is_unused(node, near.key) => false,
-        (_, Some(near)) => actual(owner, near.key).is_none_or(|actual| !actual.eq_ignore_ascii_case(wanted)),
+        (Some(node), Some(near)) => cost::is_costly_on(node, near.key, wanted),
+        (None, Some(near)) => cost::is_costly(near.key, wanted, actual(owner, near.key).as_deref()),
         // Producers keep their default, whatever the broker accepts.
         (_, None) if key.ends_with("request.size") => exceeds(Some(1 << 20)),
         (_, None) if has(&["bytes", "size"]) && has(&["message", "fetch"]) => exceeds(limit()),
         // One replica is what a cluster has at least.
         (_, None) if has(&["replication", "replicas", "isr"]) => exceeds(Some(1)),
-        (_, None) => has(&RELIED_ON),
+        (_, None) => has(&RELIED_ON) && cost::matters(key),
     }
-}
-
-/// Is it a key for SASL or TLS, which no listener of the node speaks?
-fn is_unused(node: &Node, key: &str) -> bool {
-    let Some((_, part)) =
-        [("sasl.", "SASL"), ("ssl.", "SSL")].into_iter().find(|(start, _)| key.starts_with(start))
-    else {
-        return false;
-    };
-    let lacks_it = |name: &str| node.protocol_of(name).is_some_and(|protocol| !protocol.contains(part));
-    node.listeners()
-        .is_some_and(|(_, all)| !all.incomplete && all.iter().all(|listener| lacks_it(listener.name)))
-        && node.controller_names().is_none_or(|(_, names)| names.iter().all(|name| lacks_it(name.as_str())))
 }
 
 /// Does the broker create these `topics` (`name:partitions:replicas`) in the same way when a client first asks for them?
@@ -114,11 +98,5 @@ fn actual(owner: &Owner<'_>, key: &str) -> Option<String> {
         let default = || catalog::defs(*owner.scopes.first()?, key).last()?.default.value();
         return set.unwrap_or_else(default).map(|v| v.trim().to_owned());
     };
-    if key == "log.retention.ms" {
-        // The smallest unit that is set wins.
-        let number = |key: &str| node.lookup(key).known()?.parse::<i64>().ok();
-        let ms = number(key).or_else(|| number("log.retention.minutes")?.checked_mul(60_000));
-        return ms.or_else(|| number("log.retention.hours")?.checked_mul(3_600_000)).map(|ms| ms.to_string());
-    }
-    node.lookup(key).known().map(str::to_owned)
+    cost::actual(node, key)
 }

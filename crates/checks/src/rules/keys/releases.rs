@@ -4,6 +4,7 @@
 
 use super::finding::{at, rename, shown};
 use super::owner::{Owner, runs_kraft};
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::kafka::catalog::{ChangeKind, KeyChange};
 
@@ -74,7 +75,10 @@ fn removed(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Fi
         });
     // Another key replaces it and is not set, so nothing does what the file asks for.
     let mut instead = change.into_iter().flat_map(KeyChange::instead).peekable();
-    if sure && instead.peek().is_some() && instead.all(|key| owner.settings.get(key).is_none()) {
+    if sure
+        && instead.peek().is_some_and(|key| cost::matters(key))
+        && instead.all(|key| owner.settings.get(key).is_none())
+    {
         finding = finding.severity(Severity::Warning);
     }
     Some(renamed(owner, setting, change, finding))
@@ -122,7 +126,8 @@ fn not_yet(owner: &Owner<'_>, setting: &Setting, known: VersionSet) -> Option<Fi
         .label(format!("not read by Kafka {}", missing.describe()))
         .help(format!("{IGNORED} Remove the setting, or run Kafka {} or later.", short(from.name())));
     // Kafka's own examples for one broker have these, and they are needed after an upgrade.
-    if !sure || setting.key().starts_with("share.coordinator.state.topic.") {
+    let is_for_later = setting.key().starts_with("share.coordinator.state.topic.");
+    if !sure || is_for_later || !cost::matters(setting.key()) {
         finding = finding.severity(Severity::Info);
     }
     Some(finding)

@@ -1,6 +1,7 @@
 //! What the checks of several themes work out from the model.
 
 pub(crate) mod calls;
+pub(crate) mod cost;
 pub(crate) mod links;
 pub(crate) mod numbers;
 pub(crate) mod quorum_addresses;

@@ -12,8 +12,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         let spans = starts.iter().map(|start| start.span);
         let by_service = script.actions.commands.iter().filter(|c| starts_service(c)).map(|c| c.span);
         let Some(start) = spans.chain(by_service).next() else { continue };
-        let node =
-            cx.started_by(file).or_else(|| cx.nodes_near(file).find(|n| n.process.is_none() && n.is_kraft()));
+        // A script that sets up ZooKeeper is not for the KRaft node in some other file.
+        let may_be_its =
+            |node: &&Node| node.process.is_none() && node.is_kraft() && !script.actions.mentions("zookeeper");
+        let node = cx.started_by(file).or_else(|| cx.nodes_near(file).find(may_be_its));
         let Some(node) = node.filter(|n| n.is_broker() || n.is_controller()) else { continue };
         if !node.metas.is_empty()
             || script.actions.commands.iter().any(upgrades)

@@ -81,6 +81,14 @@ fn only_has_defaults(node: &Node) -> bool {
         && words.any(|word| matches!(word, "default" | "defaults" | "base" | "common"))
 }
 
+/// A file that nothing starts, and that has no id, data or quorum: lines to paste into another one.
+fn is_excerpt(node: &Node) -> bool {
+    const OF_WHOLE_FILES: [&str; 5] = ["node.id", "broker.id", "log.dir", "zookeeper.", "controller."];
+    let shows_whole = |setting: &Setting| OF_WHOLE_FILES.iter().any(|start| setting.key().starts_with(start));
+    let is_started = node.process.is_some() || node.host.is_some() || !node.starts.is_empty();
+    !is_started && !node.settings.iter().any(shows_whole)
+}
+
 /// KL104.
 fn missing_roles(node: &Node) -> Option<Finding> {
     const FOR_KRAFT: [&str; 5] =
@@ -90,6 +98,7 @@ fn missing_roles(node: &Node) -> Option<Finding> {
         || !node.is_complete()
         || node.is_early()
         || only_has_defaults(node)
+        || is_excerpt(node)
     {
         return None;
     }

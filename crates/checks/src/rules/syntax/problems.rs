@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use super::{properties, unset_variable};
 use crate::rules::containers::jvm;
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
+use knowledge::image::variable;
 use knowledge::neighbour::Parser;
 use model::Table;
 use reading::comments;
@@ -102,6 +104,12 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             }
         }
     }
+}
+
+/// Does the variable stand for a setting that only tunes Kafka?
+fn is_tuning(name: &str) -> bool {
+    let family = if name.starts_with("KAFKA_CFG_") { Family::Bitnami } else { Family::Apache };
+    variable::property(family, name, VersionSet::all()).is_some_and(|key| cost::is_tuning(&key))
 }
 
 /// The parts of a project that belong to Kafka.
@@ -262,6 +270,7 @@ fn one(cx: &WholeRun<'_>, problem: &Problem, ours: &HashSet<&str>, out: &mut Sin
             let same = cx.sources.text(*first) == cx.sources.text(*second) || written(first) == written(second);
             let mut finding =
                 Finding::new(Code::KL005, *second, format!("{name} is set twice for {service}; the last one wins"))
+                    .severity(cost::severity(!is_tuning(name)))
                     .label(if same { "same value again" } else { "this one counts" })
                     .related(*first, if same { "first time" } else { "this one is ignored" })
                     .help("In list form, Compose silently uses the last entry. Keep the right one and remove the other.")

@@ -3,6 +3,7 @@
 //! Source: `java.util.Properties.load`, with which Kafka reads every file.
 
 use super::known_keys::{is_known, refuses, scopes};
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::kafka::catalog::Type;
 use model::{Document, DocumentKind};
@@ -38,6 +39,7 @@ fn duplicate(before: &Property, after: &Property, out: &mut Sink) {
     let same = before.value.as_str().trim() == after.value.as_str().trim();
     let mut finding =
         Finding::at(Code::KL005, after.key.slice(), format!("{key} is set twice; the last one wins"))
+            .severity(cost::severity(!cost::is_tuning(key)))
             .label(if same { "same value again" } else { "this one counts" })
             .related_value(before.key.slice(), if same { "first time" } else { "this one is ignored" })
             .help("Kafka silently uses the last value. Keep the right one and remove the other.")

@@ -235,7 +235,7 @@ impl<'a, 's> Parser<'a, 's> {
                     self.at += 1;
                     self.ends_list();
                 }
-                '<' | '>' => self.redirection(None),
+                '<' | '>' if self.placeholder().is_none() => self.redirection(None),
                 '(' => self.open_parenthesis(),
                 ')' => {
                     self.redirections = Redirections::default();

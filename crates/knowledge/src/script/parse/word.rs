@@ -57,6 +57,18 @@ impl Parser<'_, '_> {
         before.ends_with('=') && (self.at == draft.start || name.is_some_and(is_name))
     }
 
+    /// The length of a `<cluster id>` that starts here. The shell would see two redirections, but the reader
+    /// is meant to replace it first.
+    pub(super) fn placeholder(&self) -> Option<usize> {
+        let rest = self.rest().strip_prefix('<')?;
+        let end = rest.find(|c: char| !c.is_ascii_alphanumeric() && !matches!(c, ' ' | '_' | '-'))?;
+        let (inside, after) = rest.split_at(end);
+
+        let is_text = inside.split(' ').all(|word| word.starts_with(|c: char| c.is_ascii_alphabetic()));
+        let is_closed = after.strip_prefix('>')?.chars().next().is_none_or(|c| c.is_whitespace() || c == ':');
+        (is_text && is_closed).then_some(end + 2)
+    }
+
     /// Reads the word that starts here. With `split`, spaces in the value of an unquoted variable end words.
     pub(super) fn draft(&mut self, split: bool) -> Draft {
         let mut draft = Draft {
@@ -66,6 +78,11 @@ impl Parser<'_, '_> {
             quoted: false,
         };
         while let Some(c) = self.next() {
+            if let Some(length) = self.placeholder() {
+                draft.text.push_hole(self.span(self.at, self.at + length));
+                self.at += length;
+                continue;
+            }
             match c {
                 ' ' | '\t' | '\n' | ';' | '&' | '|' | '(' | ')' | '<' | '>' => break,
                 '\r' if self.rest().starts_with("\r\n") => break,

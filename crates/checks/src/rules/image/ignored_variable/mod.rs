@@ -4,6 +4,7 @@ pub(crate) mod overwritten;
 pub(crate) mod without_variables;
 
 use super::node_settings::is_blank;
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::image::variable;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
@@ -31,6 +32,7 @@ fn cut_twice(setting: &Setting) -> Option<Finding> {
     let meant = format!("kafka.{}", setting.key());
     (!catalog::defs(Scope::Server, &meant).is_empty()).then(|| {
         Finding::at(Code::KL602, setting.name.slice(), format!("{name} has no effect: this release of the image turns it into {}", setting.key()))
+            .severity(cost::severity(cost::matters(&meant)))
             .label("loses both prefixes")
             .help(format!("Set {meant} in a file that you mount at /mnt/shared/config/server.properties, or use a newer image."))
             .key(meant)
@@ -178,14 +180,17 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
     Some(finding)
 }
 
-/// A hint if the node has the values of all these variables anyway.
+/// A warning if it is costly to lose one of these variables.
 fn severity(node: &Node, ignored: &[(&Variable, String)]) -> Severity {
     let is_lost = |(variable, key): &(&Variable, String)| {
-        let is_used =
-            |value: &Text| node.lookup(key).known().is_some_and(|used| means_same(key, used, value.as_str()));
-        !catalog::defs(Scope::Server, key).is_empty() && !variable.value.as_ref().is_some_and(is_used)
+        if catalog::defs(Scope::Server, key).is_empty() {
+            return false;
+        }
+        let Some(wanted) = variable.value.as_ref().map(Text::as_str) else { return cost::matters(key) };
+        let is_used = node.lookup(key).known().is_some_and(|used| means_same(key, used, wanted));
+        !is_used && cost::is_costly_on(node, key, wanted)
     };
-    if ignored.iter().any(is_lost) { Severity::Warning } else { Severity::Info }
+    cost::severity(ignored.iter().any(is_lost))
 }
 
 /// Do the file and a variable mean the same for `key`? The order of a list does not matter, nor do further entries of a map.

@@ -1,5 +1,6 @@
 //! KL501 in programs beside the brokers: a setting that is passed on to a Kafka client, which does not know it.
 
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::neighbour::variables::bare;
 use knowledge::neighbour::{Parser, SPRING, base};
@@ -74,7 +75,7 @@ fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Opti
         true => "Remove it, or correct the name and use a Deserializer as its value.",
         false => "Correct the name.",
     };
-    let severity = severity(is_springs_default(neighbour, right, setting.value.as_str().trim()));
+    let severity = cost::severity(!is_springs_default(neighbour, right, setting.value.as_str().trim()));
     let right = neighbour.written_like(setting, right);
     Some(
         Finding::at(Code::KL501, setting.name.slice(), format!("{} does not know {name}", neighbour.title()))
@@ -83,11 +84,6 @@ fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Opti
             .help(format!("The program ignores it without a message, and uses its default. {advice}"))
             .key(name),
     )
-}
-
-/// Nothing is lost if the value applies anyway.
-fn severity(is_default: bool) -> Severity {
-    if is_default { Severity::Info } else { Severity::Warning }
 }
 
 /// A variable is there to override a file, so only a file's value can be the one that applies anyway.
@@ -134,6 +130,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         true => setting.value.as_str().trim() == "false",
         false => is_default,
     };
+    let is_costly = !is_default && cost::matters(right);
     let right = format!("{start}{right}");
     if neighbour.get(&right).is_some() {
         return None;
@@ -145,7 +142,7 @@ fn judge(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
         setting.name
     );
     let finding = Finding::at(Code::KL501, setting.name.slice(), message)
-        .severity(severity(is_default))
+        .severity(cost::severity(is_costly))
         .label(why)
         .help("The client ignores unknown settings, so its default applies. Correct the name.")
         .key(setting.name.as_str());

@@ -1,10 +1,16 @@
 //! KL670 for a misspelt key in the values of a chart, and KL903 for dependencies that were left out.
 
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let notes = &cx.model.chart_notes;
-    out.extend(notes.misspelt.iter().map(|one| typo(one.key.span(), &one.path, &one.meant).key(&one.path)));
+    for one in &notes.misspelt {
+        let is_costly = cost::matters_in_chart(&one.path) && cost::matters_in_chart(&one.meant);
+        out.push(
+            typo(one.key.span(), &one.path, &one.meant).severity(cost::severity(is_costly)).key(&one.path),
+        );
+    }
     out.extend(notes.left_out.chunk_by(|a, b| a.file() == b.file()).filter_map(left_out));
 }
 

@@ -2,15 +2,17 @@
 //!
 //! Source: `ChannelBuilders`.
 
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 
 const KEY: &str = "ssl.client.auth";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
-    out.extend(unread(cx.node));
+    out.extend(unread(cx));
 }
 
-fn unread(node: &Node) -> Option<Finding> {
+fn unread(cx: &OneNode<'_>) -> Option<Finding> {
+    let node = cx.node;
     let setting = node
         .settings
         .get(KEY)
@@ -28,6 +30,7 @@ fn unread(node: &Node) -> Option<Finding> {
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)
+        .severity(cost::severity(cost::is_asked_for(cx, setting)))
         .label("only for listeners with SSL")
         .help(help)
         .key(KEY);

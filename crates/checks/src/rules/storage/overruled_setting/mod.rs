@@ -2,6 +2,7 @@
 
 pub(crate) mod certificates_with_sasl;
 
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::kafka::synonyms;
 
@@ -21,7 +22,8 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
             // A shorter unit in the same file is the usual way to change Kafka's sample file.
             let is_later = layer(loses.origin) > layer(wins.origin);
             if !is_same && (is_later || unit == 0) {
-                out.push(finding(wins, loses));
+                let is_costly = cost::matters(loses.key()) && cost::is_asked_for(cx, loses);
+                out.push(finding(wins, loses).severity(cost::severity(is_costly)));
             }
         }
     }

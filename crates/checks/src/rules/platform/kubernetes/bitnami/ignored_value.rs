@@ -1,10 +1,12 @@
 //! KL670: a key in the values that has no effect.
 
 use super::super::charts::typo;
+use super::lost_value::{Lost, is_below};
 use super::words::{chart, key};
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::bitnami_chart::{self, Instead, Version};
-use model::{BitnamiRelease, ChartValue, Lack};
+use model::{ChartValue, Lack};
 
 /// The keys below a role that give its pods settings of Kafka.
 const FOR_SETTINGS: [&str; 6] = [
@@ -17,50 +19,61 @@ const FOR_SETTINGS: [&str; 6] = [
 ];
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    if cx.model.bitnami_releases.is_empty() {
+        return;
+    }
+    let brokers = cx.model.nodes.iter().filter(|node| node.serves_clients());
+    let brokers: HashMap<&str, &Node> =
+        brokers.filter_map(|node| Some((&*cx.model.deployment_of(node.process)?.folder, node))).collect();
+
     // Releases may share a file.
     let mut seen = HashSet::default();
     for release in &cx.model.bitnami_releases {
-        let mut above: Option<&str> = None;
-        for value in &release.values {
-            if above
-                .is_some_and(|above| value.path.strip_prefix(above).is_some_and(|rest| rest.starts_with('.')))
-            {
-                continue;
-            }
+        let broker = release.folder.as_deref().and_then(|folder| brokers.get(folder)).copied();
+        let mut rest = release.values.as_slice();
+        while let Some((value, later)) = rest.split_first() {
+            let (tree, beside) =
+                rest.split_at(1 + later.iter().take_while(|one| is_below(one, value)).count());
+            let lost = Lost { release, value, tree, broker };
             let causes = [of_other_version, without_effect, misspelt, split_password];
-            let Some(finding) = causes.iter().find_map(|cause| cause(release, value)) else { continue };
-            above = Some(&value.path);
+            let Some(finding) = causes.iter().find_map(|cause| cause(&lost)) else {
+                rest = later;
+                continue;
+            };
+            rest = beside;
             out.extend(seen.insert(value.key).then(|| finding.key(&value.path)));
         }
     }
 }
 
-fn of_other_version(release: &BitnamiRelease, value: &ChartValue) -> Option<Finding> {
+fn of_other_version(lost: &Lost<'_>) -> Option<Finding> {
+    let Lost { release, value, .. } = *lost;
     let each = release.versions.iter().map(|version| bitnami_chart::unknown(&value.path, *version));
     let (unknown, version) = (each.collect::<Option<Vec<_>>>()?.pop()?, *release.versions.last()?);
     let settings = key(release, bitnami_chart::settings_key(version));
     let written = value.value.as_ref().map(Text::as_str);
-    let (advice, is_leftover) = match unknown.instead {
+    let advice = match unknown.instead {
         Instead::Key(other) if other.ends_with("overrideConfiguration") && written.is_some() => {
-            (format!("Move the settings to {}, each as `key: value`.", key(release, other)), false)
+            format!("Move the settings to {}, each as `key: value`.", key(release, other))
         }
-        Instead::Key(other) => (
-            format!("Use {} instead.", key(release, other)),
-            release.get(other).is_some() && written.is_some(),
-        ),
-        Instead::Setting(setting) => (format!("Set {setting} under {settings} instead."), false),
-        Instead::Nothing if version < unknown.changed_in => {
-            ("Remove it, or upgrade the chart.".to_owned(), false)
-        }
+        Instead::Key(other) => format!("Use {} instead.", key(release, other)),
+        Instead::Setting(setting) => format!("Set {setting} under {settings} instead."),
+        Instead::Nothing if version < unknown.changed_in => "Remove it, or upgrade the chart.".to_owned(),
         // It asks for what this version does anyway.
         Instead::Nothing if matches!((value.path.as_str(), written), ("kraft.enabled", Some("true"))) => {
             return None;
         }
         Instead::Nothing if written == Some("false") && value.path != "kraft.enabled" => return None,
         Instead::Nothing => {
-            ("This version only runs KRaft: migrate from ZooKeeper with version 31 first.".to_owned(), false)
+            "This version only runs KRaft: migrate from ZooKeeper with version 31 first.".to_owned()
         }
     };
+    let is_costly = match unknown.instead {
+        Instead::Key(other) => lost.is_costly_as(other),
+        Instead::Setting(setting) => lost.is_costly_setting(setting, written),
+        Instead::Nothing => true,
+    };
+
     let change = if version < unknown.changed_in { "added" } else { "removed" };
     let finding = Finding::new(Code::KL670, value.key, format!("{} ignores {}", chart(release), key(release, &value.path)))
         .label(format!("{change} in version {}", unknown.changed_in))
@@ -70,11 +83,12 @@ fn of_other_version(release: &BitnamiRelease, value: &ChartValue) -> Option<Find
     } else {
         finding.related(release.place, "the version")
     };
-    Some(if is_leftover { finding.severity(Severity::Info) } else { finding })
+    Some(finding.severity(cost::severity(is_costly)))
 }
 
 /// A key that the version reads, but that other values make idle.
-fn without_effect(release: &BitnamiRelease, value: &ChartValue) -> Option<Finding> {
+fn without_effect(lost: &Lost<'_>) -> Option<Finding> {
+    let Lost { release, value, .. } = *lost;
     let version = *release
         .versions
         .first()
@@ -110,23 +124,27 @@ fn without_effect(release: &BitnamiRelease, value: &ChartValue) -> Option<Findin
     };
     Some(
         Finding::new(Code::KL670, value.key, format!("{own} has no effect, because {reason}"))
+            .severity(cost::severity(lost.is_costly_as(&value.path)))
             .label("no pod gets this")
             .help(help),
     )
 }
 
-fn misspelt(release: &BitnamiRelease, value: &ChartValue) -> Option<Finding> {
+fn misspelt(lost: &Lost<'_>) -> Option<Finding> {
+    let Lost { release, value, .. } = *lost;
     let (meant, version) = (bitnami_chart::meant_key(&value.path)?, release.versions.last()?);
     let right = match value.path.rsplit_once('.') {
         Some((section, _)) => format!("{section}.{meant}"),
         None => meant.to_owned(),
     };
     let is_read = bitnami_chart::unknown(&right, *version).is_none();
-    is_read.then(|| typo(value.key, &key(release, &value.path), meant))
+    let severity = cost::severity(lost.is_costly_as(&right));
+    is_read.then(|| typo(value.key, &key(release, &value.path), meant).severity(severity))
 }
 
 /// The init container reads the list with `tr ',;' ' '`.
-fn split_password(release: &BitnamiRelease, value: &ChartValue) -> Option<Finding> {
+fn split_password(lost: &Lost<'_>) -> Option<Finding> {
+    let Lost { release, value, .. } = *lost;
     if value.path != "sasl.client.passwords" || release.get("sasl.existingSecret").is_some() {
         return None;
     }

@@ -2,6 +2,7 @@
 
 mod external_access;
 mod ignored_value;
+mod lost_value;
 mod refused_values;
 mod unread;
 pub(crate) mod words;

@@ -4,6 +4,7 @@
 
 use super::resources::{all, clusters};
 use crate::rules::advice::fewer_replicas::for_brokers;
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use model::{Pool, StrimziCluster, StrimziWorker, TopicOrUser};
 
@@ -95,10 +96,12 @@ fn copies_of_worker(cluster: &StrimziCluster, pools: &[&Pool], worker: &StrimziW
 fn dropped(cluster: &StrimziCluster, versions: VersionSet) -> Option<Finding> {
     let mut keys =
         cluster.config.iter().map(|(key, _)| key).filter(|key| cluster.drops(key.as_str(), versions));
+    let is_costly = keys.clone().any(|key| cost::matters(key.as_str()));
     let first = keys.next()?;
     let name = cluster.name.as_str();
     let mut finding =
         Finding::at(Code::KL631, first.slice(), format!("Strimzi ignores {first} in the configuration of {name}"))
+            .severity(cost::severity(is_costly))
             .label("never reaches Kafka")
             .help(
                 "Strimzi makes the settings for listeners, logins, ids and folders itself. Remove it, and describe listeners and their addresses \

@@ -1,0 +1,2 @@
+#!/bin/sh
+bin/kafka-storage.sh format -t <the cluster id> -c server.properties
