@@ -41,7 +41,7 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     let head = key.len().checked_sub(own.len())?;
     let right = format!("{}{own}", key.get(..head)?.to_ascii_lowercase());
     let message = format!("{} is never read: Kafka looks for the {what} in lower case", shown(setting));
-    let mut finding = at(Code::KL510, setting, message).severity(cost::severity(!cost::is_tuning(own))).label("has capitals in its prefix").help(
+    let mut finding = at(Code::KL510, setting, message).label("has capitals in its prefix").help(
         "Keys are case-sensitive, and Kafka looks up the settings of listeners and mechanisms by their names in lower case. Write \
          the prefix in lower case. As it is, the listener uses the settings that apply to all listeners.",
     );
@@ -49,7 +49,7 @@ fn letter_case(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
         let message = format!("change it to {right}");
         finding = finding.fix(Fix { safety: Safety::Unsafe, message, edits: vec![edit] });
     }
-    Some(finding)
+    Some(finding.severity(cost::severity(!cost::is_tuning(own))))
 }
 
 /// A variable that writes an underscore or dash of a listener or mechanism name as a single underscore.
@@ -126,12 +126,12 @@ fn misspelt(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     };
     let right = format!("{}{near}", key.strip_suffix(own)?);
     let message = format!("Kafka has no setting {}; did you mean {right}?", shown(setting));
-    let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(&near))).label("unknown key").help(
+    let mut finding = at(Code::KL501, setting, message).label("unknown key").help(
         "Kafka silently ignores unknown keys, so the setting has no effect. Correct its name, or remove it.",
     );
     if let Some(edit) = rename(owner, setting, &right) {
         let safety = if only_case { Safety::Safe } else { Safety::Unsafe };
         finding = finding.fix(Fix { safety, message: format!("rename it to {right}"), edits: vec![edit] });
     }
-    Some(finding)
+    Some(finding.severity(cost::severity(cost::matters(&near))))
 }

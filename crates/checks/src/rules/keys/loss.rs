@@ -5,7 +5,7 @@ use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 use knowledge::kafka::catalog::Nearest;
 
-/// What the program does instead of what the ignored setting asks for. `None` if that is harmless, or unknown.
+/// What the program does instead of what the ignored setting asks for. `None` if that is harmless or unknown.
 pub(super) fn instead(owner: &Owner<'_>, setting: &Setting) -> Option<String> {
     let wanted = setting.value.known().map(str::trim).filter(|v| !v.is_empty())?;
     let key = setting.key();

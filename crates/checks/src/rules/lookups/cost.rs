@@ -70,7 +70,8 @@ pub(crate) fn matters(key: &str) -> bool {
 /// The same for a path in the values of a chart. Most of them decide about disks, addresses or logins.
 pub(crate) fn matters_in_chart(path: &str) -> bool {
     const HARMLESS: &str = "accessModes commonAnnotations commonLabels debug labels log4j log4j2 \
-                            logPersistence metrics nodeSelector podAnnotations podLabels pullPolicy resources";
+                            logPersistence metrics nodeSelector podAnnotations podLabels pullPolicy \
+                            resources";
     !path.split('.').any(|key| HARMLESS.split(' ').any(|harmless| key == harmless))
 }
 
@@ -106,9 +107,10 @@ pub(crate) fn may_exceed(wanted: &str, actual: &str) -> bool {
 
 /// False for a chart's own default, whose place is only a key near it. The owner did not ask for it, and so
 /// does not miss it.
-pub(crate) fn is_asked_for(cx: &Context<'_>, setting: &Setting) -> bool {
-    let place = setting.value.span();
-    setting.name.span() != place || cx.sources.text(place) == setting.value.as_str()
+pub(crate) fn is_asked_for(setting: &Setting) -> bool {
+    // Only what is written in a file can be edited.
+    let is_written = setting.value.edit_at_source(0..1, "x").is_some();
+    is_written || setting.name.span() != setting.value.span()
 }
 
 /// The value that applies on the node, also if it follows from another key.

@@ -8,11 +8,10 @@ use crate::rules::prelude::*;
 const KEY: &str = "ssl.client.auth";
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
-    out.extend(unread(cx));
+    out.extend(unread(cx.node));
 }
 
-fn unread(cx: &OneNode<'_>) -> Option<Finding> {
-    let node = cx.node;
+fn unread(node: &Node) -> Option<Finding> {
     let setting = node
         .settings
         .get(KEY)
@@ -30,7 +29,7 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)
-        .severity(cost::severity(cost::is_asked_for(cx, setting)))
+        .severity(cost::severity(cost::is_asked_for(setting)))
         .label("only for listeners with SSL")
         .help(help)
         .key(KEY);
