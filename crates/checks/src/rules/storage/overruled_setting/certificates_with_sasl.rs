@@ -2,6 +2,7 @@
 //!
 //! Source: `ChannelBuilders`.
 
+use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
 
 const KEY: &str = "ssl.client.auth";
@@ -28,6 +29,7 @@ fn unread(node: &Node) -> Option<Finding> {
         name.to_lowercase()
     );
     let finding = Finding::at(Code::KL330, setting.place(), message)
+        .severity(cost::severity(cost::is_asked_for(setting)))
         .label("only for listeners with SSL")
         .help(help)
         .key(KEY);
