@@ -4,12 +4,11 @@ mod commands;
 mod completions;
 mod exit_codes;
 mod explain;
+mod first_steps;
 mod fixing;
 mod output;
 mod packages;
 mod paths;
-#[cfg(unix)]
-mod save_state;
 mod selection;
 mod show;
 mod standard_input;
@@ -34,9 +33,8 @@ pub(super) fn trials() -> Vec<Trial> {
         standard_input::TESTS,
         commands::TESTS,
         show::TESTS,
-        #[cfg(unix)]
-        save_state::TESTS,
         explain::TESTS,
+        first_steps::TESTS,
         upgrade::TESTS,
         packages::TESTS,
         completions::TESTS,
