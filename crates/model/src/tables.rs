@@ -67,6 +67,9 @@ pub struct Model {
     /// What else is known about the charts that were rendered.
     #[doc(hidden)]
     pub chart_notes: crate::kubernetes::charts::ChartNotes,
+    /// The manifests with a syntax error that show no sign of a node.
+    #[doc(hidden)]
+    pub broken_beside_nodes: HashSet<FileId>,
     /// The overlays, values files and inventories.
     pub variants: crate::variant::Variants,
     /// Every client.

@@ -34,5 +34,6 @@ spec:
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
+        storageClassName: ssd
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 20Gi}}

@@ -35,5 +35,6 @@ spec:
   volumeClaimTemplates:
     - metadata: {name: data}
       spec:
+        storageClassName: ssd
         accessModes: [ReadWriteOnce]
         resources: {requests: {storage: 20Gi}}

@@ -31,4 +31,4 @@ spec:
             - {name: data, mountPath: /var/lib/kafka/data}
   volumeClaimTemplates:
     - metadata: {name: data}
-      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}
+      spec: {storageClassName: ssd, accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}

@@ -136,12 +136,16 @@ impl Script {
         found
     }
 
-    /// The last file of each `sed -i`, with each pattern that is replaced there.
+    /// The last file of each `sed -i`, or of any `sed` on YAML, with each pattern that is replaced there.
     pub fn replacements(&self) -> Vec<(&Text, String)> {
         let mut found = Vec::new();
         for command in self.commands.iter().filter(|command| command.program() == "sed") {
             let sed = Sed::new(&command.arguments());
-            let Some(file) = sed.files.last().filter(|_| sed.in_place) else { continue };
+            // A manifest goes on to kubectl through a pipe.
+            let counts = |file: &&&Text| {
+                sed.in_place || [".yaml", ".yml"].iter().any(|end| file.as_str().ends_with(end))
+            };
+            let Some(file) = sed.files.last().filter(counts) else { continue };
             found.extend(
                 sed.scripts.iter().flat_map(|script| sed::replaced(script)).map(|pattern| (*file, pattern)),
             );

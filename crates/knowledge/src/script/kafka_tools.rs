@@ -45,6 +45,9 @@ pub struct Format {
     pub removed: Vec<Text>,
     /// It runs at each start of the script, and if it fails, nothing after it does.
     pub is_final: bool,
+    /// It may not run, or the script goes on if it fails.
+    #[doc(hidden)]
+    pub is_optional: bool,
     /// It runs several times, each time with a new random cluster id.
     pub draws_again: bool,
     /// Every word after `format`.
@@ -278,6 +281,7 @@ pub(super) fn format(command: &Command) -> Option<Format> {
         looks_for_meta: false,
         removed: Vec::new(),
         is_final: false,
+        is_optional: false,
         draws_again: false,
         words: rest.to_vec(),
         host: host(command),

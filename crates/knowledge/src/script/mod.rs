@@ -365,6 +365,11 @@ pub fn parse_argv(words: &[Text]) -> Script {
     Shell::default().argv(words)
 }
 
+/// Does it end its script without a failure, or hand over to Kafka?
+fn ends_well(command: &Command) -> bool {
+    command.texts().eq(["exit"]) || command.texts().eq(["exit", "0"]) || starts_server(command)
+}
+
 /// True for a command that starts a Kafka server.
 pub fn starts_server(command: &Command) -> bool {
     kafka_tools::server_start(command).is_some()
@@ -432,14 +437,19 @@ impl Script {
         let draws: Vec<&Command> = self.commands.iter().filter(draws).take(MOST_DRAWS).collect();
         const MOST_REMOVED: usize = 16;
         let mut removed: Vec<Text> = Vec::new();
+        let mut may_have_left = false;
+        let last = self.commands.last().map(|command| command.span);
         let found = self.commands.iter().filter_map(|command| {
+            may_have_left |= command.is_conditional && ends_well(command);
             removed.extend(removed_folders(command).into_iter().take(MOST_REMOVED - removed.len()));
             let format = kafka_tools::format(command)?;
-            let is_final = command.is_needed && !command.is_conditional && removed.is_empty();
+            let always_runs = !command.is_conditional && !may_have_left;
+            let is_final = command.is_needed && always_runs && removed.is_empty();
+            let is_optional = !always_runs || (!command.is_needed && last != Some(command.span));
             let is_its = |draw: &&&Command| matches!(format.cluster_id, Some(ClusterId::Random(id)) if id.contains(draw.span));
             let mut own = draws.iter().filter(is_its);
             let draws_again = own.next().is_some_and(|draw| draw.is_repeated) || own.next().is_some();
-            Some(Format { looks_for_meta, removed: removed.clone(), is_final, draws_again, ..format })
+            Some(Format { looks_for_meta, removed: removed.clone(), is_final, is_optional, draws_again, ..format })
         });
         let mut found: Vec<Format> = found.collect();
         // One id for several commands is that of a whole cluster.

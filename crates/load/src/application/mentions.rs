@@ -130,9 +130,14 @@ fn best_addresses(
         return Some(found);
     }
 
-    let in_files = in_files(reader, process, listed);
+    let mut in_files = in_files(reader, process, listed);
     if let Some(found) = among(&in_files, leads_to_broker) {
         return Some(found);
+    }
+    // An unknown program that also has another cluster may never use the entry for `localhost`.
+    let mut all = named.iter().chain(&in_files);
+    if model.neighbour_of(at).is_none() && all.any(|(_, address)| is_of_other_cluster(model, at, address)) {
+        in_files.retain(|(_, address)| !is_local(address));
     }
     let certain = behind_bootstrap_key(reader, model, at, &named, &in_files);
     named
@@ -190,6 +195,13 @@ fn by_default(model: &Model, at: ProcessRef, process: &Process) -> Option<(Text,
 /// `localhost` in the file of an image may be replaced in some way, but nobody writes the name of a service there for any other use.
 fn is_name_of_broker(model: &Model, at: ProcessRef, address: &Text) -> bool {
     is_of_node(model, at, address) && leads_to_broker(model, at, address)
+}
+
+/// Is it on another machine, with one of Kafka's usual ports, such as 9094 or 29092?
+fn is_of_other_cluster(model: &Model, at: ProcessRef, address: &Text) -> bool {
+    let Some((host, port)) = host_and_port(address.as_str()) else { return false };
+    let is_here = host == "0.0.0.0" || is_local(address) || is_of_node(model, at, address);
+    !is_here && (9092..=9098).contains(&(port % 10_000))
 }
 
 fn is_of_node(model: &Model, at: ProcessRef, address: &Text) -> bool {

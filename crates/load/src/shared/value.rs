@@ -128,6 +128,20 @@ impl Value {
         if let Value::Scalar(text, _) = self { Some(text) } else { None }
     }
 
+    /// A scalar as kubectl and Helm pass it on. They read YAML 1.1: `off` is `false`, and `1_000` is `1000`.
+    pub(crate) fn parsed(&self) -> Option<Text> {
+        let text = self.scalar()?;
+        let usual = match self.kind() {
+            Some(Type::Boolean) => schema::boolean(text.as_str()).map(|is| is.to_string()),
+            Some(Type::Number) => decimal(text.as_str()),
+            _ => None,
+        };
+        Some(match usual {
+            Some(usual) if usual != text.as_str() => Text::decoded(usual, text.span()),
+            _ => text.clone(),
+        })
+    }
+
     pub(crate) fn as_str(&self) -> &str {
         self.scalar().map_or("", Text::as_str)
     }
@@ -160,6 +174,19 @@ impl Value {
     pub(crate) fn says_kafka(&self) -> bool {
         let says = |text: &str| text.as_bytes().windows(5).any(|part| part.eq_ignore_ascii_case(b"kafka"));
         self.walk().any(|(key, value)| says(key) || says(value.as_str()))
+    }
+}
+
+/// `1_000`, `0x10`, `010` and `1e3` in decimal digits.
+fn decimal(written: &str) -> Option<String> {
+    const BASES: [(&str, u32); 5] = [("0x", 16), ("0o", 8), ("0b", 2), ("0", 8), ("", 10)];
+    let number = written.replace('_', "").to_ascii_lowercase();
+    let digits = number.trim_start_matches(['+', '-']);
+    let in_base = |(prefix, base): (&str, u32)| i128::from_str_radix(digits.strip_prefix(prefix)?, base).ok();
+    match BASES.into_iter().find_map(in_base) {
+        Some(whole) if number.starts_with('-') => Some(format!("-{whole}")),
+        Some(whole) => Some(whole.to_string()),
+        None => number.parse::<f64>().ok().map(|float| float.to_string()),
     }
 }
 

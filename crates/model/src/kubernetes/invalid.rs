@@ -21,6 +21,9 @@ pub struct InvalidObject {
     pub misspelt: Vec<(Text, &'static str)>,
     /// Where another object of its kind has the same name.
     pub namesake: Option<Span>,
+    /// It makes nodes, one of them uses it, or it is for their operator.
+    #[doc(hidden)]
+    pub is_for_nodes: bool,
 }
 
 /// A field of such an object.

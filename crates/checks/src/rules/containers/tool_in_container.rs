@@ -78,8 +78,13 @@ fn may_clear(cx: &Context<'_>, node: &Node, script: &Script, name: &str) -> bool
     script.commands.iter().any(names) || before.any(|command| command.program() == "unset" && names(command))
 }
 
-/// `image: ${IMAGE:-apache/kafka}`: a script may be for another image.
+/// A script may be for another image: `image: ${IMAGE:-apache/kafka}`, or that of a chart that was not read.
 fn has_any_image(cx: &Context<'_>, node: &Node) -> bool {
+    let mut charts = cx.model.unread.iter().filter(|unread| matches!(unread.form, model::Form::Chart(_)));
+    if cx.model.is_pod(node) && charts.any(|chart| cx.concerns(chart.span.file, node)) {
+        return true;
+    }
+
     cx.image_of(node).is_some_and(|image| {
         let name = image.as_str().rfind('/').map_or(0, |slash| slash + 1);
         let start = image.slice().range(0..name + 1);

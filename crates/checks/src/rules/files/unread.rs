@@ -28,8 +28,10 @@ fn finding(cx: &WholeRun<'_>, Unread { span, form }: &Unread) -> Finding {
     };
     match form {
         Form::BrokenManifest(why, inside) => {
+            let is_beside = cx.model.broken_beside_nodes.contains(&span.file);
             let finding = Finding::new(Code::KL002, *span, format!("kubectl cannot parse this YAML: {why}"))
                 .label("here")
+                .severity(if is_beside { Severity::Warning } else { Severity::Error })
                 .effect(Effect::RefusesStart, None)
                 .help("kubectl stops here, so this object is not applied. Check the indentation and the quotes here and on the line before.");
             inside.iter().fold(finding, |finding, inside| finding.related(*inside, "inside this"))

@@ -2,6 +2,7 @@
 
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
+use knowledge::script::Format;
 use model::storage::mounts::has_named_mount;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -9,7 +10,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_random = |id: &&ClusterId| matches!(id.value, IdValue::Random);
     let mut random: Vec<(Option<&Node>, Span)> = Vec::new();
     for node in cx.nodes(cluster) {
-        random.extend(node.cluster_ids.iter().filter(is_random).map(|id| (Some(node), id.span)));
+        // Whichever branch formats it, a node has one id.
+        random.extend(node.cluster_ids.iter().find(is_random).map(|id| (Some(node), id.span)));
     }
     random.extend(cluster.ids.iter().filter(is_random).map(|id| (None, id.span)));
     let Some((node, span)) = random.first().copied() else { return };
@@ -48,8 +50,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         out.push(finding);
         return;
     }
-    // A script that checks for meta.properties first formats only once.
-    let formats_again = |n: &&Node| !n.formats.iter().any(|f| f.looks_for_meta) && keeps_data(cx, n);
+    // Most conditions are there to format only once.
+    let may_pass = |format: &Format| format.looks_for_meta || format.is_optional;
+    let formats_again = |n: &&Node| !n.formats.iter().any(may_pass) && keeps_data(cx, n);
     let Some(node) = node.filter(formats_again) else { return };
     let message = format!("{node} gets a new random cluster id at each start, but keeps its data directory");
     let finding = Finding::new(Code::KL133, span, message)

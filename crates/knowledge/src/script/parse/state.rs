@@ -43,6 +43,12 @@ pub(super) fn twice(shell: Shell<'_>, pass: impl Fn(&mut State)) -> State {
     state
 }
 
+/// The option of a shell in `sh -ec …`.
+fn is_errexit(word: &str) -> bool {
+    let letters = word.strip_prefix('-').unwrap_or_default();
+    letters.contains('e') && letters.chars().all(|letter| "celouvx".contains(letter))
+}
+
 /// What a call of a function hides until its end.
 pub(super) struct Outside {
     variables: HashMap<String, Variable>,
@@ -495,7 +501,8 @@ impl State {
                     .filter_map(|word| Some(word.text.as_str().split_once('=')?.0));
                 let given = before.chain(command.assignments.iter().map(|(name, _)| name.as_str()));
                 given.for_each(|name| self.forget(name));
-                self.script_inside(text.slice(), host, sees, depth);
+                let is_strict = host.is_none() && command.texts().any(is_errexit);
+                self.script_inside(text.slice(), host, sees, is_strict, depth);
                 for inside in self.script.commands.iter_mut().skip(at) {
                     // Its output is only a part of what the whole script prints.
                     inside.substitutions += u32::from(output != Output::Inherited);
@@ -519,7 +526,14 @@ impl State {
     }
 
     /// Reads a script that another shell runs.
-    fn script_inside(&mut self, text: Slice<'_>, host: Option<Text>, sees: Sees, depth: u32) {
+    fn script_inside(
+        &mut self,
+        text: Slice<'_>,
+        host: Option<Text>,
+        sees: Sees,
+        is_strict: bool,
+        depth: u32,
+    ) {
         let (first, is_conditional) = (self.script.commands.len(), self.is_conditional());
         let arguments = self.arguments.take_if(|_| sees != Sees::All);
         let outer = std::mem::take(&mut self.variables);
@@ -530,7 +544,7 @@ impl State {
         }
         let (scopes, loops) = (std::mem::take(&mut self.scopes), std::mem::take(&mut self.loops));
         let functions = std::mem::take(&mut self.functions);
-        let ends_on_failure = std::mem::take(&mut self.ends_on_failure);
+        let ends_on_failure = std::mem::replace(&mut self.ends_on_failure, is_strict);
         let has_no_others = self.has_no_others;
         self.has_no_others &= sees != Sees::Nothing;
         let count = self.hosts.len();
@@ -555,7 +569,7 @@ impl State {
         // The shell replaces variables before it passes the text on, unless the delimiter is quoted.
         let sees = if is_quoted { Sees::Nothing } else { Sees::All };
         let outside = std::mem::replace(&mut self.hosts, hosts);
-        self.script_inside(text, None, sees, depth);
+        self.script_inside(text, None, sees, false, depth);
         self.hosts = outside;
     }
 

@@ -2,6 +2,7 @@
 
 use super::objects::{Object, Objects};
 use crate::shared::prelude::*;
+use knowledge::script::Input;
 
 /// The options whose value may be the next word.
 const WITH_VALUE: [&str; 16] = [
@@ -67,6 +68,8 @@ pub(super) struct Commands {
     calls: HashSet<[String; 3]>,
     /// The folders whose manifests are for a cluster on a developer's machine.
     local: HashSet<String>,
+    /// The names of the files that go through `envsubst`.
+    pub(super) substituted: HashSet<String>,
 }
 
 impl Commands {
@@ -95,7 +98,9 @@ impl Commands {
             }
         }
         for (_, file) in candidates.iter().filter(|(c, _)| c.role == Role::Script && !folders.is_empty()) {
-            for command in &reader.script(*file).commands {
+            let script = reader.script(*file);
+            found.substituted.extend(substituted(&script).map(|file| path::file_name(file.as_str()).into()));
+            for command in &script.commands {
                 if let Some((verb, (kind, name))) =
                     Call::of_kubectl(command).and_then(|call| Some((call.verb, call.object()?)))
                 {
@@ -125,6 +130,16 @@ impl Commands {
     pub(super) fn is_local(&self, folder: &str) -> bool {
         path::upwards(folder).chain([""]).any(|top| self.local.contains(top))
     }
+}
+
+/// The files in `envsubst < FILE` and `cat FILE | envsubst`.
+fn substituted(script: &Script) -> impl Iterator<Item = &Text> {
+    let calls = script.commands.iter().enumerate().filter(|(_, command)| command.program() == "envsubst");
+    calls.filter_map(|(at, command)| match command.input.as_ref()? {
+        Input::File(file) => Some(file),
+        Input::Pipe => Some(&script.commands.get(at.checked_sub(1)?)?.words.last()?.text),
+        Input::Text(_) => None,
+    })
 }
 
 /// The same for each spelling that kubectl accepts: `cm`, `configmaps`, `ConfigMap`.

@@ -2,6 +2,7 @@
 
 use super::groups::Group;
 use super::objects::Object;
+use super::substitution;
 use super::workload::Workload;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
@@ -114,7 +115,7 @@ pub(super) fn of_pool(storage: &Value) -> Option<PoolStorage> {
 
 /// Does neither Helm, Flux nor `envsubst` fill in a part of it?
 pub(super) fn is_plain(text: &str) -> bool {
-    !jinja::has_tags(text) && !text.contains(['$', HOLE])
+    !jinja::has_tags(text) && !text.contains(['$', HOLE]) && !substitution::is_in(text)
 }
 
 /// A value as one line. If it is missing, it has the place of its `owner`.

@@ -81,6 +81,12 @@ impl<'m> Everywhere<'m> {
             || self.commands.have(&["patch"], object)
     }
 
+    /// Is Flux or `envsubst` known to replace the variables in the object?
+    pub(super) fn is_substituted(&self, object: &Object) -> bool {
+        self.overlays.of([object.file()]).iter().any(|overlay| overlay.substitutes)
+            || self.commands.substituted.contains(path::file_name(self.reader.sources.name(object.file())))
+    }
+
     /// May a patch or a command set this key of the object? Anything may follow a syntax error.
     pub(super) fn may_set(&self, object: &Object, key: &str) -> bool {
         object.is_broken

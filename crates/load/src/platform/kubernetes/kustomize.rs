@@ -47,6 +47,8 @@ pub(crate) struct Overlay {
     pub(super) namespace: Option<String>,
     pub(super) adds_labels: bool,
     pub(super) adds_annotations: bool,
+    /// It replaces each `${NAME}`.
+    pub(super) substitutes: bool,
     /// A key that changes the names of Services, or adds unknown ones.
     pub(super) renames: Option<Span>,
     /// Its first key that may change a container.
@@ -145,6 +147,7 @@ impl Overlay {
                     .iter()
                     .any(|one| one.is_true("includeSelectors") || one.is_true("includeTemplates")),
             adds_annotations: keys.has("commonAnnotations") || keys.has("commonMetadata"),
+            substitutes: keys.has("postBuild"),
             renames: ["namePrefix", "nameSuffix", "helmCharts"].iter().find_map(|key| keys.span(key)),
             patches: changes().next().map(|(key, _)| key.place()),
             is_open: !are_all(&[&GENERATING, &AIMED]) || targets.iter().any(|target| target.name.is_empty()),

@@ -23,6 +23,8 @@ mod processes;
 mod render;
 mod service_links;
 mod services;
+mod substitution;
+mod uses;
 mod validation;
 mod variables;
 mod volumes;
@@ -59,6 +61,9 @@ pub(crate) fn read(
 ) -> Manifests {
     let (mut objects, charts) = (Objects::decode(reader, candidates), Charts::find(reader, candidates));
     installs::slips::of_files(reader, &charts.values_files(&reader.sources));
+    model.broken_beside_nodes = objects.errors.iter().map(|error| error.span.file).collect();
+    model.broken_beside_nodes.retain(|file| !uses::may_be_for_nodes(reader.sources.file(*file).bytes()));
+
     let mut rendered = render::all(reader, &mut objects, &charts, candidates);
     model.chart_notes = std::mem::take(&mut rendered.notes);
     let (written, candidates) = (candidates, &rendered.instead_of_inputs(&reader.sources, candidates));

@@ -3,12 +3,13 @@
 use super::fixed::is_plain;
 use super::groups::Group;
 use super::objects::Object;
+use super::uses::Uses;
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use model::InvalidObject;
 
 /// The objects of a group that replace an earlier one.
-pub(super) fn find<'m>(group: &Group<'m>) -> Vec<InvalidObject> {
+pub(super) fn find<'m>(group: &Group<'m>, uses: &Uses<'m>) -> Vec<InvalidObject> {
     let (mut found, mut earlier) = (Vec::new(), HashMap::default());
     for object in group.own.iter().copied() {
         if !object.is_whole() || object.name().is_empty() || !is_plain(object.name()) {
@@ -16,13 +17,18 @@ pub(super) fn find<'m>(group: &Group<'m>) -> Vec<InvalidObject> {
         }
         let id = [object.root.str("apiVersion"), object.kind.as_str(), object.namespace(), object.name()];
         if let Some(first) = earlier.insert(id, object) {
-            found.extend(clash(group, first, object));
+            found.extend(clash(group, uses, first, object));
         }
     }
     found
 }
 
-fn clash<'m>(group: &Group<'m>, first: &'m Object, second: &'m Object) -> Option<InvalidObject> {
+fn clash<'m>(
+    group: &Group<'m>,
+    uses: &Uses<'m>,
+    first: &'m Object,
+    second: &'m Object,
+) -> Option<InvalidObject> {
     if !second.root.says_kafka() || is_patch(group, first) || is_patch(group, second) {
         return None;
     }
@@ -39,6 +45,7 @@ fn clash<'m>(group: &Group<'m>, first: &'m Object, second: &'m Object) -> Option
         name: second.title(),
         span: second.root.place()?,
         is_kustomized,
+        is_for_nodes: uses.have(group, second),
         fields: Vec::new(),
         misspelt: Vec::new(),
         namesake: Some(first.title().span()),

@@ -17,7 +17,7 @@ pub(crate) struct Object {
     pub(crate) kind: Text,
     /// Missing if a syntax error has left only the kind.
     pub(crate) root: Value,
-    /// A template fills in a part of it.
+    /// A template or a generator fills in a part of it.
     pub(super) is_template: bool,
     /// It has a syntax error, behind which anything may follow.
     pub(super) is_broken: bool,
@@ -238,6 +238,14 @@ pub(crate) fn is_kustomization(file: &str) -> bool {
     path::file_name(file).starts_with("kustomization.")
 }
 
+/// Quarkus, Dekorate and JKube complete these fragments, and convert their values to the right types.
+fn is_for_generator(file: &str) -> bool {
+    const TARGETS: [&str; 6] = ["common", "kind", "knative", "kubernetes", "minikube", "openshift"];
+    let Some((_, below)) = file.rsplit_once("src/main/") else { return false };
+    let is_target = path::file_name(below).split_once('.').is_some_and(|(stem, _)| TARGETS.contains(&stem));
+    is_target || below.starts_with("jkube/") || below.starts_with("fabric8/")
+}
+
 /// The objects in a file that a tool has printed. Braces in them are meant for another program.
 pub(super) fn in_file(sources: &Sources, file: FileId) -> Vec<Object> {
     let objects = objects(&parse(file, sources.file(file)), "").into_iter();
@@ -279,6 +287,9 @@ fn objects(tree: &Tree, name: &str) -> Vec<Object> {
         if let Some((object, key)) = found.get_mut(at).zip(tree.text(*second)) {
             object.repeated.push((tree.span(*first), key));
         }
+    }
+    if is_for_generator(name) {
+        found.iter_mut().for_each(|object| object.is_template = true);
     }
     if !broken.is_empty() {
         let lost = lost_kinds(tree, &found);

@@ -30,6 +30,7 @@ pub(super) fn read<'m>(
     if !workload::has_own_entrypoint(group, container) {
         shell_variables = variables::unreplaced(container);
         shell_variables.extend(variables::unreplaced_in_sources(group, container));
+        shell_variables.retain(|(_, written)| written.starts_with("$(") || !group.all.is_substituted(object));
         name_variables = variables::with_pod_name(container);
     }
 

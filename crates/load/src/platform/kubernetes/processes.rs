@@ -1,8 +1,10 @@
 //! The containers of a workload, as the processes of its instances.
 
+use std::cell::LazyCell;
 use std::sync::Arc;
 
 use super::services::Services;
+use super::substitution;
 use super::workload::{self, Workload, is_kafka};
 use super::{bitnami, ordinals, variables, volumes};
 use crate::platform::copies;
@@ -15,7 +17,7 @@ use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::budget::beyond;
 use reading::container::Gap;
 use reading::container::Words;
-use reading::jinja;
+use reading::{comments, jinja};
 
 /// The processes of each instance. `is_scaled`: an autoscaler changes the number of its pods.
 pub(super) fn of<'m>(
@@ -115,7 +117,13 @@ fn instance<'m>(workload: &Workload<'m>, services: &Services<'m>, mut instance: 
 fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Process) -> Process {
     let is_kafka = is_kafka(workload.group, container);
     let (mut environment, is_all) = variables::environment(workload, &process.instance, container);
-    let word = |word: &Text| jinja::with_holes(&variables::in_word(word, &environment));
+    let word = |word: &Text| {
+        let word = jinja::with_holes(&variables::in_word(word, &environment));
+        // In a script, variables are the shell's.
+        let is_setting = word.as_str().contains('=') && !word.as_str().contains(char::is_whitespace);
+        let is_own = |name: &str| environment.iter().any(|variable| variable.name.as_str() == name);
+        if is_setting { substitution::in_pod(&word, is_own) } else { word }
+    };
     let words = |key: &str| {
         container.words(key).map(|all| Words { words: all.words.iter().map(word).collect(), ..all })
     };
@@ -123,6 +131,9 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     process.build = workload::build(workload.group, container).cloned().map(Box::new);
     (process.entrypoint, process.command) = (words("command"), words("args"));
     process.mounts = volumes::of(workload, container).flat_map(volumes::Mounted::mounts).collect();
+    if is_kafka {
+        substitute_files(workload, &environment, &mut process.mounts);
+    }
     process.shared_volumes =
         volumes::of(workload, container).filter_map(|mounted| mounted.shared()).collect();
     let empty =
@@ -151,6 +162,34 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
         process.environment_incomplete = container.span("image").map(|place| gap(place, why));
     }
     process
+}
+
+/// Makes unknown what is filled into property files before Kubernetes gets them.
+fn substitute_files<'m>(workload: &'m Workload<'m>, environment: &[Variable], mounts: &mut [Mount]) {
+    let own = LazyCell::new(|| own_names(workload, environment));
+    for Mount { target, source, .. } in mounts {
+        let MountSource::Content(content) = source else { continue };
+        if target.as_str().ends_with(".properties") && !target.as_str().contains("log4j") {
+            *content = substitution::in_pod(content, |name| own.contains(name));
+        }
+    }
+}
+
+/// The names that the pod itself may fill in: its variables, and the words of its commands and scripts.
+fn own_names<'m>(workload: &'m Workload<'m>, environment: &[Variable]) -> HashSet<String> {
+    let mut texts = Vec::from_iter(environment.iter().map(|variable| variable.name.clone()));
+    for container in workload.spec.items("initContainers").iter().chain([workload.main]) {
+        let files = volumes::of(workload, container).filter_map(|mounted| mounted.files()).flatten();
+        let scripts = files.filter(|(name, _)| !name.as_str().ends_with(".properties"));
+        texts.extend(scripts.map(|(_, script)| script).chain(workload::words(container)));
+    }
+
+    let mut names = HashSet::default();
+    for text in texts {
+        let code = comments::blank("script.sh", text.as_str());
+        names.extend(code.split(|c| !substitution::is_in_name(c)).map(str::to_owned));
+    }
+    names
 }
 
 /// The user of a container, with its group unless it may also be in others.

@@ -5,11 +5,11 @@ use std::sync::Arc;
 use super::groups::Group;
 use super::objects::Object;
 use super::ordinals;
+use super::substitution;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::kubernetes::{POD_INDEX_LABEL, POD_LABELS, POD_NAME_LABEL};
 use model::{Endpoint, EndpointKind, Instance, Service, ServicePort};
-use reading::jinja;
 
 /// Further namespaces that overlays give a folder are not looked at.
 const MAX_NAMESPACES: usize = 16;
@@ -178,9 +178,10 @@ fn read(group: &Group<'_>, object: &Object) -> Service {
     let (ports, selector) =
         (Vec::from_iter(spec.items("ports").iter().filter_map(port)), spec.labels("selector"));
     let has_final_labels = object.is_whole()
+        && !selector.iter().any(|(_, value)| substitution::is_in(value))
         && !group.overlays.iter().any(|overlay| overlay.patches.is_some() || overlay.adds_labels);
     Service {
-        name: jinja::with_holes(&object.title()),
+        name: substitution::with_holes(&object.title()),
         is_headless: spec.str("clusterIP") == "None",
         is_public: matches!(spec.str("type"), "LoadBalancer" | "NodePort"),
         is_external: spec.str("type") == "ExternalName",

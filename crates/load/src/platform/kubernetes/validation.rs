@@ -4,6 +4,7 @@ use super::fixed::is_plain;
 use super::groups::Group;
 use super::namesakes;
 use super::objects::Object;
+use super::uses::Uses;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::schema::{self, Demand, Field, Type};
@@ -14,11 +15,12 @@ pub(super) fn invalid_objects(group: &Group<'_>) -> Vec<InvalidObject> {
     if !group.is_for_kafka {
         return Vec::new();
     }
+    let uses = Uses::default();
     let whole = group.own.iter().filter(|object| object.is_whole());
-    whole.filter_map(|object| validate(group, object)).chain(namesakes::find(group)).collect()
+    whole.filter_map(|object| validate(group, &uses, object)).chain(namesakes::find(group, &uses)).collect()
 }
 
-fn validate(group: &Group<'_>, object: &Object) -> Option<InvalidObject> {
+fn validate<'m>(group: &Group<'m>, uses: &Uses<'m>, object: &Object) -> Option<InvalidObject> {
     let root = &object.root;
     let own = schema::fields(root.str("apiVersion"), object.kind.as_str())?;
     let mut found = Vec::new();
@@ -39,7 +41,8 @@ fn validate(group: &Group<'_>, object: &Object) -> Option<InvalidObject> {
     found.extend(stray_selector(root));
     let overlays = group.all.overlays.of([object.file()]);
     // A patch only has what it changes, and may correct anything else.
-    let is_patched = group.all.is_patched(object);
+    let file = path::file_name(group.all.reader.sources.name(object.file()));
+    let is_patched = group.all.is_patched(object) || file.split(['-', '_', '.']).any(|word| word == "patch");
     let gets_labels = overlays.iter().any(|overlay| overlay.adds_labels);
     found.retain(|field| match field.flaw {
         Flaw::Type { .. } => true,
@@ -57,6 +60,7 @@ fn validate(group: &Group<'_>, object: &Object) -> Option<InvalidObject> {
     (is_invalid && root.says_kafka()).then(|| InvalidObject {
         misspelt,
         namesake: None,
+        is_for_nodes: uses.have(group, object),
         kind: object.kind.clone(),
         name: object.title(),
         span: root.place().unwrap_or(object.kind.span()),

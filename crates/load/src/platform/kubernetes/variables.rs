@@ -2,6 +2,7 @@
 
 use super::fixed::is_plain;
 use super::groups::Group;
+use super::substitution;
 use super::workload::{self, Workload, has_kafka_image};
 use crate::shared::prelude::*;
 use crate::shared::references::{self, without_references};
@@ -67,7 +68,26 @@ pub(super) fn environment<'m>(
         let value = value.or_else(|| Some(without_references(&elsewhere()?, "$(", ")")));
         set(name, value.unwrap_or_else(|| Text::hole(place)));
     }
-    (out.into_iter().flatten().collect(), is_all)
+
+    let mut variables: Vec<Variable> = out.into_iter().flatten().collect();
+    substitute(workload, &mut variables);
+    (variables, is_all)
+}
+
+/// Makes unknown what is filled in before Kubernetes gets the manifest.
+fn substitute(workload: &Workload<'_>, variables: &mut [Variable]) {
+    let values =
+        || variables.iter().filter_map(|one| Some((one.name.as_str(), one.value.as_ref()?.as_str())));
+    if !values().any(|(_, value)| substitution::is_in(value)) {
+        return;
+    }
+
+    let is_substituted = workload.group.all.is_substituted(workload.object);
+    let own = values().filter(|(name, value)| !is_substituted && !substitution::passes_on(name, value));
+    let own: HashSet<String> = own.map(|(name, _)| name.to_owned()).collect();
+    for value in variables.iter_mut().filter_map(|variable| variable.value.as_mut()) {
+        *value = substitution::in_pod(value, |name| own.contains(name));
+    }
 }
 
 /// A word of `command` or `args`, with the values of these variables in place of `$(NAME)`.
@@ -243,6 +263,8 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     let names: Vec<Text> = variables.iter().filter_map(|v| v.text("name")).collect();
     let first: HashMap<&str, Span> = names.iter().rev().map(|name| (name.as_str(), name.span())).collect();
     let mut found = Vec::new();
+    let passed_on = variables.iter().filter(|v| substitution::passes_on(v.str("name"), v.str("value")));
+    let passed_on: HashSet<&str> = passed_on.map(|v| v.str("name")).collect();
     // Variables from elsewhere come first, and may have the same names.
     let is_all = !container.has("envFrom");
     let script = LazyCell::new(|| workload::script(container));
@@ -282,7 +304,8 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
                 continue;
             };
             let is_early = is_all && defined.start > value.span().end && reference == format!("$({name})");
-            if (is_early || reference == format!("${{{name}}}")) && seen.insert(name) {
+            let is_for_shell = reference == format!("${{{name}}}") && !passed_on.contains(name);
+            if (is_early || is_for_shell) && seen.insert(name) {
                 found
                     .push((value.slice().range(start..start + reference.len()).span(), reference.to_owned()));
             }

@@ -118,7 +118,11 @@ fn has_class(volume: &PodVolume, words: &[&str]) -> bool {
 /// How likely a fault of a new disk is. On a developer's machine, the default class provides folders instead.
 fn severity_on(cx: &OneNode<'_>, disk: &PodVolume) -> Severity {
     let is_local = cx.model.resources_of(cx.node).is_some_and(|resources| resources.is_local);
+    // A node on its own hardly ever runs anywhere else.
+    let count = cx.model.pod(cx.node).and_then(|pod| pod.count.as_ref());
+    let is_alone = count.is_none_or(|count| count.as_str() == "1")
+        && cx.node.voters().is_none_or(|(_, voters)| voters.len() < 2);
     let is_default = disk.class().is_none_or(|class| class == "standard");
     let is_by_hand = disk.claim.as_ref().is_some_and(|claim| claim.is_by_hand);
-    if is_by_hand || (is_default && is_local) { Severity::Info } else { Severity::Warning }
+    if is_by_hand || (is_default && (is_local || is_alone)) { Severity::Info } else { Severity::Warning }
 }

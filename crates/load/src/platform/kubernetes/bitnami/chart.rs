@@ -489,7 +489,7 @@ impl Chart<'_> {
         for topic in topics.iter().filter(|_| values.is_on("provisioning.enabled")) {
             let Some(name) = topic.text("name") else { continue };
             let own = |key: &str, common: &str| {
-                topic.text(key).unwrap_or_else(|| values.text(&format!("provisioning.{common}")))
+                topic.at(key).parsed().unwrap_or_else(|| values.text(&format!("provisioning.{common}")))
             };
             let mut options = vec![
                 ("--topic ".to_owned(), name.clone()),

@@ -1,5 +1,6 @@
 //! The `server.properties` that the chart makes for the pods of a role, before its init container has filled it in.
 
+use super::super::substitution;
 use super::lines::Lines;
 use super::listeners;
 use super::values::{Role, Values, joined, made, printed};
@@ -34,13 +35,16 @@ fn add(values: &Values<'_>, settings: &Value, lines: &mut Lines) {
     let pair = |(key, value): &(Text, Value)| {
         (
             key.clone(),
-            value.scalar().cloned().unwrap_or_else(|| Text::hole(value.place().unwrap_or(key.span()))),
+            value
+                .parsed()
+                .map(|text| substitution::with_holes(&text))
+                .unwrap_or_else(|| Text::hole(value.place().unwrap_or(key.span()))),
         )
     };
     match settings {
         // Version 32 reads a text as YAML.
         Value::Scalar(text, _) if values.has_kafka_4() => lines.add_unknown(text.span()),
-        Value::Scalar(text, _) => lines.add(text),
+        Value::Scalar(text, _) => lines.add(&substitution::with_holes(text)),
         _ => lines.add_pairs(&Vec::from_iter(settings.entries().iter().map(pair))),
     }
 }

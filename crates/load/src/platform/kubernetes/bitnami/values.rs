@@ -88,7 +88,7 @@ impl<'v> Values<'v> {
     /// A scalar, or its default.
     pub(super) fn text(&self, path: &str) -> Text {
         let default = || self.made(bitnami_chart::default(path, self.version), path);
-        self.written(path).scalar().cloned().unwrap_or_else(default)
+        self.written(path).parsed().unwrap_or_else(default)
     }
 
     /// The same, unless it is empty.
@@ -257,13 +257,13 @@ pub(super) fn joined(entries: impl IntoIterator<Item = Text>) -> Option<Text> {
 
 /// A scalar as a template prints it. Helm reads each number in a file as a float, so a large one gets an exponent.
 pub(super) fn printed(value: &Value) -> Option<Text> {
-    let Value::Scalar(text, kind) = value else { return None };
-    Some(match text.number::<u64>().filter(|number| *number >= 1_000_000 && *kind != Some(Type::Text)) {
+    let (text, kind) = (value.parsed()?, value.kind());
+    Some(match text.number::<u64>().filter(|number| *number >= 1_000_000 && kind != Some(Type::Text)) {
         Some(number) => {
             let float = format!("{number:e}");
             let (digits, exponent) = float.split_once('e')?;
             Text::decoded(format!("{digits}e+{exponent:0>2}"), text.span())
         }
-        None => text.clone(),
+        None => text,
     })
 }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::super::substitution;
 use super::resource::Found;
 use crate::platform::copies;
 use crate::shared::prelude::*;
@@ -198,7 +199,7 @@ fn process(cluster: &Found<'_>, pod: &Pod) -> Process {
 /// The variable in which the operator passes the size of the heap.
 fn heap_options(size: &Text) -> Variable {
     let mut value = Text::decoded("-Xmx", size.span());
-    value.push(size.slice());
+    value.push(substitution::with_holes(size).slice());
     let name = Text::decoded("KAFKA_HEAP_OPTS", size.span());
     Variable { name, value: Some(value), from_file: false, listed: false, overrides: Vec::new() }
 }

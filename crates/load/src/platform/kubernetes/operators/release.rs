@@ -67,6 +67,10 @@ impl Installed {
 fn of_command(names: &Names, command: &Command) -> Option<Text> {
     let mut words =
         command.words.iter().map(|word| &word.text).filter(|word| word.as_str().contains(names.word));
+    if let Some(latest) = words.clone().find(|word| word.as_str().contains("strimzi.io/install/latest")) {
+        return Some(Text::decoded("latest", latest.span()));
+    }
+
     let downloaded = words.clone().find_map(|word| after(word, "/download/"));
     let is_operator = words.any(|word| word.as_str().contains(names.chart));
     downloaded

@@ -3,11 +3,10 @@
 use super::super::fixed;
 use super::super::groups::Group;
 use super::super::objects::Object;
+use super::super::substitution;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use knowledge::schema::{self, Type};
 use model::DeploymentRef;
-use reading::jinja;
 
 pub(super) struct Found<'m> {
     pub(super) at: DeploymentRef,
@@ -42,16 +41,8 @@ impl<'m> Found<'m> {
 /// The entries of a mapping as an operator gets them, after kubectl has made JSON of them.
 pub(super) fn settings(mapping: &Value) -> Vec<(Text, Text)> {
     let read = |value: &Value| {
-        let Some(text) = value.scalar() else { return value.place().map(Text::hole) };
-        let written = text.as_str();
-        let usual = match value.kind()? {
-            Type::Boolean => schema::boolean(written).map(|is| is.to_string()),
-            Type::Number if written.parse::<i64>().is_err() => whole_number(written),
-            _ => None,
-        };
-        // Helm fills in the others.
-        let changed = usual.filter(|usual| usual != written);
-        Some(changed.map_or_else(|| jinja::with_holes(text), |usual| Text::decoded(usual, text.span())))
+        let Some(text) = value.parsed() else { return value.place().map(Text::hole) };
+        value.kind().map(|_| substitution::with_holes(&text))
     };
     mapping.entries().iter().filter_map(|(key, value)| Some((key.clone(), read(value)?))).collect()
 }
@@ -60,19 +51,11 @@ pub(super) fn settings(mapping: &Value) -> Vec<(Text, Text)> {
 pub(super) fn overrides(spec: &Value) -> Vec<(Text, Text)> {
     let pair = |line: &Text| {
         let (key, value) = line.slice().split_once(b'=')?;
-        Some((key.trim().to_text(), jinja::with_holes(&value.trim().to_text())))
+        Some((key.trim().to_text(), substitution::with_holes(&value.trim().to_text())))
     };
     // Three dashes remove a setting.
     let lines = spec.texts("configOverrides.server");
     lines.iter().filter_map(pair).filter(|(key, _)| !key.as_str().starts_with(['-', '#'])).collect()
-}
-
-/// `1_000`, `0x10` and `1e3` in decimal digits.
-fn whole_number(written: &str) -> Option<String> {
-    let digits = written.replace('_', "");
-    let exact = digits.strip_prefix("0x").map_or_else(|| digits.parse(), |hex| i64::from_str_radix(hex, 16));
-    let float = || digits.parse().ok().filter(|n: &f64| n.fract() == 0.0).map(|n| format!("{n:.0}"));
-    exact.ok().map(|n| n.to_string()).or_else(float)
 }
 
 /// The resources of one kind, by their name and each folder above them.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::super::fixed;
 use super::super::groups::Group;
 use super::super::objects::Object;
+use super::super::substitution;
 use super::kinds;
 use super::resource::settings;
 use crate::shared::prelude::*;
@@ -112,7 +113,8 @@ impl<'m> Resource<'m> {
 
     pub(super) fn pool(&self) -> Option<Pool> {
         let spec = Some(self.root.at("spec")).filter(|spec| spec.has("roles"))?;
-        Some(self.pool_in(spec, self.root.text("metadata.name")?, self.owner()?, spec.texts("roles")))
+        let roles = spec.texts("roles").iter().map(substitution::with_holes).collect();
+        Some(self.pool_in(spec, self.root.text("metadata.name")?, self.owner()?, roles))
     }
 
     /// The brokers of a cluster with ZooKeeper that does not use node pools.
@@ -209,8 +211,8 @@ fn listener(item: &Value) -> Option<StrimziListener> {
     let parts =
         [configuration, configuration.at("bootstrap")].into_iter().chain(configuration.items("brokers"));
     Some(StrimziListener {
-        name: item.text("name"),
-        kind: item.text("type")?,
+        name: item.text("name").filter(|name| !substitution::is_in(name.as_str())),
+        kind: item.text("type").filter(|kind| !substitution::is_in(kind.as_str()))?,
         options: parts.flat_map(Value::entries).map(|(key, _)| key.clone()).collect(),
         number: item.port("port")?,
         port: item.text("port")?,

@@ -1,0 +1,2 @@
+#!/bin/sh
+envsubst < log.yaml | kubectl apply -f -

@@ -1,0 +1,1 @@
+image: confluentinc/cp-kafka:7.9.0

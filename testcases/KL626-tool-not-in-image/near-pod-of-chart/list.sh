@@ -1,0 +1,2 @@
+#!/bin/sh
+kubectl exec log -- kafka-topics --bootstrap-server localhost:9092 --list

@@ -1,0 +1,5 @@
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: tuning}
+data:
+  KAFKA_NUM_PARTITIONS: 3

@@ -1,0 +1,2 @@
+#!/bin/sh
+kubectl create -f 'https://strimzi.io/install/latest?namespace=log'
