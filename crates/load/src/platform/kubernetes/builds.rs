@@ -8,6 +8,7 @@ use crate::shared::value::Value;
 use crate::shared::{dockerfiles, yaml_parts};
 use knowledge::image::reference::Reference;
 use knowledge::image::{self, dockerfile};
+use knowledge::kafka::mention;
 use reading::compose::Build;
 use reading::source::{Content, Kind};
 use reading::text::HOLE;
@@ -103,7 +104,7 @@ fn dockerfiles_about_kafka(reader: &Reader<'_>) -> Vec<String> {
 fn has_kafka(reader: &mut Reader<'_>, build: &Build) -> bool {
     let Some((built, file)) = dockerfiles::read(reader, build) else { return false };
     image::recognise(&built.base, reader.options.images).family.is_kafka()
-        || !built.releases.is_empty()
+        || built.releases.iter().any(|text| !mention::releases(text.as_str()).is_empty())
         || file.is_some_and(|file| reader.says(file, &["kafka-server-start", "kafka_2.", "kafka_$"]))
 }
 
