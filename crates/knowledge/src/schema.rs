@@ -247,6 +247,8 @@ pub fn fields(api: &str, kind: &str) -> Option<[&'static [Field]; 2]> {
         ("", "Pod") | ("apps", "StatefulSet" | "Deployment" | "DaemonSet") | ("batch", "Job" | "CronJob") => {
             [WORKLOAD, &[]]
         }
+        // Before v1beta2, some fields had other types: the listeners were a mapping.
+        (STRIMZI, "Kafka") if matches!(version, "v1alpha1" | "v1beta1") => [&[], &[]],
         (STRIMZI, "Kafka") => [KAFKA, by_version(KAFKA_V1, KAFKA_V1BETA2)],
         (STRIMZI, "KafkaNodePool") => [POOL, by_version(POOL_V1, &[])],
         (STRIMZI, "KafkaTopic") => [TOPIC, &[]],

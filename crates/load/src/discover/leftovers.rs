@@ -65,7 +65,7 @@ fn is_vendored(file: &str) -> bool {
 /// `server` for `example.server` and `server-sample`.
 fn sampled(name: &str) -> Option<&str> {
     const BETWEEN: [char; 3] = ['.', '-', '_'];
-    ["example", "sample"].into_iter().find_map(|word| {
+    ["example", "sample", "original", "origin"].into_iter().find_map(|word| {
         let behind = || name.strip_suffix(word)?.strip_suffix(BETWEEN);
         name.strip_prefix(word).and_then(|rest| rest.strip_prefix(BETWEEN)).or_else(behind)
     })

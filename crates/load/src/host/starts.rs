@@ -228,7 +228,9 @@ impl Files {
         }
         let fits = |file: &str| match is_anywhere {
             true => path::file_name(file) == path::file_name(wanted),
-            false => file.ends_with(&format!("/{}", wanted.trim_start_matches("./"))),
+            false => file
+                .strip_suffix(wanted.trim_start_matches("./"))
+                .is_some_and(|above| above.is_empty() || above.ends_with('/')),
         };
         [folder, path::parent(folder)].into_iter().find_map(|near| {
             let below = self.0.range(near.to_owned()..).take_while(|(file, _)| file.starts_with(near));

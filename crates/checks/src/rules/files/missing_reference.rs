@@ -198,6 +198,8 @@ fn mounts<'m>(cx: &WholeRun<'m>, process: &'m Process, read: Option<Span>) -> Ve
         };
         let severity = match is_config {
             _ if is_local(absent) || absent.is_outside => Severity::Info,
+            // Only the server of Kerberos can make one.
+            _ if source.ends_with(".keytab") => Severity::Info,
             true if absent.repository => Severity::Error,
             _ => Severity::Warning,
         };

@@ -40,9 +40,11 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         (in_project && plain && !spans_hosts(cx, cluster))
             || v.host().is_some_and(|host| is_missing_copy(cx.model, from, host))
     });
+    // Files that only have brokers add them to a cluster that is somewhere else.
+    let has_controller = cx.members().any(Node::is_controller);
     let severity = if cluster.declared && majority {
         Severity::Error
-    } else if inside || spans_hosts(cx, cluster) || cluster.declared {
+    } else if inside || (has_controller && spans_hosts(cx, cluster)) || cluster.declared {
         Severity::Warning
     } else {
         Severity::Info

@@ -162,9 +162,10 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     for node in cx.members() {
         if let Some(incoming) = Isolation::of(cx, node, Direction::Ingress) {
-            for caller in nodes(cx, node).into_iter().chain(clients(cx, node)) {
+            for caller in nodes(cx, node) {
                 out.extend(incoming.blocks(caller.end, &caller, node));
             }
+            blocked_clients(cx, node, &incoming, out);
         }
         if outgoing.is_empty() || node.stack != Stack::Container {
             continue;
@@ -173,6 +174,20 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             let Some(isolation) = caller.node.and_then(|at| outgoing.get(&at)) else { continue };
             out.extend(isolation.blocks(End::of(cx, node), &caller, node));
         }
+    }
+}
+
+/// Pods often get the address from a ConfigMap that they all share. The policy then shows which ones use it.
+fn blocked_clients(cx: &OneCluster<'_>, node: &Node, incoming: &Isolation<'_>, out: &mut Sink) {
+    let (mut blocked, mut in_use) = (Vec::new(), HashSet::default());
+    for caller in clients(cx, node) {
+        match incoming.blocks(caller.end, &caller, node) {
+            Some(finding) => blocked.push((caller.place, finding)),
+            None => _ = in_use.insert(caller.place),
+        }
+    }
+    for (address, finding) in blocked {
+        out.push(if in_use.contains(&address) { finding.severity(Severity::Info) } else { finding });
     }
 }
 

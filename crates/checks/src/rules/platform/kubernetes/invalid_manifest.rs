@@ -73,7 +73,7 @@ fn finding(object: &InvalidObject, InvalidField { path, place, flaw }: &InvalidF
     };
     Finding::new(Code::KL675, *place, format!("Kubernetes refuses {title}: {what}"))
         .label(label)
-        .severity(if object.is_for_nodes { Severity::Error } else { Severity::Warning })
+        .severity(if object.is_for_nodes { Severity::Error } else { Severity::Info })
         .help(format!("The object is neither created nor changed. {advice}"))
         .key(format!("{} {path}", object.name))
 }
