@@ -181,6 +181,8 @@ fn plain_manifests(subject: &Subject) -> Vec<(&str, Vec<&str>)> {
             && text.contains("apiVersion")
             && !["{{", "kraftlint:"].iter().any(|sign| text.contains(sign))
             && !name.contains("kustomization")
+            // Quarkus finds its fragments by their names.
+            && !name.contains("src/main/kubernetes/")
             && !texts().any(|(_, other)| other.contains(path::file_name(name)))
     });
     let split =

@@ -50,7 +50,7 @@ fn formats(c: &mut Complaints) {
             c.lacks(&ran.out, &["Zq7w"]);
         }
     }
-    c.has(&run::run(&folder, &["changes"]).out, &["kafka: #", "Verdict: manual steps first"]);
+    c.has(&run::run(&folder, &["changes"]).out, &["3 |   kafka:\n", "Verdict: manual steps first"]);
 }
 
 fn printed_line(c: &mut Complaints) {
