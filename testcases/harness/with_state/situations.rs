@@ -100,6 +100,11 @@ const CHECKS: &[Situation] = &[
 ];
 
 const CHANGES: &[Situation] = &[
+    (
+        "dynamic retention that keeps more",
+        |c| c.set("after", "log.retention.hours=720").dynamic("log.retention.ms=-1"),
+        &["warning[KL965] Kafka deletes what exceeds it"],
+    ),
     ("healthy restart", |c| c.set("after", "num.io.threads=16"), &[]),
     (
         "roll-out under way",

@@ -49,6 +49,8 @@ pub(crate) fn precaution(finding: &Finding) -> Option<&'static str> {
                 Stake::Election => None,
             }
         }
+        // The dynamic value that goes may be the higher one.
+        KL965 if finding.keys.iter().any(|key| stake(key) == Some(Stake::Retention)) => Some(CHECK_RETENTION),
         KL620 if is_about_node => {
             Some("If the node has data, first check the ids, log.dirs and retention in the file.")
         }
