@@ -41,11 +41,7 @@ pub(super) fn text(source: &str, span: Span, style: Style, indent: u16, expected
 /// Only the decoded string, for scalars that the parser decodes differently from go-yaml.
 pub(super) fn string(source: &str, range: Range<usize>, style: Style, indent: u16) -> String {
     let mut text = String::new();
-    let see = |piece: Piece<'_>| match piece {
-        Piece::Literal(start, end) => text.push_str(source.get(start..end).unwrap_or_default()),
-        Piece::Escape(decoded, ..) => text.push_str(decoded),
-    };
-    pieces(source.as_bytes(), range, style, indent, see);
+    pieces(source.as_bytes(), range, style, indent, |piece| text.push_str(piece.text(source)));
     text
 }
 
@@ -69,6 +65,15 @@ pub(super) enum Piece<'p> {
     Escape(&'p str, usize, usize),
 }
 
+impl<'p> Piece<'p> {
+    pub(super) fn text(self, source: &'p str) -> &'p str {
+        match self {
+            Piece::Literal(start, end) => source.get(start..end).unwrap_or_default(),
+            Piece::Escape(decoded, ..) => decoded,
+        }
+    }
+}
+
 fn is_blank(byte: Option<&u8>) -> bool {
     matches!(byte, Some(b' ' | b'\t'))
 }
@@ -83,6 +88,13 @@ fn after_break(source: &[u8], i: usize, end: usize) -> usize {
         (Some(0xc2), Some(0x85)) if i + 1 < end => i + 2,
         _ => i,
     }
+}
+
+/// The first line break from `i` on, or else `end`.
+fn line_end(source: &[u8], i: usize, end: usize) -> usize {
+    let Some(rest) = source.get(i..end) else { return i };
+    let mut places = memchr::memchr3_iter(b'\n', b'\r', 0xc2, rest).map(|at| i + at);
+    places.find(|at| after_break(source, *at, end) > *at).unwrap_or(end)
 }
 
 /// Skips line breaks and spaces. Returns where they end, and the number of line breaks.
@@ -206,9 +218,7 @@ pub(super) fn block(
         i += 1;
     }
     let header = i;
-    while i < end && after_break(source, i, end) == i {
-        i += 1;
-    }
+    i = line_end(source, i, end);
     i = after_break(source, i, end);
 
     let indent = if indent == NO_LINES { usize::MAX } else { usize::from(indent) };
@@ -235,9 +245,7 @@ pub(super) fn block(
             break;
         }
         let from = i;
-        while i < end && after_break(source, i, end) == i {
-            i += 1;
-        }
+        i = line_end(source, i, end);
         let leading_blank = is_blank(source.get(from));
         match (content, pending.split_first()) {
             (Some((_, false)), Some((first, rest))) if folded && !leading_blank => {

@@ -33,7 +33,7 @@ pub(super) fn odd_characters(source: &str, is_ascii: bool) -> Cow<'_, str> {
 
 const DELETE: char = '\u{7f}';
 
-fn is_odd(c: char) -> bool {
+pub(super) fn is_odd(c: char) -> bool {
     matches!(c, DELETE..='\u{9f}' | '\u{2028}' | '\u{2029}')
 }
 
@@ -354,6 +354,21 @@ impl<'s, 't> Loader<'s, 't> {
         self.pending.push(id);
     }
 
+    /// Adds the block scalar with this header, and returns its end.
+    pub(super) fn block_scalar(&mut self, header: usize, style: Style, indent: u16) -> usize {
+        let (source, decoded) = (self.source, &mut self.tree.decoded);
+        let start = decoded.len();
+        let add = |piece: decode::Piece<'_>| decoded.push_str(piece.text(source));
+        let end = decode::block(source.as_bytes(), header, source.len(), indent, style == Style::Folded, add);
+
+        let (run, text) = (Stretch::new(header, end), Stretch::new(start, decoded.len()));
+        let untagged = untagged(style, decoded.get(start..).unwrap_or_default());
+        let id = self.push(run, Shape::Scalar { style, untagged, decoded: true, indent, text }, None);
+        self.content_end = run.end;
+        self.pending.push(id);
+        end
+    }
+
     /// True if the next node is the value of a key.
     fn is_value(&self) -> bool {
         let children = |open: &Open| self.pending.len() - open.first;
@@ -510,7 +525,7 @@ impl<'s, 't> Loader<'s, 't> {
     }
 
     /// Closes what is open and stores the root, if there is one. Returns it with the `---` before it.
-    pub(super) fn end_document(&mut self) -> Option<(NodeId, Span)> {
+    fn end_document(&mut self) -> Option<(NodeId, Span)> {
         while !self.open.is_empty() {
             self.end(None);
         }
@@ -519,6 +534,12 @@ impl<'s, 't> Loader<'s, 't> {
         self.pending.clear();
         self.tree.documents.extend(root);
         root.map(|root| (root, self.document))
+    }
+
+    /// Ends a document that has no syntax error.
+    pub(super) fn end_whole_document(&mut self) {
+        let ended = self.end_document();
+        check::root(self.tree, self.source, ended);
     }
 
     fn syntax_error(&mut self, error: &granit_parser::ScanError) {

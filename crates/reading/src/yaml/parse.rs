@@ -72,7 +72,7 @@ fn empty(file: FileId, source: ArcStr) -> Tree {
 /// decoded from the real source.
 fn load(source: &str, with_comments: bool, tree: &mut Tree) {
     let is_ascii = tree.is_ascii;
-    if is_ascii && !with_comments {
+    if !with_comments {
         if simple::read(source, &mut Loader::new(source, is_ascii, false, &[], tree)).is_some() {
             return;
         }

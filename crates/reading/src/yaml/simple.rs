@@ -1,14 +1,13 @@
 //! Reads simple YAML in one pass over its lines, which takes a small part of the parser's time.
 //!
-//! Most Compose files only have ASCII text, block mappings and lists, and scalars and short lists that end on
-//! their line. [`read`] gives up at anything else, such as an anchor, a tab or a mistake, and then the parser
-//! reads the whole file. Both must give the same tree.
+//! Most files only have block mappings, lists and scalars, and other values that end on their line. [`read`] gives up at anything
+//! else, such as an anchor, a tab or a mistake, and then the parser reads the whole file. Both must give the same tree.
 
 use std::ops::Range;
 
 use granit_parser::{ScalarStyle, StructureStyle};
 
-use super::load::Loader;
+use super::load::{Loader, is_odd};
 use super::{Stretch, Style};
 
 /// The parser allows keys of 1,024 characters.
@@ -16,6 +15,9 @@ const LONGEST_KEY: usize = 1000;
 
 /// The parser allows 255 blocks in each other.
 const DEEPEST: usize = 200;
+
+/// The same for brackets, each of which takes a call.
+const MOST_BRACKETS: usize = 8;
 
 /// A block mapping or list that has not ended yet.
 struct Block {
@@ -37,21 +39,28 @@ struct Scalar {
 
 /// Reads all of `source` if it is simple. Otherwise, the loader must start again.
 pub(super) fn read<'s>(source: &'s str, loader: &mut Loader<'s, '_>) -> Option<()> {
-    // Looks at all bytes, because the processor does that faster than stopping at the first odd one.
-    if !source.bytes().fold(true, |simple, b| simple & matches!(b, b' '..=b'~' | b'\n')) {
+    if !has_ordinary_characters(source) {
         return None;
     }
-    let mut reader = LineParser { source, loader, blocks: Vec::with_capacity(8), has_start: false };
+    let mut reader =
+        LineParser { source, loader, blocks: Vec::with_capacity(8), has_start: false, scalar_end: 0 };
     let mut start = 0;
     for end in memchr::memchr_iter(b'\n', source.as_bytes()).chain([source.len()]) {
-        reader.line(start, end)?;
+        if start >= reader.scalar_end {
+            reader.line(start, end)?;
+        }
         start = end + 1;
     }
-    reader.close(0, false);
-    let root = reader.blocks.pop()?;
-    reader.end_key(root.open_key);
-    reader.loader.end_document();
-    Some(())
+    reader.end_document()
+}
+
+/// False if it has a control character, a byte order mark, or any other line end than LF.
+fn has_ordinary_characters(source: &str) -> bool {
+    let is_special = |c: char| is_odd(c) || matches!(c, '\u{feff}' | '\u{fffe}' | '\u{ffff}');
+    let mut leads = memchr::memchr3_iter(0xc2, 0xe2, 0xef, source.as_bytes());
+    // Looks at all bytes, because the processor does that faster than stopping at the first odd one.
+    source.bytes().fold(true, |all, b| all & ((b >= b' ') & (b != 0x7f) | (b == b'\n')))
+        && !leads.any(|at| source.get(at..).is_some_and(|rest| rest.starts_with(is_special)))
 }
 
 struct LineParser<'s, 'l, 't> {
@@ -60,6 +69,8 @@ struct LineParser<'s, 'l, 't> {
     blocks: Vec<Block>,
     /// There was a `---`.
     has_start: bool,
+    /// The end of the last block scalar, whose lines were read with its header.
+    scalar_end: usize,
 }
 
 impl LineParser<'_, '_, '_> {
@@ -91,14 +102,17 @@ impl LineParser<'_, '_, '_> {
         let column = first - start;
         let text = self.source.get(first..end)?;
         if column == 0 && (text.starts_with("---") || text.starts_with("...")) {
-            let is_first = self.blocks.is_empty() && !std::mem::replace(&mut self.has_start, true);
-            return (is_first && text.trim_end() == "---").then_some(());
+            if std::mem::replace(&mut self.has_start, true) || !self.blocks.is_empty() {
+                self.end_document()?;
+            }
+            return (text.trim_ascii_end() == "---").then_some(());
         }
         let is_entry = self.is_mark(first, b'-');
+        if self.blocks.is_empty() && column == 0 {
+            return if is_entry { self.entry(first, column, true) } else { self.pair(first, column, true) };
+        }
         self.close(column, is_entry);
-        let Some(block) = self.blocks.last_mut() else {
-            return if column == 0 && !is_entry { self.pair(first, column, true) } else { None };
-        };
+        let block = self.blocks.last_mut()?;
         let is_deeper = column > block.column;
         // A list may start in the column of its key.
         if block.open_key.is_some() && (is_deeper || is_entry) {
@@ -125,6 +139,15 @@ impl LineParser<'_, '_, '_> {
         }
     }
 
+    /// Closes all blocks. An empty document is left to the parser.
+    fn end_document(&mut self) -> Option<()> {
+        let open_key = self.blocks.last()?.open_key;
+        self.end_key(open_key);
+        self.blocks.clear();
+        self.loader.end_whole_document();
+        Some(())
+    }
+
     /// A key that has no value ends at `place`.
     fn end_key(&mut self, place: Option<usize>) {
         if let Some(place) = place {
@@ -141,16 +164,13 @@ impl LineParser<'_, '_, '_> {
         if self.line_ends(dash + 1) {
             return None;
         }
-        let is_pair = self.scalar(first, false).is_some_and(|scalar| self.is_mark(scalar.end, b':'));
+        let is_pair = self.key(first, false).is_some();
         if is_pair { self.pair(first, column + first - dash, true) } else { self.value(first) }
     }
 
     /// Reads a key and the rest of its line; `opens` is set for the first one of a mapping.
     fn pair(&mut self, first: usize, column: usize, opens: bool) -> Option<()> {
-        let key = self.scalar(first, false)?;
-        if !self.is_mark(key.end, b':') || key.end - first > LONGEST_KEY {
-            return None;
-        }
+        let key = self.key(first, false)?;
         if opens {
             self.open(first, column, false)?;
         }
@@ -177,32 +197,70 @@ impl LineParser<'_, '_, '_> {
 
     /// Reads the value that the rest of a line consists of.
     fn value(&mut self, first: usize) -> Option<()> {
-        let end = if self.byte(first) == Some(b'[') {
-            self.flow_list(first)?
-        } else {
-            let scalar = self.scalar(first, false)?;
-            self.add(&scalar);
-            scalar.end
+        let end = match self.byte(first)? {
+            b'|' => self.block_scalar(first, Style::Literal)?,
+            b'>' => self.block_scalar(first, Style::Folded)?,
+            _ => self.flow_node(first, 0)?,
         };
         self.line_ends(end).then_some(())
     }
 
-    /// Reads a list in brackets that only has scalars. Returns the place behind it.
-    fn flow_list(&mut self, bracket: usize) -> Option<usize> {
-        self.loader.start(false, StructureStyle::Flow, Stretch::new(bracket, bracket + 1), None);
-        let mut at = self.after_spaces(bracket + 1);
-        while self.byte(at) != Some(b']') {
-            let item = self.scalar(at, true)?;
-            self.add(&item);
-            at = self.after_spaces(item.end);
+    /// Reads a block scalar whose text starts on the next line. Returns the place behind its header.
+    fn block_scalar(&mut self, header: usize, style: Style) -> Option<usize> {
+        let next_line = header + self.source.get(header..)?.find('\n')? + 1;
+        let text = self.after_spaces(next_line);
+        let indent = text - next_line;
+        if self.byte(text)? == b'\n' || indent <= self.blocks.last()?.column {
+            return None;
+        }
+        self.scalar_end = self.loader.block_scalar(header, style, u8::try_from(indent).ok()?.into());
+        Some(header + 1 + usize::from(matches!(self.byte(header + 1)?, b'-' | b'+')))
+    }
+
+    /// Reads a scalar or a collection inside so many `brackets`. Returns the place behind it.
+    #[inline]
+    fn flow_node(&mut self, first: usize, brackets: usize) -> Option<usize> {
+        match self.byte(first)? {
+            b'[' => self.flow_collection(first, b']', brackets + 1),
+            b'{' => self.flow_collection(first, b'}', brackets + 1),
+            _ => {
+                let scalar = self.scalar(first, brackets > 0)?;
+                self.add(&scalar);
+                Some(scalar.end)
+            }
+        }
+    }
+
+    fn flow_collection(&mut self, first: usize, closing: u8, brackets: usize) -> Option<usize> {
+        if brackets > MOST_BRACKETS {
+            return None;
+        }
+        let is_mapping = closing == b'}';
+        self.loader.start(is_mapping, StructureStyle::Flow, Stretch::new(first, first + 1), None);
+        let mut at = self.after_spaces(first + 1);
+        while self.byte(at)? != closing {
+            if is_mapping {
+                let key = self.key(at, true)?;
+                self.add(&key);
+                at = self.after_spaces(key.end + 1);
+            }
+            let end = self.flow_node(at, brackets)?;
+            at = self.after_spaces(end);
             match self.byte(at)? {
                 b',' => at = self.after_spaces(at + 1),
-                b']' => {}
+                other if other == closing => {}
                 _ => return None,
             }
         }
         self.loader.end(Some(Stretch::new(at, at + 1)));
         Some(at + 1)
+    }
+
+    /// The scalar at `start`, if a colon follows it.
+    #[inline]
+    fn key(&self, start: usize, in_brackets: bool) -> Option<Scalar> {
+        self.scalar(start, in_brackets)
+            .filter(|key| self.is_mark(key.end, b':') && key.end - start <= LONGEST_KEY)
     }
 
     /// The scalar at `start`, if it ends on its line and has no escapes.
@@ -249,13 +307,13 @@ impl LineParser<'_, '_, '_> {
                     continue;
                 }
                 Some(b':') if ends_word(at + 1) => {
-                    if in_brackets || end < at {
+                    if end < at {
                         return None;
                     }
                     break;
                 }
-                Some(b',' | b']') if in_brackets => break,
-                Some(b'[' | b'{' | b'}') if in_brackets => return None,
+                Some(b',' | b']' | b'}') if in_brackets => break,
+                Some(b'[' | b'{') if in_brackets => return None,
                 _ => {}
             }
             at += 1;

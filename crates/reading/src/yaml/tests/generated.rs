@@ -1,0 +1,246 @@
+//! Properties that hold for generated files.
+
+use proptest::prelude::*;
+
+use super::*;
+
+/// Is the tree the same as the oracle's? The oracle resolves types that we leave open, and stops where we
+/// continue.
+fn same(tree: &Tree, id: NodeId, other: &serde_yaml::Value) -> bool {
+    use serde_yaml::Value;
+    let Some(id) = tree.resolve(id) else { return false };
+    match (tree.kind(id), other) {
+        (_, Value::Tagged(tagged)) => same(tree, id, &tagged.value),
+        (Kind::Scalar(text), Value::String(other)) => text == other,
+        (Kind::Scalar(_), Value::Null | Value::Bool(_) | Value::Number(_)) => {
+            tree.style(id) == Some(Style::Plain) || tree.tag(id).is_some()
+        }
+        (Kind::Sequence(items), Value::Sequence(others)) => {
+            items.len() == others.len() && items.iter().zip(others).all(|(a, b)| same(tree, *a, b))
+        }
+        (Kind::Mapping(pairs), Value::Mapping(others)) => {
+            let pair = |((k, v), (a, b)): (&(NodeId, NodeId), (&Value, &Value))| {
+                same(tree, *k, a) && same(tree, *v, b)
+            };
+            pairs.len() == others.len() && pairs.iter().zip(others).all(pair)
+        }
+        _ => false,
+    }
+}
+
+/// A tree under construction: scalars as written, with lines that still need indentation.
+#[derive(Debug, Clone)]
+enum Sample {
+    Scalar(String),
+    List(Vec<Sample>),
+    Map(Vec<(String, Sample)>),
+}
+
+impl Sample {
+    fn write(&self, indent: usize, out: &mut String) {
+        let margin = " ".repeat(indent);
+        match self {
+            Sample::Scalar(text) => {
+                out.push(' ');
+                out.push_str(&text.replace('\n', &format!("\n{margin} ")));
+            }
+            Sample::List(items) => {
+                for item in items {
+                    out.push_str(&format!("\n{margin}-"));
+                    item.write(indent + 2, out);
+                }
+            }
+            Sample::Map(pairs) => {
+                for (key, value) in pairs {
+                    out.push_str(&format!("\n{margin}{key}:"));
+                    value.write(indent + 2, out);
+                }
+            }
+        }
+    }
+}
+
+fn sample() -> impl Strategy<Value = String> {
+    let scalar = prop_oneof![
+        "[a-z][a-z0-9é:#]{0,3}( [a-z中]{1,3}|\n[a-z]{1,3}|\n\n[a-z]{1,3}){0,4}",
+        "'([a-zé#: ]|''|\n){0,10}'",
+        "\"([a-z中#: ]|\\\\n|\\\\\"|\\\\u00e9|\\\\x41|\\\\\\\\|\\\\\n|\n){0,10}\"",
+        "[|>][+-]?( # c)?(\n {0,2}[a-z#:é]{0,3} ?){0,6}",
+        "[|>]2(\n {2,4}[a-z]{0,2}){1,4}",
+        "(\\*k|~|true|12|!t x|&k v|\\[a, 'b', \\{c: \"d\"\\}\\]|\\{a: 1, b\\}|# c|)",
+    ];
+    let tree = scalar.prop_map(Sample::Scalar).prop_recursive(3, 24, 4, |inner| {
+        let pairs = proptest::collection::vec(("[a-d]|'k'|\"e\" |k[0-9]", inner.clone()), 1..5);
+        prop_oneof![
+            proptest::collection::vec(inner, 1..4).prop_map(Sample::List),
+            pairs.prop_map(Sample::Map),
+        ]
+    });
+    (proptest::collection::vec(("k[0-9]", tree), 1..4), any::<bool>(), any::<bool>()).prop_map(
+        |(pairs, crlf, cut)| {
+            let mut out = "k: &k v".to_owned();
+            Sample::Map(pairs).write(0, &mut out);
+            out.push_str(if cut { "" } else { "\n" });
+            if crlf { out.replace('\n', "\r\n") } else { out }
+        },
+    )
+}
+
+/// Files that `simple` can mostly read: each line fits the one before, but a few have something odd.
+fn simple_lines() -> impl Strategy<Value = String> {
+    let plain = [
+        "a: b",
+        "b: 1 # c",
+        "'q': \"d\"",
+        "\"e\": 'f' ",
+        "g: [ ]",
+        "h: [a b , -1,'c']",
+        "l: -1",
+        "m: a:b -c ?d",
+        "n: a#b",
+        "s:  t  ",
+        "1: ''",
+        "<<: {}",
+        "-x: y",
+        "o: [\"a\"] # c",
+        "'': x",
+        "u: \"a: 'b'\"",
+        "v: ]",
+        "w: a, b",
+        "x: <<",
+        "é: 中\u{a0} # —",
+        "\u{200b}k: 'é'",
+        "f: {a: b, 'c': [d, {e: f}] , g: {} }",
+        "t: |\n    a\n\n     b: c\n    # d",
+        "t: >- # c\n   a\n   b\n      \n ",
+        "t: |+\n   a\n\n # c\n",
+    ];
+    let odd = [
+        "- - a",
+        "- ",
+        "-",
+        "- 'it''s'",
+        "i: [a:, b]",
+        "j: [a: b]",
+        "k: [a, ]",
+        "p: 'a' b",
+        "q: 'a'#b",
+        "r: a: b",
+        "? u",
+        "- ? u",
+        "v: - w",
+        "word",
+        "[a]: b",
+        "---",
+        "...",
+        "a : b",
+        "x: |",
+        "y: &z",
+        "- 'a': b: c",
+        "- ''''",
+        "z: [a",
+        "z: [a #b]",
+        " a: b",
+        "y: ? z",
+        "x: ?",
+        "w: :",
+        "- a: b\n  c",
+        "# c",
+        "",
+        "'a':b",
+        "a: [b]c",
+        "a: 'b",
+        "a: [?, b]",
+        "a: [b::c]",
+        "a: [[b]]",
+        "a: {b}",
+        "a: {b: }",
+        "a: {b:c}",
+        "a: {b: c]",
+        "a: {b: c,}",
+        "a: {b: c: d}",
+        "{a: b}",
+        "a: {{ b }}",
+        "|\n a",
+        "t: |\n  a",
+        "t: |2\n    a",
+        "t: |#c\n   a",
+        "t: |\n\n   a",
+        "t: |\n    a\n   b",
+        "a: b\u{85}c",
+        "a: \u{ffff}",
+    ];
+    let text =
+        prop_oneof![8 => prop::sample::select(plain.to_vec()), 1 => prop::sample::select(odd.to_vec())];
+    // The text, whether it is a list entry, whether its value is on the next lines, and how many blocks end.
+    let line = (text, any::<bool>(), any::<bool>(), 0..4usize);
+    (proptest::collection::vec(line, 1..9), any::<[bool; 3]>()).prop_map(|(lines, [ends, mark, is_list])| {
+        let (mut out, mut open, mut is_key) =
+            (if mark { "---\n" } else { "" }.to_owned(), vec![(0, is_list)], false);
+        for (text, is_entry, opens, close) in lines {
+            let (column, is_list) = *open.last().unwrap();
+            if std::mem::take(&mut is_key) {
+                open.push((if is_entry && !is_list && opens { column } else { column + 2 }, is_entry));
+            } else {
+                open.truncate((open.len() - close.min(open.len() - 1)).max(1));
+            }
+            let (column, is_list) = *open.last().unwrap();
+            let key = text.split_once(':').filter(|_| opens).map(|(key, _)| format!("{key}:"));
+            is_key = key.is_some();
+            out.push_str(&" ".repeat(column));
+            out.push_str(if is_list { "- " } else { "" });
+            out.push_str(&key.unwrap_or_else(|| text.replace('\n', &format!("\n{:column$}", ""))));
+            out.push('\n');
+            if is_list && is_key {
+                open.push((column + 2, false));
+            }
+        }
+        out.truncate(out.len() - usize::from(!ends));
+        out
+    })
+}
+
+fn soup() -> impl Strategy<Value = String> {
+    let tokens = [
+        "a", "b", "1", "~", "'q'", "\"d\"", "'", "\"", "\\", "\\n", "中", "#", " # c\n", "\n", "\n  ",
+        "\n- ", "- ", ": ", ":", "? ", ", ", "[", "]", "{", "}", "&x ", "*x", "!t ", "|\n", ">-\n  ",
+        "|+\n   ", "\t", "\r\n", "\r", "---\n", "\n...\n", "<<: ", "@", "%", "\u{feff}", "\0", "\u{85}",
+        "\u{2028}", " ", "    ",
+    ];
+    proptest::collection::vec(prop::sample::select(tokens.to_vec()), 0..25).prop_map(|v| v.concat())
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 400, failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn trees_are_sound(source in sample()) {
+        check(&source);
+    }
+
+    #[test]
+    fn anything_gives_a_sound_tree(source in soup()) {
+        check(&source);
+    }
+
+    /// A file is read by the parser if comments are wanted, and otherwise often by `simple`.
+    #[test]
+    fn simple_files_give_the_same_tree(source in simple_lines(), next in simple_lines()) {
+        check(&source);
+        check(&(source + &next));
+    }
+
+    /// Ignores known differences: problems that we report (including duplicate keys), and a repeated anchor,
+    /// which the oracle accepts within a document, as we do, but not across documents.
+    #[test]
+    fn agrees_with_another_parser(source in sample()) {
+        let tree = read(&source);
+        if tree.problems().is_empty() {
+            let other: Result<serde_yaml::Value, _> = serde_yaml::from_str(&source);
+            match other {
+                Ok(other) => prop_assert!(same(&tree, root(&tree), &other), "{:?}: {:?}", source, other),
+                Err(error) => prop_assert!(false, "{:?}: {}", source, error),
+            }
+        }
+    }
+}
