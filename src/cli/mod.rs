@@ -39,11 +39,11 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use clap::error::ErrorKind;
-use clap::{CommandFactory as _, FromArgMatches as _};
+use clap::{Args as _, CommandFactory as _, FromArgMatches as _, Subcommand as _};
 
 use crate::output::text::{Audience, tame};
 use crate::output::{self, rules};
-use args::{Args, Color, Command, TextOrJson};
+use args::{Args, Check, Color, Command, TextOrJson};
 use engine::diagnostic::Code;
 
 /// Why a command failed, in one line without a line end.
@@ -89,10 +89,23 @@ pub fn main() -> ExitCode {
 
 /// What the words of the command line mean, the first being the program's name.
 fn parse(words: Vec<OsString>) -> Result<Args, clap::Error> {
+    if let Some(check) = parse_plain_check(&words) {
+        return Ok(Args { command: None, check });
+    }
     let mut command = Args::command();
     let words = words::arrange(&command, words, |word| Path::new(word).exists());
     let mut matches = command.try_get_matches_from_mut(words)?;
     Args::from_arg_matches_mut(&mut matches).map_err(|e| e.format(&mut command))
+}
+
+/// The usual run names no command. Setting up the options of all the others would take as long as checking a small cluster.
+fn parse_plain_check(words: &[OsString]) -> Option<Check> {
+    if words.iter().any(|word| word.to_str().is_none_or(Command::has_subcommand)) {
+        return None;
+    }
+    let mut matches =
+        Check::augment_args(clap::Command::new("kraftlint")).try_get_matches_from(words).ok()?;
+    Check::from_arg_matches_mut(&mut matches).ok()
 }
 
 fn fail(failure: &Failure) -> ExitCode {
