@@ -56,7 +56,7 @@ fn servers<'c>(at: &At<'c>) -> Answer<'c> {
 /// `ClientUtils.parseAndValidateAddresses`
 fn entries<'c>(at: &At<'c>, key: &str) -> Answer<'c> {
     // An admin client reads one of the two.
-    let lax = VersionSet::from(at.release).within(address::lax_releases());
+    let lax = at.is_in(address::lax_releases());
     let canonical = at.is("client.dns.lookup", "resolve_canonical_bootstrap_servers_only")?;
     let mut nowhere = None;
     let mut somewhere = false;

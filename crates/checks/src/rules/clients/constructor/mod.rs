@@ -13,6 +13,9 @@ mod sasl;
 mod ssl;
 mod unsecured;
 
+use std::cell::Cell;
+
+use knowledge::kafka::class;
 use std::borrow::Cow;
 
 use crate::rules::engine::refusal::refusal_of_client;
@@ -89,16 +92,36 @@ struct At<'c> {
     settings: &'c KafkaSettings,
     inside: bool,
     scope: Scope,
+    /// Checks only ask about it through [`At::is_in`].
     release: Release,
+    /// The releases that would have given the same answers so far.
+    alike: Cell<VersionSet>,
     /// There are configuration providers, so a `${…}` may stand for anything.
     providers: bool,
 }
 
 impl<'c> At<'c> {
+    /// Is the release one of these?
+    fn is_in(&self, releases: VersionSet) -> bool {
+        let (is_in, alike) = (VersionSet::from(self.release).within(releases), self.alike.get());
+        self.alike.set(if is_in { alike.and(releases) } else { alike.without(releases) });
+        is_in
+    }
+
+    fn def(&self, key: &str) -> Option<&'static catalog::Def> {
+        catalog::defs(self.scope, key).iter().find(|def| self.is_in(VersionSet::from_bits(def.releases)))
+    }
+
+    fn class(&self, name: &str, kind: &str) -> class::Found {
+        // It only matters whether the release has the class.
+        self.is_in(VersionSet::from_bits(catalog::class(name).map_or(0, |class| class.releases)));
+        class::find(name, kind, self.release)
+    }
+
     /// The setting, if this release knows its key.
     fn setting(&self, key: &str) -> Option<&'c Setting> {
         let setting = self.settings.get(key)?;
-        catalog::def_at(self.scope, key, self.release.index()).map(|_| setting)
+        self.def(key).map(|_| setting)
     }
 
     /// Whether the key is written, even if this release does not know it: `AbstractConfig.originals().containsKey`.
@@ -108,7 +131,7 @@ impl<'c> At<'c> {
 
     /// The value of a key, written or default; `None` is null.
     fn text(&self, key: &str) -> Known<Option<&'c str>> {
-        let Some(def) = catalog::def_at(self.scope, key, self.release.index()) else { return Ok(None) };
+        let Some(def) = self.def(key) else { return Ok(None) };
         match self.settings.get(key) {
             Some(setting) => self.read(setting.value.as_str()).map(Some),
             None if self.inside && is_added(key) => Err(Unknown),
@@ -142,7 +165,7 @@ impl<'c> At<'c> {
     }
 
     fn since(&self, release: Parts) -> bool {
-        self.release.parts() >= release
+        self.is_in(VersionSet::since(release))
     }
 
     /// The elements of a list that is written.
@@ -191,15 +214,19 @@ fn judge_side(client: &Client, side: Side<'_>, judged: &mut Judged) {
         }
         let mut refusing = VersionSet::NONE;
         let mut fault = None;
-        for release in client.releases().iter() {
-            let one = VersionSet::from(release);
-            match (check.ask)(&At { client, settings, inside, scope, release, providers }) {
+        let mut left = client.releases();
+        while let Some(release) = left.newest() {
+            let at = At { client, settings, inside, scope, release, alike: Cell::new(left), providers };
+            let answer = (check.ask)(&at);
+            let alike = at.alike.get();
+            left = left.without(alike);
+            match answer {
                 Ok(None) => {}
                 Ok(Some(found)) => {
-                    refusing = refusing.or(one);
-                    fault = Some(found);
+                    refusing = refusing.or(alike);
+                    fault.get_or_insert(found);
                 }
-                Err(Unknown) => judged.unknown = judged.unknown.or(one),
+                Err(Unknown) => judged.unknown = judged.unknown.or(alike),
             }
         }
         if let Some(fault) = fault {

@@ -51,7 +51,7 @@ pub(super) const CHECKS: &[Check] = &[
 
 /// Checks a class. `used` means that the client creates an instance, not only loads the class.
 fn judge<'c>(at: &At<'c>, key: &str, name: Slice<'c>, kind: &str, used: bool) -> Answer<'c> {
-    let what = match (class::find(name.as_str(), kind, at.release), used) {
+    let what = match (at.class(name.as_str(), kind), used) {
         (Found::Fits, _) | (Found::Other, false) => return Ok(None),
         (Found::Unknown, _) => return Err(Unknown),
         // The class may exist: only plugins are in the list.
@@ -69,7 +69,7 @@ fn class<'c>(at: &At<'c>, key: &str, kind: &str, used: bool) -> Answer<'c> {
     let Some(setting) = at.setting(key) else { return Ok(None) };
     let name = at.read(setting.value.as_str())?;
     // KL505 reports a class that cannot be loaded at all.
-    let is_told = matches!(class::find(name, kind, at.release), Found::Not | Found::NoName);
+    let is_told = matches!(at.class(name, kind), Found::Not | Found::NoName);
     if is_told { Ok(None) } else { judge(at, key, setting.value.slice().trim(), kind, used) }
 }
 

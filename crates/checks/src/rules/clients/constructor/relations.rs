@@ -203,7 +203,7 @@ fn delivery<'c>(at: &At<'c>) -> Answer<'c> {
 
 /// Up to 3.1.0, but not in 3.0.1 and 3.0.2: idempotence comes with transactions, and only if it is written (KAFKA-13598).
 fn is_old(at: &At<'_>) -> bool {
-    matches!(at.release.parts(), (3, 0, 0) | (3, 1, 0))
+    (at.since((3, 0, 0)) && !at.since((3, 0, 1))) || (at.since((3, 1, 0)) && !at.since((3, 1, 1)))
 }
 
 /// Whether the file itself asks for idempotence. If so, a conflicting setting is refused instead of switching idempotence off.

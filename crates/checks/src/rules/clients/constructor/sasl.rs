@@ -82,7 +82,7 @@ fn login<'c>(at: &At<'c>) -> Answer<'c> {
     if is_disallowed {
         return fault("sasl.jaas.config names a login module that Kafka does not allow");
     }
-    let module = class::find(&entry.module, "login-module", at.release);
+    let module = at.class(&entry.module, "login-module");
     if !matches!(module, Found::Fits | Found::Unknown) {
         return match class::meant(entry.module.trim()) {
             Some(meant) => Ok(Some(Fault::at(
@@ -192,7 +192,7 @@ fn chosen<'c>(at: &At<'c>, key: &str, kind: &str, otherwise: &'c str) -> Known<&
         None => Ok(otherwise),
         Some(_) => {
             let name = at.text(key)?.unwrap_or("");
-            match class::find(name, kind, at.release) {
+            match at.class(name, kind) {
                 Found::Fits => Ok(name.rsplit(['.', '$']).next().unwrap_or(name)),
                 _ => Err(Unknown),
             }

@@ -2,7 +2,7 @@
 
 use super::{ALL, Answer, At, Check, Known, Unknown, fault_if, trim};
 use crate::diagnostic::Code;
-use knowledge::kafka::class::{self, Found};
+use knowledge::kafka::class::Found;
 use knowledge::kafka::pem::{self, Pem};
 
 const HELP: &str = "Kafka loads the stores when the client is made. A store in a file has a location and a password; certificates and keys in \
@@ -103,9 +103,7 @@ fn algorithm<'c>(at: &At<'c>, key: &str, known: &[&str], message: &'static str) 
 /// May a custom security provider support more algorithms than Java?
 fn more_algorithms(at: &At<'_>) -> Known<bool> {
     let written = at.text("security.providers")?.unwrap_or("");
-    Ok(written
-        .split(',')
-        .any(|name| class::find(trim(name), "security-provider", at.release) == Found::Unknown))
+    Ok(written.split(',').any(|name| at.class(trim(name), "security-provider") == Found::Unknown))
 }
 
 /// Security providers that people install for SSL.
