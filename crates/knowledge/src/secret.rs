@@ -161,39 +161,41 @@ pub const PARTS: [&str; 19] = [
     "licence",
 ];
 
-/// For each pair of letters, whether one of the [`PARTS`] starts with it: a row of bits for each first letter.
+/// For each byte, a bit for each of the [`PARTS`] that has this letter at `place`, or has ended before it.
 #[expect(clippy::indexing_slicing, reason = "runs in the compiler")]
-const STARTS: [u32; 32] = {
-    let (mut starts, mut at) = ([0; 32], 0);
-    while at < PARTS.len() {
-        let part = PARTS[at].as_bytes();
-        starts[letter(part[0])] |= 1 << letter(part[1]);
-        at += 1;
+const fn parts_by_letter(place: usize) -> [u32; 256] {
+    let (mut table, mut step) = ([0; 256], 0);
+    while step < 256 * PARTS.len() {
+        let (number, byte) = (step / 256, step % 256);
+        let part = PARTS[number].as_bytes();
+        if part.len() <= place || part[place] == (byte as u8).to_ascii_lowercase() {
+            table[byte] |= 1 << number;
+        }
+        step += 1;
     }
-    starts
-};
-
-/// The same number for both cases of a letter.
-const fn letter(byte: u8) -> usize {
-    (byte % 32) as usize
+    table
 }
 
 /// Does `text` contain one of the [`PARTS`], in any case? Every key and every line is asked, so this takes
 /// one pass, and has nothing to set up.
 pub fn has_part(text: &str) -> bool {
-    let mut rest = text.as_bytes();
-    while let [first, tail @ ..] = rest
-        && let Some(second) = tail.first()
-    {
-        let is_here =
-            |part: &&str| rest.get(..part.len()).is_some_and(|own| own.eq_ignore_ascii_case(part.as_bytes()));
-        let seconds = STARTS.get(letter(*first)).copied().unwrap_or(0);
-        if (seconds >> letter(*second)) & 1 == 1 && PARTS.iter().any(is_here) {
+    static TABLES: [[u32; 256]; 3] = [parts_by_letter(0), parts_by_letter(1), parts_by_letter(2)];
+    let parts = |table: &[u32; 256], byte: u8| table.get(usize::from(byte)).copied().unwrap_or(0);
+    let is_at = |start: usize| {
+        PARTS
+            .iter()
+            .any(|part| text.get(start..start + part.len()).is_some_and(|own| own.eq_ignore_ascii_case(part)))
+    };
+
+    // The parts that start with the last letter, and with the last two.
+    let (mut one, mut two) = (0, 0);
+    for (at, byte) in text.bytes().enumerate() {
+        if two & parts(&TABLES[2], byte) != 0 && is_at(at - 2) {
             return true;
         }
-        rest = tail;
+        (one, two) = (parts(&TABLES[0], byte), one & parts(&TABLES[1], byte));
     }
-    false
+    two != 0 && is_at(text.len() - 2)
 }
 
 /// False for keys that [`is_secret_key`] need not check, which is nearly all of them.

@@ -10,7 +10,21 @@ pub fn is_near(a: &str, b: &str) -> bool {
     {
         return false;
     }
-    strsim::osa_distance(a, b) <= MOST_TYPOS
+    distance(a, b) <= MOST_TYPOS
+}
+
+/// How many letters are missing, extra, wrong or swapped. What both texts start and end with takes no time.
+pub(crate) fn distance(a: &str, b: &str) -> usize {
+    let (mut a, mut b) = (a.chars(), b.chars());
+    while a.clone().next().is_some_and(|first| b.as_str().starts_with(first)) {
+        a.next();
+        b.next();
+    }
+    while a.clone().next_back().is_some_and(|last| b.as_str().ends_with(last)) {
+        a.next_back();
+        b.next_back();
+    }
+    strsim::osa_distance(a.as_str(), b.as_str())
 }
 
 /// Is one host name a slip of the finger for the other? `kafka2` and `kafka-b` are other hosts than `kafka1` and `kafka-a`.

@@ -9,11 +9,14 @@ use reading::source::path;
 /// Does a word of a command mention the entrypoint of an image?
 pub fn mentions_entrypoint(word: &str) -> bool {
     let mut scripts = Family::NAMED.iter().flat_map(|f| f.facts().entrypoint);
-    scripts.any(|script| word.len() >= script.len() && word.contains(script)) || word.trim() == "/run.sh"
+    word.contains('/') && (scripts.any(|script| word.contains(script)) || word.trim() == "/run.sh")
 }
 
 /// Does a script run the entrypoint of an image, or work with it?
 pub fn uses_entrypoint(script: &Script) -> bool {
+    if !script.operands().any(|text| mentions_entrypoint(text.as_str())) {
+        return false;
+    }
     let mut entrypoints = Family::NAMED.iter().flat_map(|family| family.facts().entrypoint);
     entrypoints.any(|path| script.mentions(path)) || script.own_words().any(|word| word.as_str() == "/run.sh")
 }

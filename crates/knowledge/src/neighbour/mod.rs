@@ -473,8 +473,20 @@ pub fn of_image(reference: &str) -> Option<&'static Program> {
 
 /// The program that a property file with these keys is for.
 pub fn of_keys(keys: &[&str]) -> Option<&'static Program> {
-    let has = |mark: &&str| keys.iter().any(|key| fits(key, mark));
+    let mut sorted = keys.to_vec();
+    sorted.sort_unstable();
+    let has = |mark: &&str| match *mark {
+        "->" => keys.iter().any(|key| fits(key, mark)),
+        _ => sorted.get(sorted.partition_point(|key| key < mark)).is_some_and(|key| fits(key, mark)),
+    };
     PROGRAMS.into_iter().find(|program| program.marks.iter().any(has) && !program.unless.iter().any(has))
+}
+
+/// May this key at the top of a YAML file show that the file is for a framework?
+#[doc(hidden)]
+pub fn may_be_for_framework(top: &str) -> bool {
+    let frameworks = PROGRAMS.into_iter().filter(|program| program.parser == Parser::Framework);
+    frameworks.flat_map(|program| program.marks).any(|mark| mark.starts_with(top) || top.starts_with(mark))
 }
 
 /// May a file with this name and text configure a known program?
@@ -528,6 +540,11 @@ impl Program {
 
     /// The key that the variable `name` sets.
     pub fn key(&self, name: &str) -> Option<String> {
+        // Most variables are for other programs, as their first letters show.
+        let may_start = |start: &str| start.bytes().zip(name.bytes()).all(|(a, b)| a == b);
+        if !self.variables.iter().any(|(start, _)| may_start(start)) {
+            return None;
+        }
         let whole = |(variable, _): &&(&str, &str)| !variable.ends_with('_') && *variable == name;
         if let Some((_, key)) = self.variables.iter().find(whole) {
             return Some((*key).to_owned());
@@ -566,6 +583,9 @@ impl Program {
 
 /// `GROUP_ID` is `group.id`; two underscores are one, and three are a dash.
 fn dotted(name: &str) -> String {
+    if !name.contains("__") {
+        return name.to_lowercase().replace('_', ".");
+    }
     name.to_lowercase().replace("___", "-").replace("__", "\0").replace('_', ".").replace('\0', "_")
 }
 

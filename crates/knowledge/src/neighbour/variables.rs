@@ -27,7 +27,9 @@ const SERVERS: [&str; 10] = [
 
 /// A key or variable without what Spring's relaxed binding and similar programs ignore: letter case, `.`, `-` and `_`.
 pub fn bare(name: &str) -> String {
-    name.to_lowercase().replace(['.', '-', '_'], "")
+    let mut bare = name.to_lowercase();
+    bare.retain(|c| !matches!(c, '.' | '-' | '_'));
+    bare
 }
 
 /// May this key or variable limit the messages of a producer? Programs build their own names around those

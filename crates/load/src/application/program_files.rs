@@ -2,6 +2,7 @@
 //! of Logstash.
 
 use super::clients;
+use crate::shared::framework;
 use crate::shared::prelude::*;
 use crate::shared::program::{self, title};
 use crate::shared::settings_files::{is_yaml, read};
@@ -39,11 +40,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
     let listed = reader.files.listed(&|name| name.ends_with(".yml") || name.ends_with(".yaml"));
     for name in plain.into_iter().take(MOST_FILES).chain(listed) {
         let Ok(file) = reader.open(&name) else { continue };
-        let Content::Text(text) = reader.sources.file(file).content() else { continue };
-        let is_candidate = !known.contains(&file)
-            && text.len() <= LARGEST
-            && programs::may_read(&name, text)
-            && reader.mentions(file, &["kafka"]);
+        let is_candidate = !known.contains(&file) && may_be_one(reader, &name, file);
         let Some(found) = is_candidate.then(|| read(reader, &name)).flatten() else { continue };
         let keys: Vec<&str> = found.iter().map(Setting::key).collect();
         let Some(program) = programs::of_servers(&name, &keys) else { continue };
@@ -60,6 +57,21 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<(Neighbour, Cl
         all.push((neighbour, Client { name: shown, ..clients::of_file(reader, file, bootstrap) }));
     }
     all
+}
+
+fn may_be_one(reader: &Reader<'_>, name: &str, file: FileId) -> bool {
+    let Content::Text(text) = reader.sources.file(file).content() else { return false };
+    if text.len() > LARGEST || !reader.mentions(file, &["kafka"]) {
+        return false;
+    }
+    if !is_yaml(name) {
+        return programs::may_read(name, text);
+    }
+    !framework::is_manifest_or_workflow(reader, file)
+        && programs::may_read(
+            name,
+            &String::from_iter(framework::top_keys(&reader.yaml(file))).to_lowercase(),
+        )
 }
 
 /// Its addresses; with `only_here`, those with a host that is here.

@@ -211,10 +211,14 @@ fn of_command(command: &Command) -> Program {
         // Its file has the address that it connects to, which is usually that of another cluster.
         "connect-mirror-maker" | "kafka-mirror-maker" => Program::Idle,
         "cub" if !command.has_word("kafka-ready") => Program::Idle,
-        _ if CLIENTS.split(' ').any(|known| known == name) => Program::Client,
-        _ if UTILITIES.split(' ').any(|known| known == file) => Program::Idle,
+        _ if is_among(CLIENTS, name) => Program::Client,
+        _ if is_among(UTILITIES, file) => Program::Idle,
         _ => Program::Unknown,
     }
+}
+
+fn is_among(names: &str, name: &str) -> bool {
+    names.contains(name) && names.split(' ').any(|known| known == name)
 }
 
 /// The script that a command starts: `/start.sh`, `bash start.sh`.

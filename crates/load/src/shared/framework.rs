@@ -49,6 +49,7 @@ impl Application {
 
     /// From a YAML file, if it configures an application.
     pub(crate) fn of_yaml(tree: &Tree) -> Option<Vec<Application>> {
+        top_keys(tree).find(|key| neighbour::may_be_for_framework(key))?;
         let read = |form: Form| -> Vec<_> { documents(tree, form).collect() };
         let written = read(Form::Written);
         let keys: Vec<&str> = written.iter().flatten().map(|entry| entry.key.as_str()).collect();
@@ -120,7 +121,7 @@ pub(crate) fn read_yaml(
     }
 }
 
-fn is_manifest_or_workflow(reader: &Reader<'_>, file: FileId) -> bool {
+pub(crate) fn is_manifest_or_workflow(reader: &Reader<'_>, file: FileId) -> bool {
     let has_all = |keys: [&str; 2]| keys.iter().all(|key| reader.mentions(file, &[key]));
     has_all(["\nkind:", "\nmetadata:"]) || has_all(["\njobs:", "\non:"])
 }
@@ -240,7 +241,7 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Ent
         let Some(name) = tree.str(entry.key) else { continue };
         // `"[a.b]"` is a key that contains a dot.
         let name = name.strip_prefix('[').and_then(|name| name.strip_suffix(']')).unwrap_or(name);
-        let key = if above.is_empty() { name.to_owned() } else { format!("{above}.{name}") };
+        let key = if above.is_empty() { name.to_owned() } else { [above, ".", name].concat() };
         let value = match tree.resolve(entry.value).map(|id| tree.kind(id)) {
             Some(Kind::Mapping(_)) => {
                 flatten(tree, entry.value, &key, form, out);
@@ -270,4 +271,10 @@ fn flatten(tree: &Tree, node: NodeId, above: &str, form: Form, out: &mut Vec<Ent
         let Some(value) = value else { continue };
         out.push(Entry { key: Text::decoded(key, tree.span(entry.key)), value });
     }
+}
+
+/// The keys with which all settings start. They rule out most files.
+pub(crate) fn top_keys(tree: &Tree) -> impl Iterator<Item = &str> {
+    let entries = tree.documents().iter().flat_map(|root| tree.entries(*root));
+    entries.filter_map(|entry| tree.str(entry.key)).map(|key| key.trim_matches(['[', ']']))
 }

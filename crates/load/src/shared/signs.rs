@@ -72,10 +72,24 @@ pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
         next += bytes.len() + 1;
         let whole = bytes.utf8_chunks().next()?.valid();
         let text = whole.trim_start_matches([' ', '\t', '\u{feff}']);
-        let line =
-            Line { text: text.split(" #").next()?.trim_end(), start: start + whole.len() - text.len() };
+        let code = if text.contains('#') { text.split(" #").next()? } else { text };
+        let line = Line { text: code.trim_end(), start: start + whole.len() - text.len() };
         (!line.text.is_empty() && !text.starts_with(['#', ';']) && !text.starts_with("//")).then_some(line)
     })
+}
+
+/// Is `word` in one of the [`lines`]?
+pub(crate) fn has_in_line(mut text: &[u8], word: &str) -> bool {
+    while let Some(at) = memchr::memmem::find(text, word.as_bytes()) {
+        let (before, after) = text.split_at(at);
+        let start = memchr::memrchr(b'\n', before).unwrap_or(0);
+        let end = memchr::memchr(b'\n', after).map_or(text.len(), |length| at + length);
+        if lines(text.get(start..end).unwrap_or_default()).any(|line| line.text.contains(word)) {
+            return true;
+        }
+        text = text.get(end..).unwrap_or_default();
+    }
+    false
 }
 
 /// The first setting of a server, if the text names two different ones.

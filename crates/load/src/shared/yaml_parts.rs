@@ -1,9 +1,10 @@
 //! The parts of any YAML file that can change a deployment: commands, variables and settings, but no prose.
 
+use std::collections::BTreeSet;
+
 use super::yaml_fields::{at, nodes};
 use knowledge::kafka::mention::says_kafka;
 use knowledge::script::{self, Script};
-use reading::hash::HashSet;
 use reading::source::{Span, path};
 use reading::yaml::{Kind, NodeId, Problem, Tree};
 
@@ -51,15 +52,22 @@ const OF_ANSIBLE: [&str; 5] = ["defaults", "group_vars", "host_vars", "tasks", "
 
 /// The scripts in a file.
 pub(crate) fn scripts(tree: &Tree) -> Vec<Script> {
+    scripts_with(tree, "")
+}
+
+/// The same without the scripts that lack this word.
+pub(crate) fn scripts_with(tree: &Tree, word: &str) -> Vec<Script> {
     let pairs = nodes(tree).flat_map(|node| pairs(tree, node));
     let commands = pairs.filter(|(key, _)| tree.str(*key).is_some_and(is_command));
-    let commands: HashSet<NodeId> = commands.filter_map(|(_, value)| tree.resolve(*value)).collect();
+    let commands: BTreeSet<NodeId> = commands.filter_map(|(_, value)| tree.resolve(*value)).collect();
 
     let mut scripts = Vec::new();
     for command in &commands {
         // A list is one command, or has one in each item.
         let items = Vec::from_iter(tree.listed(command).iter().filter_map(|item| tree.text(*item)));
-        let lines = items.iter().filter(|item| item.as_str().contains(char::is_whitespace));
+        let lines = items
+            .iter()
+            .filter(|item| item.as_str().contains(char::is_whitespace) && item.as_str().contains(word));
         scripts.extend(lines.map(|line| script::parse_words(line.slice())));
         if items.first().is_some_and(|program| matches!(program.as_str(), "echo" | "printf")) {
             scripts.push(script::parse_argv(&items));

@@ -5,7 +5,6 @@ use std::ops::Range;
 use crate::platform::kubernetes::Manifests;
 use crate::platform::kubernetes::charts::{Chart, Charts};
 use crate::shared::prelude::*;
-use crate::shared::reader::has_any;
 use crate::shared::signs::{self, names_server};
 use crate::shared::yaml_fields::at;
 use model::{Form, Unread};
@@ -80,10 +79,9 @@ fn is_values(file: &str) -> bool {
 
 /// The chart for Kafka that a text installs: with Helm itself, Flux, Argo CD, Helmfile, Skaffold, Ansible or Terraform.
 pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
-    const WORDS: [&[&str]; 2] = [&["kafka", "kraft", "cp-"], &["helm", "chart", "Chart"]];
-    let says =
-        |words: &&[&str]| signs::lines(text).any(|line| words.iter().any(|word| line.text.contains(word)));
-    if !WORDS.iter().all(|words| has_any(text, words)) || !WORDS.iter().all(says) {
+    const WORDS: [&[&str]; 2] = [&["helm", "chart", "Chart"], &["kafka", "kraft", "cp-"]];
+    let says = |words: &&[&str]| words.iter().any(|word| signs::has_in_line(text, word));
+    if !WORDS.iter().all(says) {
         return None;
     }
 
@@ -91,7 +89,10 @@ pub(super) fn release(text: &[u8]) -> Option<Range<usize>> {
     signs::lines(text).find_map(|line| {
         let words = || line.text.split_whitespace().map(|word| word.trim_matches(['"', '\'', '@']));
         let installs = is_in_command
-            || words().skip_while(|word| *word != "helm").any(|word| matches!(word, "install" | "upgrade"));
+            || line.text.contains("helm")
+                && words()
+                    .skip_while(|word| *word != "helm")
+                    .any(|word| matches!(word, "install" | "upgrade"));
         is_in_command = installs && line.text.ends_with('\\');
         let chart = match line.pair() {
             // A word without a slash is the name of the release or of its namespace.

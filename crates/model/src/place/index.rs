@@ -63,8 +63,13 @@ pub(super) struct Names {
 impl Names {
     /// The services with this name (lower case), in their order.
     pub(super) fn called(&self, name: &str) -> &[Called] {
-        let rest =
-            self.processes.get(self.processes.partition_point(|c| *c.name < *name)..).unwrap_or_default();
+        const FEW: usize = 16;
+        // Names of another length are ruled out without a look at their letters.
+        let first = match self.processes.len() <= FEW {
+            true => self.processes.iter().take_while(|c| *c.name != *name).count(),
+            false => self.processes.partition_point(|c| *c.name < *name),
+        };
+        let rest = self.processes.get(first..).unwrap_or_default();
         rest.get(..rest.iter().take_while(|c| *c.name == *name).count()).unwrap_or_default()
     }
 

@@ -99,7 +99,7 @@ pub fn file_name(path: &str) -> &str {
 }
 
 fn last_slash(path: &str) -> Option<usize> {
-    path.bytes().rposition(|b| b == b'/')
+    path.as_bytes().iter().rposition(|b| *b == b'/')
 }
 
 /// Those of the `sorted` paths that are `folder` or are below it.

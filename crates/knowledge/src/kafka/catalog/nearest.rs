@@ -4,6 +4,7 @@ use std::cmp::Ordering;
 
 use super::letter_bag::letter_bag;
 use super::{EXTRA_SUFFIXES, NAMES, Scope, TableStr, all_releases, defs, is_of_mechanism, units};
+use crate::spelling;
 
 /// A key, prepared for the search for similar ones.
 pub(super) struct Name {
@@ -82,7 +83,7 @@ pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
         .iter()
         .filter_map(|entry| {
             let key = entry.name.get();
-            let distance = strsim::osa_distance(&lower, entry.lower.get());
+            let distance = spelling::distance(&lower, entry.lower.get());
             let holds = lower.len() >= 4 && entry.lower.get().contains(&lower);
             let rank = if near == Some(key) {
                 0
@@ -107,7 +108,7 @@ pub fn nearest_of_mechanism(key: &str) -> Option<String> {
         return None;
     }
     let typed = format!(".{rest}");
-    let distance = |suffix: &str| strsim::osa_distance(&typed, suffix);
+    let distance = |suffix: &str| spelling::distance(&typed, suffix);
     let near = EXTRA_SUFFIXES.iter().map(|suffix| (distance(suffix), *suffix)).min()?;
     (near.0 <= 2).then(|| format!("{mechanism}{}", near.1))
 }
@@ -127,7 +128,7 @@ fn by_letters(scopes: &[Scope], typed: &str, bag: u64, releases: u64) -> Option<
             continue;
         }
         let Some(scope) = entry.scope_among(scopes, releases) else { continue };
-        let distance = strsim::osa_distance(typed, entry.lower.get());
+        let distance = spelling::distance(typed, entry.lower.get());
         let other_words = entry.lower.get().split('.').count() != words;
         if distance > limit || !same_words(typed, entry.lower.get(), words) {
             continue;
@@ -153,9 +154,7 @@ fn same_words(typed: &str, key: &str, words: usize) -> bool {
         let longer = a.len().max(b.len());
         let swapped = letter_bag(a.as_bytes()) == letter_bag(b.as_bytes());
         let opposites = matches!((a, b), ("min", "max") | ("max", "min"));
-        !opposites
-            && (longer > 2 || swapped || a.len() != b.len())
-            && 2 * strsim::osa_distance(a, b) <= longer
+        !opposites && (longer > 2 || swapped || a.len() != b.len()) && 2 * spelling::distance(a, b) <= longer
     })
 }
 

@@ -23,9 +23,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         // The keys of other property files are checked with those of Kafka's own clients.
         if neighbour.process.is_some() || neighbour.program.parser == Parser::Framework {
+            let keys = Vec::from_iter(neighbour.program.main_keys.iter().map(|key| (*key, bare(key))));
             let judge = |setting| {
                 unread(neighbour, setting)
-                    .or_else(|| misspelt(cx, neighbour, setting))
+                    .or_else(|| misspelt(cx, neighbour, &keys, setting))
                     .or_else(|| judge(neighbour, setting))
             };
             out.extend(neighbour.settings.iter().filter_map(judge));
@@ -57,19 +58,23 @@ fn unread(neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
 
 /// One or two letters away from a key of the program. Spring ignores case, dashes and underscores,
 /// and a variable has underscores only.
-fn misspelt(cx: &WholeRun<'_>, neighbour: &Neighbour, setting: &Setting) -> Option<Finding> {
-    let keys = neighbour.program.main_keys;
+fn misspelt(
+    cx: &WholeRun<'_>,
+    neighbour: &Neighbour,
+    keys: &[(&str, String)],
+    setting: &Setting,
+) -> Option<Finding> {
     let wanted = bare(setting.key());
     // `spring.kafka.bootstrap`, unless the program's own code takes it.
     let is_cut_off = |key: &str| {
         key.strip_suffix("-servers") == Some(setting.key())
             && !cx.model.is_in_doubt(neighbour, Aspect::Settings, setting.key())
     };
-    let is_near = |key: &&&str| spelling::is_near(&bare(key), &wanted) || is_cut_off(key);
-    let right = keys.iter().find(is_near).filter(|right| neighbour.get(right).is_none())?;
-    if keys.iter().any(|key| bare(key) == wanted) {
+    if keys.iter().any(|(_, bare)| *bare == wanted) {
         return None;
     }
+    let near = keys.iter().find(|(key, bare)| spelling::is_near(bare, &wanted) || is_cut_off(key));
+    let (right, _) = near.filter(|(right, _)| neighbour.get(right).is_none())?;
     let name = setting.name.as_str();
     let advice = match right.ends_with("deserializer") && setting.value.as_str().ends_with("Serializer") {
         true => "Remove it, or correct the name and use a Deserializer as its value.",

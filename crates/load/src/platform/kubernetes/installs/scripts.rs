@@ -92,7 +92,7 @@ fn scripts_with_helm(reader: &Reader<'_>, role: Role, file: FileId) -> Vec<Arc<S
     match role {
         Role::Script if reader.mentions(file, &["helm"]) => vec![reader.script(file)],
         Role::Yaml if reader.mentions(file, &["helm "]) => {
-            yaml_parts::scripts(&reader.yaml(file)).into_iter().map(Arc::new).collect()
+            yaml_parts::scripts_with(&reader.yaml(file), "helm").into_iter().map(Arc::new).collect()
         }
         _ => Vec::new(),
     }
