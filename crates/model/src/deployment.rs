@@ -1,7 +1,7 @@
 //! What runs where, in the same form for every platform.
 
 use std::fmt;
-use std::sync::{Arc, OnceLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use crate::application::Outgoing;
 use crate::doubt::Doubt;
@@ -333,6 +333,10 @@ impl Process {
     /// The commands in [`Process::words`], without those that only show a message.
     #[doc(hidden)]
     pub fn actions(&self) -> &Script {
+        static NOTHING: LazyLock<Script> = LazyLock::new(Script::default);
+        if !self.has_command() {
+            return &NOTHING;
+        }
         self.parsed.own.get_or_init(|| {
             script::parse_argv(&Vec::from_iter(self.words().cloned())).without_messages().into()
         })

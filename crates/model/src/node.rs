@@ -533,8 +533,14 @@ impl Node {
             let is_known = !listeners.incomplete && !names.iter().any(Slice::has_hole);
             is_known.then(|| listeners.names().map(is_named).collect())
         });
-        let chosen = listeners.iter().zip(of_quorum.as_ref()?).filter(|(_, is)| **is == wanted);
-        Some(chosen.map(|(listener, _)| listener).collect())
+        let of_quorum = of_quorum.as_ref()?;
+        let mut chosen = Vec::with_capacity(of_quorum.len());
+        for (listener, is_of_quorum) in listeners.iter().zip(of_quorum) {
+            if *is_of_quorum == wanted {
+                chosen.push(listener);
+            }
+        }
+        Some(chosen)
     }
 
     /// True if no protocol in its map, and without a map no name of a listener, has TLS or a login.

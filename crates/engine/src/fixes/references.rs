@@ -48,6 +48,9 @@ fn used_by_scripts<'s>(model: &Model, sources: &'s Sources) -> HashSet<(&'s str,
 
 /// The names in `$NAME`, `${NAME}` and `$(NAME)`. In `NAME: ${NAME}`, the second one is a variable of the host, and does not count.
 fn used(text: &[u8]) -> HashSet<&[u8]> {
+    if !text.contains(&b'$') {
+        return HashSet::default();
+    }
     let parts = || text.split(|b| *b == b'$');
     let names = parts().zip(parts().skip(1)).filter_map(|(before, rest)| {
         let rest = rest.strip_prefix(b"{").or_else(|| rest.strip_prefix(b"(")).unwrap_or(rest);

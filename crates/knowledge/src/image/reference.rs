@@ -32,7 +32,9 @@ impl<'r> Reference<'r> {
             }
             _ => (whole, None),
         };
-        let (name, space) = (path::file_name(repository), path::file_name(path::parent(repository)));
+        let name = path::file_name(repository);
+        let above = repository.get(..repository.len().saturating_sub(name.len() + 1)).unwrap_or("");
+        let space = path::file_name(above);
         Reference { repository, space, name, tag, digest }
     }
 

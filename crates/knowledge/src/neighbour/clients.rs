@@ -49,6 +49,9 @@ impl Clients {
 
     /// Kafka's key for the program's setting `key`. `None` if that is not one of these.
     pub fn key<'k>(&self, key: &'k str, value: &str) -> Option<&'k str> {
+        if !super::may_fit(self.below, key) {
+            return None;
+        }
         let rest = match self.below.split_once('*') {
             None => key.strip_prefix(self.below)?,
             Some((before, after)) => {

@@ -540,9 +540,7 @@ impl Program {
 
     /// The key that the variable `name` sets.
     pub fn key(&self, name: &str) -> Option<String> {
-        // Most variables are for other programs, as their first letters show.
-        let may_start = |start: &str| start.bytes().zip(name.bytes()).all(|(a, b)| a == b);
-        if !self.variables.iter().any(|(start, _)| may_start(start)) {
+        if !self.variables.iter().any(|(start, _)| may_fit(start, name)) {
             return None;
         }
         let whole = |(variable, _): &&(&str, &str)| !variable.ends_with('_') && *variable == name;
@@ -589,11 +587,15 @@ fn dotted(name: &str) -> String {
     name.to_lowercase().replace("___", "-").replace("__", "\0").replace('_', ".").replace('\0', "_")
 }
 
+/// Does `key` agree with the start of the pattern? Most keys differ after a few letters.
+fn may_fit(pattern: &str, key: &str) -> bool {
+    pattern.bytes().zip(key.bytes()).find(|(a, b)| a != b || *a == b'*').is_none_or(|(a, _)| a == b'*')
+}
+
 /// The part of `key` that the pattern covers up to its last `*`, with the dot behind it: `kafka.clusters.0.` for
 /// `kafka.clusters.*.name`. Empty for a pattern without `*`. `None` if the key does not fit.
 pub fn base<'k>(pattern: &str, key: &'k str) -> Option<&'k str> {
-    // Most keys differ from the pattern at once.
-    if !pattern.starts_with('*') && pattern.as_bytes().first() != key.as_bytes().first() {
+    if !may_fit(pattern, key) {
         return None;
     }
     let mut end = 0;

@@ -27,9 +27,9 @@ const SERVERS: [&str; 10] = [
 
 /// A key or variable without what Spring's relaxed binding and similar programs ignore: letter case, `.`, `-` and `_`.
 pub fn bare(name: &str) -> String {
-    let mut bare = name.to_lowercase();
-    bare.retain(|c| !matches!(c, '.' | '-' | '_'));
-    bare
+    let mut bare = name.to_lowercase().into_bytes();
+    bare.retain(|byte| !matches!(byte, b'.' | b'-' | b'_'));
+    String::from_utf8(bare).unwrap_or_default()
 }
 
 /// May this key or variable limit the messages of a producer? Programs build their own names around those

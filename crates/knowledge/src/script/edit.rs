@@ -120,7 +120,7 @@ impl Script {
         let mut found = Vec::new();
         // `sed … FILE > next && mv next FILE`
         let mut passing: Option<Edit> = None;
-        for mut edit in all(&self.commands).filter(|edit| edit.is_evident) {
+        for mut edit in all(&self.commands, |effect| effect.is_evident()) {
             if let Some(before) = passing.take_if(|before| {
                 !edit.changes
                     && edit.source.as_ref().is_some_and(|source| source.as_str() == before.file.as_str())
@@ -158,15 +158,23 @@ impl Script {
         let starts = |command: &Command| programs::is_kafkas(command.program()) && starts_server(command);
         let end = self.commands.iter().rposition(starts).unwrap_or(self.commands.len());
         let (before, after) = self.commands.split_at(end);
-        all(before)
-            .chain(all(after).filter(|edit| edit.is_evident && edit.file.as_str().ends_with(".properties")))
+        all(before, |_| true)
+            .chain(
+                all(after, |effect| effect.is_evident())
+                    .filter(|edit| edit.file.as_str().ends_with(".properties")),
+            )
             .collect()
     }
 }
 
-fn all(commands: &[Command]) -> impl Iterator<Item = Edit> {
-    (1..=commands.len()).filter_map(|end| commands.get(..end)).flat_map(|commands| {
-        commands.last().into_iter().flat_map(effects).filter_map(|effect| edit(commands, effect))
+fn all(commands: &[Command], wanted: fn(&Effect<'_>) -> bool) -> impl Iterator<Item = Edit> {
+    (1..=commands.len()).filter_map(|end| commands.get(..end)).flat_map(move |commands| {
+        commands
+            .last()
+            .into_iter()
+            .flat_map(effects)
+            .filter(wanted)
+            .filter_map(|effect| edit(commands, effect))
     })
 }
 

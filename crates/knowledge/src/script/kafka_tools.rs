@@ -218,7 +218,7 @@ pub(super) fn behind_any<T>(
     facts: impl Fn(&str) -> Option<T>,
 ) -> Option<(T, &Word, &[Word])> {
     let first = command.words.first()?;
-    let others = [
+    let others = &[
         "echo", "printf", "cat", "ls", "grep", "egrep", "sed", "awk", "which", "type", "find", "test", "[",
         "rm", "cp", "mv", "ln", "chmod", "chown", "wget", "curl", "man", "alias", "export", "pgrep", "pkill",
         "kill", "command",

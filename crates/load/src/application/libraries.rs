@@ -104,7 +104,8 @@ fn old_protocol(reader: &Reader<'_>, client: &Client) -> Option<Span> {
 fn folder_of(reader: &Reader<'_>, build: &Build) -> Option<String> {
     let beside = build.file().map(|file| path::parent(&file).to_owned());
     let has_any = |folder: &String| {
-        FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
+        !reader.files.lacks(folder, &FILES)
+            && FILES.iter().any(|name| reader.files.kind(&path::child(folder, name)) == Kind::File)
     };
     beside.into_iter().chain(build.folder.clone()).find(has_any)
 }

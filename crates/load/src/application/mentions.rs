@@ -117,12 +117,13 @@ fn best_addresses(
     named.extend(in_command(process.actions()));
     let of_controllers = || {
         // Monitors, proxies and tools for operators ask that port on purpose.
-        let is_meant = process.actions().operands().any(|word| speaks_of_controllers(word.as_str()));
-        let is_for_brokers = |key: &str| !is_meant && is_for_messages(key) && !speaks_of_controllers(key);
+        let is_meant = || process.actions().operands().any(|word| speaks_of_controllers(word.as_str()));
+        let is_for_brokers = |key: &str| is_for_messages(key) && !speaks_of_controllers(key);
         among(
             &named.iter().filter(|(key, _)| is_for_brokers(key.as_str())).cloned().collect(),
             asks_controller,
         )
+        .filter(|_| !is_meant())
     };
     let is_of_broker =
         |model: &Model, at, a: &Text| leads_to_broker(model, at, a) || is_on_other_network(model, at, a);

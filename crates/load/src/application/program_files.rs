@@ -67,7 +67,7 @@ fn may_be_one(reader: &Reader<'_>, name: &str, file: FileId) -> bool {
     if !is_yaml(name) {
         return programs::may_read(name, text);
     }
-    !framework::is_manifest_or_workflow(reader, file)
+    !reader.is_manifest_or_workflow(file)
         && programs::may_read(
             name,
             &String::from_iter(framework::top_keys(&reader.yaml(file))).to_lowercase(),

@@ -128,9 +128,11 @@ impl Stage<'_, '_> {
                 (neighbour.is_complete, neighbour.is_started_by_image, neighbour.has_other_files) =
                     (false, false, true);
             }
-            let is_known = neighbour.is_some() || container.image(reader.options.images).family.is_kafka();
+            let is_known = || neighbour.is_some() || container.image(reader.options.images).family.is_kafka();
             of_image.extend(container.of_image(&process.environment));
-            built = container.built.filter(|_| is_known).map(Box::new);
+            if container.built.is_some() && is_known() {
+                built = container.built.map(Box::new);
+            }
             model.neighbours.extend(neighbour);
         }
         if let Some(process) = deployment.processes.get_mut(at.process) {

@@ -40,7 +40,7 @@ fn process(service: Service) -> Process {
         swarm: service.swarm,
         is_template: service.template,
     };
-    let (mut networks, mut endpoints) = (Vec::new(), Vec::new());
+    let (mut networks, mut endpoints) = (Vec::with_capacity(service.networks.len()), Vec::new());
     for Attachment { name, aliases, address } in service.networks {
         let on_it = |kind, host| Endpoint { host, kind, network: Some(name.clone()) };
         endpoints.extend(aliases.into_iter().map(|alias| on_it(EndpointKind::Alias, alias)));
@@ -52,6 +52,7 @@ fn process(service: Service) -> Process {
         (EndpointKind::Container, service.container_name),
         (EndpointKind::Hostname, service.hostname),
     ];
+    endpoints.reserve_exact(names.iter().filter(|(_, host)| host.is_some()).count());
     endpoints.extend(
         names.into_iter().filter_map(|(kind, host)| Some(Endpoint { host: host?, kind, network: None })),
     );

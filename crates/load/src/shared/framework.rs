@@ -110,7 +110,7 @@ pub(crate) fn read_yaml(
     let used = model.files_of_deployments();
     for (_, file) in candidates.iter().filter(|(c, file)| c.role == Role::Yaml && !used.contains(file)) {
         // Most YAML files are for something else.
-        if !reader.mentions(*file, &["kafka"]) || is_manifest_or_workflow(reader, *file) {
+        if !reader.mentions(*file, &["kafka"]) || reader.is_manifest_or_workflow(*file) {
             continue;
         }
         let tree = reader.yaml(*file);
@@ -119,11 +119,6 @@ pub(crate) fn read_yaml(
             applications.extend(found);
         }
     }
-}
-
-pub(crate) fn is_manifest_or_workflow(reader: &Reader<'_>, file: FileId) -> bool {
-    let has_all = |keys: [&str; 2]| keys.iter().all(|key| reader.mentions(file, &[key]));
-    has_all(["\nkind:", "\nmetadata:"]) || has_all(["\njobs:", "\non:"])
 }
 
 /// The clients in each application, if it has any, and the profile that somebody has to choose for it.

@@ -84,6 +84,12 @@ impl<'a> Reader<'a> {
         }
     }
 
+    /// Most YAML is one of these, and has neither the settings of a program nor the values of a chart at its top.
+    pub(crate) fn is_manifest_or_workflow(&self, file: FileId) -> bool {
+        let has_all = |keys: [&str; 2]| keys.iter().all(|key| self.mentions(file, &[key]));
+        has_all(["\njobs:", "\non:"]) || has_all(["\nkind:", "\nmetadata:"])
+    }
+
     pub(crate) fn open(&mut self, name: &str) -> Result<FileId, ReadError> {
         match self.sources.find(name) {
             Some(file) => Ok(file),

@@ -20,6 +20,9 @@ const KEYS: [&str; 8] = [
     "log.dirs",
 ];
 
+/// All but the last two have one of these.
+const PARTS_OF_KEYS: [&str; 3] = ["process.roles", "controller.quorum.", ".listener"];
+
 /// The resources from which operators make nodes: Strimzi, Confluent for Kubernetes, KubeDB, Koperator and Stackable.
 pub(crate) const OPERATOR_KINDS: [&str; 4] = ["Kafka", "KafkaNodePool", "KRaftController", "KafkaCluster"];
 
@@ -99,8 +102,9 @@ pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     let plain: Vec<u8> =
         text.iter().map(|byte| if *byte == b'_' { b'.' } else { byte.to_ascii_lowercase() }).collect();
     // Most files are ruled out without a look at their lines.
-    static FINDERS: LazyLock<[Finder<'_>; KEYS.len()]> = LazyLock::new(|| KEYS.map(Finder::new));
-    FINDERS.iter().filter(|key| key.find(&plain).is_some()).nth(1)?;
+    static FINDERS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| PARTS_OF_KEYS.map(Finder::new));
+    FINDERS.iter().find_map(|part| part.find(&plain))?;
+    KEYS.iter().filter_map(|key| memchr::memmem::find(&plain, key.as_bytes())).nth(1)?;
     let keys = || lines(text).flat_map(Line::server_keys);
     let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
     keys().any(|(key, _)| key != first).then_some(place)

@@ -135,6 +135,7 @@ pub(super) fn releases_and_values(
     let may_be_values = |(candidate, file): &&(Candidate, FileId)| {
         let has_all = |keys: &&[&str]| keys.iter().all(|key| reader.mentions(*file, &[key]));
         candidate.role == Role::Yaml
+            && !reader.is_manifest_or_workflow(*file)
             && !reader.mentions(*file, &["\nkind:"])
             && OWN_VALUES.iter().chain(&COMMON_VALUES).any(has_all)
     };

@@ -9,6 +9,9 @@ use reading::source::path;
 impl Model {
     /// What `name` refers to on networks that the service shares with other projects: the nearest service with that name.
     pub(super) fn in_other_deployment(&self, at: ProcessRef, name: &str) -> Option<Resolved<'_, 'static>> {
+        if self.places.networks.is_empty() {
+            return None;
+        }
         let names = self.places.deployments.get(at.deployment)?;
         let folder = |(deployment, _): &(DeploymentRef, _)| folder_of(&self.deployments, *deployment);
         let (own, instance) = (self.deployment_of(at)?, &self.process(at)?.instance);

@@ -159,7 +159,8 @@ fn locate(known: &HashMap<&str, FileId>, folder: &str, file: &str) -> Option<(Fi
 fn commands(text: &str) -> Vec<Written> {
     let text = text.replace("\\\r\n", " ").replace("\\\n", " ");
     let mut found = Vec::new();
-    for line in text.lines() {
+    // `--file` and `--env-file` have `-f` in them, too.
+    for line in text.lines().filter(|line| line.contains("-f") || line.contains("COMPOSE_FILE=")) {
         let words = line.split([' ', '\t', '"', '\'', '`', ',', '[', ']', '(', ')']);
         let words: Vec<&str> = words.filter(|w| !w.is_empty()).collect();
         for (at, word) in words.iter().enumerate() {

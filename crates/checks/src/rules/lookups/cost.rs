@@ -60,7 +60,8 @@ pub(crate) fn severity(is_costly: bool) -> Severity {
 /// Can it be costly to lose a value of this key?
 pub(crate) fn matters(key: &str) -> bool {
     let key = catalog::strip_listener_prefix(key).map_or(key, |(_, own)| own);
-    let has = |words: &str| words.split(' ').any(|word| key.split('.').any(|own| own == word));
+    let own = Vec::from_iter(key.split('.'));
+    let has = |words: &str| words.split(' ').any(|word| own.contains(&word));
 
     KEYS_AT_STAKE.contains(&key)
         || LIMITS.contains(&key)

@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use reading::hash::HashMap;
 
-use super::{CHANGES_OF_PREFIXES, Def, KEY_CHANGES, Scope, defs};
+use super::{CHANGES_OF_PREFIXES, KEY_CHANGES, Scope, defs};
 
 /// Facts about a key that the jars do not contain: a row of `rules/catalog/key-changes.tsv`, which explains the
 /// columns.
@@ -81,14 +81,9 @@ pub fn deprecated_in(scope: Scope, key: &str, in_kraft: bool) -> u64 {
 
 /// The releases in which a key of servers is not deprecated. `None` if there are none, or if anything else has happened to it.
 pub fn unchanged_in(key: &str) -> Option<u64> {
-    static KNOWN: OnceLock<HashMap<&str, u64>> = OnceLock::new();
-    let unchanged = |defs: &[Def]| {
-        let key = defs.first()?.name.get();
-        let current = defs.iter().filter(|def| !def.deprecated).fold(0, |all, def| all | def.releases);
-        (current != 0 && key_changes(Scope::Server, key).next().is_none()).then_some((key, current))
-    };
-    let all = || Scope::Server.table().chunk_by(|a, b| a.name == b.name).filter_map(unchanged).collect();
-    KNOWN.get_or_init(all).get(key).copied()
+    let current = super::defs(Scope::Server, key).iter().filter(|def| !def.deprecated);
+    let releases = current.fold(0, |all, def| all | def.releases);
+    (releases != 0 && key_changes(Scope::Server, key).next().is_none()).then_some(releases)
 }
 
 #[cfg(test)]

@@ -190,7 +190,12 @@ pub fn defs(scope: Scope, name: &str) -> &'static [Def] {
         [const { OnceLock::new() }; Scope::ALL.len()];
     // Equal strings are stored once.
     let groups = || scope.table().chunk_by(|a, b| a.name == b.name);
-    let index = || groups().filter_map(|group| Some((group.first()?.name.get(), group))).collect();
+    let index = || {
+        let mut index = HashMap::default();
+        index.reserve(groups().count());
+        index.extend(groups().filter_map(|group| Some((group.first()?.name.get(), group))));
+        index
+    };
     let known = KNOWN.get(scope as usize).map(|known| known.get_or_init(index));
     known.and_then(|known| known.get(name).copied()).unwrap_or_default()
 }

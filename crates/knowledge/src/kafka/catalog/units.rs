@@ -55,7 +55,11 @@ pub fn is_stated(typed: &str, key: &str) -> bool {
     let is_extra = |word: &str| {
         named(word).is_some_and(|own| own != unit) && word != "min" && !key.split('.').any(|w| w == word)
     };
-    let is_typo = |word: &str| unit.len() > 4 && strsim::osa_distance(word, unit) == 1;
+    let is_typo = |word: &str| {
+        unit.len() > 4
+            && word.chars().count().abs_diff(unit.len()) <= 1
+            && crate::spelling::distance(word, unit) == 1
+    };
     !words.clone().any(is_extra)
         && words.any(|word| named(word).map_or_else(|| is_typo(word), |own| own == unit))
 }

@@ -454,6 +454,8 @@ impl State {
             self.moves(span);
         }
         let at = self.script.commands.len();
+        // Most containers have one command, which is kept for the whole run.
+        self.script.commands.reserve_exact(usize::from(at == 0));
         let hosts = self.hosts.clone();
         let is_conditional = maybe || self.is_conditional();
         if first == "set" {

@@ -35,7 +35,7 @@ const USUAL: [&str; 4] =
     ["broker.replicaCount", "controller.replicaCount", "listeners.client", "overrideConfiguration"];
 
 pub(super) fn install(reader: &Reader<'_>, name: &str, file: FileId) -> Option<Install> {
-    if !reader.mentions(file, &WORDS) {
+    if reader.is_manifest_or_workflow(file) || !reader.mentions(file, &WORDS) {
         return None;
     }
     let values = Value::documents(&reader.yaml(file)).into_iter().find(|one| !one.entries().is_empty())?;
