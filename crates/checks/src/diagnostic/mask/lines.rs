@@ -202,6 +202,12 @@ fn ends_in_backslash(line: &str) -> bool {
     line.bytes().rev().take_while(|b| *b == b'\\').count() % 2 == 1
 }
 
+/// In `-e NAME=word \`, the command goes on, but the value does not.
+fn is_whole_option(line: &str) -> bool {
+    let pair = line.trim_start().strip_prefix("-e ").and_then(|rest| rest.strip_suffix(" \\"));
+    pair.is_some_and(|pair| !pair.ends_with('=') && !pair.contains([' ', '"', '\'', '`', '(', '\\']))
+}
+
 /// Handles the key at the start of the line. Its value extends to the end of the line, and possibly beyond.
 /// Returns where a hidden value starts.
 fn leading(
@@ -258,7 +264,7 @@ fn leading(
     } else if dash && separator == Some('=') {
         state.block = Some((indent, false));
     }
-    state.continued = goes_on && !trimmed.is_empty();
+    state.continued = goes_on && !trimmed.is_empty() && !is_whole_option(line);
     if trimmed.is_empty() || is_reference(trimmed) {
         return None;
     }

@@ -88,6 +88,12 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_password_ends_with_its_option() {
+        let shown = mask_lines("-e A_PASSWORD=tulip42 \\\n-e PORT=9092 \\\n-e B_PASSWORD='a \\\ntulip42'");
+        assert!(shown.contains("PORT=9092") && !shown.contains("tulip"), "{shown}");
+    }
+
+    #[test]
     fn hides_passwords_in_lists_and_flow_mappings() {
         for line in [
             "curl --user ann:tulip42 x",
