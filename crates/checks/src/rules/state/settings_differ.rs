@@ -94,6 +94,10 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     for one in all {
         finding = finding.node(one.node).related_if(one.written, "here too");
     }
+    if matches!(stake(first.key), Some(Stake::Directory | Stake::Retention)) {
+        finding = finding
+            .precaution("If other nodes share this line or file, keep their values, or they may lose data.");
+    }
     let finding = finding.related(first.evidence, format!("{} runs with this", first.node));
     Some(
         finding
