@@ -60,6 +60,14 @@ pub struct Format {
     pub span: Span,
 }
 
+impl Format {
+    /// Does it name the first voters of a dynamic quorum?
+    #[doc(hidden)]
+    pub fn makes_voters(&self) -> bool {
+        self.standalone.is_some() || self.initial_controllers.is_some()
+    }
+}
+
 /// A call of `kafka-topics --create`.
 #[derive(Debug, Clone)]
 pub struct CreateTopic {

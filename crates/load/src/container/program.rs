@@ -7,7 +7,7 @@ use crate::shared::code::is_for_shell;
 use crate::shared::commands::Commands;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::{mentions_entrypoint, only_leads_to_entrypoint, uses_entrypoint};
-use knowledge::script::{Edit, Shell};
+use knowledge::script::{Edit, Format, Shell};
 use reading::container::Gap;
 use reading::text::Holes as _;
 
@@ -40,6 +40,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
         touched: if program == Program::Server { touched(&seen) } else { Vec::new() },
         ..Run::default()
     };
+    drop_skipped_formats(reader, container, &mut run.script.formats);
     run.script.exports.extend(for_entrypoint(&seen));
     let file = words.iter().position(|w| w.as_str().ends_with(".properties"));
     if let Some(first) = entrypoint.into_iter().chain(file).min() {
@@ -59,6 +60,19 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
 /// The same commands, with those of a loop for each item, and those of a function for each call.
 pub(super) fn unrolled(reader: &mut Reader<'_>, container: &Container<'_>) -> Script {
     Look::all(reader, container, true).1
+}
+
+/// Containers often share a script, in which only one of them takes the branch that makes the first voter.
+fn drop_skipped_formats(reader: &mut Reader<'_>, container: &Container<'_>, formats: &mut Vec<Format>) {
+    if !formats.iter().any(|format| format.is_optional && format.makes_voters()) {
+        return;
+    }
+    let (program, followed, _) = Look::all(reader, container, true);
+    // Following them may have taken too long.
+    if program >= Program::Standard {
+        let reached = HashSet::from_iter(followed.commands.iter().map(|command| command.span));
+        formats.retain(|format| reached.contains(&format.span));
+    }
 }
 
 /// All that these commands may do to files.

@@ -11,14 +11,24 @@ use model::Meta;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     for node in cx.nodes(cluster) {
+        let is_open = has_open_choice(node);
         for format in &node.formats {
-            of_node(node, format, out);
+            match is_open {
+                true => of_unknown_node(node.versions, format, out),
+                false => of_node(node, format, out),
+            }
         }
     }
     let versions = cx.versions();
     for format in &cluster.formats {
         of_unknown_node(versions, format, out);
     }
+}
+
+/// Does a condition that the files do not answer decide whether the node is formatted as a first voter?
+pub(super) fn has_open_choice(node: &Node) -> bool {
+    let (first, others): (Vec<_>, Vec<_>) = node.formats.iter().partition(|format| format.makes_voters());
+    !first.is_empty() && !others.is_empty() && first.iter().all(|format| format.is_optional)
 }
 
 /// The releases whose format tool rejects the directories of `node` before the server gets to them.

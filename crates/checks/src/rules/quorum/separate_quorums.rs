@@ -4,6 +4,7 @@
 
 use std::sync::LazyLock;
 
+use super::format_command::has_open_choice;
 use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool;
@@ -98,7 +99,10 @@ fn never_formatted(node: &Node) -> Option<Finding> {
 
 /// KL127: some releases accept this, then follow the initial voters and ignore the static ones.
 fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
-    if has_static_voters(node) != Some(true) || !node.versions.within(careless_releases()) {
+    if has_static_voters(node) != Some(true)
+        || !node.versions.within(careless_releases())
+        || has_open_choice(node)
+    {
         return None;
     }
     let (setting, voters) = node.voters()?;
@@ -140,7 +144,7 @@ fn runs_dynamic(node: &Node) -> bool {
 fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let alone: Vec<(&Node, Span)> = nodes
         .iter()
-        .filter(|n| runs_dynamic(n))
+        .filter(|n| runs_dynamic(n) && !has_open_choice(n))
         .filter_map(|n| Some((*n, n.formats.iter().find_map(|f| f.standalone)?)))
         .collect();
     if let [(first, span), _, ..] = alone.as_slice() {
