@@ -2,13 +2,11 @@
 
 use super::groups::Group;
 use super::objects::Object;
-use super::substitution;
+use super::substitution::is_plain;
 use super::workload::Workload;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::{ClaimTemplate, FixedSpec, ObjectName, PoolStorage, PoolVolume};
-use reading::jinja;
-use reading::text::HOLE;
 
 pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {
     let overlays = group.all.overlays.of([object.file()]);
@@ -111,11 +109,6 @@ pub(super) fn of_pool(storage: &Value) -> Option<PoolStorage> {
         _ => vec![volume(storage, None, kind.clone())],
     };
     Some(PoolStorage { kind, volumes }).filter(|storage| !storage.volumes.is_empty())
-}
-
-/// Does neither Helm, Flux nor `envsubst` fill in a part of it?
-pub(super) fn is_plain(text: &str) -> bool {
-    !jinja::has_tags(text) && !text.contains(['$', HOLE]) && !substitution::is_in(text)
 }
 
 /// A value as one line. If it is missing, it has the place of its `owner`.

@@ -7,6 +7,7 @@ use super::commands::Commands;
 use super::kustomize::{Overlay, Overlays};
 use super::objects::{Made, Object, Objects};
 use super::operators::{kinds, release::Installed};
+use super::substitution::is_plain;
 use crate::shared::prelude::*;
 use reading::budget::Budget;
 
@@ -32,8 +33,8 @@ pub(super) struct Everywhere<'m> {
     named: Named<'m>,
     /// The Secrets that an operator fills.
     filled: HashSet<&'m str>,
-    /// The labels that any pod has.
-    pub(super) labels: HashSet<(String, String)>,
+    /// The labels that any pod has. A value that is filled in later is `None`.
+    labels: HashSet<(String, Option<String>)>,
 }
 
 impl<'m> Everywhere<'m> {
@@ -63,8 +64,18 @@ impl<'m> Everywhere<'m> {
             filled: external
                 .flat_map(|object| [object.name(), object.root.str("spec.target.name")])
                 .collect(),
-            labels: applied.filter_map(Object::pod).flat_map(|pod| pod.labels("metadata.labels")).collect(),
+            labels: applied
+                .filter_map(Object::pod)
+                .flat_map(|pod| pod.labels("metadata.labels"))
+                .map(|(key, value)| (key, is_plain(&value).then_some(value)))
+                .collect(),
         }
+    }
+
+    /// May any pod have this label?
+    pub(super) fn may_have_label(&self, (key, value): &(String, String)) -> bool {
+        self.labels.contains(&(key.clone(), Some(value.clone())))
+            || self.labels.contains(&(key.clone(), None))
     }
 
     /// The only object of this kind and name, unless a script or an operator makes another.

@@ -1,8 +1,8 @@
 //! Two objects of one kind and name, of which Kubernetes can only have one.
 
-use super::fixed::is_plain;
 use super::groups::Group;
 use super::objects::Object;
+use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
 use crate::shared::signs;

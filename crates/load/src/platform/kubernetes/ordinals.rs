@@ -4,8 +4,8 @@
 
 use std::ops::Range;
 
-use super::fixed::is_plain;
 use super::objects::Object;
+use super::substitution::is_plain;
 use super::workload::{self, Workload, is_kafka};
 use knowledge::image::scripts::uses_entrypoint;
 use model::{Form, Unread};

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::services::Services;
 use super::workload::{self, Workload};
-use super::{fixed, ordinals, service_links, variables, volumes};
+use super::{fixed, ordinals, service_links, substitution, variables, volumes};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use model::storage::mounts::provider;
@@ -86,6 +86,7 @@ pub(super) fn read<'m>(
         secret_cluster_id: variables::secret_cluster_id(group, container),
         volumes: volumes::of(workload, container).map(|mounted| mounted.volume(ordinal)).collect(),
         may_get_volumes: object.is_template
+            || volumes::of(workload, container).any(|mounted| mounted.target.known().is_none())
             || ["volumes", "volumeMounts", "volumeClaimTemplates"]
                 .iter()
                 .any(|key| group.all.may_set(object, key)),
@@ -155,9 +156,8 @@ fn stateful_set(Workload { object, spec, .. }: &Workload<'_>) -> Option<Stateful
     let is_special = ["dnsConfig", "hostAliases", "hostNetwork", "subdomain"].iter().any(|key| spec.has(key));
     let (name, service) = (object.root.text("metadata.name")?, object.root.text("spec.serviceName")?);
     let first = ordinals::first(object)?;
-    (object.is("StatefulSet") && !is_special && !object.is_template).then_some(StatefulSet {
-        name,
-        service,
-        first,
-    })
+    let is_final = !object.is_template
+        && substitution::is_plain(name.as_str())
+        && substitution::is_plain(service.as_str());
+    (object.is("StatefulSet") && !is_special && is_final).then_some(StatefulSet { name, service, first })
 }

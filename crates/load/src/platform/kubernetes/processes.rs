@@ -131,7 +131,7 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     process.build = workload::build(workload.group, container).cloned().map(Box::new);
     (process.entrypoint, process.command) = (words("command"), words("args"));
     process.mounts = volumes::of(workload, container).flat_map(volumes::Mounted::mounts).collect();
-    if is_kafka {
+    if is_kafka || process.phase == Phase::Init {
         substitute_files(workload, &environment, &mut process.mounts);
     }
     process.shared_volumes =

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::groups::Group;
 use super::objects::Object;
 use super::ordinals;
-use super::substitution;
+use super::substitution::{self, is_plain};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::kubernetes::{POD_INDEX_LABEL, POD_LABELS, POD_NAME_LABEL};
@@ -185,13 +185,15 @@ fn read(group: &Group<'_>, object: &Object) -> Service {
         is_headless: spec.str("clusterIP") == "None",
         is_public: matches!(spec.str("type"), "LoadBalancer" | "NodePort"),
         is_external: spec.str("type") == "ExternalName",
-        is_ready_only: spec.str("type") != "ExternalName" && !spec.is_true("publishNotReadyAddresses"),
+        is_ready_only: spec.str("type") != "ExternalName"
+            && !spec.is_true("publishNotReadyAddresses")
+            && is_plain(spec.str("publishNotReadyAddresses")),
         is_final: object.is_whole() && !group.all.is_patched(object),
         has_all_ports: ports.len() == spec.items("ports").len(),
         ports,
         stray_labels: selector
             .iter()
-            .filter(|label| has_final_labels && !group.all.labels.contains(*label))
+            .filter(|label| has_final_labels && !group.all.may_have_label(label))
             .cloned()
             .collect(),
         selector_place: spec.span("selector").unwrap_or(object.kind.span()),

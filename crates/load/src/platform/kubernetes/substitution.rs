@@ -5,6 +5,7 @@ use std::ops::Range;
 
 use crate::shared::prelude::*;
 use reading::jinja;
+use reading::text::HOLE;
 
 /// No part is longer, which keeps the search linear.
 const LONGEST: usize = 256;
@@ -16,6 +17,11 @@ struct Part<'t> {
 
 pub(super) fn is_in(text: &str) -> bool {
     next(text, 0).is_some()
+}
+
+/// Does neither Helm, Flux nor `envsubst` fill in a part of it?
+pub(super) fn is_plain(text: &str) -> bool {
+    !jinja::has_tags(text) && !text.contains(['$', HOLE]) && !is_in(text)
 }
 
 /// With a hole for each such part, and for each tag of a template.

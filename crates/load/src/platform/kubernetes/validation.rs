@@ -1,9 +1,9 @@
 //! Compares the objects that concern Kafka with what Kubernetes demands of them.
 
-use super::fixed::is_plain;
 use super::groups::Group;
 use super::namesakes;
 use super::objects::Object;
+use super::substitution::is_plain;
 use super::uses::Uses;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;

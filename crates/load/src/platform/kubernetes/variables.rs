@@ -1,8 +1,7 @@
 //! The variables of a container, and the references in them that lead nowhere.
 
-use super::fixed::is_plain;
 use super::groups::Group;
-use super::substitution;
+use super::substitution::{self, is_plain};
 use super::workload::{self, Workload, has_kafka_image};
 use crate::shared::prelude::*;
 use crate::shared::references::{self, without_references};
@@ -59,6 +58,7 @@ pub(super) fn environment<'m>(
     }
     for entry in container.items("env") {
         let (Some(name), Some(place)) = (entry.text("name"), entry.place()) else { continue };
+        is_all &= !substitution::is_in(name.as_str());
         // `show` prints the values, so only addresses are taken from a Secret.
         let is_open = |(kind, from): (&str, &Value)| {
             kind != "Secret" || names_servers(name.as_str()) && names_servers(from.str("key"))
@@ -230,6 +230,7 @@ pub(super) fn missing_keys<'m>(group: &Group<'m>, container: &'m Value) -> Vec<M
         // An empty one is filled in later.
         (object.is_whole()
             && !is_generated
+            && is_plain(from.str("key"))
             && !keys.is_empty()
             && !keys.iter().any(|key| key == from.str("key")))
         .then_some(())?;

@@ -1,6 +1,7 @@
 //! What is mounted in a container.
 
 use super::fixed;
+use super::substitution;
 use super::workload::{self, Workload};
 use crate::shared::prelude::*;
 use crate::shared::value::{MISSING, Value};
@@ -35,7 +36,8 @@ pub(super) fn of<'m>(workload: &'m Workload<'m>, container: &'m Value) -> impl I
         });
         let template = named(workload.object.root.items("spec.volumeClaimTemplates"), "metadata.name");
         let (claim, is_template) = (template.or(claimed), template.is_some());
-        Some(Mounted { workload, target: mount.text("mountPath")?, name, mount, volume, claim, is_template })
+        let target = substitution::with_holes(&mount.text("mountPath")?);
+        Some(Mounted { workload, target, name, mount, volume, claim, is_template })
     })
 }
 

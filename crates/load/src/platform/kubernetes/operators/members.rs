@@ -64,6 +64,8 @@ impl Settings {
             }
             text.push_decoded(part, self.place);
         }
+        // The names in it are the user's.
+        let text = substitution::with_holes(&text);
         self.all.set(Setting::new(Text::decoded(key, self.place), text, Origin::Image));
     }
 
