@@ -109,7 +109,7 @@ fn simple_lines() -> impl Strategy<Value = String> {
         "w: a, b",
         "x: <<",
         "é: 中\u{a0} # —",
-        "\u{200b}k: 'é'",
+        "ük: 'é'",
         "f: {a: b, 'c': [d, {e: f}] , g: {} }",
         "t: |\n    a\n\n     b: c\n    # d",
         "t: >- # c\n   a\n   b\n      \n ",
