@@ -62,7 +62,7 @@ spec:
         command:
         - sh
         - -c
-        - sed "s/ORDINAL/${HOSTNAME##*-}/g" /tpl/server.properties > /cfg/server.properties
+        - nslookup ${PEERS}; sed "s/ORDINAL/${HOSTNAME##*-}/g" /tpl/server.properties > /cfg/server.properties
         volumeMounts:
         - name: cfg
           mountPath: /cfg

@@ -189,6 +189,9 @@ fn own_names<'m>(workload: &'m Workload<'m>, environment: &[Variable]) -> HashSe
         let code = comments::blank("script.sh", text.as_str());
         names.extend(code.split(|c| !substitution::is_in_name(c)).map(str::to_owned));
     }
+    // No pod can fill in its own name.
+    let outer = [workload.name.as_str(), workload.object.root.str("spec.serviceName")];
+    names.retain(|name| !outer.iter().any(|text| substitution::passes_on(name, text)));
     names
 }
 
