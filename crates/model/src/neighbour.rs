@@ -149,7 +149,7 @@ impl Neighbour {
         // An application may have one address for all of its clients, and give each of them a login of its own.
         let is_shared = self.program.parser == Parser::Framework && !is_of_one_client(link.servers.key());
         let is_overridden = |part: &str| {
-            is_shared && self.settings.iter().any(|s| is_of_one_client(s.key()) && s.key().contains(part))
+            is_shared && self.settings.iter().any(|s| s.key().contains(part) && is_of_one_client(s.key()))
         };
         match () {
             () if self.has_other_login || is_overridden("security.protocol") => Credentials::UNKNOWN,

@@ -70,7 +70,7 @@ pub fn service(address: &str) -> Option<&'static Service> {
     // Amazon's other machines may run a Kafka of their own.
     let is_own =
         host.ends_with(".amazonaws.com") && !host.contains(".kafka.") && !host.contains(".kafka-serverless.");
-    SERVICES.iter().find(|s| host.ends_with(s.domain) && s.ports.contains(&port)).filter(|_| !is_own)
+    SERVICES.iter().find(|s| s.ports.contains(&port) && host.ends_with(s.domain)).filter(|_| !is_own)
 }
 
 /// Are all addresses in this list those of such a service?

@@ -98,7 +98,8 @@ fn number(text: &str, at: usize) -> Option<Range<usize>> {
 
 /// Does the text contain the word Kafka, in any case?
 pub fn says_kafka(text: &str) -> bool {
-    text.as_bytes().windows(5).any(|word| word.eq_ignore_ascii_case(b"kafka"))
+    let mut starts = memchr::memchr2_iter(b'k', b'K', text.as_bytes());
+    starts.any(|at| text.get(at..at + 5).is_some_and(|word| word.eq_ignore_ascii_case("kafka")))
 }
 
 #[cfg(test)]

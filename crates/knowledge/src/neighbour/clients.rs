@@ -114,11 +114,10 @@ fn kafkas_key<'k>(name: &'k str, value: &str) -> Option<&'k str> {
     ];
     const SIZES: [&str; 2] = ["batch.size", "buffer.memory"];
     let is_number = value.trim().bytes().all(|b| b.is_ascii_digit());
-    let plain = |key: &str| -> String {
-        key.chars().filter(|c| !matches!(c, '.' | '-' | '_')).map(|c| c.to_ascii_lowercase()).collect()
-    };
-    let name = plain(name);
-    KEYS.iter().chain(SIZES.iter().filter(|_| is_number)).copied().find(|key| plain(key) == name)
+    fn letters(key: &str) -> impl Iterator<Item = u8> {
+        key.bytes().filter(|b| !matches!(b, b'.' | b'-' | b'_')).map(|b| b.to_ascii_lowercase())
+    }
+    KEYS.iter().chain(SIZES.iter().filter(|_| is_number)).copied().find(|key| letters(key).eq(letters(name)))
 }
 
 #[cfg(test)]

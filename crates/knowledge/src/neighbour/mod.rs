@@ -46,7 +46,7 @@ mod vector;
 use crate::image::reference::Reference;
 use clients::Clients;
 use login::Login;
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 use reading::source::path;
 use release::Releases;
 use std::sync::LazyLock;
@@ -473,11 +473,11 @@ pub fn of_image(reference: &str) -> Option<&'static Program> {
 
 /// The program that a property file with these keys is for.
 pub fn of_keys(keys: &[&str]) -> Option<&'static Program> {
-    let mut sorted = keys.to_vec();
-    sorted.sort_unstable();
-    let has = |mark: &&str| match *mark {
-        "->" => keys.iter().any(|key| fits(key, mark)),
-        _ => sorted.get(sorted.partition_point(|key| key < mark)).is_some_and(|key| fits(key, mark)),
+    // Most marks start with other letters than all keys.
+    let starts = HashSet::from_iter(keys.iter().map(|key| key.as_bytes().first_chunk::<2>()));
+    let has = |mark: &&str| {
+        (*mark == "->" || starts.contains(&mark.as_bytes().first_chunk()))
+            && keys.iter().any(|key| fits(key, mark))
     };
     PROGRAMS.into_iter().find(|program| program.marks.iter().any(has) && !program.unless.iter().any(has))
 }

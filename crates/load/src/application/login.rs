@@ -7,6 +7,7 @@ use super::mounted_settings::{is_settings, producer_limit};
 use super::property_sources::ContainerLogins;
 use crate::shared::code_files;
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use knowledge::kafka::listener::PROTOCOLS;
 use model::ClientKind;
 use reading::comments;
@@ -337,15 +338,17 @@ fn variable_speaks(variable: &Variable) -> bool {
 }
 
 /// Words that are only used for logins.
+const LOGIN_WORDS: [&str; 3] = ["sasl", "jaas", "java.security"];
+
 fn speaks_anywhere(text: &str) -> bool {
     let text = text.to_ascii_lowercase();
-    ["sasl", "jaas", "java.security"].iter().any(|word| text.contains(word))
+    LOGIN_WORDS.iter().any(|word| text.contains(word))
 }
 
 /// Rules out most files before their comments are taken out.
 fn may_speak(bytes: &[u8]) -> bool {
-    let text = String::from_utf8_lossy(bytes).to_ascii_lowercase();
-    text.len() > code::LARGEST || text.contains("kafka") || speaks_anywhere(&text)
+    let text = bytes.to_ascii_lowercase();
+    text.len() > code::LARGEST || has_any(&text, &["kafka"]) || has_any(&text, &LOGIN_WORDS)
 }
 
 fn speaks(text: &str) -> bool {

@@ -3,7 +3,7 @@
 use std::ops::Range;
 use std::sync::LazyLock;
 
-use memchr::memmem::Finder;
+use memchr::memmem::{self, Finder};
 
 use knowledge::kafka::mention;
 use reading::source::path;
@@ -83,7 +83,7 @@ pub(crate) fn lines(text: &[u8]) -> impl Iterator<Item = Line<'_>> {
 
 /// Is `word` in one of the [`lines`]?
 pub(crate) fn has_in_line(mut text: &[u8], word: &str) -> bool {
-    while let Some(at) = memchr::memmem::find(text, word.as_bytes()) {
+    while let Some(at) = memmem::find(text, word.as_bytes()) {
         let (before, after) = text.split_at(at);
         let start = memchr::memrchr(b'\n', before).unwrap_or(0);
         let end = memchr::memchr(b'\n', after).map_or(text.len(), |length| at + length);
@@ -104,8 +104,10 @@ pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
     // Most files are ruled out without a look at their lines.
     static FINDERS: LazyLock<[Finder<'_>; 3]> = LazyLock::new(|| PARTS_OF_KEYS.map(Finder::new));
     FINDERS.iter().find_map(|part| part.find(&plain))?;
-    KEYS.iter().filter_map(|key| memchr::memmem::find(&plain, key.as_bytes())).nth(1)?;
-    let keys = || lines(text).flat_map(Line::server_keys);
+    let named = Vec::from_iter(KEYS.iter().filter_map(|key| memmem::find(&plain, key.as_bytes())));
+    let earliest = *named.iter().min().filter(|_| named.len() > 1)?;
+    let keys =
+        || lines(text).skip_while(|line| line.start + line.text.len() < earliest).flat_map(Line::server_keys);
     let (first, place) = keys().find(|(key, _)| is_kafkas(key))?;
     keys().any(|(key, _)| key != first).then_some(place)
 }
@@ -113,6 +115,12 @@ pub(crate) fn server_settings(text: &[u8]) -> Option<Range<usize>> {
 /// Does it say Kafka or KRaft?
 pub(crate) fn says_kafka(text: &str) -> bool {
     mention::says_kafka(text) || text.to_ascii_lowercase().contains("kraft")
+}
+
+/// False if no word in it passes [`names_server`] or is among the [`OPERATOR_KINDS`].
+pub(crate) fn may_name_server(text: &[u8]) -> bool {
+    let text = text.to_ascii_lowercase();
+    ["kafka", "kraft", "cp-"].iter().any(|word| memmem::find(&text, word.as_bytes()).is_some())
 }
 
 /// Is this a chart or an image of Kafka itself, such as `bitnami/kafka` or `kafka-32.4.3.tgz`, and not `kafka-ui`?

@@ -1,5 +1,6 @@
 //! A YAML or JSON value that owns its parts. Each scalar knows its own place, so the parts may come from different files.
 
+use knowledge::kafka::mention::says_kafka;
 use knowledge::schema::{self, Type};
 use reading::container::Words;
 use reading::source::Span;
@@ -172,8 +173,7 @@ impl Value {
 
     /// Does a key or a scalar below it speak of Kafka?
     pub(crate) fn says_kafka(&self) -> bool {
-        let says = |text: &str| text.as_bytes().windows(5).any(|part| part.eq_ignore_ascii_case(b"kafka"));
-        self.walk().any(|(key, value)| says(key) || says(value.as_str()))
+        self.walk().any(|(key, value)| says_kafka(key) || says_kafka(value.as_str()))
     }
 }
 

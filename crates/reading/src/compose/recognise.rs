@@ -32,7 +32,14 @@ pub(super) fn by_name(name: &str) -> bool {
 
 /// True if the file may be a compose file and so should be parsed.
 pub(super) fn worth_parsing(name: &str, bytes: &[u8]) -> bool {
-    by_name(name) || memchr::memmem::find(bytes, b"services").is_some()
+    const KEY: &str = "services";
+    // Not `microservices:` or `services/api`.
+    let is_key = |at: usize| {
+        let (before, rest) = bytes.split_at(at);
+        let next = rest.iter().skip(KEY.len()).find(|byte| byte.is_ascii_graphic() && !b"\"'".contains(byte));
+        next == Some(&b':') && !before.last().is_some_and(u8::is_ascii_alphanumeric)
+    };
+    by_name(name) || memchr::memmem::find_iter(bytes, KEY).any(is_key)
 }
 
 /// `Ok` for a compose file, otherwise why it is not one.

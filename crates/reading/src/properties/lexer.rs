@@ -96,9 +96,8 @@ impl<'a> Lexer<'a> {
             let empty = self.line.is_empty() && !open;
             if empty && matches!(byte, b'#' | b'!') {
                 let from = self.at;
-                while self.byte(self.at).is_some_and(|b| !is_line_end(b)) {
-                    self.at += 1;
-                }
+                let rest = self.bytes.get(from..).unwrap_or_default();
+                self.at += memchr::memchr2(b'\n', b'\r', rest).unwrap_or(rest.len());
                 self.found.comments.push(self.span(from, self.at));
                 return None;
             }
@@ -126,9 +125,13 @@ impl<'a> Lexer<'a> {
             if self.line.is_empty() {
                 start = self.at;
             }
-            self.line.push(u32::try_from(self.at).unwrap_or(u32::MAX));
+            // A backslash comes alone, and other bytes up to the next one that matters.
+            let rest = self.bytes.get(self.at..).unwrap_or_default();
+            let length = memchr::memchr3(b'\n', b'\r', b'\\', rest).unwrap_or(rest.len()).max(1);
+            let offset = |at: usize| u32::try_from(at).unwrap_or(u32::MAX);
+            self.line.extend(offset(self.at)..offset(self.at + length));
             escaped = byte == b'\\' && !escaped;
-            self.at += 1;
+            self.at += length;
         }
         if self.line.is_empty() && !open {
             return None;

@@ -158,6 +158,7 @@ pub(super) fn deploy_kafka(reader: &Reader<'_>, files: &[FileId]) -> bool {
         };
         let text = reader.sources.file(*file).bytes();
         signs::server_settings(text).is_some()
-            || signs::lines(text).filter_map(|line| line.pair()).any(is_server)
+            || (signs::may_name_server(text)
+                && signs::lines(text).filter_map(|line| line.pair()).any(is_server))
     })
 }
