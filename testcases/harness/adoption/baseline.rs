@@ -106,22 +106,37 @@ fn broken_baseline(c: &mut Complaints) {
 
 /// A baseline of version 0.1: the finding remains known, and the secret disappears when the file is rewritten.
 fn secret_baseline(c: &mut Complaints) {
-    let folder = empty("secret-baseline");
-    fs::create_dir(folder.join(".git")).unwrap();
     let compose = "services:\n  kafka:\n    image: apache/kafka:4.0.0\n    environment:\n      KAFKA_NODE_ID: 1\n      \
         KAFKA_SSL_KEYSTORE_PASSWORD: pa$S3cret9\n";
-    fs::write(folder.join("compose.yml"), compose).unwrap();
-    let old = "{\n  \"version\": 1,\n  \"findings\": [\n    {\"code\":\"KL008\",\"file\":\"compose.yml\",\"key\":\"S3cret9\",\
-        \"fingerprint\":\"93bb63625cac9777\"}\n  ]\n}\n";
+    stays_known(c, ("compose.yml", compose), ["KL008", "S3cret9", "93bb63625cac9777"]);
+
+    // The other way round: this key was hidden, although it only follows a password.
+    let script = r"docker run --name ui \
+        -e KAFKA_CLUSTERS_0_BOOTSTRAPSERVERS=kafka.example.com:9093 \
+        -e KAFKA_CLUSTERS_0_PROPERTIES_SSL_TRUSTSTORE_PASSWORD=tulip42 \
+        -e KAFKA_CLUSTERS_0_PROPERTIES_SECURITY_PROTOCOL=SSL \
+        -e KAFKA_CLUSTERS_0_PROPERTIES_SSL_TRUSTSTORE_LOCATION=/certs/trust.jks \
+        provectuslabs/kafka-ui:v0.7.2
+        docker run apache/kafka:3.9.0";
+    stays_known(c, ("run.sh", script), ["KL617", "********", "d13f5d9015bac68e"]);
+}
+
+/// An entry that an earlier build wrote for this file still counts, and loses its former key when it is written again.
+fn stays_known(c: &mut Complaints, (file, text): (&str, &str), [code, key, fingerprint]: [&str; 3]) {
+    let folder = empty("secret-baseline");
+    fs::create_dir(folder.join(".git")).unwrap();
+    fs::write(folder.join(file), text).unwrap();
+    let entry = serde_json::json!({"code": code, "file": file, "key": key, "fingerprint": fingerprint});
+    let old = &serde_json::json!({"version": 1, "findings": [entry]}).to_string();
     let path = folder.join("kraftlint-baseline.json");
     for command in ["prune", "update"] {
         fs::write(&path, old).unwrap();
-        let args = ["--select", "KL008", "--baseline", "kraftlint-baseline.json"];
+        let args = ["--select", code, "--baseline", "kraftlint-baseline.json"];
         let known = || run::run(&folder, &[&["--format", "json"], &args[..]].concat());
         c.equal("known", &1, &suppressed(&known()));
-        run::run(&folder, &["baseline", command, "--select", "KL008"]);
+        run::run(&folder, &["baseline", command, "--select", code]);
         let new = fs::read_to_string(&path).unwrap();
-        c.check(new.contains("KL008") && !new.contains("S3cret"), || format!("{command}: {new}"));
+        c.check(new.contains(code) && !new.contains(key), || format!("{command}: {new}"));
         c.equal(&format!("known after {command}"), &1, &suppressed(&known()));
     }
 }

@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
+use super::mask::HIDDEN;
 use super::{Diagnostic, Severity};
 use crate::path_base::PathBase;
 use reading::source::{Sources, path};
@@ -44,7 +45,10 @@ impl Known {
     fn covers(&self, finding: &Diagnostic) -> bool {
         let Some(name) = &self.severity else { return true };
         let was = [Severity::Info, Severity::Warning, Severity::Error].into_iter().find(|s| s.name() == name);
-        was >= Some(finding.severity) && finding.keys.iter().skip(1).all(|key| self.other_keys.contains(key))
+        let new = finding.keys.iter().skip(1).filter(|key| !self.other_keys.contains(*key)).count();
+        // A key that was hidden may be shown now.
+        let is_revealed = self.other_keys.contains(HIDDEN) && !finding.keys.iter().any(|key| key == HIDDEN);
+        was >= Some(finding.severity) && new <= usize::from(is_revealed)
     }
 }
 

@@ -137,7 +137,7 @@ pub struct Diagnostic {
     pub fixes: Vec<Fix>,
     /// A stable identity: see [`fingerprint`].
     pub fingerprint: u64,
-    /// Its fingerprint in baselines of version 0.1, if that depended on part of a secret.
+    /// Its fingerprint in older baselines, if these differ in whether its key is part of a secret.
     pub former_fingerprint: Option<u64>,
     /// The file under which baselines know it, if that may not be the file of its primary label.
     pub fingerprint_file: Option<FileId>,

@@ -222,13 +222,31 @@ fn without(text: &str, secret: &str) -> String {
     shown + text.get(end..).unwrap_or("")
 }
 
-/// Hides the secrets in the texts of `d`. Returns the original first key if that was part of a secret.
+/// Is `key` on a line that continues one with a secret? Earlier builds took all options after a password for part of it.
+fn follows_secret(key: &str, place: Span, secrets: &Secrets<'_>) -> bool {
+    let file = secrets.sources.file(place.file);
+    let start = |number: usize| file.lines().get(number).map_or(file.bytes().len(), |at| *at as usize);
+    let own = file.line_of(place.start);
+    for number in (0..own).rev().take_while(|number| start(own + 1) - start(*number) <= NEAR) {
+        let line = start(number)..start(number + 1);
+        if !file.text(line.clone()).trim_end().ends_with('\\') {
+            return false;
+        }
+        if !secrets.touching(place.file, line).is_empty() {
+            return words(&file.text(start(own)..start(own + 1))).any(|word| word == key);
+        }
+    }
+    false
+}
+
+/// Hides the secrets in the texts of `d`. Returns its first key as older baselines have it, if they hid less or more.
 pub(super) fn clean(d: &mut Diagnostic, secrets: &Secrets<'_>) -> Option<String> {
     let near = secrets.near(d.labels().map(|(label, _)| label.span));
-    let mut former = None;
+    let was_hidden = |key: &&String| d.labels().any(|(label, _)| follows_secret(key, label.span, secrets));
+    let mut former = d.keys.first().filter(was_hidden).map(|_| mask::HIDDEN.to_owned());
     for (i, key) in d.keys.iter_mut().enumerate().filter(|(_, key)| near.words.contains(key.as_str())) {
         let key = std::mem::replace(key, mask::HIDDEN.to_owned());
-        former = former.or((i == 0).then_some(key));
+        former = (i == 0).then_some(key).or(former);
     }
     let names: Vec<String> = d.keys.iter().chain(&d.nodes).filter(|n| n.len() > 1).cloned().collect();
     let clean = |text: &str, instead: &str| match near.clean(text, &names, instead) {
