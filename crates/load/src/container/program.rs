@@ -24,7 +24,7 @@ pub(super) fn run(reader: &mut Reader<'_>, container: &Container<'_>) -> Run {
     }
     let (mut program, seen, more_variables) = Look::at_start(reader, container);
     let entrypoint = if uses_entrypoint(&seen) {
-        words.iter().position(|word| mentions_entrypoint(word.as_str()))
+        words.iter().position(|word| container.names_entrypoint(word.as_str()))
     } else {
         None
     };
@@ -174,7 +174,7 @@ impl Look<'_, '_, '_> {
         for mut command in script.commands {
             let is_function =
                 command.words.first().is_some_and(|w| script.functions.contains(w.text.as_str()));
-            let mut does = if is_function { Program::Idle } else { of_command(&command) };
+            let mut does = if is_function { Program::Idle } else { of_command(self.container, &command) };
             // The user's own script may have any name, even that of a tool.
             let inner = (does < Program::Standard && depth < MAX_SCRIPT_DEPTH)
                 .then(|| in_sight(self.reader, self.container, &command))
@@ -201,13 +201,13 @@ impl Look<'_, '_, '_> {
     }
 }
 
-fn of_command(command: &Command) -> Program {
+fn of_command(container: &Container<'_>, command: &Command) -> Program {
     // Commands that run elsewhere do not concern this container.
     if command.delegates || !command.hosts.is_empty() {
         return Program::Idle;
     }
     let Some(first) = command.words.first() else { return Program::Idle };
-    if command.words.iter().any(|w| mentions_entrypoint(w.text.as_str())) {
+    if command.words.iter().any(|w| container.names_entrypoint(w.text.as_str())) {
         return Program::Standard;
     }
     if script::starts_server(command) {

@@ -100,6 +100,16 @@ impl<'s> Container<'s> {
         run.program == Program::Unknown && self.built.as_ref().is_some_and(is_foreign)
     }
 
+    /// Does a word of a command name the image's entrypoint? `/run.sh` is Bitnami's, but also a common name for the user's own script.
+    pub(super) fn names_entrypoint(&self, word: &str) -> bool {
+        if word.trim() != "/run.sh" || self.mount_at("/run.sh").is_none() {
+            return mentions_entrypoint(word);
+        }
+        // Bitnami's entrypoint sets up a node for any command with this name.
+        let is_kept = |own: &Words| own.words.iter().any(|word| word.as_str().contains("/entrypoint.sh"));
+        self.image(&[]).family == Family::Bitnami && self.process.entrypoint.as_ref().is_none_or(is_kept)
+    }
+
     /// True if the image's own entrypoint runs, and nothing before it.
     pub(super) fn is_undisturbed(&self) -> bool {
         let parts = [&self.process.entrypoint, &self.process.command];
@@ -110,7 +120,9 @@ impl<'s> Container<'s> {
         while matches!(words.peek(), Some(&("bash" | "sh" | "/bin/bash" | "/bin/sh"))) {
             words.next();
         }
-        words.all(|word| is_assignment(word) || !word.contains([' ', '\n', ';']) && mentions_entrypoint(word))
+        words.all(|word| {
+            is_assignment(word) || !word.contains([' ', '\n', ';']) && self.names_entrypoint(word)
+        })
     }
 
     /// True if the image is the vendor's: at most, files and variables that we know were added, and no script
