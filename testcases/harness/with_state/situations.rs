@@ -51,6 +51,11 @@ const CHECKS: &[Situation] = &[
         |c| c.replace("files", "node.id=4", "node.id=5"),
         &["warning[KL940] runs with the node id 4"],
     ),
+    (
+        "advice for a directory",
+        |c| c.replace("state", "/data/k2", "/mnt/big"),
+        &["warning[KL940] If other nodes share this line or file, keep their values"],
+    ),
     ("broker outside the files", |c| c.remove("after/k4"), &["warning[KL940] broker 4 runs in this cluster"]),
     (
         "other cluster id",
