@@ -60,7 +60,7 @@ fn configure(s: &mut Start<'_>) {
     match advertised {
         None if is_controller => s.unset("KAFKA_ADVERTISED_LISTENERS"),
         Some(advertised) if !is_controller && s.filled("KAFKA_LISTENERS").is_none() => {
-            s.set("KAFKA_LISTENERS", everywhere(advertised));
+            s.set("KAFKA_LISTENERS", s.fallback(everywhere(advertised)));
         }
         _ => {}
     }

@@ -125,7 +125,11 @@ fn start_server(s: &mut Start<'_>) {
 fn start_local(s: &mut Start<'_>) {
     s.out.is_server = true;
     s.cluster_id_or(CLUSTER_ID_OF_LOCAL);
-    s.defaults(&DEFAULTS_OF_LOCAL);
+    for (name, value) in DEFAULTS_OF_LOCAL {
+        if s.filled(name).is_none() {
+            s.set(name, s.fallback(Text::decoded(value, s.anchor)));
+        }
+    }
     unset_advertised(s);
     if advertises_tls(s) {
         key_stores(s);
@@ -162,7 +166,8 @@ fn derive_listeners(s: &mut Start<'_>) {
     let Some(advertised) = s.filled("KAFKA_ADVERTISED_LISTENERS") else { return };
     // `ub listeners`, used since 8.1, converts it differently, and the result is not known for certain.
     let is_by_tool = s.versions.meets(VersionSet::since((4, 1, 0)));
-    s.set("KAFKA_LISTENERS", if is_by_tool { Text::hole(advertised.span()) } else { everywhere(advertised) });
+    let listeners = if is_by_tool { Text::hole(advertised.span()) } else { everywhere(advertised) };
+    s.set("KAFKA_LISTENERS", s.fallback(listeners));
 }
 
 fn advertises_tls(s: &Start<'_>) -> bool {

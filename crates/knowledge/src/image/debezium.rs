@@ -61,7 +61,7 @@ fn runs_kraft(s: &Start<'_>) -> Option<bool> {
 /// The script takes ids and directories from its own variables and ignores the `KAFKA_` ones.
 fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
     let id = s.filled("NODE_ID").or_else(|| s.filled("BROKER_ID"));
-    let id = id.cloned().unwrap_or_else(|| Text::decoded("1", s.anchor));
+    let id = id.cloned().unwrap_or_else(|| s.fallback(Text::decoded("1", s.anchor)));
     let mut data = Text::at(id.span());
     match s.filled("KAFKA_DATA") {
         Some(folder) => data.push(folder.slice()),
@@ -79,7 +79,8 @@ fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
             let only = role.map(Text::as_str).filter(|role| matches!(*role, "broker" | "controller"));
             let roles = match role {
                 Some(role) if role.slice().has_hole() => Text::hole(role.span()),
-                role => Text::decoded(only.unwrap_or("broker,controller"), role.map_or(s.anchor, Text::span)),
+                Some(role) => Text::decoded(only.unwrap_or("broker,controller"), role.span()),
+                None => s.fallback(Text::decoded("broker,controller", s.anchor)),
             };
             s.set("KAFKA_PROCESS_ROLES", roles);
         }

@@ -152,6 +152,11 @@ impl<'c> Start<'c> {
         self.environment.set(Text::decoded(name, self.anchor), None, Origin::Image);
     }
 
+    /// What it uses in place of a variable that is not set. That is unknown if it may receive more variables.
+    pub(super) fn fallback(&self, value: Text) -> Text {
+        if self.more_variables.is_some() { Text::hole(value.span()) } else { value }
+    }
+
     /// Sets variables that are unset or empty.
     pub(super) fn defaults(&mut self, defaults: &[(&str, &str)]) {
         for (name, value) in defaults {

@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         return;
     }
     let strict = VersionSet::since((3, 5, 1));
-    let refused = [low_port(cx, node), store_type(node), passwords(node)];
+    let refused = [low_port(cx, node), store_type(node), passwords(node, entry)];
     let mut found: Vec<(VersionSet, Finding)> =
         refused.into_iter().flatten().map(|finding| (strict, finding)).collect();
     if entry.complete {
@@ -89,7 +89,7 @@ fn store_type(node: &Node) -> Option<Finding> {
 }
 
 /// Both lists are split at commas, semicolons and spaces, and must have the same length.
-fn passwords(node: &Node) -> Option<Finding> {
+fn passwords(node: &Node, entry: &Entry) -> Option<Finding> {
     const LISTS: [&str; 2] = ["KAFKA_CLIENT_USERS", "KAFKA_CLIENT_PASSWORDS"];
     const OTHERS: [&str; 4] = [
         "KAFKA_BROKER_USER",
@@ -106,7 +106,7 @@ fn passwords(node: &Node) -> Option<Finding> {
         Some((_, value)) => {
             Some(value.known()?.split([',', ';', ' ', '\t', '\n']).filter(|word| !word.is_empty()).count())
         }
-        None => Some(1),
+        None => entry.complete.then_some(1),
     };
     let (names, words) = (count(users)?, count(passwords)?);
     let (_, place) = passwords.or(users).filter(|_| names != words)?;

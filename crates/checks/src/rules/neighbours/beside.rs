@@ -8,7 +8,6 @@ use model::Link;
 
 /// The programs beside the brokers of a cluster.
 pub(crate) fn beside<'m>(cx: &OneCluster<'m>) -> impl Iterator<Item = &'m Neighbour> + use<'m> {
-    let _model = cx.model;
     cx.neighbours()
 }
 
@@ -41,4 +40,10 @@ pub(super) fn may_get_elsewhere(cx: &Context<'_>, application: &Neighbour, key: 
     let mut others = cx.model.neighbours.iter().filter(|n| n.program.name == SPRING && is_in_setup(n));
     others.any(|other| other.settings.iter().any(|s| bare(s.key()).ends_with(&wanted)))
         || cx.model.is_in_doubt(application, Aspect::Settings, key)
+}
+
+/// May its container get variables that the files do not show?
+pub(crate) fn may_get_more_variables(cx: &Context<'_>, neighbour: &Neighbour) -> bool {
+    let process = neighbour.process.and_then(|at| cx.model.process(at));
+    process.is_some_and(|process| process.environment_incomplete.is_some())
 }

@@ -1,6 +1,7 @@
 //! KL815: a user or password is set, but not the switch that makes the program use it.
 
 use super::beside::may_get_elsewhere;
+use super::beside::may_get_more_variables;
 use super::unread_login_setting::{is_misspelt, lookalike};
 use crate::rules::prelude::*;
 use knowledge::neighbour::login::{Login, Own, Used};
@@ -11,7 +12,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for neighbour in &cx.model.neighbours {
         for link in neighbour.links().filter(|link| link.connection.who.is_none()) {
             match &link.connection.login {
-                Login::Own(own) if !neighbour.has_other_files => {
+                Login::Own(own) if !neighbour.has_other_files && !may_get_more_variables(cx, neighbour) => {
                     out.extend(switched_off(neighbour, &link, own))
                 }
                 Login::Kafka(prefixes) => {

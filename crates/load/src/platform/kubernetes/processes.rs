@@ -118,7 +118,7 @@ fn process<'m>(workload: &'m Workload<'m>, container: &'m Value, mut process: Pr
     let is_kafka = is_kafka(workload.group, container);
     let (mut environment, is_all) = variables::environment(workload, &process.instance, container);
     let word = |word: &Text| {
-        let word = jinja::with_holes(&variables::in_word(word, &environment));
+        let word = jinja::with_holes(&variables::in_word(word, &environment, is_all));
         // In a script, variables are the shell's.
         let is_setting = word.as_str().contains('=') && !word.as_str().contains(char::is_whitespace);
         let is_own = |name: &str| environment.iter().any(|variable| variable.name.as_str() == name);

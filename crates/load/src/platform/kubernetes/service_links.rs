@@ -49,12 +49,12 @@ fn refused(workload: &Workload<'_>, process: &Process) -> Option<Vec<(String, bo
     let by_script = of_kafka.map(|(name, _)| (*name).to_owned()).chain(of_others).filter(reaches_script);
     let release = Reference::parse(image.as_str()).numbers();
     // Karapace's start script takes the port from the variable for its part.
-    let has_own =
-        process.has_command() && ["KARAPACE_REGISTRY_PORT", "KARAPACE_REST_PORT"].into_iter().any(is_set);
+    let may_have_own = process.environment_incomplete.is_some()
+        || process.has_command() && ["KARAPACE_REGISTRY_PORT", "KARAPACE_REST_PORT"].into_iter().any(is_set);
     let ports = program
         .into_iter()
         .flat_map(|program| program.port_variables)
-        .filter(|(_, of)| !has_own && of.has(&release) == Some(true));
+        .filter(|(_, of)| !may_have_own && of.has(&release) == Some(true));
     let all = by_script.map(|name| (name, false)).chain(ports.map(|(name, _)| ((*name).to_owned(), true)));
     Some(all.filter(|(name, _)| !is_set(name)).collect())
 }

@@ -91,10 +91,14 @@ fn substitute(workload: &Workload<'_>, variables: &mut [Variable]) {
 }
 
 /// A word of `command` or `args`, with the values of these variables in place of `$(NAME)`.
-pub(super) fn in_word(word: &Text, environment: &[Variable]) -> Text {
+pub(super) fn in_word(word: &Text, environment: &[Variable], is_all: bool) -> Text {
     references::in_command(word, |name| {
-        let variable = environment.iter().find(|variable| variable.name.as_str() == name)?;
-        Some(shown(variable))
+        if let Some(variable) = environment.iter().find(|variable| variable.name.as_str() == name) {
+            return Some(shown(variable));
+        }
+        // It may come from elsewhere, or from a Service. `$(hostname)` is for a shell.
+        let is_name = name.bytes().all(|b| matches!(b, b'A'..=b'Z' | b'0'..=b'9' | b'_'));
+        (is_name && (!is_all || name.contains("_SERVICE_"))).then_some(None)
     })
 }
 
@@ -266,8 +270,8 @@ pub(super) fn unreplaced(container: &Value) -> Vec<(Span, String)> {
     let mut found = Vec::new();
     let passed_on = variables.iter().filter(|v| substitution::passes_on(v.str("name"), v.str("value")));
     let passed_on: HashSet<&str> = passed_on.map(|v| v.str("name")).collect();
-    // Variables from elsewhere come first, and may have the same names.
-    let is_all = !container.has("envFrom");
+    // Variables from elsewhere come first, and may have the same names. So may one whose name is filled in later.
+    let is_all = !container.has("envFrom") && !names.iter().any(|name| substitution::is_in(name.as_str()));
     let script = LazyCell::new(|| workload::script(container));
     let values = variables.iter().filter_map(|v| v.text("name").zip(v.text("value")));
     for (own, value) in

@@ -147,6 +147,9 @@ fn handlers(at: &At<'_>, entry: &Entry) -> Known<Option<&'static str>> {
     if entry.module != OAUTHBEARER {
         return Ok(None);
     }
+    if at.inside && !at.client.is_whole && !at.is_written("sasl.login.callback.handler.class") {
+        return Err(Unknown);
+    }
     if login_handler != UNSECURED_LOGIN {
         return Ok(Some("the login module of OAUTHBEARER gets no token from this callback handler"));
     }

@@ -1,7 +1,7 @@
 //! KL311 for the topics that a program beside Kafka creates: fewer replicas than must be in sync.
 
 use crate::rules::lookups::numbers::number;
-use crate::rules::neighbours::beside::beside;
+use crate::rules::neighbours::beside::{beside, may_get_more_variables};
 use crate::rules::neighbours::groups::value;
 use crate::rules::neighbours::program_topics_exceed_brokers::factor;
 use crate::rules::prelude::*;
@@ -23,7 +23,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         true => (Severity::Error, "The topics"),
         false => (Severity::Info, "Up to Kafka 3.6, the topics"),
     };
-    for neighbour in beside(cx).filter(|n| !has_own_minimum(n) && !has_topics_already(cx, n)) {
+    for neighbour in beside(cx).filter(|n| !may_have_own_minimum(cx, n) && !has_topics_already(cx, n)) {
         let found = neighbour.program.topics.iter().find_map(|topic| {
             let (factor, setting) = factor(cx, neighbour, topic)?;
             (i64::from(factor) < least.value).then_some((factor, setting?))
@@ -49,8 +49,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 /// `topic.creation.…` is for the topics of connectors.
-fn has_own_minimum(neighbour: &Neighbour) -> bool {
-    neighbour.settings.iter().any(|s| s.key().ends_with(KEY) && !s.key().starts_with("topic.creation."))
+fn may_have_own_minimum(cx: &OneCluster<'_>, neighbour: &Neighbour) -> bool {
+    may_get_more_variables(cx, neighbour)
+        || neighbour
+            .settings
+            .iter()
+            .any(|s| s.key().ends_with(KEY) && !s.key().starts_with("topic.creation."))
 }
 
 /// Does a command create all topics of its group?

@@ -1,0 +1,15 @@
+apiVersion: v1
+kind: Pod
+metadata: {name: bus}
+spec:
+  containers:
+    - name: kafka
+      image: apache/kafka:4.1.0
+      env:
+        - {name: "${PREFIX}_HOST", value: "bus"}
+        - {name: KAFKA_NODE_ID, value: "1"}
+        - {name: KAFKA_PROCESS_ROLES, value: "broker,controller"}
+        - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: "1@localhost:9093"}
+        - {name: KAFKA_CONTROLLER_LISTENER_NAMES, value: "CONTROLLER"}
+        - {name: KAFKA_ADVERTISED_LISTENERS, value: "PLAINTEXT://$(BUS_HOST):9092"}
+        - {name: KAFKA_LISTENERS, value: "PLAINTEXT://:9092,CONTROLLER://:9093"}
