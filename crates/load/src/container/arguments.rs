@@ -7,6 +7,11 @@ use knowledge::image::Environment;
 const ARGUMENTS: &str = "CMD_ARGS";
 const OF_JAVA: [&str; 4] = ["JVM_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"];
 
+/// Does the program get arguments that the files do not show?
+pub(super) fn are_unknown(environment: &Environment<'_>) -> bool {
+    environment.get(ARGUMENTS).is_some_and(|value| value.known().is_none() && value.slice().is_all_hole())
+}
+
 /// These settings, in the order in which they override each other.
 pub(super) fn settings(environment: &Environment<'_>) -> Vec<Setting> {
     let mut out = Vec::new();

@@ -79,7 +79,9 @@ pub(super) fn neighbour(
     // A Dockerfile that is here shows whether it has its own entrypoint.
     let is_vendors = of_image.is_some() && (process.build.is_none() || container.built.is_some());
     let is_pristine = !container.mounts().any(|m| replaces_scripts(m.target.as_str()));
-    let has_all_variables = of_image.is_some() && process.environment_incomplete.is_none();
+    let has_all_variables = of_image.is_some()
+        && process.environment_incomplete.is_none()
+        && !arguments::are_unknown(environment);
     // A program without configuration files gets its options after the image's own entrypoint.
     let has_only_options = program.takes_options
         && program.formats.is_empty()
