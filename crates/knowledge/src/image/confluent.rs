@@ -127,7 +127,8 @@ fn start_local(s: &mut Start<'_>) {
     s.cluster_id_or(CLUSTER_ID_OF_LOCAL);
     for (name, value) in DEFAULTS_OF_LOCAL {
         if s.filled(name).is_none() {
-            s.set(name, s.fallback(Text::decoded(value, s.anchor)));
+            let value = Text::decoded(value, s.anchor);
+            s.set(name, if name == "KAFKA_LOG_DIRS" { value } else { s.fallback(value) });
         }
     }
     unset_advertised(s);

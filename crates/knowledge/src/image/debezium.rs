@@ -60,8 +60,8 @@ fn runs_kraft(s: &Start<'_>) -> Option<bool> {
 
 /// The script takes ids and directories from its own variables and ignores the `KAFKA_` ones.
 fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
-    let id = s.filled("NODE_ID").or_else(|| s.filled("BROKER_ID"));
-    let id = id.cloned().unwrap_or_else(|| s.fallback(Text::decoded("1", s.anchor)));
+    let written = s.filled("NODE_ID").or_else(|| s.filled("BROKER_ID"));
+    let id = written.cloned().unwrap_or_else(|| Text::decoded("1", s.anchor));
     let mut data = Text::at(id.span());
     match s.filled("KAFKA_DATA") {
         Some(folder) => data.push(folder.slice()),
@@ -69,6 +69,7 @@ fn configure(s: &mut Start<'_>, runs_kraft: Option<bool>) {
     }
     data.push_decoded("/", id.span());
     data.push(id.slice());
+    let id = if written.is_some() { id } else { s.fallback(id) };
     s.set("KAFKA_NODE_ID", id.clone());
     s.set("KAFKA_BROKER_ID", id);
     s.set("KAFKA_LOG_DIRS", data);

@@ -153,6 +153,8 @@ impl<'c> Start<'c> {
     }
 
     /// What it uses in place of a variable that is not set. That is unknown if it may receive more variables.
+    ///
+    /// Not for the data directory: it stays known, so that a change that loses the data there is still reported.
     pub(super) fn fallback(&self, value: Text) -> Text {
         if self.more_variables.is_some() { Text::hole(value.span()) } else { value }
     }
