@@ -189,6 +189,16 @@ mod tests {
     }
 
     #[test]
+    fn a_hidden_key_stands_for_one_key() {
+        let mut sources = Sources::default();
+        let place = Span::new(sources.add("run.sh", *b"x"), 0..1);
+        let with = |key: &str| Diagnostic::new(Code::KL617, place, "m").key("A").key(key);
+        let known = Baseline::of(&[with(HIDDEN)], &sources, &PathBase::default());
+        assert!(known.knows(&with("B")));
+        assert!(!known.knows(&with("B").key("C")) && !known.knows(&with(HIDDEN).key("B")));
+    }
+
+    #[test]
     fn another_version_is_refused() {
         let text = baseline(&["a"]).text().replace("\"version\": 1", "\"version\": 2");
         assert!(Baseline::parse(&text).unwrap_err().starts_with("it is a baseline of version 2"));
