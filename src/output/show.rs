@@ -85,7 +85,14 @@ fn write_verdict(verdict: &Verdict<'_>, color: bool, out: &mut dyn io::Write) ->
     writeln!(out, "  {on}{}{off}", plain(verdict.summary))?;
     for Obstacle { code, severity, nodes } in verdict.obstacles {
         let nodes = if nodes.is_empty() { String::new() } else { format!(": {}", join_names(nodes)) };
-        writeln!(out, "    {}[{}] {}{}", severity.name(), code.id(), code.name(), plain(&nodes))?;
+        writeln!(
+            out,
+            "    {}[{}] {}{}",
+            super::summary::noun(*severity),
+            code.id(),
+            code.name(),
+            plain(&nodes)
+        )?;
     }
     verdict.lines.iter().try_for_each(|line| writeln!(out, "  {}", plain(line)))
 }

@@ -11,10 +11,11 @@ use reading::source::MemoryFiles;
 use super::{Complaints, Test, run, trial};
 
 pub(super) fn trials() -> Vec<Trial> {
-    let tests: [(&str, Test); 6] = [
+    let tests: [(&str, Test); 7] = [
         ("whether it forms", whether_it_forms),
         ("a broken cluster survives nothing", broken),
         ("an ignored finding still counts", ignored),
+        ("a replaced value leaves it open", replaced),
         ("only the odd node is marked", odd_node),
         ("equal connections are drawn alike", equal_connections),
         ("the page counts in one way", one_count),
@@ -156,4 +157,10 @@ fn one_count(c: &mut Complaints) {
     let page = run::render(&lint(&compose(&[("b*", "KAFKA_NUM_IO_THREADS", "many")])), Format::Html);
     c.has(&page, &["<p>Found 1 error in 12 places"]);
     c.equal("listed errors", &1, &page.matches("<article class=\"error\"").count());
+}
+
+fn replaced(c: &mut Complaints) {
+    let case = concat!(env!("CARGO_MANIFEST_DIR"), "/testcases/KL505-invalid-value/replaced-for-strimzi");
+    let shown = run::run(case.as_ref(), &["show"]).out;
+    c.check(shown.contains("This cluster may not form.\n    hint[KL505]"), || shown.clone());
 }

@@ -1,5 +1,6 @@
 //! The model as a whole, and the clusters beside it.
 
+use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use crate::application::ForeignSetting;
@@ -70,6 +71,9 @@ pub struct Model {
     /// The manifests with a syntax error that show no sign of a node.
     #[doc(hidden)]
     pub broken_beside_nodes: HashSet<FileId>,
+    /// The values in manifests that every overlay replaces.
+    #[doc(hidden)]
+    pub replaced_values: BTreeSet<Span>,
     /// The overlays, values files and inventories.
     pub variants: crate::variant::Variants,
     /// Every client.

@@ -11,6 +11,7 @@ pub(crate) mod health;
 mod joined_lines;
 pub(crate) mod passed_secrets;
 pub(crate) mod refusal;
+mod replaced;
 pub(crate) mod revision;
 pub(crate) mod suppression;
 pub(crate) mod table;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::objects::{Object, Objects, is_kustomization};
+use super::replaced::Replaced;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use reading::source::Content;
@@ -54,6 +55,8 @@ pub(crate) struct Overlay {
     /// Its first key that may change a container.
     pub(crate) patches: Option<Span>,
     targets: Vec<Target>,
+    /// The folders of all kustomizations that it applies, its own included.
+    layers: Vec<String>,
     /// The files of its patches, which look like manifests.
     pub(super) patch_files: HashSet<FileId>,
     /// It may change any container.
@@ -71,6 +74,7 @@ struct Target {
     sets_replicas: bool,
     /// The keys that it names; `None` if it may set any.
     keys: Option<HashSet<String>>,
+    replaced: Replaced,
 }
 
 impl Target {
@@ -78,7 +82,13 @@ impl Target {
         // A regular expression may match any.
         let plain =
             |text: &str| if text.contains(['*', '|', '[', '(', '+', '^']) { "" } else { text }.to_owned();
-        Target { kind: plain(kind), name: plain(name), sets_replicas, keys: None }
+        Target {
+            kind: plain(kind),
+            name: plain(name),
+            sets_replicas,
+            keys: None,
+            replaced: Replaced::default(),
+        }
     }
 
     /// The same, if it only sets what `body` names: as a key, or in the path of a JSON patch.
@@ -86,7 +96,7 @@ impl Target {
         let paths = body.list().iter().flat_map(|step| step.str("path").split('/'));
         let keys = body.walk().map(|(key, _)| key).chain(paths).map(str::to_owned);
         let is_read = !body.entries().is_empty() || !body.list().is_empty();
-        Target { keys: is_read.then(|| keys.collect()), ..self }
+        Target { keys: is_read.then(|| keys.collect()), replaced: Replaced::by(body), ..self }
     }
 
     fn fits(&self, object: &Object) -> bool {
@@ -152,6 +162,7 @@ impl Overlay {
             patches: changes().next().map(|(key, _)| key.place()),
             is_open: !are_all(&[&GENERATING, &AIMED]) || targets.iter().any(|target| target.name.is_empty()),
             targets,
+            layers: Vec::new(),
             patch_files,
             may_change_kafka,
             generated: keys
@@ -172,6 +183,10 @@ impl Overlay {
     pub(super) fn may_set(&self, object: &Object, key: &str) -> bool {
         let names = |target: &Target| target.keys.as_ref().is_none_or(|keys| keys.contains(key));
         self.targets.iter().any(|target| target.fits(object) && names(target))
+    }
+
+    fn replaces(&self, object: &Object, setting: &str) -> bool {
+        self.targets.iter().any(|target| target.fits(object) && target.replaced.has(setting))
     }
 
     pub(super) fn may_scale(&self, workload: &Object) -> bool {
@@ -230,7 +245,7 @@ impl Overlays {
             // Flux and Argo CD name folders from the top of the repository, which may be any folder above.
             let from_top =
                 |named: &str| path::upwards(folder).chain([""]).map(|top| path::join(top, named)).collect();
-            let (overlay, mut open): (Overlay, Vec<String>) = if is_kustomization(name(object)) {
+            let (mut overlay, mut open): (Overlay, Vec<String>) = if is_kustomization(name(object)) {
                 (Overlay::new(reader, objects, root, Some(folder)), vec![folder.to_owned()])
             } else if root.str("apiVersion").starts_with("kustomize.toolkit.fluxcd.io/") {
                 (Overlay::new(reader, objects, root.at("spec"), None), from_top(root.str("spec.path")))
@@ -252,6 +267,7 @@ impl Overlays {
                     found.by_file.entry(*file).or_default().push(found.all.len());
                 } else if let Some(entries) = listed.get(entry.as_str()) {
                     open.extend(entries.iter().cloned());
+                    overlay.layers.push(entry);
                 } else {
                     // Without a kustomization, Flux takes all that is below the folder.
                     let start = path::child(&entry, "");
@@ -279,6 +295,24 @@ impl Overlays {
             found.by_file.insert(file, outer);
         }
         found
+    }
+
+    /// Is this setting of the object replaced, whichever overlay is applied?
+    pub(super) fn always_replace(&self, object: &Object, setting: &str) -> bool {
+        let (replacing, others): (Vec<&Overlay>, Vec<&Overlay>) =
+            self.of([object.file()]).into_iter().partition(|overlay| overlay.replaces(object, setting));
+        // A patch looks like a manifest, but does not replace its own values.
+        let is_patch = |overlay: &&Overlay| overlay.patch_files.contains(&object.file());
+        if replacing.is_empty() || replacing.iter().any(is_patch) {
+            return false;
+        }
+
+        let folders: HashSet<&String> = replacing.iter().flat_map(|overlay| &overlay.folder).collect();
+        let bases: HashSet<&String> = replacing.iter().flat_map(|overlay| &overlay.layers).collect();
+        others.iter().all(|other| {
+            other.folder.as_ref().is_some_and(|folder| bases.contains(folder))
+                || other.layers.iter().any(|layer| folders.contains(layer))
+        })
     }
 
     /// Those that include any of these files, in their order.

@@ -1,0 +1,90 @@
+//! The settings of a base that a patch or a generator of Kustomize replaces.
+
+use std::collections::BTreeSet;
+
+use super::kustomize::Overlays;
+use super::objects::{Object, Objects};
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+
+/// The keys whose entries are settings.
+const MAPPINGS: [&str; 3] = ["data", "stringData", "config"];
+
+/// The places of the values that are replaced, whichever overlay is applied.
+pub(super) fn places(objects: &Objects, overlays: &Overlays) -> BTreeSet<Span> {
+    let mut places = BTreeSet::new();
+    for object in objects.plain() {
+        if !overlays.of([object.file()]).iter().any(|overlay| overlay.may_edit(object)) {
+            continue;
+        }
+        for (name, value) in settings(object) {
+            if overlays.always_replace(object, &name) {
+                places.extend(value.scalar().map(Text::place));
+            }
+        }
+    }
+    places
+}
+
+/// The settings of an object, under each name that a patch may use.
+fn settings(object: &Object) -> Vec<(String, &Value)> {
+    let mut found = Vec::new();
+    for (key, value) in object.root.walk() {
+        if MAPPINGS.contains(&key) {
+            found.extend(value.entries().iter().map(|(name, value)| (name.to_string(), value)));
+        }
+        for (position, variable) in value.items("env").iter().enumerate() {
+            let names = [variable.str("name").to_owned(), format!("env/{position}")];
+            found.extend(names.map(|name| (name, variable.at("value"))));
+        }
+    }
+    found
+}
+
+/// Variables, entries of a ConfigMap or a Secret, and keys in Strimzi's `config`.
+#[derive(Default)]
+pub(super) struct Replaced {
+    /// A JSON patch names a variable by its position: `env/3`.
+    names: HashSet<String>,
+    /// It may be any of them.
+    is_open: bool,
+}
+
+impl Replaced {
+    pub(super) fn by(body: &Value) -> Replaced {
+        let mut names = HashSet::default();
+        for (key, value) in body.walk() {
+            let text = value.as_str();
+            match key {
+                "env" => names.extend(value.text("name").map(|name| name.to_string())),
+                _ if MAPPINGS.contains(&key) => {
+                    names.extend(value.entries().iter().map(|(key, _)| key.to_string()));
+                }
+                "literals" | "files" => {
+                    let name = text.split_once('=').map_or(path::file_name(text), |(name, _)| name);
+                    names.insert(name.to_owned());
+                }
+                _ => {}
+            }
+        }
+        names.extend(body.list().iter().map(of_step));
+
+        let behavior = body.str("behavior");
+        Replaced { names, is_open: behavior == "replace" || behavior == "merge" && body.has("envs") }
+    }
+
+    pub(super) fn has(&self, name: &str) -> bool {
+        self.is_open || self.names.contains(name)
+    }
+}
+
+/// The setting that one step of a JSON patch is for.
+fn of_step(step: &Value) -> String {
+    let path = step.str("path");
+    let Some((_, rest)) = path.split_once("/env/") else { return path::file_name(path).to_owned() };
+    match rest.split_once('/') {
+        Some((position, _)) => format!("env/{position}"),
+        None if step.str("op") == "add" => step.str("value.name").to_owned(),
+        None => format!("env/{rest}"),
+    }
+}

@@ -1,0 +1,5 @@
+resources: [../base]
+configMapGenerator:
+  - name: site
+    behavior: merge
+    files: [server.properties]
