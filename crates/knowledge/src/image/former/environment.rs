@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use super::defaults;
-use crate::image::{Container, Environment, Family, Started, start, variable};
+use crate::image::{ConfigFile, Container, Environment, Family, Started, start, variable};
 use crate::kafka::setting::Origin;
 use crate::kafka::version::VersionSet;
-use reading::container::{Gap, Variable};
+use reading::container::Variable;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -53,9 +53,9 @@ pub fn changes<'t>(
         versions,
         anchor,
         environment: &Environment::new(names.iter().filter_map(received)),
-        // Otherwise, apache/kafka would fall back to its default file.
-        more_variables: Some(&Gap { span: anchor, why: String::new() }),
-        file: None,
+        more_variables: None,
+        // Without a file, apache/kafka would fall back to its default one.
+        file: matches!(family, Family::Apache | Family::ApacheNative).then(ConfigFile::default),
         overrides: &[],
     });
 
