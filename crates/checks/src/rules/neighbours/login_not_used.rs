@@ -1,7 +1,6 @@
 //! KL815: a user or password is set, but not the switch that makes the program use it.
 
-use super::beside::may_get_elsewhere;
-use super::beside::may_get_more_variables;
+use super::beside::{may_get_elsewhere, may_get_more_variables};
 use super::unread_login_setting::{is_misspelt, lookalike};
 use crate::rules::prelude::*;
 use knowledge::neighbour::login::{Login, Own, Used};

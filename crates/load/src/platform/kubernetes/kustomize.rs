@@ -1,9 +1,9 @@
 //! What Kustomize, Flux and Argo CD may change in the manifests that they include.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::objects::{Object, Objects, is_kustomization};
-use super::replaced::Replaced;
+use super::replaced::{self, Replaced};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use reading::source::Content;
@@ -297,8 +297,24 @@ impl Overlays {
         found
     }
 
+    /// The places of the values that are replaced, whichever overlay is applied.
+    pub(super) fn replaced_values(&self, objects: &Objects) -> BTreeSet<Span> {
+        let mut places = BTreeSet::new();
+        for object in objects.plain() {
+            if !self.of([object.file()]).iter().any(|overlay| overlay.may_edit(object)) {
+                continue;
+            }
+            for (name, value) in replaced::settings(object) {
+                if self.always_replace(object, &name) {
+                    places.extend(value.scalar().map(Text::place));
+                }
+            }
+        }
+        places
+    }
+
     /// Is this setting of the object replaced, whichever overlay is applied?
-    pub(super) fn always_replace(&self, object: &Object, setting: &str) -> bool {
+    fn always_replace(&self, object: &Object, setting: &str) -> bool {
         let (replacing, others): (Vec<&Overlay>, Vec<&Overlay>) =
             self.of([object.file()]).into_iter().partition(|overlay| overlay.replaces(object, setting));
         // A patch looks like a manifest, but does not replace its own values.

@@ -70,7 +70,7 @@ pub(crate) fn read(
     let (written, candidates) = (candidates, &rendered.instead_of_inputs(&reader.sources, candidates));
     let (overlays, commands) =
         (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
-    model.replaced_values = replaced::places(&objects, &overlays);
+    model.replaced_values = overlays.replaced_values(&objects);
     let budget = Budget::default();
     model.bitnami_releases =
         bitnami::read(reader, written, &rendered.with_bitnami, &overlays, &mut objects, &budget);

@@ -1,33 +1,14 @@
 //! The settings of a base that a patch or a generator of Kustomize replaces.
 
-use std::collections::BTreeSet;
-
-use super::kustomize::Overlays;
-use super::objects::{Object, Objects};
+use super::objects::Object;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 
 /// The keys whose entries are settings.
 const MAPPINGS: [&str; 3] = ["data", "stringData", "config"];
 
-/// The places of the values that are replaced, whichever overlay is applied.
-pub(super) fn places(objects: &Objects, overlays: &Overlays) -> BTreeSet<Span> {
-    let mut places = BTreeSet::new();
-    for object in objects.plain() {
-        if !overlays.of([object.file()]).iter().any(|overlay| overlay.may_edit(object)) {
-            continue;
-        }
-        for (name, value) in settings(object) {
-            if overlays.always_replace(object, &name) {
-                places.extend(value.scalar().map(Text::place));
-            }
-        }
-    }
-    places
-}
-
 /// The settings of an object, under each name that a patch may use.
-fn settings(object: &Object) -> Vec<(String, &Value)> {
+pub(super) fn settings(object: &Object) -> Vec<(String, &Value)> {
     let mut found = Vec::new();
     for (key, value) in object.root.walk() {
         if MAPPINGS.contains(&key) {
