@@ -4,6 +4,7 @@
 //! Each case has its own seed, from its name. `KRAFTLINT_SEED=N` tries others.
 
 use std::collections::BTreeSet;
+use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::sync::LazyLock;
 
 use engine::report::Report;
@@ -38,8 +39,8 @@ pub(super) fn invariant<'s>(
 const TELLING: &str = "Security patches: once a month. chown -R 1000 chmod 777 kubectl scale port-forward hostAliases {{ x }} /etc/hosts \
     sed -i envsubst kafka-topics kafka-acls kafka-storage keytool --link network connect apiVersion: v1 kind: Kustomization ssh -L Kafka";
 
-/// The short strings in our own code, among which is every word that it could search for.
-static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
+/// The short strings in our own code, among which is every word that it could search for. Each has its hash.
+static WORDS: LazyLock<Vec<(u64, String)>> = LazyLock::new(|| {
     let mut words = BTreeSet::new();
     for file in ["load", "checks"]
         .iter()
@@ -56,7 +57,8 @@ static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
     // These are for kraftlint.
     words.retain(|word| !word.contains("kraftlint"));
     assert!(words.len() > 1000, "the sources were not found");
-    words.into_iter().collect()
+    let hasher = BuildHasherDefault::<DefaultHasher>::default();
+    words.into_iter().map(|word| (hasher.hash_one(&word), word)).collect()
 });
 
 /// Numbers below a limit, which only depend on the name of the subject.
@@ -70,9 +72,12 @@ fn numbers(subject: &Subject) -> impl FnMut(usize) -> usize {
     }
 }
 
+/// One word in forty. A word's lot only depends on itself and the subject, so a new string in the code does not reshuffle the others.
 pub(super) fn some_words(subject: &Subject) -> String {
-    let mut below = numbers(subject);
-    (0..150).fold(TELLING.to_owned(), |text, _| text + " " + &WORDS[below(WORDS.len())])
+    let factor = numbers(subject)(usize::MAX) as u64 | 1;
+    let lots = WORDS.iter().map(|(hash, word)| (hash.wrapping_mul(factor), word));
+    let drawn = BTreeSet::from_iter(lots.filter(|(lot, _)| *lot < u64::MAX / 40));
+    drawn.into_iter().fold(TELLING.to_owned(), |text, (_, word)| text + " " + word)
 }
 
 /// The same files, each as `change` gives it back.
