@@ -71,8 +71,7 @@ pub(super) fn is_yes(word: &str) -> bool {
 pub(super) fn extra_variables(text: &[u8]) -> Vec<String> {
     let (mut names, mut is_continued) = (Vec::new(), false);
     for line in signs::lines(text) {
-        let is_command =
-            is_continued || (line.text.contains("ansible-playbook") && !line.text.contains("echo "));
+        let is_command = is_continued || (line.text.contains("ansible-playbook") && !is_sentence(line.text));
         is_continued = is_command && line.text.ends_with('\\');
         if !is_command {
             continue;
@@ -84,4 +83,12 @@ pub(super) fn extra_variables(text: &[u8]) -> Vec<String> {
         names.extend(pairs.map(|(name, _)| name.to_owned()));
     }
     names
+}
+
+/// `description: Run …`. Any key may hold a command, but no command starts with a word like that.
+fn is_sentence(line: &str) -> bool {
+    let mut words = line.trim_start_matches('-').split_whitespace();
+    let (Some(key), Some(first)) = (words.next(), words.next()) else { return false };
+    let rest = first.trim_matches(['"', '\'', ':']).strip_prefix(char::is_uppercase);
+    key.ends_with(':') && rest.is_some_and(|rest| rest.chars().all(char::is_lowercase))
 }

@@ -110,8 +110,8 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
 
     for (_, file) in candidates.iter().filter(|(candidate, _)| is_real(&candidate.path)) {
         if repository.reader.mentions(*file, &["ansible-playbook"]) {
-            let text = repository.reader.sources.file(*file).bytes();
-            repository.extra_variables.extend(config::extra_variables(text));
+            let code = repository.reader.code(*file);
+            repository.extra_variables.extend(config::extra_variables(code.as_str().as_bytes()));
         }
     }
 

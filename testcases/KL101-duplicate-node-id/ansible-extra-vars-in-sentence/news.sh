@@ -1,0 +1,2 @@
+#!/bin/sh
+echo "We no longer run ansible-playbook -e id=3"
