@@ -12,6 +12,8 @@ mod container;
 
 mod host;
 
+mod setup_scripts;
+
 mod release;
 
 mod application;

@@ -4,7 +4,10 @@ use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
-use crate::{application, container, discover, doubts, group, host, inputs, paths, release, state, unread};
+use crate::{
+    application, container, discover, doubts, group, host, inputs, paths, release, setup_scripts, state,
+    unread,
+};
 use model::{Loaded, Places};
 use reading::source::Files;
 
@@ -40,6 +43,8 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     release::weigh(&reader, &mut model);
     model.neighbours.extend(application::find_inline(&model, &containers.unknown));
     model.places = Places::new(&model.deployments, &model.nodes, &model.neighbours);
+    setup_scripts::firewalls::read(&mut reader, &mut model, &other_files);
+    setup_scripts::other_files::find(&reader, &mut model);
 
     // An application is recognised by an address that leads to a node.
     application::read(&mut reader, &mut model, &containers.unknown);
@@ -55,6 +60,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     // A node that names no release runs that of its cluster.
     let clusters = group::clusters(&reader, &mut model, &scripts);
     release::share(&mut model.nodes, &clusters);
+    setup_scripts::formats::share(&reader, &mut model, &clusters);
 
     // Doubts come last, so that they decide nothing else.
     doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);

@@ -1,4 +1,4 @@
-//! The firewalls that tasks set up on a machine, as far as they concern incoming TCP connections.
+//! The firewalls that tasks and scripts set up on a machine, as far as they concern incoming TCP connections.
 
 use std::net::Ipv4Addr;
 use std::ops::RangeInclusive;
@@ -23,6 +23,8 @@ pub enum Passage {
     Closed,
     /// A rule forbids it.
     Denied,
+    /// A rule allows it, but firewalld has not loaded that rule, or has dropped it.
+    Inactive,
     /// It depends on something that is not in the files.
     Unknown,
 }
@@ -36,7 +38,7 @@ pub struct Rule {
     pub callers: Option<RangeInclusive<Ipv4Addr>>,
     /// What it does.
     pub passage: Passage,
-    /// Its task.
+    /// Its task or command.
     pub place: Span,
 }
 

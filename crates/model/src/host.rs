@@ -73,10 +73,10 @@ impl Host {
     }
 }
 
-/// A task writes the settings of a server to one path, and its unit names another.
+/// The settings of a server are at one path, and its unit names another.
 #[derive(Debug)]
 pub struct OtherFile {
-    /// The path in the task.
+    /// The path in the task or the format command.
     pub written: Text,
     /// The path in the unit.
     pub started: Text,

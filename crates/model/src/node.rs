@@ -155,6 +155,15 @@ pub struct Node {
     pub provided: Vec<Setting>,
     /// The commands that format its directories.
     pub formats: Vec<Format>,
+    /// Without such a command: the only one that may be for it, in a script for several nodes.
+    #[doc(hidden)]
+    pub likely_format: Option<Box<Format>>,
+    /// Where a script draws its cluster id, if it draws another one for the next node.
+    #[doc(hidden)]
+    pub drawn_id: Option<Span>,
+    /// The firewalls that scripts set up on its machine.
+    #[doc(hidden)]
+    pub firewalls: Vec<crate::firewall::Firewall>,
     /// The commands in scripts and systemd units that start it with its file.
     pub starts: Vec<ServerStart>,
     /// The place that stands for Kafka's sample file, if some settings come from there.
@@ -283,6 +292,9 @@ impl Node {
             template: None,
             alias: None,
             other_file: None,
+            likely_format: None,
+            drawn_id: None,
+            firewalls: Vec::new(),
             never_added: &[],
             settings: KafkaSettings::default(),
             incomplete: None,

@@ -1,6 +1,6 @@
 //! What a command does to files. Whatever is not known to be understood or harmless spoils the files that it names, and may change others.
 
-use super::paths::{copy_of, holds_settings, is_pattern};
+use super::paths::{copy_of, holds_settings, is_backup, is_pattern};
 use super::sed::Sed;
 use super::wrapper::{is_name, program};
 use super::{Command, Output, programs, starts_server};
@@ -71,7 +71,7 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
         ("cp" | "mv" | "install" | "ln" | "rsync" | "scp", [sources @ .., target]) if !has(&["-t"]) => {
             let is_plain = only_has("DRafprsvz");
             let copies = sources.iter().map(|source| match copy_of(source, target, sources.len() > 1) {
-                file if holds_settings(file.as_str()) => Effect::Unseen,
+                file if holds_settings(file.as_str()) && !is_backup(file.as_str()) => Effect::Unseen,
                 file if is_plain && !is_pattern(source.as_str()) => Effect::Copy { source, file },
                 file => Effect::Spoil(file),
             });
@@ -96,6 +96,7 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
             vec![Effect::Unseen]
         }
         ("." | "source", [file]) if only_has_variables(file.as_str()) => Vec::new(),
+        ("tar", _) if packs(command) => Vec::new(),
         ("git", _) if has(&["clone", "rev-parse"]) => Vec::new(),
         ("sh" | "bash", [script, ..]) if programs::is_harmless(program(script)) => Vec::new(),
         _ if programs::is_harmless(name)
@@ -123,6 +124,12 @@ fn of_program(command: &Command) -> Vec<Effect<'_>> {
             named.chain((!is_bounded).then_some(Effect::Unseen)).collect()
         }
     }
+}
+
+/// Does this call of `tar` make an archive?
+pub(super) fn packs(command: &Command) -> bool {
+    let first = command.texts().nth(1).unwrap_or_default();
+    first == "--create" || first.contains('c') && first.chars().all(|letter| "-Jacfjpvz".contains(letter))
 }
 
 /// The options of a program, and its other arguments.

@@ -16,6 +16,21 @@ pub(super) fn is_vague(path: &str) -> bool {
     path.ends_with([HOLE, '*'])
 }
 
+/// Is this the name of a backup, whatever its unknown parts are? `server.properties.$(date +%s)`, `/var/backups/$NOW`
+pub(super) fn is_backup(path: &str) -> bool {
+    let ending = path::file_name(path).split_once(".properties").map(|(_, ending)| ending);
+    let mut words = path.split(|c: char| !c.is_ascii_alphabetic());
+    ending.is_some_and(|ending| ending.starts_with(['.', '-', '_', '~']))
+        || words.any(|word| matches!(word, "backup" | "backups" | "bak" | "bkp" | "orig"))
+}
+
+/// May a file with the unknown parts of `written` be the one at `path`?
+pub(super) fn may_become(written: &str, path: &str) -> bool {
+    let (name, other) = (path::file_name(written), path::file_name(path));
+    let is_too_short = !other.contains(OPEN) && other.len() < name.replace(HOLE, "").len();
+    (fits(name, other) || fits(other, name)) && !is_too_short && (is_backup(path) || !is_backup(written))
+}
+
 /// May `written` be `name`, once its holes and patterns are filled?
 pub fn fits(written: &str, name: &str) -> bool {
     match written.split_once(OPEN).zip(written.rsplit_once(OPEN)) {

@@ -1,5 +1,6 @@
 //! Scripts that set up nodes on a machine: they write or change a property file, and then format and start Kafka with it.
 
+use super::installed_sample;
 use crate::shared::prelude::*;
 use crate::shared::starts;
 use crate::shared::{commands, edited, owner, standalone};
@@ -35,13 +36,15 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     let code = reader.code(file);
     let versions = edited::unpacked(code.as_str().lines())
         .map(|unpacked| reader.options.kafka_version.unwrap_or(unpacked));
+    let installed =
+        versions.is_none().then(|| installed_sample::release(reader, model, &script, file)).flatten();
     let mut original = |path: &str| {
         // `$(dirname "$0")/server.properties`
         let beside = path.strip_prefix(HOLE).map_or(Some(path), |rest| rest.strip_prefix('/'));
         let beside = beside.filter(|path| !path.starts_with('/') && edited::may_be_read(path));
         beside
             .and_then(|path| reader.text(&path::join(folder, path)))
-            .or_else(|| edited::sample(path, versions?, sample))
+            .or_else(|| edited::sample(path, versions.or(installed)?, sample))
     };
     let Some(configs) = configs(&script, formats, &mut original) else {
         reader
@@ -76,6 +79,9 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
         let all = reader.options.versions();
         let mut node = standalone::node(file, &shown, folder, &parsed, all, false);
         edited::apply(&mut node, &parsed, sample, placeholder::unknown);
+        if installed.is_some() {
+            installed_sample::forget(&mut node);
+        }
         starts::change(&mut node, &Vec::from_iter(&config.start));
         node.is_written_by_script = true;
         node.cluster_ids.extend(config.formats.iter().filter_map(commands::cluster_id));
@@ -159,6 +165,14 @@ fn configs(
             formatted.push((disk.path(name.as_str()), format, dirs));
         } else if let Some(start) = script::server_start(command) {
             let name = start.config.as_ref().filter(|_| start.host.is_none())?.as_str();
+            // The node is in the file that was edited and formatted. KL620 reports the start.
+            let is_other = |path: &str| disk.has(path) && !script::may_be_same(path, name);
+            if name.ends_with("config/server.properties")
+                && !disk.has(name)
+                && matches!(formatted.as_slice(), [(only, ..)] if is_other(only))
+            {
+                continue;
+            }
             let (path, file) = (disk.path(name), disk.read(name, original)?);
             // The same file again may be another node, or the same one later.
             (configs.len() < MAX_NODES && configs.iter().all(|other| other.path != path)).then_some(())?;

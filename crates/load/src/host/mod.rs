@@ -5,6 +5,7 @@ mod embedded;
 mod env_entries;
 mod group_templates;
 mod host_mounts;
+mod installed_sample;
 mod installs;
 mod line_ends;
 mod log_dirs;

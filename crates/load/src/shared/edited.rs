@@ -20,6 +20,11 @@ pub(crate) fn sample(path: &str, versions: VersionSet, place: Span) -> Option<Te
 pub(crate) fn unpacked<'t>(commands: impl Iterator<Item = &'t str> + Clone) -> Option<VersionSet> {
     let has = |word: &str| commands.clone().any(|text| text.contains(word));
     (has("kafka_") && has(".tgz") && has("tar ")).then_some(())?;
+    only_release(commands)
+}
+
+/// The release of Kafka that these commands name, if there is exactly one.
+pub(crate) fn only_release<'t>(commands: impl Iterator<Item = &'t str>) -> Option<VersionSet> {
     let mut named = commands.flat_map(mention::releases).map(|mention| mention.named.versions);
     named.next().filter(|first| named.all(|other| other == *first))
 }

@@ -9,6 +9,7 @@ pub(crate) mod commands;
 pub(crate) mod delivery;
 pub(crate) mod dockerfiles;
 pub(crate) mod edited;
+pub(crate) mod firewall;
 pub(crate) mod framework;
 pub(crate) mod log;
 pub(crate) mod names;

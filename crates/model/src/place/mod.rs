@@ -4,6 +4,7 @@ mod addresses;
 mod hosts;
 pub(crate) mod index;
 mod lookup;
+mod machines;
 mod names;
 mod networks;
 mod ports;

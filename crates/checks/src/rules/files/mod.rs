@@ -5,6 +5,7 @@ mod missing_reference;
 mod partly_seen;
 mod setting_as_java_property;
 mod setting_not_passed;
+mod starts_other_file;
 mod template_among_services;
 mod unread;
 
@@ -22,6 +23,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(setting_as_java_property::check, &[KL020]),
     run(setting_as_java_property::in_scripts, &[KL020]),
     run(template_among_services::check, &[KL021]),
+    cluster(starts_other_file::check, &[KL620]),
     run(partly_seen::check, &[KL903]),
     state(partly_seen::saved_output::check, &[KL903]),
     run(unread::check, &[KL002, KL903]),

@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use reading::jinja::{StandIn, StandInKind};
 
-const HELP: &str = "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage \
+pub(super) const HELP: &str = "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage \
                     random-uuid once, and give its result to every node as the cluster id. If a node has \
                     data, use the cluster.id in its meta.properties instead.";
 

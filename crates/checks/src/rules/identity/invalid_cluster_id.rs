@@ -50,6 +50,26 @@ fn stored_otherwise(cx: &OneCluster<'_>, node: &Node, id: Slice<'_>, stored: &st
     })
 }
 
+/// `<cluster id>`. Someone may still replace it by hand, so it is not an error.
+fn left_placeholder(cx: &OneCluster<'_>, id: Slice<'_>, versions: VersionSet) -> Option<Finding> {
+    let text = id.known().filter(|text| text.starts_with('<') && text.ends_with('>'))?;
+    if versions.is_empty() || !versions.within(cluster_id::checking_releases()) {
+        return None;
+    }
+    let mut scripts = cx.model.scripts.iter().filter(|script| script.file != id.span().file);
+    if scripts.any(|script| script.actions.mentions(text)) {
+        return None;
+    }
+
+    let finding = Finding::at(Code::KL132, id, format!("the cluster id is still the placeholder `{text}`"))
+        .label("no script replaces it")
+        .help(
+            "Up to Kafka 3.6, kafka-storage format refuses such an id. Generate one with kafka-storage random-uuid, and use \
+             it on every node. If a node has data, use the cluster.id in its meta.properties instead.",
+        );
+    Some(finding.severity(Severity::Warning).key("cluster.id"))
+}
+
 fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &ClusterId, out: &mut Sink) {
     if !matches!(id.source, IdSource::Variable | IdSource::Format) {
         return;
@@ -57,6 +77,9 @@ fn judge(cx: &OneCluster<'_>, node: Option<&Node>, versions: VersionSet, id: &Cl
     let IdValue::Known(text) = &id.value else { return };
     // The scripts of the image decide what happens to spaces around a variable's value.
     let value = if id.source == IdSource::Variable { text.slice().trim() } else { text.slice() };
+    if let Some(finding) = left_placeholder(cx, value, versions) {
+        out.push(node.into_iter().fold(finding, Finding::node));
+    }
     let Some(known) = value.known().filter(|v| !is_blanked(v)) else { return };
     let why = match cluster_id::canonical(known) {
         Err(why) => why,

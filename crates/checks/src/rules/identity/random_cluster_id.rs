@@ -1,11 +1,30 @@
 //! KL133: format commands that each generate a new cluster id.
 
+use super::generated_ids::HELP;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::Format;
 use model::storage::mounts::has_named_mount;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
+    out.extend(in_own_commands(cx).or_else(|| in_shared_script(cx)));
+}
+
+/// One script for several nodes. That it is run for each of them is an assumption.
+fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
+    let nodes = Vec::from_iter(cx.members().filter(|node| node.drawn_id.is_some()));
+    let [first, _, ..] = nodes.as_slice() else { return None };
+
+    let message = "each node that this script formats gets its own random cluster id";
+    let finding = Finding::new(Code::KL133, first.drawn_id?, message)
+        .label("a new id each time")
+        .help(HELP)
+        .severity(Severity::Warning)
+        .key("cluster.id");
+    Some(nodes.iter().fold(finding, |finding, node| finding.node(node)))
+}
+
+fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     let cluster = cx.cluster;
     let is_random = |id: &&ClusterId| matches!(id.value, IdValue::Random);
     let mut random: Vec<(Option<&Node>, Span)> = Vec::new();
@@ -14,7 +33,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         random.extend(node.cluster_ids.iter().find(is_random).map(|id| (Some(node), id.span)));
     }
     random.extend(cluster.ids.iter().filter(is_random).map(|id| (None, id.span)));
-    let Some((node, span)) = random.first().copied() else { return };
+    let (node, span) = random.first().copied()?;
     // A variable that holds a random id and is used for all nodes is one id.
     let mut places: Vec<Span> = random.iter().map(|r| r.1).collect();
     places.sort();
@@ -34,26 +53,20 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let is_in_loop = formats.any(|format| format.draws_again) && !is_alone();
     if is_in_loop || places.len() > 1 && !(has_choice && is_alone()) || own_each > 1 || is_repeated {
         let message = "several nodes are each formatted with their own random cluster id";
-        let mut finding = Finding::new(Code::KL133, span, message)
-        .label("a new id each time")
-        .help(
-            "Nodes with different ids reject each other (INCONSISTENT_CLUSTER_ID). Run kafka-storage random-uuid once, and give \
-             its result to every node as the cluster id. If a node has data, use the cluster.id in its meta.properties instead.",
-        )
-        .key("cluster.id");
+        let mut finding =
+            Finding::new(Code::KL133, span, message).label("a new id each time").help(HELP).key("cluster.id");
         for (node, span) in &random {
             finding = finding.related(*span, "another random id");
             if let Some(node) = node {
                 finding = finding.node(node);
             }
         }
-        out.push(finding);
-        return;
+        return Some(finding);
     }
     // Most conditions are there to format only once.
     let may_pass = |format: &Format| format.looks_for_meta || format.is_optional;
     let formats_again = |n: &&Node| !n.formats.iter().any(may_pass) && keeps_data(cx, n);
-    let Some(node) = node.filter(formats_again) else { return };
+    let node = node.filter(formats_again)?;
     let message = format!("{node} gets a new random cluster id at each start, but keeps its data directory");
     let finding = Finding::new(Code::KL133, span, message)
     .label("a new id at each start")
@@ -64,7 +77,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     )
     .key("cluster.id")
     .effect(Effect::RefusesStart, Some(RefusedBy::Format));
-    out.extend(refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding));
+    refusal(node, VersionSet::since((3, 7, 0)), RefusedBy::Format, finding)
 }
 
 /// Whether the node keeps its data on a mount that outlives the container.

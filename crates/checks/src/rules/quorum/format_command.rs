@@ -2,6 +2,7 @@
 //!
 //! `kafka::storage_tool` knows what the tool of each release accepts; this file applies it to the nodes and their files.
 
+use crate::rules::lookups::formats;
 use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
@@ -19,10 +20,26 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             }
         }
     }
+
     let versions = cx.versions();
+    let mut of_any_node = Vec::new();
     for format in &cluster.formats {
-        of_unknown_node(versions, format, out);
+        of_unknown_node(versions, format, &mut of_any_node);
     }
+    if of_any_node.is_empty() {
+        out.extend(formats::name_assumption(cx.model, cx.members().flat_map(of_likely_format).collect()));
+    }
+    out.extend(of_any_node);
+}
+
+/// The options of an assumed command that do not fit the quorum of the node.
+fn of_likely_format(node: &Node) -> Sink {
+    let mut found = Vec::new();
+    if let Some(format) = &node.likely_format {
+        of_node(node, format, &mut found);
+    }
+    found.retain(|finding| finding.has_key(key(Kind::Quorum)));
+    found
 }
 
 /// Does a condition that the files do not answer decide whether the node is formatted as a first voter?

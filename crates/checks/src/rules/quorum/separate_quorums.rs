@@ -5,6 +5,7 @@
 use std::sync::LazyLock;
 
 use super::format_command::has_open_choice;
+use crate::rules::lookups::formats;
 use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool;
@@ -13,20 +14,23 @@ use knowledge::script::Format;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
     let controllers: Vec<&Node> = cx.nodes(cluster).filter(|n| n.is_controller()).collect();
+    let mut found = Vec::new();
     for node in &controllers {
-        out.extend(never_formatted(node));
-        out.extend(static_voters(node, controllers.len()));
+        found.extend(never_formatted(node));
+        found.extend(static_voters(node, controllers.len()));
     }
-    out.extend(by_debezium(&controllers));
+    found.extend(by_debezium(&controllers));
     let dynamic: Vec<&Node> =
         controllers.iter().copied().filter(|n| has_static_voters(n) == Some(false)).collect();
-    out.extend(separate(cx, &dynamic));
+    found.extend(separate(cx, &dynamic));
     // Beside controllers that are formatted with static voters, a first voter would start a second quorum: see KL122.
     if controllers.iter().all(|n| {
-        has_static_voters(n) == Some(false) || n.formats.iter().all(|f| f.no_initial_controllers.is_some())
+        has_static_voters(n) == Some(false)
+            || formats::likely(n).iter().all(|f| f.no_initial_controllers.is_some())
     }) {
-        out.extend(no_voter(cluster, &dynamic));
+        found.extend(no_voter(cluster, &dynamic));
     }
+    out.extend(formats::name_assumption(cx.model, found));
 }
 
 /// KL128: from 3.2 on, debezium/kafka formats each container with --standalone (debezium/container-images `kafka/3.2`).
@@ -107,8 +111,8 @@ fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
     }
     let (setting, voters) = node.voters()?;
     let several = controllers > 1 || voters.len() > 1;
-    let standalone = node.formats.iter().find_map(|f| f.standalone);
-    let initial = node.formats.iter().find_map(|f| f.initial_controllers.as_ref());
+    let standalone = formats::likely(node).iter().find_map(|f| f.standalone);
+    let initial = formats::likely(node).iter().find_map(|f| f.initial_controllers.as_ref());
     let (span, message) = match (standalone, initial) {
         (Some(span), _) if several => {
             (span, format!("{node} becomes its own one-node cluster: --standalone makes it the only voter"))
@@ -145,7 +149,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let alone: Vec<(&Node, Span)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n) && !has_open_choice(n))
-        .filter_map(|n| Some((*n, n.formats.iter().find_map(|f| f.standalone)?)))
+        .filter_map(|n| Some((*n, formats::likely(n).iter().find_map(|f| f.standalone)?)))
         .collect();
     if let [(first, span), _, ..] = alone.as_slice() {
         let names: Vec<&str> = alone.iter().map(|(n, _)| n.name.as_str()).collect();
@@ -163,7 +167,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let lists: Vec<(&Node, &reading::text::Text)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n))
-        .filter_map(|n| Some((*n, n.formats.iter().find_map(|f| f.initial_controllers.as_ref())?)))
+        .filter_map(|n| Some((*n, formats::likely(n).iter().find_map(|f| f.initial_controllers.as_ref())?)))
         .collect();
     let (first, own) = lists.first()?;
     let key = |text: &reading::text::Text| voters_of(text);
@@ -204,12 +208,14 @@ fn no_voter(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
     let first = nodes.first()?;
     let waits = |f: &Format| f.no_initial_controllers.is_some();
     let all = nodes.iter().all(|n| {
-        !n.formats.is_empty() && n.formats.iter().all(waits) && n.versions.within(dynamic_releases())
+        !formats::likely(n).is_empty()
+            && formats::likely(n).iter().all(waits)
+            && n.versions.within(dynamic_releases())
     });
     if !all || !(cluster.complete || cluster.declared) {
         return None;
     }
-    let span = first.formats.first()?.no_initial_controllers?;
+    let span = formats::likely(first).first()?.no_initial_controllers?;
     let names: Vec<&str> = nodes.iter().map(|n| n.name.as_str()).collect();
     let message = format!("every controller of this quorum waits to be added to it: {}", join_names(&names));
     let finding = Finding::new(Code::KL126, span, message)

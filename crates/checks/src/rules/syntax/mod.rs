@@ -1,5 +1,6 @@
 //! How files are written: what cannot be parsed, and what does not mean what it appears to mean. Only these checks see the bytes of a file.
 
+mod broken_continuation;
 mod command_without_shell;
 mod crlf_script;
 mod dropped_line_break;
@@ -33,6 +34,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(values::of_node, &[KL011, KL013, KL014, KL015]),
     file(values::in_file, &[KL013]),
     run(crlf_script::check, &[KL016]),
+    run(broken_continuation::check, &[KL017]),
     run(unquoted_options::check, &[KL017]),
     deployment(command_without_shell::check, &[KL627]),
     run(invalid_jaas::check, &[KL815, KL860]),

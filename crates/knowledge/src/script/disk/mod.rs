@@ -2,9 +2,9 @@
 //!
 //! A file stays known as long as each command certainly runs, and its [`Effect`] on that file is understood.
 
-use super::effect::{Effect, effects};
+use super::effect::{Effect, effects, packs};
 use super::heredoc::expand;
-use super::paths::{is_pattern, is_same, is_vague, may_be_same};
+use super::paths::{is_backup, is_pattern, is_same, is_vague, may_be_same, may_become};
 use super::sed::Sed;
 use super::{Command, Input, before_pipe, print};
 use reading::hash::HashMap;
@@ -33,6 +33,8 @@ pub struct Disk {
     variables: HashMap<String, Option<Text>>,
     /// The names of files that were changed where they were found. A link, `mv` or `cd` may give such a file a second path.
     changed: Vec<String>,
+    /// The paths that were written, but whose names are partly unknown.
+    unnamed: Vec<String>,
     /// Anything may have happened to the other files.
     is_lost: bool,
     work: usize,
@@ -58,6 +60,7 @@ impl Disk {
             earlier: Vec::new(),
             variables,
             changed: Vec::new(),
+            unnamed: Vec::new(),
             is_lost: false,
             work: WORK,
         }
@@ -98,6 +101,7 @@ impl Disk {
         let file = match self.find(&path) {
             Some(at) => self.files.get(at)?.1.clone(),
             None if self.is_lost || self.changed.iter().any(|name| name == path::file_name(&path)) => None,
+            None if self.unnamed.iter().any(|written| may_become(written, &path)) => None,
             None => original(&path).map(|text| File { text, is_edited: false }),
         }?;
         self.work = self.work.saturating_sub(file.text.as_str().len());
@@ -124,7 +128,7 @@ impl Disk {
     /// Runs the last of `commands`. Those before it may be part of its pipeline.
     pub fn run(&mut self, commands: &[Command], original: &mut Original<'_>) {
         let Some(command) = commands.last() else { return };
-        self.work = self.work.saturating_sub(10 * self.files.len());
+        self.work = self.work.saturating_sub(10 * (self.files.len() + self.unnamed.len()));
         if self.work == 0 {
             return self.lose();
         }
@@ -132,7 +136,10 @@ impl Disk {
         let is_kafka = |word: &&Text| {
             path::file_name(word.as_str()).starts_with("kafka") && word.as_str().ends_with(".tgz")
         };
-        self.is_lost &= command.program() != "tar" || !command.arguments().iter().any(is_kafka);
+        if command.program() == "tar" && !packs(command) && command.arguments().iter().any(is_kafka) {
+            self.is_lost = false;
+            self.unnamed.clear();
+        }
         let (mut effects, mut printed) = (effects(command), None);
         if !command.hosts.is_empty() {
             effects.retain(|effect| matches!(effect, Effect::Print { .. }));
@@ -246,11 +253,18 @@ impl Disk {
     ) {
         let path = self.path(name);
         // It may be any file.
-        if is_vague(name)
+        if is_vague(name) && !is_backup(name)
             || is_pattern(name)
-            || name.ends_with(".properties") && (is_pattern(&path) || path::file_name(name).contains(HOLE))
+            || name.ends_with(".properties") && is_pattern(&path)
         {
             return self.lose();
+        }
+        if is_vague(name) || name.ends_with(".properties") && path::file_name(name).contains(HOLE) {
+            self.files
+                .iter_mut()
+                .filter(|(other, _)| may_become(&path, other))
+                .for_each(|(_, file)| *file = None);
+            return self.unnamed.push(path);
         }
         if appends {
             new = self.open(name, original).zip(new).map(|(File { mut text, .. }, new)| {

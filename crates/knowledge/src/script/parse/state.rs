@@ -537,6 +537,7 @@ impl State {
         depth: u32,
     ) {
         let (first, is_conditional) = (self.script.commands.len(), self.is_conditional());
+        let is_repeated = self.is_repeated();
         let arguments = self.arguments.take_if(|_| sees != Sees::All);
         let outer = std::mem::take(&mut self.variables);
         // Skipped if that alone would take long.
@@ -554,6 +555,7 @@ impl State {
         Parser::new(text, self, depth + 1).list(None);
         for inside in self.script.commands.iter_mut().skip(first) {
             inside.is_conditional |= is_conditional && inside.hosts.is_empty();
+            inside.is_repeated |= is_repeated;
         }
         self.arguments = arguments.or(self.arguments.take());
         self.has_no_others = has_no_others;

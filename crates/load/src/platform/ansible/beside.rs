@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use super::firewall::changes::{self, Change, Changes};
-use super::firewall::tasks;
 use super::programs::{Programs, Target};
 use super::setup::Setup;
 use crate::platform::machines::Machines;
+use crate::shared::firewall::changes::{self, Change, Changes};
+use crate::shared::firewall::tasks;
 use crate::shared::prelude::*;
 use model::Host;
 

@@ -19,7 +19,6 @@ mod words;
 // What a playbook does to each host.
 mod deliveries;
 mod facts;
-mod firewall;
 mod flow;
 mod marks;
 mod modules;

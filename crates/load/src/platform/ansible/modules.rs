@@ -1,14 +1,14 @@
 //! What single tasks do: they write files and run commands.
 
 use super::config;
-use super::firewall::changes::{self, Change, Changes};
-use super::firewall::tasks as firewall;
 use super::repository::{CLIENT_SIGNS, TOOL_SIGNS, may_configure_server};
 use super::run::{Context, Hosts, Run, Step};
 use super::setup::{Setup, Shell, ToolTask, Written};
 use super::task::{Chance, Module, Task};
 use super::variables::{BYTES_OF_VARIABLE, Layer};
 use crate::platform::copies;
+use crate::shared::firewall::changes::{self, Change, Changes};
+use crate::shared::firewall::tasks as firewall;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::signs;

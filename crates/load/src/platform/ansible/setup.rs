@@ -1,8 +1,8 @@
 //! What the tasks of a playbook do to one host, as far as it concerns Kafka.
 
-use super::firewall::changes::Changes;
 use super::task::Chance;
 use crate::shared::delivery::Delivery;
+use crate::shared::firewall::changes::Changes;
 use crate::shared::prelude::*;
 use reading::jinja::{Filled, Missing, Traced, Value};
 

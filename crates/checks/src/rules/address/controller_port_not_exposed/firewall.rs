@@ -21,17 +21,18 @@ pub(crate) struct Barrier<'m> {
 
 impl<'m> Barrier<'m> {
     pub(crate) fn before(cx: &Context<'m>, cluster: &'m Cluster, node: &'m Node) -> Option<Self> {
-        let machine = &node.host.as_ref()?.machine;
-        let firewalls = cx.model.firewalls.get(machine)?;
+        let firewalls = match node.firewalls.as_slice() {
+            [] => cx.model.firewalls.get(&node.host.as_ref()?.machine)?,
+            of_scripts => of_scripts,
+        };
         // Docker's rules for a published port come before those of the firewall.
-        if !node.is_controller() || matches!(node.stack, Stack::Container | Stack::Unknown) {
+        if !is_controller(node) || matches!(node.stack, Stack::Container | Stack::Unknown) {
             return None;
         }
         let (port, place) = controller_port(node)?;
 
-        let is_remote = |peer: &&Node| peer.host.as_ref().is_some_and(|host| host.machine != *machine);
         let mut barriers = Vec::new();
-        for peer in cx.nodes(cluster).filter(is_remote).take(MAX_CALLERS) {
+        for peer in cx.nodes(cluster).filter(|peer| is_remote(node, peer)).take(MAX_CALLERS) {
             let caller = address_as_voter(peer);
             for firewall in firewalls {
                 let rule = firewall.rule(port, caller).filter(|rule| rule.passage != Passage::Open);
@@ -52,8 +53,16 @@ impl<'m> Barrier<'m> {
             caller.zip(for_others).map_or_else(|| "its peers".to_owned(), |(one, _)| one.to_string());
         let message =
             format!("the firewall of {node} does not let {callers} reach the controller port {port}");
-        let label =
-            if rule.passage == Passage::Denied { "blocks it" } else { "blocks all that no rule allows" };
+        let label = match rule.passage {
+            Passage::Denied => "blocks it",
+            Passage::Inactive => "needs --permanent, and a reload after it",
+            _ => "blocks all that no rule allows",
+        };
+        let advice = if node.firewalls.is_empty() {
+            format!("Add this task: {}", self.task())
+        } else {
+            format!("If this script sets up its host, add this command: {}", self.command())
+        };
 
         Finding::new(Code::KL240, rule.place, message)
             .severity(Severity::Warning)
@@ -61,11 +70,24 @@ impl<'m> Barrier<'m> {
             .related_value(place, "the controller listener")
             .help(format!(
                 "Nodes on other hosts cannot connect to this controller, and without a majority of \
-                 controllers the cluster does not form. Add this task: {}",
-                self.task()
+                 controllers the cluster does not form. {advice}"
             ))
             .node(node)
             .key("firewall")
+    }
+
+    fn command(&self) -> String {
+        let port = self.port;
+        match self.firewall.manager {
+            Manager::Ufw => {
+                let position = if self.rule.passage == Passage::Denied { "prepend " } else { "" };
+                format!("ufw {position}allow from <network of the nodes> to any port {port} proto tcp")
+            }
+            Manager::Firewalld => format!(
+                "firewall-cmd --permanent --add-rich-rule='rule family=ipv4 source address=<network of the nodes> \
+                 port port={port} protocol=tcp accept' && firewall-cmd --reload"
+            ),
+        }
     }
 
     fn task(&self) -> String {
@@ -84,6 +106,24 @@ impl<'m> Barrier<'m> {
                  state: enabled, permanent: true, immediate: true}}"
             ),
         }
+    }
+}
+
+/// Without known roles, it must be among its own voters.
+fn is_controller(node: &Node) -> bool {
+    match node.roles() {
+        Some(roles) => roles.controller,
+        None => {
+            node.is_kraft() && node.voter_ids().zip(node.id()).is_some_and(|(all, own)| all.contains(&own))
+        }
+    }
+}
+
+fn is_remote(node: &Node, peer: &Node) -> bool {
+    match (&node.host, &peer.host) {
+        (Some(own), Some(other)) => own.machine != other.machine,
+        (None, None) => node.is_apart_from(peer) || node.is_for_each_voter(),
+        _ => false,
     }
 }
 

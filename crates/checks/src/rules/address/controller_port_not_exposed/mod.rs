@@ -8,6 +8,7 @@ mod remote_peers;
 
 use super::publish_fix::publish;
 use crate::finding::advice::PortToOpen;
+use crate::rules::engine::alike;
 use crate::rules::lookups::voter_lists::is_on_loopback;
 use crate::rules::prelude::*;
 use firewall::Barrier;
@@ -17,12 +18,12 @@ use remote_peers::RemotePeers;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let remote_peers = RemotePeers::of(cx);
 
+    let mut in_scripts = Vec::new();
     for node in cx.members() {
-        out.extend(
-            Barrier::before(cx, cx.cluster, node)
-                .filter(Barrier::is_certain)
-                .map(|barrier| barrier.finding()),
-        );
+        if let Some(barrier) = Barrier::before(cx, cx.cluster, node).filter(Barrier::is_certain) {
+            let found = if node.host.is_some() { &mut *out } else { &mut in_scripts };
+            found.push(barrier.finding());
+        }
 
         let Some(controller) = Controller::behind_published_ports(cx, node) else { continue };
 
@@ -30,6 +31,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             out.push(finding(cx, &controller));
         }
     }
+    out.extend(alike::once_per_place(in_scripts));
 }
 
 struct Controller<'m> {

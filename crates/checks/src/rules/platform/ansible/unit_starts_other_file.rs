@@ -4,7 +4,7 @@ use crate::rules::prelude::*;
 
 pub(super) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let Some(paths) = &node.other_file else { return };
+    let Some(paths) = node.other_file.as_ref().filter(|_| node.host.is_some()) else { return };
 
     let message =
         format!("{node} starts with {}, but its settings are written to {}", paths.started, paths.written);

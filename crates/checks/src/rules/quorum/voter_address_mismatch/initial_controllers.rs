@@ -2,6 +2,7 @@
 //!
 //! Source: booted clusters of 3.9.2 and 4.3.1.
 
+use crate::rules::lookups::formats;
 use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool::{self, InitialController};
@@ -14,16 +15,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         cx.members().filter(|n| n.is_controller()).filter_map(|node| finding(cx, node)).collect();
     // Only several controllers whose entries are all wrong failed on each release.
     let wrong = found.len();
+    let mut rated = Vec::new();
     for (finding, entries) in found {
         let is_certain = entries > 1 && wrong >= entries;
-        out.push(finding.severity(if is_certain { Severity::Error } else { Severity::Warning }));
+        rated.push(finding.severity(if is_certain { Severity::Error } else { Severity::Warning }));
     }
+    out.extend(formats::name_assumption(cx.model, rated));
 }
 
 /// What is wrong with the entry for this node, and how many entries the list has.
 fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<(Finding, usize)> {
     // With several lists, the files do not say which one formats this node.
-    let mut lists = node.formats.iter().filter_map(|f| f.initial_controllers.as_ref());
+    let mut lists = formats::likely(node).iter().filter_map(|f| f.initial_controllers.as_ref());
     let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
     if list.known().is_none() || has_static_voters(node) != Some(false) {
         return None;

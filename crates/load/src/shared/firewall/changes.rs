@@ -21,6 +21,8 @@ pub(crate) enum Change {
     /// Whether it lets through what no rule is for.
     AllowsRest(bool),
     Add(Rule),
+    /// A rule that goes before all others.
+    Prepend(Rule),
 }
 
 /// In the order of their tasks.
@@ -56,6 +58,7 @@ fn firewall(manager: Manager, changes: &Changes) -> Option<Firewall> {
             Change::Stop => is_stopped = true,
             Change::AllowsRest(allows) => allows_rest = *allows,
             Change::Add(rule) => rules.push(rule.clone()),
+            Change::Prepend(rule) => rules.insert(0, rule.clone()),
         }
     }
 
@@ -65,6 +68,14 @@ fn firewall(manager: Manager, changes: &Changes) -> Option<Firewall> {
 
 /// The rules for `9092,9093`, `9092:9094/tcp`, `9092-9094/tcp` or `ssh`. An empty text means all ports.
 pub(super) fn for_ports(written: &str, rule: &Rule) -> Vec<Change> {
+    // The shell makes several words of `{9092,9093}/tcp`.
+    if let Some((list, end)) = written.strip_prefix('{').and_then(|rest| rest.split_once('}'))
+        && !list.contains('{')
+        && !end.contains('{')
+    {
+        return list.split(',').flat_map(|item| for_ports(&(item.replace("..", "-") + end), rule)).collect();
+    }
+
     let (ports, protocol) = written.split_once('/').unwrap_or((written, ""));
     if !may_be_tcp(protocol) || OTHER_SERVICES.iter().any(|name| ports.to_lowercase().starts_with(name)) {
         return Vec::new();

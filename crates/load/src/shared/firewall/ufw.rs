@@ -54,8 +54,13 @@ pub(super) fn of_command(arguments: &[&str], place: Span) -> Vec<Change> {
         ["enable"] => vec![Change::Start(place)],
         ["disable" | "reset"] => vec![Change::Stop],
         ["default", policy, ..] => vec![Change::AllowsRest(!forbids(policy))],
+        ["delete", "deny" | "reject", ..] => vec![Change::Prepend(Rule::for_all(Passage::Unknown, place))],
         [] | ["app" | "delete" | "logging" | "reload" | "route" | "show" | "status" | "version", ..] => {
             Vec::new()
+        }
+        ["prepend", rule @ ..] | ["insert", "1", rule @ ..] if rule.first() == Some(&"allow") => {
+            let first = |change| if let Change::Add(rule) = change { Change::Prepend(rule) } else { change };
+            of_command(rule, place).into_iter().map(first).collect()
         }
         [verb @ ("allow" | "deny" | "limit" | "reject"), rest @ ..] => {
             let ports = match rest {

@@ -33,20 +33,30 @@ pub(crate) fn of_task(name: &Value, options: &Value) -> Changes {
 
 /// Those of all commands in a script. They count as written at `place`.
 pub(crate) fn of_script(script: &Script, place: Span) -> Changes {
-    let mut found = Vec::new();
-    for command in &script.commands {
-        let arguments = Vec::from_iter(command.texts().skip(1));
-        found.extend(match (command.program(), arguments.as_slice()) {
-            ("ufw", _) => of(Manager::Ufw, ufw::of_command(&arguments, place)),
-            ("firewall-cmd" | "firewall-offline-cmd", _) => {
-                of(Manager::Firewalld, firewalld::of_command(&arguments, place))
-            }
-            ("iptables" | "iptables-restore", _) => changes::unknown(place),
-            ("systemctl", [verb, .., name]) => of_service(name, verb, place),
-            _ => Vec::new(),
-        });
+    script.commands.iter().flat_map(|command| of_command(command, place)).collect()
+}
+
+pub(crate) fn of_command(command: &Command, place: Span) -> Changes {
+    let arguments = Vec::from_iter(command.texts().skip(1));
+    match (command.program(), arguments.as_slice()) {
+        ("ufw", _) => of(Manager::Ufw, ufw::of_command(&arguments, place)),
+        ("firewall-cmd" | "firewall-offline-cmd", _) => {
+            of(Manager::Firewalld, firewalld::of_command(&arguments, place))
+        }
+        ("iptables" | "iptables-restore", _) => changes::unknown(place),
+        ("systemctl", _) => of_systemctl(&arguments, place),
+        ("service", [name, verb]) => of_service(name, verb, place),
+        _ => Vec::new(),
     }
-    found
+}
+
+fn of_systemctl(arguments: &[&str], place: Span) -> Changes {
+    let mut words = arguments.iter().copied().filter(|word| !word.starts_with('-'));
+    let verb = match words.next().unwrap_or_default() {
+        "enable" if arguments.contains(&"--now") => "start",
+        verb => verb,
+    };
+    words.flat_map(|name| of_service(name, verb, place)).collect()
 }
 
 fn of_service(name: &str, state: &str, place: Span) -> Changes {

@@ -1,0 +1,26 @@
+//! The format commands of a node, including one that is only assumed to be for it.
+
+use crate::rules::engine::alike;
+use crate::rules::prelude::*;
+use knowledge::script::Format;
+
+const ASSUMPTION: &str =
+    "This assumes that the command is run for each node that has no other format command.";
+
+/// Findings about these must pass through [`name_assumption`].
+pub(crate) fn likely(node: &Node) -> &[Format] {
+    node.likely_format.as_deref().map_or(&node.formats, std::slice::from_ref)
+}
+
+/// Makes one warning of the findings that rest on the same assumed command.
+pub(crate) fn name_assumption(model: &Model, found: Sink) -> Sink {
+    let is_assumed = |at: &NodeRef| model.node(*at).is_some_and(|node| node.likely_format.is_some());
+    let (assumed, mut all): (Sink, Sink) =
+        found.into_iter().partition(|finding| finding.nodes.iter().any(is_assumed));
+
+    for finding in alike::once_per_place(assumed) {
+        let severity = finding.severity.min(Severity::Warning);
+        all.push(finding.severity(severity).advise(ASSUMPTION));
+    }
+    all
+}
