@@ -38,7 +38,8 @@ pub(crate) fn scripts(
             || !script.starts.is_empty()
             || !script.docker_runs.is_empty()
             || !script.requests.is_empty()
-            || !script.edits.is_empty();
+            || !script.edits.is_empty()
+            || has_cut_command(&parsed);
         let possible = match script::is_shell_script(&candidate.path) {
             _ if script.edits.is_empty() && !parsed.mentions(".properties") => Vec::new(),
             true => {
@@ -94,6 +95,12 @@ pub(crate) fn scripts(
         );
     }
     out
+}
+
+/// A `docker run` for Kafka that ends before its image leaves lines that start with an option.
+fn has_cut_command(script: &Script) -> bool {
+    let is_cut = |pair: &[Command]| matches!(pair, [run, rest] if run.docker_verb() == Some("run") && rest.texts().take(1).any(|word| word.starts_with('-')));
+    script.commands.windows(2).any(is_cut) && script.mentions_any(&["kafka", "KAFKA"])
 }
 
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.

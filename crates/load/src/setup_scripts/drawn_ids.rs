@@ -26,8 +26,9 @@ pub(super) fn for_each_node(script: &Script, run: &Run<'_>, all: &[Run<'_>]) -> 
     if nodes.len() < 2 {
         return None;
     }
-    if draws.len() > 1 || draw.is_repeated || run.command.span.contains(draw.span) && runs.len() == 1 {
-        return Some(place);
+    if draws.len() > 1 || draw.is_repeated {
+        // One round may draw an id for several commands.
+        return (draws.len() >= runs.len()).then_some(place);
     }
 
     let has_unfollowed_call =

@@ -77,6 +77,7 @@ fn commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Option<
 /// The commands that change a firewall, each with its changes.
 fn steps(script: &Script) -> Vec<(&Command, Changes)> {
     let last_reload = script.commands.iter().rposition(reloads_firewalld);
+    let last_start = script.commands.iter().rposition(starts_kafka);
     let mut steps = Vec::new();
     for (at, command) in script.commands.iter().enumerate().filter(|(_, command)| !command.delegates) {
         let mut found = tasks::of_command(command, command.span);
@@ -86,9 +87,12 @@ fn steps(script: &Script) -> Vec<(&Command, Changes)> {
         found.retain(|(_, change)| !(command.is_conditional && change.denies()));
 
         // A reload activates the permanent rules before it, and drops the others.
-        let is_inactive = command.program() == "firewall-cmd"
-            && last_reload.is_some_and(|reload| command.has_word_with("--perm") == (at > reload));
-        if is_inactive {
+        let is_permanent = command.has_word_with("--perm");
+        let is_inactive = match last_reload {
+            Some(reload) => is_permanent == (at > reload),
+            None => is_permanent && last_start.is_some_and(|start| start > at),
+        };
+        if is_inactive && command.program() == "firewall-cmd" {
             found.iter_mut().for_each(|(_, change)| deactivate(change));
         }
         if !found.is_empty() {
@@ -130,7 +134,9 @@ fn may_open_ports(command: &Command) -> bool {
 
 fn starts_kafka(command: &Command) -> bool {
     let is_unit = |word: &str| matches!(word.trim_end_matches(".service"), "kafka" | "confluent-kafka");
-    script::starts_server(command) || command.program() == "systemctl" && command.texts().any(is_unit)
+    let starts = command.texts().any(|word| matches!(word, "start" | "restart" | "--now"));
+    script::starts_server(command)
+        || command.program() == "systemctl" && starts && command.texts().any(is_unit)
 }
 
 fn on_machine_of(node: &Node, steps: &[(&Command, Changes)]) -> Changes {

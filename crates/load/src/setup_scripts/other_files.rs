@@ -112,7 +112,9 @@ fn other_file(sources: &Sources, node: &Node, paths: &Paths) -> Option<OtherFile
     let written = match paths.own.first() {
         // KL129 compares the commands of one script.
         Some(own) if node.starts.iter().any(|start| start.span.file == own.place().file) => return None,
-        Some(own) if reach::is_installed(own.as_str()) || own.as_str().ends_with(KRAFT_SAMPLE) => own.clone(),
+        Some(own) if reach::is_installed(own.as_str()) || own.as_str().contains("config/kraft/") => {
+            own.clone()
+        }
         _ if paths.starts_zookeeper_sample => beside_sample(sources, node, started)?,
         _ => return None,
     };

@@ -19,7 +19,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         // `sudo` and the command behind it have the same words.
         let mut seen = HashSet::default();
         for (at, command) in commands.iter().enumerate() {
-            let Some(cut) = Cut::of(command, text) else { continue };
+            let Some(cut) = Cut::in_word(command, text).or_else(|| Cut::after_words(command, text)) else {
+                continue;
+            };
             if is_about_kafka(commands.get(at..).unwrap_or_default()) && seen.insert(cut.place) {
                 out.push(cx.about(cx.started_by(script.file), cut.finding()));
             }
@@ -31,59 +33,71 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 struct Cut {
     /// The backslash.
     place: Span,
-    after: After,
+    cause: Cause,
 }
 
-/// What follows the backslash.
-enum After {
+enum Cause {
     Space,
     Text,
-    /// An empty line or a comment, and then more options.
+    /// An empty line or a comment comes next, and then more options.
     Gap,
+    InComment,
 }
 
 impl Cut {
-    fn of(command: &Command, text: &str) -> Option<Cut> {
-        let end = command.words.last()?.span.end as usize;
-        let (rest_of_line, below) = text.get(end..)?.split_once('\n')?;
-        let at = |start: usize, after| Cut { place: Span::new(command.span.file, start..start + 1), after };
+    fn new(command: &Command, offset: usize, cause: Cause) -> Cut {
+        Cut { place: Span::new(command.span.file, offset..offset + 1), cause }
+    }
 
-        let mut lines = below.lines().map(str::trim).take(MOST_LINES);
-        let next = lines.find(|line| !line.is_empty() && !line.starts_with('#'))?;
-        if rest_of_line.trim_start().trim_end_matches('\r') == "\\" {
-            return next.starts_with('-').then_some(at(end + rest_of_line.find('\\')?, After::Gap));
+    /// The backslash has become a part of a word.
+    fn in_word(command: &Command, text: &str) -> Option<Cut> {
+        let offset = command.words.iter().find_map(|word| stray_backslash(text, word.span))?;
+        let (behind, below) = text.get(offset + 1..)?.split_once('\n')?;
+        if behind.ends_with('\\') || below.lines().next()?.trim().is_empty() {
+            return None;
         }
 
         // Other programs may want a space as an argument: `cut -d \ `.
-        let program = command.program();
-        if !next.starts_with('-')
-            && !["docker", "podman", "kafka-", "-"].iter().any(|start| program.starts_with(start))
-        {
-            return None;
-        }
-        let start = command.words.iter().rev().find_map(|word| stray_backslash(text, word.span))?;
-        let behind = text.get(start + 1..end + rest_of_line.len())?;
-        if behind.contains('\n') || below.lines().next()?.trim().is_empty() {
-            return None;
-        }
-        Some(at(start, if behind.trim().is_empty() { After::Space } else { After::Text }))
+        let is_known =
+            ["docker", "podman", "kafka-", "-"].iter().any(|start| command.program().starts_with(start));
+        let cause = if behind.trim().is_empty() { Cause::Space } else { Cause::Text };
+        (is_known || starts_with_option(below)).then(|| Cut::new(command, offset, cause))
+    }
+
+    /// The backslash ends its line, but the options below it are not among the words.
+    fn after_words(command: &Command, text: &str) -> Option<Cut> {
+        let end = command.words.last()?.span.end as usize;
+        let rest = text.get(end..).filter(|rest| rest.trim_start_matches(BLANKS).starts_with(['\\', '#']))?;
+        let (rest_of_line, below) = rest.split_once('\n')?;
+        let before = rest_of_line.trim_end().strip_suffix('\\')?;
+
+        let cause = if before.contains('#') { Cause::InComment } else { Cause::Gap };
+        starts_with_option(below).then(|| Cut::new(command, end + before.len(), cause))
     }
 
     fn finding(&self) -> Finding {
-        let (what, advice) = match self.after {
-            After::Space => ("a space", "Remove the spaces after the backslash."),
-            After::Text => ("text", "End the line with the backslash, and put comments above the command."),
-            After::Gap => ("a comment or an empty line", "Remove that line, or move it above the command."),
+        let (why, advice) = match self.cause {
+            Cause::Space => ("a space follows this backslash", "Remove the spaces after the backslash."),
+            Cause::Text => (
+                "text follows this backslash",
+                "End the line with the backslash, and put comments above the command.",
+            ),
+            Cause::Gap => (
+                "a comment or an empty line follows this backslash",
+                "Remove that line, or move it above the command.",
+            ),
+            Cause::InComment => ("this backslash is in a comment", "Move the comment above the command."),
         };
-        Finding::new(
-            Code::KL017,
-            self.place,
-            format!("the command ends too early, because {what} follows this backslash"),
-        )
-        .label("does not continue the command")
-        .help(format!("The command runs without the lines below. {advice}"))
-        .effect(Effect::RefusesStart, None)
+        Finding::new(Code::KL017, self.place, format!("the command ends too early, because {why}"))
+            .label("does not continue the command")
+            .help(format!("The command runs without the lines below. {advice}"))
+            .effect(Effect::RefusesStart, None)
     }
+}
+
+fn starts_with_option(text: &str) -> bool {
+    let mut lines = text.lines().map(str::trim).take(MOST_LINES);
+    lines.find(|line| !line.is_empty() && !line.starts_with('#')).is_some_and(|line| line.starts_with('-'))
 }
 
 /// The offset of a backslash that escapes a blank at either end of a word, or the start of a comment.
