@@ -99,8 +99,10 @@ pub(crate) fn scripts(
 
 /// A `docker run` for Kafka that ends before its image leaves lines that start with an option.
 fn has_cut_command(script: &Script) -> bool {
-    let is_cut = |pair: &[Command]| matches!(pair, [run, rest] if run.docker_verb() == Some("run") && rest.texts().take(1).any(|word| word.starts_with('-')));
-    script.commands.windows(2).any(is_cut) && script.mentions_any(&["kafka", "KAFKA"])
+    let is_option = |command: &Command| command.texts().next().is_some_and(|word| word.starts_with('-'));
+    let mut pairs = script.commands.iter().zip(script.commands.iter().skip(1));
+    pairs.any(|(first, next)| first.has_word("run") && is_option(next))
+        && script.mentions_any(&["kafka", "KAFKA"])
 }
 
 /// If the script in `text` sets up nodes of its own, its commands are not meant for any others.

@@ -18,7 +18,7 @@ fn finding(node: &Node) -> Option<Finding> {
         .related(written.place(), "the file of the node")
         .help(format!(
             "Unless one file is a copy of the other, Kafka runs without the node's settings and does not join the \
-             cluster. Start it with {written}. If it has already stored data, compare log.dirs in both files first."
+             cluster. Start it with {written}."
         ));
     Some(finding.node(node).key("ExecStart"))
 }

@@ -5,7 +5,7 @@ use crate::rules::prelude::*;
 use knowledge::script::Format;
 
 const ASSUMPTION: &str =
-    "This assumes that the command is run for each node that has no other format command.";
+    "This finding assumes that the script formats each node that has no other format command.";
 
 /// Findings about these must pass through [`name_assumption`].
 pub(crate) fn likely(node: &Node) -> &[Format] {

@@ -22,6 +22,7 @@ pub(super) fn word(cx: &Context<'_>, new: &NewValues) -> Vec<HelpPart> {
     match Form::of(cx, node) {
         Form::BitnamiValues if !is_written_out => bitnami::word(cx, node, new),
         Form::CpAnsible => in_custom_properties(node, new),
+        _ if new.values.iter().all(|(key, _)| is_written_by_sed(cx, node, key)) => in_sed(new),
         _ => in_own_file(cx, node, new),
     }
 }
@@ -90,6 +91,20 @@ fn in_own_file(cx: &Context<'_>, node: &Node, new: &NewValues) -> Vec<HelpPart> 
         }
     }
     vec![HelpPart::Text(sentence(&new.lead, &format!("{what}:"))), HelpPart::Lines(lines)]
+}
+
+fn is_written_by_sed(cx: &Context<'_>, node: &Node, key: &str) -> bool {
+    let Some(setting) = written(node, key).filter(|_| node.is_written_by_script) else { return false };
+    let place = setting.name.span();
+    let mut commands =
+        cx.model.scripts.get(place.file).into_iter().flat_map(|script| &script.actions.commands);
+    commands.any(|command| command.program() == "sed" && command.span.contains(place))
+}
+
+/// A pasted line would replace the command.
+fn in_sed(new: &NewValues) -> Vec<HelpPart> {
+    let settings = Vec::from_iter(new.values.iter().map(|(key, value)| format!("{key}={value}")));
+    vec![HelpPart::Text(sentence(&new.lead, &format!("make sed write {}.", settings.join(" and "))))]
 }
 
 /// cp-ansible writes these after its own settings.

@@ -1,0 +1,2 @@
+#!/bin/bash
+kafka-storage.sh format -t Jw1VvHcIRz-lwnPSJmuXaQ -c "$(hostname)/server.properties" --no-initial-controllers

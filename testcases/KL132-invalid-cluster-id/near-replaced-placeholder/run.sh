@@ -1,0 +1,2 @@
+#!/bin/bash
+sed "s/<cluster id>/$1/" setup.sh | bash

@@ -1,0 +1,3 @@
+#!/bin/bash
+ufw allow 9092
+ufw enable

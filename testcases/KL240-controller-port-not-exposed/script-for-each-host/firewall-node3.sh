@@ -1,0 +1,3 @@
+#!/bin/bash
+firewall-cmd --permanent --add-port=9092-9093/tcp
+firewall-cmd --reload
