@@ -20,6 +20,7 @@ mod harmless;
 mod hostile;
 mod images;
 mod invariants;
+mod layouts;
 mod library;
 mod limits;
 mod logs;
@@ -95,6 +96,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(order::trials(&subjects));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));
+    trials.extend(layouts::trials(&subjects));
     trials.extend(noise::trials(&subjects));
     trials.extend(advice::trials(&subjects));
     trials.extend(schemas::trials(&subjects));

@@ -6,6 +6,8 @@ mod shared;
 
 mod discover;
 
+mod select;
+
 mod platform;
 
 mod container;

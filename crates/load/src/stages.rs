@@ -4,7 +4,10 @@ use crate::options::Options;
 use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
-use crate::{application, container, discover, doubts, group, host, inputs, paths, release, state, unread};
+use crate::{
+    application, container, discover, doubts, group, host, inputs, paths, release, select, state, unread,
+};
+use model::selection::Selection;
 use model::{Loaded, Places};
 use reading::source::Files;
 
@@ -13,6 +16,8 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let normalised: Vec<String> = roots.iter().map(|root| path::normalise(root)).collect();
     let mut reader = Reader::new(files, *options, Names::new(&normalised));
     let mut found = discover::files(&mut reader, roots);
+    // Samples and backups go first, so that no stage takes them for evidence.
+    let mut selected = select::files(&mut reader, &mut found);
     let Platforms { mut model, manifests, mut other_files, templates, unused_inventories } =
         platform::read(&mut reader, &found.files);
     // A property file or a script that was rendered is not also run as it is.
@@ -53,7 +58,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.slips.push(kubernetes::kustomization_slips::find(&reader, &model, &manifests.objects));
 
     // A node that names no release runs that of its cluster.
-    let clusters = group::clusters(&reader, &mut model, &scripts);
+    let clusters = group::clusters(&reader, &mut model, &scripts, &selected);
     release::share(&mut model.nodes, &clusters);
 
     // Doubts come last, so that they decide nothing else.
@@ -65,7 +70,12 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
         inputs::collect(&reader, &mut model, &manifests.objects, &found.files);
     }
 
-    reader.log.comments.retain(|comment| reader.sources.file(comment.file).rendering().is_none());
+    let set_aside = selected.take_unused(&reader.sources, &notes);
+    let unused: HashSet<FileId> = set_aside.iter().map(|file| file.place.file).collect();
+    let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
+    reader.log.comments.retain(|comment| is_checked(comment.file));
+    Selection::of_mut(&mut model).set_aside = set_aside;
+
     model.deletions = discover::deletions::read(files, &normalised);
     model.problems = reader.log.problems;
     let mut places = HashSet::default();

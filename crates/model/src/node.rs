@@ -409,12 +409,19 @@ impl Node {
         })
     }
 
-    /// True if the node may run in KRaft mode: `process.roles` is set and not empty, or may be and nothing names ZooKeeper.
+    /// True if the node may be meant for KRaft mode: it has roles, or nothing names ZooKeeper and it has, or may have, a key of KRaft.
     pub fn is_kraft(&self) -> bool {
+        const OF_KRAFT: [&str; 4] = [
+            "node.id",
+            "controller.quorum.voters",
+            "controller.quorum.bootstrap.servers",
+            "controller.listener.names",
+        ];
         match self.lookup("process.roles") {
             Lookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
-            Lookup::Unknown(gap) => gap.is_some() && self.settings.get("zookeeper.connect").is_none(),
-            _ => false,
+            _ if self.settings.get("zookeeper.connect").is_some() => false,
+            Lookup::Unknown(Some(_)) => true,
+            _ => OF_KRAFT.iter().any(|key| self.settings.get(key).is_some()),
         }
     }
 

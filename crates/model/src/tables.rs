@@ -58,6 +58,8 @@ pub struct Model {
     pub documents: Vec<Document>,
     /// Every node.
     pub nodes: Table<NodeRef, Node>,
+    /// Which files were set aside, and what is only assumed about the others.
+    pub(crate) selection: crate::selection::Selection,
     /// The resources of Kubernetes by their names. Empty until someone asks.
     pub(crate) kubernetes: OnceLock<Index>,
     /// Everything that reaches the nodes. Empty unless it was loaded for a plan.

@@ -17,6 +17,7 @@ mod file_only;
 pub mod former;
 mod recognise;
 pub mod reference;
+pub mod samples;
 pub mod scripts;
 mod start;
 mod ubuntu;

@@ -1,7 +1,8 @@
 //! Finds and opens the files below the roots that may define something.
 
 pub(crate) mod deletions;
-mod leftovers;
+mod foreign;
+mod unusual_names;
 
 use crate::shared::dockerfiles::is_dockerfile;
 use crate::shared::prelude::*;
@@ -15,6 +16,8 @@ pub(crate) struct Found {
     pub(crate) files: Vec<(Candidate, FileId)>,
     /// The Dockerfiles that the user has named.
     pub(crate) dockerfiles: Vec<String>,
+    /// The files that the user has named, even if they are also below another root.
+    pub(crate) named: HashSet<FileId>,
 }
 
 /// Opens the files below `roots`, and those that the options name.
@@ -55,31 +58,63 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
             candidates.push((Candidate { path: name, role: Role::Yaml, named: true }, file));
         }
     }
-    candidates.extend(json_manifests(reader, roots).into_iter().filter(|(_, file)| seen.insert(*file)));
+    candidates.extend(by_content(reader, roots).into_iter().filter(|(_, file)| seen.insert(*file)));
     candidates.sort_by(|a, b| a.0.path.cmp(&b.0.path));
     let is_for_image =
         |(candidate, _): &mut (Candidate, FileId)| is_dockerfile(path::file_name(&candidate.path));
     let dockerfiles: Vec<String> =
         candidates.extract_if(.., is_for_image).map(|(candidate, _)| candidate.path).collect();
-    leftovers::set_aside(reader, &mut candidates, &named);
-    Found { files: candidates, dockerfiles }
+    named.extend(candidates.iter().filter(|(candidate, _)| candidate.named).map(|(_, file)| *file));
+    foreign::remove(reader, &mut candidates, &named);
+    unusual_names::give_roles(reader, &mut candidates);
+    open_drop_ins(reader, &candidates);
+    Found { files: candidates, dockerfiles, named }
 }
 
-/// The manifests of Kubernetes that are written in JSON, which is YAML, too. Most JSON is data, and is neither parsed nor kept.
-fn json_manifests(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
-    let (files, roots) =
-        (reader.files, roots.iter().map(|root| path::normalise(root)).collect::<HashSet<_>>());
-    let is_manifest = |content: Content| has_any(content.bytes(), &["\"apiVersion\""]);
-    let mut names = files.listed(&|name| name.ends_with(".json"));
-    names.retain(|name| {
-        path::upwards(name).any(|folder| roots.contains(folder))
-            && files.read(name).is_ok_and(|bytes| is_manifest(bytes.into()))
-            && !files.is_ignored(name)
-    });
-    let open = |path: String| {
-        reader.open(&path).ok().map(|file| (Candidate { path, role: Role::Yaml, named: false }, file))
-    };
-    names.into_iter().filter_map(open).collect()
+/// The files whose names do not show that they matter. Most of them do not, and are neither parsed nor kept.
+fn by_content(reader: &mut Reader<'_>, roots: &[String]) -> Vec<(Candidate, FileId)> {
+    let roots: HashSet<String> = roots.iter().map(|root| path::normalise(root)).collect();
+    let files = reader.files;
+
+    let mut found = Vec::new();
+    for path in files.listed(&|name| name.ends_with(".json") || unusual_names::may_be_of_server(name)) {
+        if !path::upwards(&path).any(|folder| roots.contains(folder)) {
+            continue;
+        }
+        let Some(role) = files.read(&path).ok().and_then(|bytes| role_by_content(&path, &bytes.into()))
+        else {
+            continue;
+        };
+        if !files.is_ignored(&path)
+            && let Ok(file) = reader.open(&path)
+        {
+            found.push((Candidate { path, role, named: false }, file));
+        }
+    }
+    found
+}
+
+fn role_by_content(path: &str, content: &Content) -> Option<Role> {
+    // A manifest of Kubernetes may be written in JSON, which is YAML, too.
+    if path.ends_with(".json") {
+        return has_any(content.bytes(), &["\"apiVersion\""]).then_some(Role::Yaml);
+    }
+    unusual_names::role(path, content)
+}
+
+/// Opens the files in `NAME.service.d` beside each unit.
+fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) {
+    if !candidates.iter().any(|(candidate, _)| candidate.path.ends_with(".service")) {
+        return;
+    }
+    for name in reader.files.listed(&|name| name.ends_with(".conf")) {
+        if let Some(unit) = script::unit_of_drop_in(&name).and_then(|unit| reader.sources.find(unit))
+            && let Ok(file) = reader.open(&name)
+        {
+            reader.drop_ins.entry(unit).or_default().push(file);
+            reader.log.note(&name, true, "a part of a systemd unit");
+        }
+    }
 }
 
 fn unreadable(reader: &mut Reader<'_>, name: String, reason: ReadError) {

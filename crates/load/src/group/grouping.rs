@@ -2,7 +2,7 @@
 //!
 //! A cluster is complete at the smallest scope (project or file, folder, parent folder …) in which each voter
 //! or bootstrap server has a node. Nodes that do not form a complete cluster anywhere join those with which
-//! they share an entry, or else those beside them (`strays`).
+//! they share an entry, or else those beside them (`strays`). Nodes that name no quorum go by their place (`side_by_side`).
 //! Complete clusters are never merged: ten examples in one folder are ten clusters.
 
 use std::borrow::Cow;
@@ -10,16 +10,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
 use super::scopes::{Scope, Scopes};
-use super::strays;
 use super::view::{self, Entry, QuorumView, Token};
+use super::{side_by_side, strays};
 use crate::options::Options;
+use crate::select::Selected;
 use crate::shared::prelude::*;
 use knowledge::kafka::list;
-use model::copies::names_host;
-use model::{Cluster, Clusters, Table};
+use model::selection::Assumption;
+use model::{Cluster, Clusters, Table, quorum};
 
-/// Groups the nodes of `model` into clusters.
-pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, root_name: &str) -> Clusters {
+/// Groups the nodes of `model` into clusters, and says which of them are only assumed to be in theirs.
+pub(crate) fn group(
+    model: &Model,
+    sources: &Sources,
+    options: &Options<'_>,
+    selected: &Selected,
+    root_name: &str,
+) -> (Clusters, HashMap<NodeRef, Assumption>) {
     let mut clusters = Vec::new();
     let mut free: Vec<NodeRef> = model.nodes.refs().collect();
     if options.one_cluster && !free.is_empty() {
@@ -45,16 +52,18 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
     let member = |n: &NodeRef| model.nodes.get(*n)?.member.as_deref();
     let (operated, free): (Vec<NodeRef>, Vec<NodeRef>) = free.into_iter().partition(|n| member(n).is_some());
     let views = view::views(model);
-    let mut grouper = Grouper::new(&model.nodes, &views);
-    let samples = samples(&model.nodes, &free);
-    let (apart, own): (Vec<NodeRef>, Vec<NodeRef>) = free.iter().copied().partition(|n| samples.contains(n));
-    for stage in stages(model, own).chain([apart]) {
+    let mut grouper = Grouper::new(&model.nodes, &views, sources);
+    let mut assumptions = HashMap::default();
+    for stage in stages(model, free, selected) {
         grouper.run(&stage);
         let mut found = grouper.finish(&stage);
         strays::bring_home(&mut found, model, sources);
+        let joined = side_by_side::join(&mut found, model, sources);
+        assumptions.extend(joined.into_iter().map(|node| (node, Assumption::SideBySide)));
         clusters.extend(found);
     }
     for cluster in &mut clusters {
+        add_reasons(cluster, model, selected, &mut assumptions);
         let mut members = BTreeSet::new();
         members.extend(&cluster.nodes);
         cluster.complete = grouper.closes(&members);
@@ -78,32 +87,30 @@ pub(crate) fn group(model: &Model, sources: &Sources, options: &Options<'_>, roo
             cluster.name = format!("{}#{count}", cluster.name);
         }
     }
-    clusters.into()
+    (clusters.into(), assumptions)
 }
 
-/// Kafka's own sample files next to edited copies, such as `server-1.properties` and `server-2.properties`: if
-/// one of the copies has the same id, the sample does not count as a node.
-fn samples(nodes: &Table<NodeRef, Node>, free: &[NodeRef]) -> HashSet<NodeRef> {
-    const STOCK: [&str; 4] = ["server", "broker", "controller", "reconfig-server"];
-    let files = || free.iter().filter_map(|n| nodes.get(*n).filter(|n| n.process.is_none()));
-    let mut made: HashMap<&str, Vec<Option<i32>>> = HashMap::default();
-    for node in files().filter(|n| names_host(path::file_name(&n.name))) {
-        made.entry(&node.folder).or_default().push(node.id());
+/// Records why those nodes are in the cluster whose files look as if they did not run.
+fn add_reasons(
+    cluster: &mut Cluster,
+    model: &Model,
+    selected: &Selected,
+    assumptions: &mut HashMap<NodeRef, Assumption>,
+) {
+    for node in cluster.nodes.iter().filter_map(|at| model.node(*at)) {
+        let file = node.anchor.file;
+        if selected.assumed.contains(&file) {
+            assumptions.insert(node.at, Assumption::CopyRuns);
+        }
+        if let Some(reason) = selected.reasons.get(&file).filter(|_| !cluster.declared) {
+            cluster.evidence.push(format!("{node} {reason}"));
+        }
     }
-    made.retain(|_, ids| ids.len() > 1);
-    let is_sample = |node: &&Node| {
-        let ids = made.get(node.folder.as_str());
-        STOCK.contains(&path::file_name(&node.name))
-            && (path::file_name(&node.name) != "controller" || node.is_controller())
-            && node.id().is_some()
-            && ids.is_some_and(|ids| ids.contains(&node.id()))
-    };
-    files().filter(is_sample).map(|node| node.at).collect()
 }
 
-/// The nodes of each release, overlay or inventory, and those of each step of a migration, if several hosts have a folder for it: `host1/step-2` and
+/// The nodes of each release, overlay, inventory or variant, and those of each step of a migration, if several hosts have a folder for it: `host1/step-2` and
 /// `host2/step-2`. All other nodes come first.
-fn stages(model: &Model, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef>> {
+fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterator<Item = Vec<NodeRef>> {
     let nodes = &model.nodes;
     let is_stage = |name: &str| {
         let mut rests = ["step", "phase", "stage"].into_iter().filter_map(|word| name.strip_prefix(word));
@@ -124,7 +131,8 @@ fn stages(model: &Model, free: Vec<NodeRef>) -> impl Iterator<Item = Vec<NodeRef
         let stage =
             folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
         let maker = nodes.get(n).and_then(|node| model.deployment_of(node.process)?.maker());
-        stages.entry((inventory, maker, stage)).or_default().push(n);
+        let variant = nodes.get(n).and_then(|node| selected.variants.get(&node.anchor.file));
+        stages.entry((inventory, maker, stage, variant)).or_default().push(n);
     }
     stages.into_values()
 }
@@ -143,7 +151,7 @@ fn divided_inventories(model: &Model) -> HashSet<&String> {
     for node in model.nodes.iter() {
         if let Some(host) = &node.host
             && node.is_controller()
-            && view::quorum(node).is_none_or(|list| list.known().is_none())
+            && quorum::list(node).is_none_or(|list| list.known().is_none())
         {
             controllers.entry(&host.inventory).or_default().push(node);
         }
@@ -160,7 +168,7 @@ fn repeat_id_across_groups(nodes: &[&Node]) -> bool {
 
 /// Each of them expects as many controllers as there are, so a repeated id is a fault.
 fn fill_one_quorum(controllers: &[&Node]) -> bool {
-    let entries = |node: &Node| Some(list::filled(view::quorum(node)?.slice()).count());
+    let entries = |node: &Node| Some(list::filled(quorum::list(node)?.slice()).count());
     controllers.iter().all(|node| entries(node) == Some(controllers.len()))
 }
 
@@ -195,10 +203,14 @@ struct Grouper<'m> {
 }
 
 impl<'m> Grouper<'m> {
-    fn new(nodes: &'m Table<NodeRef, Node>, views: &'m Table<NodeRef, QuorumView>) -> Grouper<'m> {
+    fn new(
+        nodes: &'m Table<NodeRef, Node>,
+        views: &'m Table<NodeRef, QuorumView>,
+        sources: &'m Sources,
+    ) -> Grouper<'m> {
         let serving = nodes.iter().filter(|n| n.is_broker()).map(|n| n.at);
         Grouper {
-            all: Nodes { nodes, views },
+            all: Nodes { nodes, views, sources },
             group: nodes.refs().collect(),
             members: HashMap::default(),
             closed: HashSet::default(),

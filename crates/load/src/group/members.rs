@@ -1,16 +1,20 @@
 //! Sets of nodes that are being joined: which entries they match, and which nodes are the same node twice.
 
+use std::cmp::Ordering;
 use std::collections::BTreeSet;
 
-use super::view::{Entry, Id, QuorumView, Token, Words, names_hosts};
+use super::side_by_side;
+use super::view::{Entry, Id, QuorumView, Token, Words};
+use crate::shared::likeness;
 use crate::shared::prelude::*;
-use model::{Table, copies};
+use model::{Table, copies, quorum};
 
 /// The nodes with their views of the quorum.
 #[derive(Clone, Copy)]
 pub(crate) struct Nodes<'m> {
     pub(crate) nodes: &'m Table<NodeRef, Node>,
     pub(crate) views: &'m Table<NodeRef, QuorumView>,
+    pub(crate) sources: &'m Sources,
 }
 
 impl<'m> Nodes<'m> {
@@ -151,29 +155,47 @@ fn person(all: Nodes<'_>, n: NodeRef) -> Option<(Person, &[u32])> {
     Some(((all.id(n)?, roles), &all.views.get(n)?.hosts))
 }
 
-/// Which of some nodes use copies of another node's files, adapted to a different host.
+/// Which of some nodes use copies of another node's files, made for a voter that has no other.
 pub(crate) struct Copies {
     /// The ids of neighbouring nodes: if they differ, each node has its own host.
     near: HashMap<String, HashSet<i32>>,
+    ids: HashSet<i32>,
+    controllers: usize,
 }
 
 impl Copies {
     pub(crate) fn among(all: Nodes<'_>, members: &BTreeSet<NodeRef>) -> Copies {
-        let mut near: HashMap<String, HashSet<i32>> = HashMap::default();
-        for n in members {
-            let node = all.nodes.get(*n).filter(|n| names_hosts(n));
-            let Some((node, id)) = node.zip(all.id(*n)) else { continue };
-            for pattern in copies::patterns(&node.name) {
-                near.entry(pattern).or_default().insert(id);
+        let mut found = Copies { near: HashMap::default(), ids: HashSet::default(), controllers: 0 };
+        for node in members.iter().filter_map(|n| all.nodes.get(*n)) {
+            let Some(id) = node.id() else { continue };
+            found.ids.insert(id);
+            found.controllers += usize::from(quorum::is_meant_as_controller(node));
+
+            if quorum::spans_hosts(node) {
+                for pattern in copies::patterns(&node.name) {
+                    found.near.entry(pattern).or_default().insert(id);
+                }
             }
         }
-        Copies { near }
+        found
     }
 
     pub(crate) fn has(&self, all: Nodes<'_>, a: NodeRef, b: NodeRef) -> bool {
+        let voters = all.entries(a).len();
         let (Some(a), Some(b)) = (all.nodes.get(a), all.nodes.get(b)) else { return false };
+
+        let is_for_voter = match (self.controllers.cmp(&voters), self.ids.len() > 1) {
+            (Ordering::Equal, true) => likeness::have_same_keys(a, b),
+            (Ordering::Equal, false) | (Ordering::Less, true) => side_by_side::are_copies(a, b, all.sources),
+            _ => false,
+        };
+        if is_for_voter {
+            return true;
+        }
+
         let has_host = |p: String| self.near.get(&p).is_some_and(|ids| ids.len() > 1);
-        names_hosts(a) && (copies::for_two_hosts(&a.name, &b.name) || copies::patterns(&a.name).any(has_host))
+        quorum::spans_hosts(a)
+            && (copies::for_two_hosts(&a.name, &b.name) || copies::patterns(&a.name).any(has_host))
     }
 }
 

@@ -5,18 +5,28 @@ mod grouping;
 mod members;
 mod migrations;
 mod scopes;
+mod side_by_side;
 mod strays;
 mod view;
 
+use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use model::Clusters;
+use model::selection::Selection;
 
 /// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
-pub(crate) fn clusters(reader: &Reader<'_>, model: &mut Model, scripts: &[ScriptFile]) -> Clusters {
+pub(crate) fn clusters(
+    reader: &Reader<'_>,
+    model: &mut Model,
+    scripts: &[ScriptFile],
+    selected: &Selected,
+) -> Clusters {
     let root_name = path::file_name(reader.names.root);
     let root_name = if matches!(root_name, "" | "." | "..") { "cluster" } else { root_name };
-    let mut clusters = grouping::group(model, &reader.sources, &reader.options, root_name);
+    let (mut clusters, assumptions) =
+        grouping::group(model, &reader.sources, &reader.options, selected, root_name);
+    Selection::of_mut(model).assumptions = assumptions;
     assign::assign(model, &mut clusters, reader.files, &reader.sources, scripts);
     clusters
 }

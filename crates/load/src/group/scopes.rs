@@ -6,9 +6,9 @@ use std::fmt;
 use std::ops::Range;
 
 use super::members::Nodes;
-use super::view::{self, Token};
+use super::view::Token;
 use crate::shared::prelude::*;
-use model::DeploymentRef;
+use model::{DeploymentRef, quorum};
 
 /// Nodes that are looked at together.
 pub(crate) struct Scope<'m> {
@@ -46,7 +46,7 @@ impl<'m> Scopes<'m> {
         let mut units: BTreeMap<(Option<DeploymentRef>, &str), Vec<NodeRef>> = BTreeMap::new();
         for n in free {
             let Some(node) = all.nodes.get(*n) else { continue };
-            let is_open = || view::quorum(node).is_some_and(|list| list.known().is_none());
+            let is_open = || quorum::list(node).is_some_and(|list| list.known().is_none());
             let unit = match (node.process, &node.host) {
                 // Without addresses, only the inventory shows that brokers belong to a single controller.
                 (_, Some(host)) if is_open() => (None, host.inventory.as_str()),

@@ -3,14 +3,14 @@
 //! Voters and ids are what joins nodes, so a wrong voter or a repeated id would put its node in a cluster of its own, where no rule
 //! could compare it with the others. Such a *stray* joins the nodes beside it that name nearly the same quorum.
 
-use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use crate::shared::likeness::{have_own_data, have_own_ports, have_same_tuning};
 use crate::shared::prelude::*;
-use knowledge::kafka::voter;
+use model::quorum::{self, Address};
 use model::{Cluster, Naming};
 
-/// More clusters than this in one place are a collection of examples. The limit also bounds the nodes and ports that are compared.
+/// More clusters than this in one place are a collection of examples. The limit also bounds the nodes that are compared.
 const MAX_COMPARED: usize = 16;
 
 /// Moves the nodes of incomplete clusters to the cluster that they were meant for.
@@ -67,7 +67,8 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
         |other: &Node| other.id().and_then(|id| ids.get(&id)).is_some_and(|own| !are_two(own, other));
     let rank = |(other, peer): (&usize, &&Node)| {
         let cluster = clusters.get(*other).filter(|c| *other != at && !c.nodes.is_empty())?;
-        let likeness = likeness(node, peer)?;
+        let completes_it = !cluster.complete && are_all_voters(model, stray, cluster);
+        let likeness = likeness(node, peer).or(completes_it.then_some(Likeness::Near))?;
         let has_other_id =
             node.written_cluster_id().zip(peer.written_cluster_id()).is_some_and(|(a, b)| a != b);
         let is_copy = || {
@@ -78,7 +79,7 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
                 && are_siblings(node, peer)
         };
         // Without the controllers, nothing shows that another quorum is a wrong one.
-        let fits = (cluster.complete || likeness == Likeness::Same)
+        let fits = (cluster.complete || completes_it || likeness == Likeness::Same)
             && (!stray.complete || is_copy())
             && !has_other_id
             && model.together(node, peer)
@@ -92,19 +93,32 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
     (!is_complete || ranked.last().is_none_or(|(second, _)| *second != best)).then_some(home)
 }
 
+/// Do both list the same ids, and have exactly one controller for each between them?
+fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
+    let controllers =
+        || nodes(model, stray).chain(nodes(model, home)).filter(|node| quorum::is_meant_as_controller(node));
+    let mut ids = Vec::from_iter(controllers().filter_map(Node::id));
+    ids.sort_unstable();
+    ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
+}
+
 fn are_siblings(a: &Node, b: &Node) -> bool {
     Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
 }
 
 /// Are two nodes with one id meant to run side by side? Otherwise they are one node in two configurations.
 fn are_two(a: &Node, b: &Node) -> bool {
-    let ports = |node: &Node| -> Option<Vec<u16>> { node.listeners()?.1.iter().map(|l| l.port()).collect() };
-    let has_own_ports = ports(a)
-        .zip(ports(b))
-        .is_some_and(|(a, b)| !a.iter().take(MAX_COMPARED).any(|port| b.contains(port)));
-    let has_own_data = a.lookup("log.dirs").known() != b.lookup("log.dirs").known();
     let is_one_project = a.process.zip(b.process).is_some_and(|(a, b)| a.deployment == b.deployment);
-    are_siblings(a, b) || has_own_ports && a.roles() == b.roles() && (has_own_data || is_one_project)
+    // Files that are variants by their names were set apart before.
+    let are_brokers_beside = a.process.is_none() && a.folder == b.folder && !a.is_controller();
+
+    if are_siblings(a, b) {
+        return true;
+    }
+    if have_own_ports(a, b) {
+        return a.roles() == b.roles() && (have_own_data(a, b) || is_one_project);
+    }
+    are_brokers_beside && have_same_tuning(a, b)
 }
 
 /// How much the quorums that two nodes name have in common.
@@ -118,7 +132,7 @@ enum Likeness {
 }
 
 fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
-    let (own, theirs) = (quorum(stray)?, quorum(peer)?);
+    let (own, theirs) = (quorum::addresses(stray)?, quorum::addresses(peer)?);
     if own == theirs {
         return Some(Likeness::Same);
     }
@@ -142,37 +156,4 @@ fn likeness(stray: &Node, peer: &Node) -> Option<Likeness> {
         _ => all(|a, b| a.host == b.host) && (all(|a, b| a.id == b.id) || all(|a, b| a.port == b.port)),
     };
     is_near.then_some(Likeness::Near)
-}
-
-/// A voter, or a bootstrap server, which has no id.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-struct Address<'n> {
-    host: Cow<'n, str>,
-    id: Option<i32>,
-    port: u16,
-}
-
-/// The controllers that a node names, sorted. `None` if there are none, or if a part is unknown.
-fn quorum<'n>(node: &'n Node) -> Option<Vec<Address<'n>>> {
-    let entry = |id, host: Option<&'n str>, port: Option<u16>| {
-        let host = if address::is_loopback(host?) { "localhost" } else { host? };
-        Some(Address { host: address::lower(host), id, port: port? })
-    };
-    let mut all: Vec<Address<'n>> = match node.voters() {
-        Some((_, voters)) if voters.incomplete => return None,
-        Some((_, voters)) => {
-            voters.iter().map(|v| entry(Some(v.id?), v.host(), v.port())).collect::<Option<_>>()?
-        }
-        None => {
-            let servers = voter::bootstrap_servers(
-                node.settings.get("controller.quorum.bootstrap.servers")?.value.slice(),
-            );
-            servers
-                .iter()
-                .map(|s| entry(None, s.address?.host.known(), s.address?.port()))
-                .collect::<Option<_>>()?
-        }
-    };
-    all.sort();
-    (!all.is_empty()).then_some(all)
 }

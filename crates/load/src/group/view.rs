@@ -8,9 +8,10 @@ use std::borrow::Cow;
 
 use super::migrations::{self, migrates};
 use crate::shared::prelude::*;
+use crate::shared::{likeness, signs};
 use knowledge::kafka::listener::Listener;
 use knowledge::kafka::voter;
-use model::{DeploymentRef, Resolved, Stack, Table, copies};
+use model::{DeploymentRef, Resolved, Stack, Table, copies, quorum};
 
 /// Something by which an entry finds a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -112,8 +113,8 @@ enum Common<'m> {
     Ids(Vec<i32>),
     /// These ids, by their number, in one project.
     IdsIn(u32, DeploymentRef),
-    /// These ids in folders that only differ in one name.
-    IdsNear(u32, String),
+    /// These ids in folders that only differ in one name, within a stage.
+    IdsNear(u32, String, Option<&'m str>),
     /// The host whose ports they use.
     Machine(&'m Stack),
 }
@@ -155,7 +156,7 @@ struct Viewer<'m> {
 
 impl<'m> Viewer<'m> {
     fn view(&mut self, node: &'m Node) -> QuorumView {
-        let hosts = hosts(node).map(|h| self.numbers.of(Common::Host(h))).collect();
+        let hosts = likeness::hosts(node).map(|h| self.numbers.of(Common::Host(h))).collect();
         let mut view = QuorumView { hosts, ..QuorumView::default() };
         let in_quorum = may_join_quorum(node);
         if let Some(setting) = node.settings.get("zookeeper.connect")
@@ -174,7 +175,7 @@ impl<'m> Viewer<'m> {
         if !in_quorum {
             return view;
         }
-        if node.roles().is_none_or(|r| r.controller) {
+        if quorum::may_be_controller(node) {
             view.gives.extend(node.id().map(Token::Id));
         }
         if let Some(machine) = self.machine(node) {
@@ -207,7 +208,8 @@ impl<'m> Viewer<'m> {
             if ids.len() > 1 {
                 let ids = self.numbers.of(Common::Ids(ids));
                 let unit = node.process.map(|at| Common::IdsIn(ids, at.deployment));
-                let near = copies::patterns(&node.name).map(|p| Common::IdsNear(ids, p));
+                let stage = path::parent(&node.name).split('/').find(|folder| signs::is_stage(folder));
+                let near = copies::patterns(&node.name).map(|p| Common::IdsNear(ids, p, stage));
                 view.weak.extend(unit.into_iter().chain(near).map(|key| self.numbers.of(key)));
             }
         } else if let Some(setting) = node.settings.get("controller.quorum.bootstrap.servers") {
@@ -220,7 +222,7 @@ impl<'m> Viewer<'m> {
         }
         view.keys.extend(view.entries.iter().filter_map(|e| e.outside));
         if let Some((host, list)) =
-            node.host.as_ref().zip(quorum(node)).filter(|(_, list)| list.known().is_none())
+            node.host.as_ref().zip(quorum::list(node)).filter(|(_, list)| list.known().is_none())
         {
             view.keys.push(self.numbers.of(Common::OfInventory(&host.inventory, list.as_str())));
         }
@@ -244,7 +246,7 @@ impl<'m> Viewer<'m> {
                 // Its own name or loopback: the node itself, if it opens that port for the quorum.
                 entry.own = may_be(node, id) && listens(node, port);
                 let loopback = address::is_loopback(host);
-                entry.own &= loopback || node.roles().is_none_or(|r| r.controller);
+                entry.own &= loopback || quorum::may_be_controller(node);
                 if let Some(machine) = self.machine(node).filter(|_| loopback) {
                     let ports = port.map_or([Port::Every; 2], |p| [Port::Of(p), Port::Unknown]);
                     let ids = id.map_or([Id::Every; 2], |id| [Id::Of(id), Id::Unknown]);
@@ -306,23 +308,10 @@ impl<'m> Viewer<'m> {
     }
 }
 
-/// Its list of voters or bootstrap servers.
-pub(crate) fn quorum(node: &Node) -> Option<&Text> {
-    let keys = ["controller.quorum.voters", "controller.quorum.bootstrap.servers"];
-    keys.iter().find_map(|key| node.settings.get(key)).map(|setting| &setting.value)
-}
-
 /// The ports that a node opens, or may open, for its quorum.
 fn opened(node: &Node) -> Vec<Port> {
     let Some(listeners) = quorum_listeners(node) else { return vec![Port::Unknown] };
     listeners.iter().map(|l| l.port().map_or(Port::Unknown, Port::Of)).collect()
-}
-
-/// The hosts that the node claims, in lower case.
-fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
-    let all = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, l)| l.iter());
-    let known = all.filter_map(|l| l.host().map(address::lower));
-    known.filter(|h| !address::is_wildcard(h) && !address::is_loopback(h))
 }
 
 /// Does `node` open `port` for the quorum (or for anything, if its controller listeners are unknown)?
@@ -336,14 +325,6 @@ fn listens(node: &Node, port: Option<u16>) -> bool {
 fn may_join_quorum(node: &Node) -> bool {
     let is_set = |key: &str| node.settings.get(key).is_some_and(|s| !s.value.as_str().trim().is_empty());
     is_set("process.roles") || !is_set("zookeeper.connect") || migrates(node)
-}
-
-/// Does the voter list name several hosts, so that a copy of the files is for another one of them?
-pub(crate) fn names_hosts(node: &Node) -> bool {
-    let Some((_, voters)) = node.voters() else { return false };
-    let mut hosts = voters.iter().filter_map(|v| v.host()).filter(|h| !address::is_loopback(h));
-    let first = hosts.next();
-    hosts.any(|h| Some(h) != first)
 }
 
 /// Can the node be the voter with that id?

@@ -8,7 +8,6 @@ mod host_mounts;
 mod installs;
 mod line_ends;
 mod log_dirs;
-mod lookalikes;
 mod other_commands;
 mod property_files;
 mod rendered_scripts;
@@ -35,7 +34,6 @@ pub(crate) fn read(
 ) -> Vec<ScriptFile> {
     // A finished file counts before the template, script or other file that it may have been made from.
     property_files::read(reader, model, files);
-    lookalikes::look(reader, files);
     templates::find(reader, model, files);
     let commands = scripts::scripts(reader, model, other_files, formats);
     let rendered = std::mem::take(&mut reader.rendered);

@@ -215,7 +215,7 @@ impl Files {
         // An unknown part before the first slash can be any folder.
         let wanted = path.as_str().trim_start_matches(HOLE);
         let is_anywhere = wanted.len() < path.as_str().len() || wanted.starts_with('/');
-        if !wanted.ends_with(".properties") || wanted.has_hole() {
+        if wanted.has_hole() {
             return None;
         }
         if let Some(node) = self.0.get(&path::join(folder, wanted)) {

@@ -61,7 +61,6 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
     let mut used = model.files_of_deployments();
     used.extend(&templates);
     let other_files: Vec<_> = files.iter().filter(|(_, file)| !used.contains(file)).cloned().collect();
-    open_drop_ins(reader, &other_files);
     let of_workflows = workflows::deployments(reader, files);
     let of_tasks = ansible::containers::deployments(reader, &other_files);
     for deployment in
@@ -107,19 +106,4 @@ fn of_compose(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Vec<Pro
     }
     reader.log.comments.extend(found.comments);
     found.projects
-}
-
-/// Opens the files in `NAME.service.d` beside each unit.
-fn open_drop_ins(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) {
-    if !candidates.iter().any(|(candidate, _)| candidate.path.ends_with(".service")) {
-        return;
-    }
-    for name in reader.files.listed(&|name| name.ends_with(".conf")) {
-        if let Some(unit) = script::unit_of_drop_in(&name).and_then(|unit| reader.sources.find(unit))
-            && let Ok(file) = reader.open(&name)
-        {
-            reader.drop_ins.entry(unit).or_default().push(file);
-            reader.log.note(&name, true, "a part of a systemd unit");
-        }
-    }
 }

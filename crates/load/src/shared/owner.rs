@@ -66,8 +66,11 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
     if let Some(program) = neighbour::of_keys(&keys).or(is_rest_proxy.then_some(neighbour::REST_PROXY)) {
         return Some(Owner::Program(program));
     }
-    let of_server =
-        keys.iter().filter(|key| !catalog::defs(Scope::Server, key).is_empty() || catalog::is_extra(key));
+    // Kafka ignores `cluster.id`, but people write it down. With `version`, it is a copy of `meta.properties`.
+    let is_noted = |key: &str| key == "cluster.id" && !has("version");
+    let of_server = keys.iter().filter(|key| {
+        !catalog::defs(Scope::Server, key).is_empty() || catalog::is_extra(key) || is_noted(key)
+    });
     if PERHAPS_SERVER.iter().any(|key| has(key)) && 2 * of_server.count() > keys.len() {
         return Some(Owner::Server);
     }

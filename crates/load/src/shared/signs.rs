@@ -5,6 +5,7 @@ use std::sync::LazyLock;
 
 use memchr::memmem::{self, Finder};
 
+use super::reader::has_any;
 use knowledge::kafka::mention;
 use reading::source::path;
 
@@ -154,6 +155,23 @@ pub(crate) fn is_env_file(file: &str) -> bool {
     let name = path::file_name(file);
     name.split(['.', '-', '_']).any(|word| word == "env")
         || !name.contains('.') && matches!(path::file_name(path::parent(file)), "env" | "envs")
+}
+
+/// Is it a template, by its extension?
+pub(crate) fn is_template(file: &str) -> bool {
+    const EXTENSIONS: [&str; 10] =
+        ["j2", "jinja", "jinja2", "tpl", "tmpl", "tftpl", "template", "gotmpl", "erb", "epp"];
+    file.rsplit_once('.').is_some_and(|(_, extension)| EXTENSIONS.contains(&extension))
+}
+
+/// Does the text name a variable for the id of a node?
+pub(crate) fn has_id_variable(text: &[u8]) -> bool {
+    has_any(text, &["_NODE_ID", "_BROKER_ID"])
+}
+
+/// A quick look that rules out most YAML.
+pub(crate) fn may_be_compose_with_node(text: &[u8]) -> bool {
+    has_id_variable(text) && has_any(text, &["services"]) && has_any(text, &["KAFKA_"])
 }
 
 /// Is it only there to be copied, by its name?

@@ -15,15 +15,12 @@ use crate::platform::ansible;
 use crate::platform::kubernetes::Manifests;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
+use crate::shared::signs::is_template;
 use crate::shared::{code_files, signs, yaml_parts};
 use model::file_note::FileNote;
 use model::{Form, Unread};
 use reading::compose::Problem;
 use reading::source::{Content, role_of};
-
-/// How the names of templates end.
-const TEMPLATES: [&str; 10] =
-    ["j2", "jinja", "jinja2", "tpl", "tmpl", "tftpl", "template", "gotmpl", "erb", "epp"];
 
 /// How the names of files for other deployment tools end.
 const OTHER_TOOLS: [&str; 10] =
@@ -47,7 +44,7 @@ pub(crate) fn find(
         .filter(|(candidate, _)| match candidate.role {
             // With `-f`, the user has chosen among the compose files.
             Role::Yaml => options.compose.files.is_empty(),
-            // The others are copies, or `lookalikes` reports them.
+            // The others are copies, or discovery reports them.
             Role::Lookalike => is_template(&candidate.path),
             Role::Properties | Role::Script => true,
             Role::Dotenv => false,
@@ -164,10 +161,6 @@ fn files_of_nodes(model: &Model) -> HashSet<FileId> {
 
 fn extension(name: &str) -> &str {
     path::file_name(name).rsplit_once('.').map_or("", |(_, extension)| extension)
-}
-
-fn is_template(name: &str) -> bool {
-    TEMPLATES.contains(&extension(name))
 }
 
 /// JSON is mostly data, so its name has to suggest a deployment.

@@ -4,12 +4,13 @@ use crate::copies;
 use crate::deployment::Process;
 use crate::instance::Networking;
 use crate::node::Node;
+use crate::quorum;
 use crate::stack::Stack;
 use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::hash::HashSet;
-use reading::source::path;
+use reading::source::{FileId, path};
 
 impl Model {
     /// What people call the host of a node; `None` if the files do not show it, as for a pod.
@@ -90,10 +91,7 @@ impl Model {
         {
             return true;
         }
-        // Files next to each other are examples of which only one runs at a time, unless they are named after
-        // hosts and say where these are.
-        let copies = copies::for_two_hosts(&a.name, &b.name);
-        if a.folder == b.folder && (!copies || says_loopback_only(a) && says_loopback_only(b)) {
+        if a.folder == b.folder && !are_for_two_hosts(a, b) {
             return true;
         }
         let ports = |n: &Node| -> Vec<u16> {
@@ -147,6 +145,14 @@ impl Node {
     }
 }
 
+/// Otherwise, files next to each other are examples of which only one runs at a time.
+fn are_for_two_hosts(a: &Node, b: &Node) -> bool {
+    if a.id() != b.id() && quorum::spans_hosts(a) && quorum::spans_hosts(b) {
+        return true;
+    }
+    copies::for_two_hosts(&a.name, &b.name) && !(says_loopback_only(a) && says_loopback_only(b))
+}
+
 /// Does the node only say that it is on its own host, but not which one?
 fn says_loopback_only(node: &Node) -> bool {
     let lists = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, l)| l.iter());
@@ -158,10 +164,33 @@ fn says_loopback_only(node: &Node) -> bool {
 /// [`Node::machine`], for which the whole voter list is read.
 fn machine(node: &Node) -> Option<String> {
     match &node.stack {
-        Stack::Host(name) => return Some(name.clone()),
-        Stack::SomeHost => {}
-        _ => return None,
+        Stack::Host(name) => Some(name.clone()),
+        Stack::SomeHost => on_loopback(node).or_else(|| at_one_address(node)),
+        _ => None,
     }
+}
+
+/// The script that certainly starts the node, on the machine on which it runs itself.
+fn start_script(node: &Node) -> Option<FileId> {
+    node.starts
+        .iter()
+        .find(|start| start.host.is_none() && !start.is_conditional)
+        .map(|start| start.span.file)
+}
+
+/// A script starts it, and it advertises the host that all of its controllers have.
+fn at_one_address(node: &Node) -> Option<String> {
+    let script = start_script(node)?;
+    let controllers = quorum::addresses(node)?;
+    let host = &controllers.first()?.host;
+    let (_, advertised) = node.advertised()?;
+
+    let is_there = advertised.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host));
+    let are_all_there = controllers.iter().all(|controller| controller.host == *host);
+    (is_there && are_all_there).then(|| format!("{host} in script {}", script.0))
+}
+
+fn on_loopback(node: &Node) -> Option<String> {
     let (_, voters) = node.voters()?;
     let mut ports = HashSet::default();
     let mut all: Vec<&str> = Vec::new();
@@ -174,12 +203,11 @@ fn machine(node: &Node) -> Option<String> {
         all.push(voter.entry.as_str());
     }
     all.sort();
-    // Files with one such voter are often alternatives, unless a script starts all of them.
-    let script = || node.starts.iter().find(|s| s.host.is_none() && !s.is_conditional).map(|s| s.span.file);
     match all.as_slice() {
         _ if voters.faults().len() > 0 => None,
         [] => None,
-        [only] => script().map(|file| format!("{only} in script {}", file.0)),
+        // Files with one such voter are often alternatives, unless a script starts all of them.
+        [only] => start_script(node).map(|file| format!("{only} in script {}", file.0)),
         _ => Some(all.join(",")),
     }
 }

@@ -8,12 +8,26 @@ use reading::source::Sources;
 
 /// Drops the findings that only follow from others.
 pub(crate) fn silence(found: &mut Sink, sources: &Sources) {
+    raise_split_clusters(found);
     // A finding never hides a more severe one: that would turn a failing check into a passing one.
     for severity in [Severity::Info, Severity::Warning, Severity::Error] {
         hide(found, sources, severity);
     }
     hide_repeated_voters(found, sources);
     joined_lines::keep_causes(found, sources);
+}
+
+/// That nodes belong together is a guess. But if they fail on their own, there is an error either way, and the split explains it.
+fn raise_split_clusters(found: &mut Sink) {
+    let follows_split = |d: &&Finding| d.code.meta().hidden_by.iter().any(|cause| cause.code == Code::KL140);
+    let errors = found.iter().filter(|d| d.severity == Severity::Error).filter(follows_split);
+    let failing: HashSet<NodeRef> = errors.flat_map(|d| d.nodes.iter().copied()).collect();
+
+    for split in found.iter_mut().filter(|d| d.code == Code::KL140 && d.severity == Severity::Warning) {
+        if split.nodes.iter().any(|node| failing.contains(node)) {
+            split.severity = Severity::Error;
+        }
+    }
 }
 
 /// If a template makes the voter list of the ids of the nodes, an id that is used twice is also listed twice.

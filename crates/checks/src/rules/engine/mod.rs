@@ -1,5 +1,6 @@
 //! Runs the checks, and decides which of their findings count.
 
+mod assumed;
 pub(crate) mod check;
 pub(crate) mod consequences;
 pub(crate) mod context;

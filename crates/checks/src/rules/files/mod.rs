@@ -23,6 +23,7 @@ pub(super) const CHECKS: &[Check] = &[
     run(setting_as_java_property::in_scripts, &[KL020]),
     run(template_among_services::check, &[KL021]),
     run(partly_seen::check, &[KL903]),
+    run(partly_seen::set_aside::check, &[KL903]),
     state(partly_seen::saved_output::check, &[KL903]),
     run(unread::check, &[KL002, KL903]),
 ];

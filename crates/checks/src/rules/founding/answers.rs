@@ -151,7 +151,9 @@ impl Judge<'_> {
     }
 
     fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Missing> {
-        let Some((_, place)) = self.suspected.0.get(&(at, check)).and_then(|all| all.first()) else {
+        // The proof of the voters finds out by itself whether one of them has no node.
+        let mut suspected = self.suspected.0.get(&(at, check)).into_iter().flatten();
+        let Some((_, place)) = suspected.find(|(code, _)| *code != Code::KL118) else {
             return Ok(());
         };
         Err(Missing::undecided("it depends on another fault".to_owned(), *place))

@@ -24,7 +24,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
         // On a node that is only a controller, Kafka minds a listener that is chosen by name, from 4.0 on.
         let minds_name =
             node.settings.get(BY_NAME).is_some() && node.versions.meets(VersionSet::since((4, 0, 0)));
-        if node.roles().is_none_or(|roles| roles.broker) || minds_name {
+        if node.is_broker() || !node.is_controller() || minds_name {
             compare(cx, node)?;
             compared += 1;
         }

@@ -9,6 +9,7 @@ use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use model::connections::{Route, Wanted};
 use model::is_local;
+use model::quorum::may_be_controller;
 
 const NAMES: &str = "controller.listener.names";
 
@@ -30,8 +31,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
         return not_applicable("the operator opens it");
     }
 
-    let controllers =
-        Vec::from_iter(cx.kraft_nodes().filter(|node| node.roles().is_none_or(|roles| roles.controller)));
+    let controllers = Vec::from_iter(cx.kraft_nodes().filter(|node| may_be_controller(node)));
     let (mut ports, mut tried) = (BTreeSet::new(), HashSet::default());
     for node in cx.kraft_nodes() {
         let key = cx.quorum(node)?.key();

@@ -6,6 +6,7 @@ use crate::rules::lookups::quorum_addresses;
 use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use model::LooseLimit;
+use model::quorum::is_meant_as_controller;
 
 pub(super) type Proof = Result<Proven, Missing>;
 
@@ -100,7 +101,7 @@ impl<'m> Subject<'m> {
 
         // A controller may have a wrong id, and need not say under which name it runs.
         let quorum = self.quorum(node)?;
-        let controllers = self.members.iter().filter(|member| member.is_controller()).count();
+        let controllers = self.members.iter().filter(|member| is_meant_as_controller(member)).count();
         if quorum_addresses::all(node).is_some_and(|all| all.len() <= controllers) {
             return Ok(());
         }

@@ -7,6 +7,7 @@ use crate::rules::lookups::voter_lists::leads_to;
 use crate::rules::prelude::*;
 use knowledge::kafka::voter;
 use model::connections::{Peer, Route, Wanted};
+use model::quorum::is_meant_as_controller;
 
 pub(super) fn is_broken_by(finding: &Finding) -> bool {
     use Code::*;
@@ -53,14 +54,19 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
 /// Equal lists are of no use if the controllers have other ids.
 fn fit_controllers(cx: &Subject<'_>, ids: &[i32], list: &Setting) -> Result<String, Missing> {
     let mut controllers = BTreeSet::new();
+    let mut has_id_twice = false;
     for node in cx.kraft_nodes() {
-        if node.roles().ok_or_else(|| cx.missing(node, "process.roles"))?.controller {
-            controllers.insert(node.id().ok_or_else(|| cx.missing(node, "node.id"))?);
+        node.roles().ok_or_else(|| cx.missing(node, "process.roles"))?;
+        if is_meant_as_controller(node) {
+            has_id_twice |= !controllers.insert(node.id().ok_or_else(|| cx.missing(node, "node.id"))?);
         }
     }
     cx.all_nodes()?;
 
-    if !controllers.iter().eq(ids) {
+    // A repeated id is for the check of the ids.
+    let are_voters =
+        if has_id_twice { controllers.iter().all(|id| ids.contains(id)) } else { controllers.iter().eq(ids) };
+    if !are_voters {
         let what = "the controllers here do not have the ids of the voters".to_owned();
         return Err(Missing::undecided(what, list.value.span()));
     }

@@ -161,7 +161,8 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
     first.filter(|_| ids.all(|id| id == first)).map(str::to_owned)
 }
 
-fn variable(node: &Node) -> &'static str {
+/// The variable from which its image reads the id.
+pub(super) fn variable(node: &Node) -> &'static str {
     let late = node.versions.within(VersionSet::since((4, 0, 0)));
     match node.image.family {
         Family::Bitnami if late => "KAFKA_CLUSTER_ID",

@@ -6,6 +6,7 @@ use knowledge::kafka::list;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::voter::{self, Server};
 use model::Node;
+use model::quorum::may_be_controller;
 use reading::text::Slice;
 
 /// A voter, or a bootstrap server of the quorum.
@@ -19,8 +20,7 @@ pub(crate) struct QuorumAddress<'m> {
 impl QuorumAddress<'_> {
     /// As far as the ids show.
     pub(crate) fn may_be(&self, node: &Node) -> bool {
-        self.id.zip(node.id()).is_none_or(|(listed, own)| listed == own)
-            && node.roles().is_none_or(|roles| roles.controller)
+        self.id.zip(node.id()).is_none_or(|(listed, own)| listed == own) && may_be_controller(node)
     }
 }
 

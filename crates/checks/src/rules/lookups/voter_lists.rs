@@ -3,6 +3,7 @@
 use knowledge::kafka::address::is_loopback;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::voter::{Voter, Voters};
+use model::quorum::may_be_controller;
 use model::{Model, Node, Resolved};
 
 /// A node with its voter list.
@@ -73,7 +74,7 @@ pub(crate) fn is_own_address(model: &Model, node: &Node, voter: &Voter<'_>) -> b
 
 /// The ids of the voters, if there are controllers here and all of them list the same.
 pub(crate) fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<i32>> {
-    let controllers = nodes.filter(|node| node.roles().is_none_or(|roles| roles.controller));
+    let controllers = nodes.filter(|node| may_be_controller(node));
     let mut lists = controllers.map(Node::voter_ids);
     let first = lists.next()?;
     lists.all(|ids| ids == first).then_some(first)?

@@ -8,11 +8,12 @@ use std::collections::BTreeMap;
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::lookups::voter_lists::is_own_address;
 use crate::rules::prelude::*;
-use model::names_host;
+use model::quorum::is_meant_as_controller;
+use model::selection::{Assumption, Selection};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (id, nodes) in nodes_by_id(cx) {
-        if nodes.len() < 2 || are_variants_of_one_broker(&nodes) {
+        if nodes.len() < 2 {
             continue;
         }
 
@@ -41,27 +42,6 @@ fn nodes_by_id<'m>(cx: &OneCluster<'m>) -> BTreeMap<i32, Vec<&'m Node>> {
     by_id
 }
 
-/// Like `server-ssl.properties` and `server-sasl.properties`. In ZooKeeper mode, there is no voter list to
-/// show that each of them is a whole cluster.
-fn are_variants_of_one_broker(nodes: &[&Node]) -> bool {
-    let Some(first) = nodes.first() else { return false };
-    let log_dirs = first.lookup("log.dirs").known();
-
-    nodes.iter().all(|node| {
-        may_be_variant(node) && node.folder == first.folder && node.lookup("log.dirs").known() == log_dirs
-    })
-}
-
-fn may_be_variant(node: &Node) -> bool {
-    if node.process.is_some() || node.settings.get("process.roles").is_some() {
-        return false;
-    }
-
-    // `server-2` and `host-b` are meant to be further brokers.
-    let name = path::file_name(&node.name);
-    !name.chars().any(|c| c.is_ascii_digit()) && !names_host(name)
-}
-
 /// Leaves out alternatives, such as services in different profiles.
 fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
     let mut together = nodes.to_vec();
@@ -69,10 +49,11 @@ fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
     together
 }
 
-/// The node at the address of the voter `id` keeps that id, or else the first node does.
+/// The node at the address of the voter `id` keeps that id, or else the first node that is not a copy does.
 fn node_to_change<'m>(cx: &Context<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
-    let voter = duplicates.iter().find(|node| is_voter(cx, node, id));
-    let keeper = voter.or(duplicates.first())?;
+    let is_copy =
+        |node: &Node| Selection::of(cx.model).assumptions.get(&node.at) == Some(&Assumption::CopyRuns);
+    let keeper = duplicates.iter().min_by_key(|node| (!is_voter(cx, node, id), is_copy(node)))?;
     duplicates.iter().copied().find(|node| node != keeper)
 }
 
@@ -105,7 +86,7 @@ fn finding(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> F
 
     match id_in_voter_list(cx, node) {
         Some(new_id) => finding.advise(advice(cx, node, new_id)).fix_if(fix(node, new_id, duplicates)),
-        None if node.is_controller() && node.voters().is_some() => finding.advise(
+        None if is_meant_as_controller(node) && node.voters().is_some() => finding.advise(
             "Give each node its own id. A controller needs the one that the voter list has for its address.",
         ),
         None => finding.advise("Give each node its own id."),
@@ -114,7 +95,7 @@ fn finding(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> F
 
 /// The unused id that the voter list has for the address of a controller.
 fn id_in_voter_list(cx: &OneCluster<'_>, node: &Node) -> Option<i32> {
-    if !node.is_controller() {
+    if !is_meant_as_controller(node) {
         return None;
     }
     let (_, voters) = node.voters()?;

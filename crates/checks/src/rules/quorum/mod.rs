@@ -29,6 +29,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_voter_id::check, &[KL112]),
     cluster(duplicate_voter_address::check, &[KL136]),
     cluster(voters_differ::check, &[KL116]),
+    run(voters_differ::other_cluster::check, &[KL116]),
     cluster(voter_address_mismatch::check, &[KL117]),
     cluster(voter_address_mismatch::initial_controllers::check, &[KL117]),
     cluster(voter_without_node::check, &[KL118]),

@@ -3,9 +3,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::rules::advice::assignments::Assignments;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
 use knowledge::kafka::voter;
+use model::quorum::is_meant_as_controller;
 use model::{Naming, names_host};
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -93,7 +95,7 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
             };
             if is_meant {
                 reported.extend(nodes.iter().map(|node| node.at));
-                out.extend(meant_as_one(&nodes, has_one_id));
+                out.extend(meant_as_one(cx, &nodes, has_one_id));
             }
         }
         alone.retain(|node| !reported.contains(&node.at));
@@ -123,7 +125,7 @@ fn needs_peers(node: &Node) -> bool {
         || ["offsets.topic.replication.factor", "default.replication.factor"].into_iter().any(is_several)
 }
 
-fn meant_as_one(nodes: &[&Node], has_one_id: bool) -> Option<Finding> {
+fn meant_as_one(cx: &Context<'_>, nodes: &[&Node], has_one_id: bool) -> Option<Finding> {
     let (setting, _) = nodes.first()?.voters()?;
     let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
     let message = format!(
@@ -132,11 +134,11 @@ fn meant_as_one(nodes: &[&Node], has_one_id: bool) -> Option<Finding> {
         if has_one_id { "have one cluster id" } else { "look like nodes of one cluster" },
         setting.key()
     );
-    Some(each_alone(Finding::at(Code::KL140, setting.place(), message), nodes))
+    Some(each_alone(cx, Finding::at(Code::KL140, setting.place(), message), nodes))
 }
 
 /// Completes a finding that points to the voters of the first of these nodes.
-fn each_alone(mut finding: Finding, nodes: &[&Node]) -> Finding {
+fn each_alone(cx: &Context<'_>, mut finding: Finding, nodes: &[&Node]) -> Finding {
     for (i, node) in nodes.iter().enumerate() {
         finding = match node.voters() {
             Some(_) if i == 0 => finding.label(format!("{node} is its own only voter")),
@@ -145,11 +147,47 @@ fn each_alone(mut finding: Finding, nodes: &[&Node]) -> Finding {
         }
         .node(node);
     }
-    finding.key("controller.quorum.voters").help(
+    let finding = finding.key("controller.quorum.voters").help(
         "Each node leads itself and looks healthy, but knows neither the topics nor the brokers of the others. To make them one \
-         cluster, list all controllers in controller.quorum.voters on every node, and format all nodes with the same cluster id, in \
-         empty directories.",
-    )
+         cluster, format all nodes with the same cluster id, in empty directories.",
+    );
+    match nodes.first().zip(common_list(cx, nodes)) {
+        Some((first, list)) => finding
+            .advise(Assignments::one(first, "controller.quorum.voters", list).advice_after("On every node,")),
+        None => finding.advise("On every node, list all controllers in controller.quorum.voters."),
+    }
+}
+
+/// The voter list with all of these nodes, if each has an id and an address of its own.
+fn common_list(cx: &Context<'_>, nodes: &[&Node]) -> Option<String> {
+    let first = nodes.first()?;
+    let (mut ids, mut addresses, mut entries) = (HashSet::default(), HashSet::default(), Vec::new());
+    for node in nodes {
+        let voter = node.voters()?.1.iter().next()?;
+        let (id, port) = (voter.id?, voter.port()?);
+        let host = match voter.host()? {
+            host if address::stays_on_machine(host) => name_for_peers(cx, node, first)?,
+            host => host,
+        };
+
+        if !ids.insert(id) || !addresses.insert((host, port)) {
+            return None;
+        }
+        entries.push(format!("{id}@{host}:{port}"));
+    }
+    Some(entries.join(","))
+}
+
+/// The name of its service if `peer` can use that, or else a host that it advertises.
+fn name_for_peers<'m>(cx: &Context<'m>, node: &'m Node, peer: &Node) -> Option<&'m str> {
+    let mut advertised = node.advertised_listeners().into_iter().filter_map(|own| own.listener.host());
+    let advertised = advertised.find(|host| !address::is_wildcard(host) && !address::stays_on_machine(host));
+    let Some(service) = cx.process_of(node).map(|process| process.name.as_str()) else { return advertised };
+
+    let has_peers_in_project =
+        node.process.is_some_and(|at| cx.model.nodes_of(at.deployment).nth(1).is_some());
+    let is_reachable = cx.model.resolve_from(peer.process, service) == Resolved::Node(node);
+    if has_peers_in_project && is_reachable { Some(service) } else { advertised }
 }
 
 /// A client that lists several nodes as one cluster, although each of them is its own only voter.
@@ -181,6 +219,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
     );
     let list = format!("{key} has one list for all of them");
     Some(each_alone(
+        cx,
         Finding::at(Code::KL140, setting.place(), message).related_value(servers.slice().trim(), list),
         &nodes,
     ))
@@ -260,7 +299,14 @@ fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
     let (setting, _) = node.voters()?;
     let file = node.files.first().map(|f| cx.sources.name(*f))?;
     let parts: Vec<&str> = file.split('/').collect();
-    let at = parts.iter().take(parts.len().saturating_sub(1)).rposition(|p| names_host(p))?;
+    let advertised = node.advertised().map(|(_, listeners)| listeners).unwrap_or_default();
+    let is_host = |name: &str| {
+        names_host(name) || advertised.iter().any(|own| own.host.as_str().split('.').next() == Some(name))
+    };
+    let at = parts
+        .iter()
+        .take(parts.len().saturating_sub(1))
+        .rposition(|part| !part.is_empty() && is_host(part))?;
     let mut pattern: Vec<&str> = parts;
     if let Some(slot) = pattern.get_mut(at) {
         *slot = "*";
@@ -278,5 +324,5 @@ fn likeness(cx: &Context<'_>, node: &Node) -> Option<String> {
 /// Is this a controller that lists only itself as a voter?
 fn is_own_quorum(node: &Node) -> bool {
     let Some(((_, voters), own)) = node.voters().zip(node.id()) else { return false };
-    node.is_controller() && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
+    is_meant_as_controller(node) && !voters.incomplete && voters.iter().map(|voter| voter.id).eq([Some(own)])
 }

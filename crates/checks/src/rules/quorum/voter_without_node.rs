@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::rules::lookups::voter_lists::leads_to;
 use crate::rules::prelude::*;
 use model::connections::is_missing_copy;
+use model::quorum::may_be_controller;
 use reading::compose::Problem;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -108,8 +109,7 @@ struct Controllers {
 
 impl Controllers {
     fn new<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Controllers {
-        let nodes: Vec<&Node> =
-            cx.nodes(cluster).filter(|n| n.roles().is_none_or(|r| r.controller)).collect();
+        let nodes: Vec<&Node> = cx.nodes(cluster).filter(|n| may_be_controller(n)).collect();
         let is_replicated = |node: &&Node| {
             let is_template =
                 node.process.is_none() && node.id_setting().is_some_and(|id| id.value.known().is_none());

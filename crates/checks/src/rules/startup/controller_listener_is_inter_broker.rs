@@ -53,6 +53,30 @@ pub(super) fn on_controller(cx: &Context<'_>, node: &Node) -> Option<Finding> {
     Some(finding.fix_if(fix))
 }
 
+/// For a node that does not get as far as this step, or whose roles are not written down. Both names are there all the same.
+pub(super) fn as_written(cx: &Context<'_>, node: &Node) -> Option<Finding> {
+    let inter_broker = node.inter_broker()?;
+    if !node.is_kraft() || matches!(inter_broker, InterBroker::Default) && !node.is_complete() {
+        return None;
+    }
+
+    if node.is_broker() {
+        return refusal(
+            node,
+            VersionSet::since((3, 1, 0)),
+            RefusedBy::Config,
+            on_broker(cx, node, &inter_broker)?,
+        );
+    }
+    let only_serves_quorum = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
+    if node.is_controller() || only_serves_quorum {
+        return refusal(node, VersionSet::since((4, 0, 0)), RefusedBy::Config, on_controller(cx, node)?);
+    }
+
+    // Up to 3.9, it starts if it becomes only a controller.
+    Some(on_broker(cx, node, &inter_broker)?.severity(Severity::Warning))
+}
+
 /// Where `controller.listener.names` has this listener.
 fn controller_name<'m>(node: &'m Node, listener: &str) -> Option<Slice<'m>> {
     let (_, names) = node.controller_names()?;

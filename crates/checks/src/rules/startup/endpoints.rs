@@ -58,6 +58,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
     }
     written_wrong(node, &mut found);
+    if !found.iter().any(|(_, finding)| finding.code == Code::KL216) {
+        out.extend(controller_listener_is_inter_broker::as_written(cx, node));
+    }
     for (refusing, mut finding) in found {
         let is_about_map = finding.keys.iter().any(|key| key == "listener.security.protocol.map");
         if is_about_map && matches!(finding.code, Code::KL205 | Code::KL215) {

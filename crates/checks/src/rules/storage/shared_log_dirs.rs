@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
+use model::quorum;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::storage::mounts::{has_unknown_mount, provider};
@@ -76,12 +77,18 @@ fn behind_volume(options: &[Text], dir: &str) -> Option<String> {
     Some([source.known()?.trim_end_matches('/'), below].concat())
 }
 
-/// The host that the node opens its ports on: the address is one of the machine's own.
+/// The host that the node opens its ports on: the address is one of the machine's own. If the voter list has that address for
+/// another node and not for this one, it was left in a copy, and KL246 reports it.
 fn bound_host(node: &Node) -> Option<String> {
     let (_, listeners) = node.listeners()?;
     let mut hosts = listeners.iter().filter_map(|l| l.host());
-    let host = hosts.find(|h| !h.is_empty() && !address::is_wildcard(h) && !address::is_loopback(h))?;
-    Some(host.to_lowercase())
+    let host =
+        hosts.find(|h| !h.is_empty() && !address::is_wildcard(h) && !address::is_loopback(h))?.to_lowercase();
+
+    let voters = quorum::addresses(node).unwrap_or_default();
+    let is_listed_elsewhere = voters.iter().any(|voter| voter.id == node.id() && voter.host != host);
+    let is_of_other_voter = is_listed_elsewhere && voters.iter().any(|voter| voter.host == host);
+    (!is_of_other_voter).then_some(host)
 }
 
 fn finding(users: &[User<'_>]) -> Option<Finding> {

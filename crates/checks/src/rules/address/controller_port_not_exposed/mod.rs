@@ -12,6 +12,7 @@ use crate::rules::lookups::voter_lists::is_on_loopback;
 use crate::rules::prelude::*;
 use firewall::Barrier;
 use model::is_local;
+use model::quorum::is_meant_as_controller;
 use remote_peers::RemotePeers;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -35,7 +36,8 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 struct Controller<'m> {
     node: &'m Node,
     process: &'m Process,
-    listener: Listener<'m>,
+    /// Without it, the node is taken to listen on the port of its voter.
+    listener: Option<Listener<'m>>,
     /// Its entry in its own voter list.
     voter: Option<Voter<'m>>,
     /// Where it listens.
@@ -46,18 +48,21 @@ struct Controller<'m> {
 
 impl<'m> Controller<'m> {
     fn behind_published_ports(cx: &Context<'m>, node: &'m Node) -> Option<Self> {
-        if !node.is_controller() || node.stack != Stack::Container {
+        if !is_meant_as_controller(node) || node.stack != Stack::Container {
             return None;
         }
         if cx.model.maps_ports(node.process?) == Some(false) {
             return None;
         }
 
-        let listener = *node.controller_listeners()?.first()?;
-        let container_port = listener.port()?;
-
         // A loopback entry says nothing about how other hosts reach the node.
         let voter = own_voter(node).filter(|voter| !is_on_loopback(voter));
+        let listener = node.controller_listeners().and_then(|listeners| listeners.first().copied());
+        let container_port = match listener {
+            Some(listener) => listener.port()?,
+            // Without an image, the service only adds to one in another file, which may publish the port.
+            None => voter.filter(|_| cx.image_of(node).is_some())?.port()?,
+        };
         let host_port = voter.and_then(|voter| voter.port()).unwrap_or(container_port);
 
         Some(Controller { node, process: cx.process_of(node)?, listener, voter, container_port, host_port })
@@ -106,7 +111,7 @@ fn finding(cx: &Context<'_>, controller: &Controller<'_>) -> Finding {
     let port = PortToOpen { node: node.at, host_port, container_port, replaces_mapping: mapping.is_some() };
 
     finding
-        .related_value(listener.entry, "the controller listener")
+        .related_if(listener.map(|listener| listener.entry), "the controller listener")
         .related_if(voter.map(|voter| voter.entry), "the address that its peers connect to")
         .help(
             "Nodes on other hosts cannot connect to this controller, and without a majority of controllers \

@@ -1,6 +1,7 @@
 //! KL903: input that kraftlint could not see, so that checks were skipped.
 
 pub(super) mod saved_output;
+pub(super) mod set_aside;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -3,6 +3,7 @@
 //! Formatting writes the cluster id to a node's disk, and the node sends it with each request to the quorum.
 //! The others answer a different id with `INCONSISTENT_CLUSTER_ID`, so that node never joins.
 
+mod ignored;
 pub(super) mod running;
 
 use std::collections::BTreeMap;
@@ -11,10 +12,12 @@ use super::cluster_ids::{comparable, effective, source};
 use crate::rules::lookups::voter_lists::agreed_voters;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
+use model::quorum::may_be_controller;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let by_id = occurrences_by_id(cx);
     if by_id.len() < 2 {
+        out.extend(ignored::finding(cx));
         return;
     }
 
@@ -46,7 +49,7 @@ impl Occurrence<'_> {
     }
 
     fn may_be_of_controller(&self) -> bool {
-        self.node.and_then(Node::roles).is_none_or(|roles| roles.controller)
+        self.node.is_none_or(may_be_controller)
     }
 
     fn label(&self) -> String {

@@ -7,9 +7,11 @@ pub(crate) mod initial_controllers;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
+use crate::rules::advice::key_spelling::spelled;
 use crate::rules::lookups::voter_lists::{Listed, leads_to};
 use crate::rules::prelude::*;
 use model::connections::{Answer, Route, Wanted};
+use model::quorum::is_meant_as_controller;
 use reading::text::Same;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -27,7 +29,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let Some(Some(owner)) = owners.get(id).filter(|_| agree(entries)) else { continue };
         // If the owner's own list does not name it, another rule reports that.
         let own = cx.listed().binary_search_by_key(&owner.at, |l| l.node.at).is_ok();
-        if owner.is_controller() && (!own || entries.iter().any(|(l, _)| l.node == *owner)) {
+        if is_meant_as_controller(owner) && (!own || entries.iter().any(|(l, _)| l.node == *owner)) {
             out.extend(judge(cx, &lists, owner, *id, entries));
         }
     }
@@ -193,7 +195,7 @@ struct Fault<'m> {
     message: String,
     evidence: Vec<(Slice<'m>, String)>,
     key: &'static str,
-    advice: &'static str,
+    advice: Cow<'static, str>,
 }
 
 const CORRECT_ENTRY: &str = "On every node, change the entry to an address where the others can reach the controller listener of this \
@@ -255,7 +257,7 @@ fn fault<'m>(
                 ),
                 evidence: vec![(id_setting.value.slice().trim(), format!("node {id} is here"))],
                 key: "node.id",
-                advice: CORRECT_ENTRY,
+                advice: CORRECT_ENTRY.into(),
             })
         }
         Resolved::Node(_) => port(voter, owner, list.node != owner.node),
@@ -289,7 +291,7 @@ fn fault<'m>(
                         (owner.node.id_setting()?.value.slice().trim(), format!("this is node {id}")),
                     ],
                     key: "node.id",
-                    advice: CORRECT_ENTRY,
+                    advice: other_id(cx, owner.node, &theirs),
                 });
             }
             match &owner.node.stack {
@@ -300,6 +302,19 @@ fn fault<'m>(
         }
         Resolved::OtherService | Resolved::Unknown => None,
     }
+}
+
+/// For a node at the address of another voter. If no node has that voter's id, the id is more likely wrong than every list.
+fn other_id(cx: &OneCluster<'_>, node: &Node, voter: &Voter<'_>) -> Cow<'static, str> {
+    if cx.members().any(|member| member.id() == voter.id) {
+        return CORRECT_ENTRY.into();
+    }
+    let (id, key) = (voter.id_text, spelled(node, "node.id"));
+    format!(
+        "This is probably node {id}, so set {key} to {id}. If it has data, keep the id in its meta.properties, and correct the \
+         addresses instead."
+    )
+    .into()
 }
 
 /// Does another broker advertise the same address at `host`? Then it does not show where this node is, and KL225 reports it.
@@ -356,7 +371,7 @@ fn port<'m>(voter: &Voter<'m>, owner: &Owner<'m>, from_outside: bool) -> Option<
         owner.node,
         ports?.join(", ")
     );
-    Some(Fault { message, evidence, key: "listeners", advice: CORRECT_ENTRY })
+    Some(Fault { message, evidence, key: "listeners", advice: CORRECT_ENTRY.into() })
 }
 
 fn on_loopback<'m>(voter: &Voter<'m>, Answer { node, listener }: Answer<'m>) -> Option<Fault<'m>> {
@@ -370,7 +385,8 @@ fn on_loopback<'m>(voter: &Voter<'m>, Answer { node, listener }: Answer<'m>) -> 
         evidence: vec![(listener.entry, "bound to loopback".to_owned())],
         key: "listeners",
         advice: "Bind the controller listener to all interfaces, as in CONTROLLER://:9093, or to an address \
-                 that the others can reach.",
+                 that the others can reach."
+            .into(),
     })
 }
 
@@ -393,6 +409,6 @@ fn published<'m>(cx: &Context<'m>, voter: &Voter<'m>, owner: &Owner<'m>) -> Opti
         ),
         evidence,
         key: "listeners",
-        advice: "Publish the port of the controller listener, and use the published port in the entry on every node.",
+        advice: "Publish the port of the controller listener, and use the published port in the entry on every node.".into(),
     })
 }

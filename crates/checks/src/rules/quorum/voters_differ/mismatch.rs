@@ -3,6 +3,7 @@
 use super::difference::{Difference, differences};
 use crate::rules::lookups::voter_lists::{Listed, is_on_loopback, leads_to};
 use crate::rules::prelude::*;
+use model::quorum::is_meant_as_controller;
 
 /// If more nodes than this claim a host, that proves nothing.
 const MOST_CLAIMS: usize = 64;
@@ -21,6 +22,8 @@ pub(super) enum Outcome {
     MissesLeader,
     /// A broker lists more controllers than the others do. It still finds the leader.
     AsksExtraVoters,
+    /// The node has the list of the controller with this name, which is in another cluster.
+    AsksOtherCluster(String),
     /// Only hosts differ, and they may be two names of one machine.
     MayBeAlias,
 }
@@ -57,11 +60,28 @@ impl<'m> Mismatch<'m> {
             return Outcome::AsksExtraVoters;
         }
 
+        if let Some(other) = self.controller_of_other_cluster(cx) {
+            return Outcome::AsksOtherCluster(other.name.clone());
+        }
+
         if self.differences.iter().all(|difference| may_be_alias(cx, node, difference)) {
             return Outcome::MayBeAlias;
         }
 
         Outcome::MissesLeader
+    }
+
+    /// A node of another cluster with the same list, if it is the only one at the first address that differs.
+    fn controller_of_other_cluster<'c>(&self, cx: &Context<'c>) -> Option<&'c Node> {
+        let node = self.list.node;
+        let voter = self.differences.first()?.actual().filter(|_| !self.changes_voters())?;
+        let Resolved::Outside(host) = leads_to(cx.model, node, &voter) else { return None };
+        let [only] = cx.model.claimed(&host) else { return None };
+
+        let other = cx.model.node(*only)?;
+        let (list, _) = other.voters()?;
+        (cx.cluster_of(other) != cx.cluster_of(node) && list.value.as_str() == self.list.text())
+            .then_some(other)
     }
 
     pub(super) fn changes_voters(&self) -> bool {
@@ -74,7 +94,7 @@ impl<'m> Mismatch<'m> {
 
         // Kafka refuses a controller that is not in its list, and a broker that is.
         let is_voter = list.node.id().is_some_and(|id| reference.voters.get(id).is_some());
-        if is_voter != list.node.roles()?.controller {
+        if is_voter != is_meant_as_controller(list.node) {
             return None;
         }
 

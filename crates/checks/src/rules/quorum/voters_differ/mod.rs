@@ -5,6 +5,7 @@
 
 mod difference;
 mod mismatch;
+pub(super) mod other_cluster;
 mod reference;
 
 use crate::rules::advice::assignments::Assignments;
@@ -99,6 +100,9 @@ fn with_help(
             );
             advise_same_list(cx, finding, mismatch, controllers_agree)
         }
+        Outcome::AsksOtherCluster(other) => finding
+            .help(format!("This list leads to {other}, a controller of another cluster, so the node never joins its own."))
+            .advise(format!("Give it the list of {}.", mismatch.reference.node)),
         Outcome::AsksExtraVoters => finding
             .severity(Severity::Warning)
             .effect(Effect::Misbehaves, None)

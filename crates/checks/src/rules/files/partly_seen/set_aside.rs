@@ -1,0 +1,38 @@
+//! KL903 for a sample or a backup that may be the file of a node after all.
+
+use crate::rules::prelude::*;
+use model::quorum;
+use model::selection::{Selection, SetAside};
+
+/// How many of the nodes near a file are asked for their cluster.
+const MOST_ASKED: usize = 64;
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let set_aside = &Selection::of(cx.model).set_aside;
+    if set_aside.is_empty() {
+        return;
+    }
+    let incomplete: HashSet<ClusterRef> =
+        cx.clusters().filter(|(_, cluster)| !cluster.complete).map(|(at, _)| at).collect();
+    let lacks_voter = |node: &Node| {
+        cx.cluster_of(node).is_some_and(|at| incomplete.contains(&at)) && quorum::addresses(node).is_some()
+    };
+
+    for file in set_aside {
+        if cx.nodes_near(file.place.file).take(MOST_ASKED).any(lacks_voter) {
+            out.push(finding(
+                file,
+                format!("not checked, although a voter has no node: this file is {}", file.what),
+            ));
+        } else if file.is_by_folder {
+            out.push(finding(file, format!("not checked: this file looks like {}", file.what)));
+        }
+    }
+}
+
+fn finding(file: &SetAside, message: String) -> Finding {
+    Finding::new(Code::KL903, file.place, message)
+        .label("not counted as a node")
+        .help("If a node runs with this file, add the file to the command line. If not, leave it out with --exclude.")
+        .tolerated()
+}

@@ -1,0 +1,92 @@
+//! The files of servers under other names than `*.properties` and `*.yml`: `kafka1.conf`, `server.properties.2`, `compose.yml.oslo`.
+
+use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
+use crate::shared::{file_names, owner, signs};
+use knowledge::kafka::placeholder;
+use reading::compose::Problem;
+use reading::properties;
+use reading::source::{Content, role_of, role_of_named};
+
+/// The keys that say which node a file is for.
+const OF_NODE: [&str; 7] = [
+    "process.roles",
+    "node.id",
+    "broker.id",
+    "controller.quorum.voters",
+    "controller.quorum.bootstrap.servers",
+    "controller.listener.names",
+    "advertised.listeners",
+];
+
+/// Is a file of this name worth a look, although discovery has passed it by?
+pub(super) fn may_be_of_server(name: &str) -> bool {
+    let is_plausible = match name.rsplit_once('.') {
+        Some(_) => file_names::has_plain_extension(name) || file_names::split_at_suffix(name).is_some(),
+        None => model::names_host(name),
+    };
+    is_plausible && role_of(name).is_none()
+}
+
+/// How to read the file, if it is the finished file of a server.
+pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
+    let text = content.bytes();
+    if signs::is_template(path) || !(has_any(text, &OF_NODE) || signs::has_id_variable(text)) {
+        return None;
+    }
+
+    let role = role_of_named(path, text);
+    let is_of_server = match role {
+        Role::Yaml => signs::may_be_compose_with_node(text) && file_names::split_at_suffix(path).is_some(),
+        Role::Properties => is_finished(&properties::parse_file(FileId(0), content)),
+        Role::Script | Role::Dotenv | Role::Lookalike => false,
+    };
+    is_of_server.then_some(role)
+}
+
+/// Notes, logs and templates have such settings, too.
+fn is_finished(file: &Properties) -> bool {
+    let is_key = |key: &str| key == "listeners" || key == "port" || key.trim_matches('.').contains('.');
+    let is_value = |value: &str| value != "null" && !is_output_of_tool(value) && !placeholder::is_in(value);
+    let lines = || file.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
+
+    owner::is_server(file)
+        && lines().all(|(key, value)| is_key(key) && is_value(value))
+        && lines().filter(|(key, _)| *key == "node.id").count() < 2
+        && lines().filter(|(key, _)| *key == "broker.id").count() < 2
+}
+
+fn is_output_of_tool(value: &str) -> bool {
+    value.contains(" synonyms={")
+}
+
+/// Lets the later stages read the lookalikes that are finished files, and says why the others are not read.
+pub(super) fn give_roles(reader: &mut Reader<'_>, candidates: &mut [(Candidate, FileId)]) {
+    for (candidate, file) in candidates.iter_mut().filter(|(candidate, _)| candidate.role == Role::Lookalike)
+    {
+        match role(&candidate.path, reader.sources.file(*file).content()) {
+            Some(role) => candidate.role = role,
+            None => note_unfinished(reader, &candidate.path, *file),
+        }
+    }
+}
+
+/// Skipping it silently would make a cluster look smaller than it is.
+fn note_unfinished(reader: &mut Reader<'_>, path: &str, file: FileId) {
+    let lines = properties::parse_file(file, reader.sources.file(file).content()).properties;
+    let keys = OF_NODE.iter().filter(|key| lines.iter().any(|line| line.key.as_str() == **key));
+    if keys.count() < 2 {
+        return;
+    }
+
+    if lines.iter().any(|line| is_output_of_tool(line.value.as_str())) {
+        reader.log.note(path, false, "the output of kafka-configs; --state reads it");
+    } else if signs::is_template(path) || file_names::copy(path).is_some_and(|copy| copy.is_backup) {
+        reader.log.note(path, false, "a copy or template of a Kafka server's settings, by its name");
+    } else {
+        let why = "this file has the settings of a Kafka server, but also placeholders or other text; to check it too, \
+                   name it on the command line";
+        reader.log.note(path, false, why);
+        reader.log.problems.push(Problem::NotSeen(gap(Span { file, start: 0, end: 0 }, why)));
+    }
+}

@@ -1,0 +1,164 @@
+//! Nodes that name no quorum, as in the few lines that somebody has copied from each host.
+//!
+//! Nothing says which cluster they are for. Like files side by side are taken for one cluster, unless something speaks against it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::shared::prelude::*;
+use crate::shared::{file_names, likeness};
+use model::{Cluster, Naming, Platform, copies, quorum};
+
+/// Nodes with the same place are side by side.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Place {
+    /// The nearest come first.
+    distance: Distance,
+    path: String,
+    /// Stages and variants stay apart.
+    variant: Vec<String>,
+    is_container: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Distance {
+    OneFile,
+    OneFolder,
+    /// Their folders differ in one name, this many levels up.
+    Folders(usize),
+}
+
+fn places(node: &Node, sources: &Sources) -> Vec<Place> {
+    let file = sources.name(node.anchor.file);
+    let variant = file_names::variant(file);
+    let place = |distance, path| Place {
+        distance,
+        path,
+        variant: variant.clone(),
+        is_container: node.process.is_some(),
+    };
+
+    let mut places =
+        vec![place(Distance::OneFile, file.to_owned()), place(Distance::OneFolder, node.folder.clone())];
+    let patterns = Vec::from_iter(copies::patterns(&path::child(&node.folder, "*")));
+    for (level, pattern) in patterns.into_iter().rev().enumerate() {
+        places.push(place(Distance::Folders(level), pattern));
+    }
+    places
+}
+
+/// Are their files side by side, and the same apart from some values?
+pub(super) fn are_copies(a: &Node, b: &Node, sources: &Sources) -> bool {
+    let ours = places(a, sources);
+    likeness::have_same_keys(a, b) && places(b, sources).iter().any(|place| ours.contains(place))
+}
+
+/// Joins the nodes without a quorum to those beside them, and returns them.
+pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources) -> Vec<NodeRef> {
+    if clusters.len() < 2 || !clusters.iter().flat_map(|cluster| nodes(model, cluster)).any(is_loose) {
+        return Vec::new();
+    }
+
+    let mut by_place: BTreeMap<Place, BTreeSet<usize>> = BTreeMap::new();
+    for (at, cluster) in clusters.iter().enumerate() {
+        for place in nodes(model, cluster).flat_map(|node| places(node, sources)) {
+            by_place.entry(place).or_default().insert(at);
+        }
+    }
+
+    let mut joined = Vec::new();
+    for (place, near) in by_place.iter().filter(|(_, near)| near.len() > 1) {
+        let Some((home, loose)) = to_join(clusters, near, place.distance, model, sources) else { continue };
+        for at in loose {
+            let Ok([from, to]) = clusters.get_disjoint_mut([at, home]) else { continue };
+            to.nodes.append(&mut from.nodes);
+        }
+
+        let Some(cluster) = clusters.get_mut(home) else { continue };
+        cluster.nodes.sort();
+        if nodes(model, cluster).all(is_loose) {
+            cluster.evidence.clear();
+        }
+        cluster
+            .evidence
+            .push("a guess: nodes that name no controllers belong with those beside them".to_owned());
+        joined.extend(nodes(model, cluster).filter(|node| is_loose(node)).map(|node| node.at));
+    }
+
+    clusters.retain(|cluster| !cluster.nodes.is_empty());
+    joined
+}
+
+/// Those that somebody has written down one by one. Pods and the hosts of inventories have other things in common.
+fn nodes<'m>(model: &'m Model, cluster: &Cluster) -> impl Iterator<Item = &'m Node> {
+    let all = cluster.nodes.iter().filter_map(|at| model.node(*at));
+    all.filter(|node| {
+        node.host.is_none()
+            && !model.is_pod(node)
+            && !matches!(model.platform(node.process), Platform::Workflow)
+    })
+}
+
+fn is_loose(node: &Node) -> bool {
+    likeness::coordinator(node).is_none()
+        && (node.id().is_some() || node.id_setting().is_none() && node.settings.get("cluster.id").is_some())
+}
+
+/// The cluster among those `near` that takes in the loose ones, and these.
+fn to_join(
+    clusters: &[Cluster],
+    near: &BTreeSet<usize>,
+    distance: Distance,
+    model: &Model,
+    sources: &Sources,
+) -> Option<(usize, Vec<usize>)> {
+    let (mut loose, mut with_quorum) = (Vec::new(), Vec::new());
+    for at in near {
+        let cluster = clusters.get(*at)?;
+        let Some(first) = nodes(model, cluster).next() else { continue };
+
+        if let Some(node) = nodes(model, cluster).find(|node| !is_loose(node)) {
+            with_quorum.push((*at, node));
+        } else if cluster.nodes.len() == 1 || is_one_host(first, distance) {
+            loose.push((*at, first));
+        }
+    }
+
+    // A cluster that lacks a voter has room for them.
+    if let [(home, member)] = *with_quorum
+        && !clusters.get(home)?.complete
+        && quorum::addresses(member).is_some()
+        && loose.iter().any(|(_, node)| likeness::have_like_keys(member, node))
+    {
+        loose.retain(|(_, node)| likeness::have_like_keys(member, node));
+        return Some((home, loose.into_iter().map(|(at, _)| at).collect()));
+    }
+
+    let [(home, first), _, ..] = *loose else { return None };
+    let mut others = loose.iter().skip(1).map(|(_, node)| *node);
+    let is_near = distance <= Distance::OneFolder || loose.len() > 2;
+    let are_several =
+        distance == Distance::OneFile || others.any(|node| are_two(first, node, is_near, sources));
+    are_several.then(|| (home, loose.into_iter().map(|(at, _)| at).collect()))
+}
+
+/// With the same id, they may also be one node in two setups.
+fn are_two(a: &Node, b: &Node, is_near: bool, sources: &Sources) -> bool {
+    if a.id() != b.id() || are_numbered(a, b, sources) {
+        return true;
+    }
+
+    // Each may get a quorum of its own from an env file that is not here.
+    let may_have_quorum = a.process.is_some() && a.incomplete.is_some();
+    is_near && !may_have_quorum && (likeness::have_same_keys(a, b) || likeness::have_own_places(a, b))
+}
+
+/// Several nodes in a file or folder are a cluster already, unless the folder is that of a machine.
+fn is_one_host(node: &Node, distance: Distance) -> bool {
+    let Distance::Folders(level) = distance else { return false };
+    path::upwards(&node.folder).nth(level).is_some_and(|folder| model::names_host(path::file_name(folder)))
+}
+
+fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
+    file_names::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
+        || Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
+}

@@ -1,0 +1,67 @@
+//! Kafka's untouched samples, which stay in `config/` beside the file that was edited.
+
+use super::servers::{Server, Servers, Verdict};
+use crate::shared::likeness;
+use crate::shared::prelude::*;
+use knowledge::image::samples::is_sample;
+
+/// The port of a broker without `listeners`.
+const DEFAULT_PORT: u16 = 9092;
+
+pub(super) fn decide(servers: &mut Servers) {
+    servers.decide(verdict);
+}
+
+fn verdict(servers: &Servers, sample: &Server) -> Option<Verdict> {
+    if sample.is_compose || !is_sample(&sample.node.settings) || sample.is_known_to_run() {
+        return None;
+    }
+
+    let folder = config_folder(sample);
+    let beside = servers.below(folder).filter(|other| !other.is_compose && config_folder(other) == folder);
+    let (samples, mut running): (Vec<&Server>, Vec<&Server>) =
+        beside.partition(|other| is_sample(&other.node.settings));
+    if running.is_empty() {
+        return None;
+    }
+
+    // On a single machine, people run the sample of one role with edited files for the other.
+    let is_for_sample = |edited: &&Server| {
+        !edited.node.says_where_it_is() && likeness::share_quorum(&edited.node, &sample.node)
+    };
+    let is_expected = sample.suspicion.is_none() && running.iter().any(is_for_sample);
+
+    let is_chosen =
+        |other: &&Server| other.is_known_to_run() || matches!(other.verdict, Verdict::Needed { .. });
+    running.extend(samples.into_iter().filter(is_chosen));
+    if is_expected && !running.iter().any(|other| clash(&sample.node, &other.node)) {
+        return Some(Verdict::Needed {
+            why: "is one of Kafka's samples, but fits the edited files beside it",
+            is_assumed: false,
+        });
+    }
+
+    Some(Verdict::SetAside {
+        what: "one of Kafka's samples, beside an edited file".to_owned(),
+        is_by_folder: false,
+    })
+}
+
+/// Kafka 3 has some of its samples in `config/`, and the others in `config/kraft/`.
+fn config_folder(server: &Server) -> &str {
+    let folder = server.folder();
+    if path::file_name(folder) == "kraft" { path::parent(folder) } else { folder }
+}
+
+/// Has the other node taken the place of the sample?
+fn clash(sample: &Node, other: &Node) -> bool {
+    let ports = |node: &Node| likeness::ports(node).unwrap_or_else(|| vec![DEFAULT_PORT]);
+    let taken = ports(other);
+
+    // The samples list a single controller.
+    let has_other_quorum =
+        other.is_controller() && likeness::coordinator(sample) != likeness::coordinator(other);
+    // A broker with the id of its controller is a fault, and no replacement.
+    let has_its_id = sample.id() == other.id() && (other.is_controller() || !sample.is_controller());
+    has_its_id || has_other_quorum || ports(sample).iter().any(|port| taken.contains(port))
+}

@@ -1,0 +1,92 @@
+//! What the settings of two nodes say about each other: are they two nodes, or one node twice?
+
+use std::borrow::Cow;
+
+use super::prelude::*;
+use model::quorum;
+
+/// How many hosts and ports of a node are compared.
+const MOST_COMPARED: usize = 16;
+
+/// What leads a node to the others: its controllers, or ZooKeeper.
+pub(crate) fn coordinator(node: &Node) -> Option<&str> {
+    quorum::list(node).map(|list| list.as_str().trim()).or_else(|| zookeeper(node))
+}
+
+pub(crate) fn zookeeper(node: &Node) -> Option<&str> {
+    node.settings.get("zookeeper.connect").map(|setting| setting.value.as_str().trim())
+}
+
+/// Do they have a controller or ZooKeeper in common? Two nodes that name neither count, too.
+pub(crate) fn share_quorum(a: &Node, b: &Node) -> bool {
+    if coordinator(a) == coordinator(b) || zookeeper(a).is_some_and(|own| zookeeper(b) == Some(own)) {
+        return true;
+    }
+    let Some((ours, theirs)) = quorum::addresses(a).zip(quorum::addresses(b)) else { return false };
+    if ours.iter().any(|entry| theirs.binary_search(entry).is_ok()) {
+        return true;
+    }
+
+    // The ports may be the fault. But every example has one controller on localhost.
+    let is_telling = ours.len() > 1 || ours.iter().any(|entry| entry.host != "localhost");
+    is_telling
+        && ours
+            .iter()
+            .map(|entry| (&entry.host, entry.id))
+            .eq(theirs.iter().map(|entry| (&entry.host, entry.id)))
+}
+
+/// The hosts in its listeners that say where it is, in lower case.
+pub(crate) fn hosts(node: &Node) -> impl Iterator<Item = Cow<'_, str>> {
+    let listeners = node.advertised().into_iter().chain(node.listeners()).flat_map(|(_, all)| all.iter());
+    let known = listeners.filter_map(|listener| listener.host().map(address::lower));
+    known.filter(|host| !address::is_wildcard(host) && !address::is_loopback(host))
+}
+
+/// The ports that it opens, if they are written down.
+pub(crate) fn ports(node: &Node) -> Option<Vec<u16>> {
+    let (_, listeners) = node.listeners()?;
+    listeners.iter().take(MOST_COMPARED).map(|listener| listener.port()).collect()
+}
+
+pub(crate) fn have_own_ports(a: &Node, b: &Node) -> bool {
+    ports(a).zip(ports(b)).is_some_and(|(ours, theirs)| !ours.iter().any(|port| theirs.contains(port)))
+}
+
+pub(crate) fn have_own_data(a: &Node, b: &Node) -> bool {
+    a.lookup("log.dirs").known() != b.lookup("log.dirs").known()
+}
+
+pub(crate) fn have_own_hosts(a: &Node, b: &Node) -> bool {
+    let ours = Vec::from_iter(hosts(a).take(MOST_COMPARED));
+    !ours.is_empty() && hosts(b).next().is_some() && !hosts(b).any(|host| ours.contains(&host))
+}
+
+/// Could both run at the same time, apart from their ids?
+pub(crate) fn have_own_places(a: &Node, b: &Node) -> bool {
+    have_own_hosts(a, b) || have_own_ports(a, b) && have_own_data(a, b)
+}
+
+/// A copy for another host gets other values. A variant, as for TLS, also needs other keys.
+pub(crate) fn have_same_keys(a: &Node, b: &Node) -> bool {
+    let shared = shared_keys(a, b);
+    shared == a.settings.iter().count() && shared == b.settings.iter().count()
+}
+
+/// Are their settings the same, apart from those that say where a node is?
+pub(crate) fn have_same_tuning(a: &Node, b: &Node) -> bool {
+    const OF_PLACE: [&str; 5] =
+        ["listeners", "advertised.listeners", "log.dirs", "metadata.log.dir", "broker.rack"];
+    let mut tuning = a.settings.iter().filter(|setting| !OF_PLACE.contains(&setting.key()));
+    have_same_keys(a, b)
+        && tuning.all(|setting| a.lookup(setting.key()).known() == b.lookup(setting.key()).known())
+}
+
+/// Do they share at least half of the keys of each? A few lines that override a whole file do not.
+pub(crate) fn have_like_keys(a: &Node, b: &Node) -> bool {
+    2 * shared_keys(a, b) >= a.settings.iter().count().max(b.settings.iter().count())
+}
+
+fn shared_keys(a: &Node, b: &Node) -> usize {
+    a.settings.iter().filter(|setting| b.settings.get(setting.key()).is_some()).count()
+}
