@@ -23,8 +23,6 @@ pub enum Passage {
     Closed,
     /// A rule forbids it.
     Denied,
-    /// A rule allows it, but firewalld has not loaded that rule, or has dropped it.
-    Inactive,
     /// It depends on something that is not in the files.
     Unknown,
 }
@@ -69,4 +67,10 @@ impl Firewall {
         let known = self.rules.iter().filter(fits).find(|rule| rule.passage != Passage::Unknown);
         known.filter(|rule| rule.passage == Passage::Open).or_else(|| self.rules.iter().find(fits))
     }
+}
+
+/// Is this a rule that would allow something, but that firewalld has not loaded, or has dropped? Otherwise, only the last
+/// rule is `Closed`, which is for all ports and callers.
+pub fn is_inactive(rule: &Rule) -> bool {
+    rule.passage == Passage::Closed && (*rule.ports.start() > 0 || rule.callers.is_some())
 }

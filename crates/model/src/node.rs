@@ -155,15 +155,6 @@ pub struct Node {
     pub provided: Vec<Setting>,
     /// The commands that format its directories.
     pub formats: Vec<Format>,
-    /// Without such a command: the only one that may be for it, in a script for several nodes.
-    #[doc(hidden)]
-    pub likely_format: Option<Box<Format>>,
-    /// Where a script draws its cluster id, if it draws another one for the next node.
-    #[doc(hidden)]
-    pub drawn_id: Option<Span>,
-    /// The firewalls that scripts set up on its machine.
-    #[doc(hidden)]
-    pub firewalls: Vec<crate::firewall::Firewall>,
     /// The commands in scripts and systemd units that start it with its file.
     pub starts: Vec<ServerStart>,
     /// The place that stands for Kafka's sample file, if some settings come from there.
@@ -292,9 +283,6 @@ impl Node {
             template: None,
             alias: None,
             other_file: None,
-            likely_format: None,
-            drawn_id: None,
-            firewalls: Vec::new(),
             never_added: &[],
             settings: KafkaSettings::default(),
             incomplete: None,
@@ -421,12 +409,19 @@ impl Node {
         })
     }
 
-    /// True if the node may run in KRaft mode: `process.roles` is set and not empty, or may be and nothing names ZooKeeper.
+    /// True if the node may be meant for KRaft mode: it has roles, or nothing names ZooKeeper and it has, or may have, a key of KRaft.
     pub fn is_kraft(&self) -> bool {
+        const OF_KRAFT: [&str; 4] = [
+            "node.id",
+            "controller.quorum.voters",
+            "controller.quorum.bootstrap.servers",
+            "controller.listener.names",
+        ];
         match self.lookup("process.roles") {
             Lookup::Set(setting) => !setting.value.as_str().trim().is_empty(),
-            Lookup::Unknown(gap) => gap.is_some() && self.settings.get("zookeeper.connect").is_none(),
-            _ => false,
+            _ if self.settings.get("zookeeper.connect").is_some() => false,
+            Lookup::Unknown(Some(_)) => true,
+            _ => OF_KRAFT.iter().any(|key| self.settings.get(key).is_some()),
         }
     }
 

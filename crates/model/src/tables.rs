@@ -17,7 +17,9 @@ use crate::neighbour::Neighbour;
 use crate::node::Node;
 use crate::paths::Paths;
 use crate::place::index::Places;
+use crate::scripted::Scripted;
 use crate::scripts::Scripts;
+use crate::selection::Selection;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, Table};
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
@@ -58,6 +60,10 @@ pub struct Model {
     pub documents: Vec<Document>,
     /// Every node.
     pub nodes: Table<NodeRef, Node>,
+    /// Which files were set aside, and what is only assumed about the others.
+    pub(crate) selection: Selection,
+    /// What scripts probably do for each node.
+    pub(crate) scripted: HashMap<NodeRef, Scripted>,
     /// The resources of Kubernetes by their names. Empty until someone asks.
     pub(crate) kubernetes: OnceLock<Index>,
     /// Everything that reaches the nodes. Empty unless it was loaded for a plan.
@@ -143,6 +149,32 @@ impl Model {
     /// The node that `at` refers to.
     pub fn node(&self, at: NodeRef) -> Option<&Node> {
         self.nodes.get(at)
+    }
+}
+
+// The library would export a public field or method of the model, so these two have functions of their own.
+impl Selection {
+    /// That of a model.
+    pub fn of(model: &Model) -> &Selection {
+        &model.selection
+    }
+
+    /// The same, to change it.
+    pub fn of_mut(model: &mut Model) -> &mut Selection {
+        &mut model.selection
+    }
+}
+
+impl Scripted {
+    /// That of a node.
+    pub fn of(model: &Model, node: NodeRef) -> &Scripted {
+        static NOTHING: Scripted = Scripted { format: None, drawn_id: None, firewalls: Vec::new() };
+        model.scripted.get(&node).unwrap_or(&NOTHING)
+    }
+
+    /// The same, to change it.
+    pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Scripted {
+        model.scripted.entry(node).or_default()
     }
 }
 

@@ -2,6 +2,7 @@
 
 use crate::shared::prelude::*;
 use knowledge::script::{ClusterId, Format};
+use model::machine;
 
 /// A format command, in one round of its loop or one call of its function.
 pub(super) struct Run<'r> {
@@ -43,7 +44,7 @@ pub(super) fn for_each_node(script: &Script, run: &Run<'_>, all: &[Run<'_>]) -> 
 
 /// Does each of them have a machine of its own?
 pub(super) fn are_apart(nodes: &[&Node]) -> bool {
-    nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| one.is_apart_from(next))
+    nodes.iter().zip(nodes.iter().skip(1)).all(|(one, next)| machine::differs(one, next))
 }
 
 fn place_of_id(format: &Format) -> Option<Span> {

@@ -8,6 +8,7 @@ use crate::shared::firewall::changes::{self, Change, Changes};
 use crate::shared::firewall::tasks;
 use crate::shared::prelude::*;
 use model::firewall::{Manager, Passage, Rule};
+use model::scripted::Scripted;
 
 /// What the scripts do on one machine.
 #[derive(Default)]
@@ -48,14 +49,11 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
         }
     }
 
-    for (at, machine) in machines {
-        let Some(node) = model.nodes.get_mut(at).filter(|_| !machine.own.is_empty()) else { continue };
+    for (at, machine) in machines.into_iter().filter(|(_, machine)| !machine.own.is_empty()) {
         let mut all = [machine.possible, machine.own].concat();
         // A rule that is not in effect only explains why no other one lets a connection through.
-        all.sort_by_key(
-            |(_, change)| matches!(change, Change::Add(rule) if rule.passage == Passage::Inactive),
-        );
-        node.firewalls = changes::firewalls(&all);
+        all.sort_by_key(|(_, change)| matches!(change, Change::Add(rule) if rule.passage == Passage::Closed));
+        Scripted::of_mut(model, at).firewalls = changes::firewalls(&all);
     }
 }
 
@@ -104,7 +102,7 @@ fn steps(script: &Script) -> Vec<(&Command, Changes)> {
 
 fn deactivate(change: &mut Change) {
     if let Change::Add(rule @ Rule { passage: Passage::Open, .. }) = change {
-        rule.passage = Passage::Inactive;
+        rule.passage = Passage::Closed;
     }
 }
 
@@ -156,7 +154,7 @@ fn on_machine_of(node: &Node, steps: &[(&Command, Changes)]) -> Changes {
 
 /// Does a rule name a port of the node?
 fn has_rule_for(node: &Node, found: &Changes) -> bool {
-    let mut ports = node.listener_ports();
+    let mut ports = model::machine::ports(node);
     ports.push(9092);
     found.iter().any(|(_, change)| {
         matches!(change, Change::Add(rule) if *rule.ports.start() > 0 && ports.iter().any(|port| rule.ports.contains(port)))

@@ -6,6 +6,7 @@ use super::drawn_ids::{self, Run};
 use super::reach;
 use crate::shared::prelude::*;
 use knowledge::script::Format;
+use model::scripted::Scripted;
 use model::{Cluster, Clusters};
 use reading::text::Holes as _;
 
@@ -43,12 +44,13 @@ pub(crate) fn share(reader: &Reader<'_>, model: &mut Model, clusters: &Clusters)
         }
 
         for (at, choices) in by_node {
-            let Some(node) = model.nodes.get_mut(at) else { continue };
+            let has_no_format = model.node(at).is_some_and(|node| node.formats.is_empty());
+            let scripted = Scripted::of_mut(model, at);
             if choices.iter().all(|choice| choice.drawn_id.is_some()) {
-                node.drawn_id = choices.first().and_then(|choice| choice.drawn_id);
+                scripted.drawn_id = choices.first().and_then(|choice| choice.drawn_id);
             }
-            if let ([only], []) = (choices.as_slice(), node.formats.as_slice()) {
-                node.likely_format = only.format.clone().map(Box::new);
+            if has_no_format && let [only] = choices.as_slice() {
+                scripted.format.clone_from(&only.format);
             }
         }
     }

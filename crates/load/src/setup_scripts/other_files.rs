@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::reach;
 use crate::shared::prelude::*;
-use model::{OtherFile, ScriptFile};
+use model::{OtherFile, ScriptFile, machine};
 use reading::text::Holes as _;
 
 const ZOOKEEPER_SAMPLE: &str = "config/server.properties";
@@ -89,7 +89,7 @@ fn is_file_of(sources: &Sources, written: &str, node: &Node) -> bool {
 
 /// Kafka's samples name no machine, and keep their data in `/tmp`.
 fn looks_like_sample(node: &Node) -> bool {
-    node.own_address().is_none()
+    machine::address(node).is_none()
         && node.settings.log_dirs().is_none_or(|dirs| dirs.value.as_str().starts_with("/tmp/"))
 }
 

@@ -1,7 +1,8 @@
 //! The nodes on whose machines a script runs.
 
+use crate::shared::file_names::shared_end;
 use crate::shared::prelude::*;
-use model::Stack;
+use model::{Stack, machine};
 use reading::text::HOLE;
 
 /// A folder with more nodes has many setups.
@@ -92,7 +93,7 @@ pub(super) fn keep_role(nodes: &mut Vec<&Node>, name: &str) {
 
 /// Does `text` have the address of the node, or a numbered part of its name, as a whole word?
 pub(super) fn is_named_in(node: &Node, text: &str) -> bool {
-    let address = node.own_address();
+    let address = machine::address(node);
     let short = address.filter(|host| !address::is_ip(host)).and_then(|host| host.split('.').next());
     let numbered =
         node.name.split('/').chain(short).filter(|part| part.ends_with(|c: char| c.is_ascii_digit()));
@@ -116,8 +117,7 @@ fn last_number(name: &str) -> Option<u32> {
 /// How many parts at the end of the path `written` fit the file of a node.
 pub(super) fn likeness(sources: &Sources, written: &str, node: &Node) -> usize {
     let Some(file) = node.files.first() else { return 0 };
-    let pairs = written.rsplit('/').zip(sources.name(*file).rsplit('/'));
-    pairs.take_while(|(written, own)| script::fits(written, own)).count()
+    shared_end(written, sources.name(*file))
 }
 
 /// Keeps the nodes whose files are most like the path `written`. False if none has its name.

@@ -4,7 +4,6 @@ mod addresses;
 mod hosts;
 pub(crate) mod index;
 mod lookup;
-mod machines;
 mod names;
 mod networks;
 mod ports;

@@ -1,6 +1,7 @@
 //! Runs the checks, and decides which of their findings count.
 
 pub(crate) mod alike;
+mod assumed;
 pub(crate) mod check;
 pub(crate) mod consequences;
 pub(crate) mod context;

@@ -25,6 +25,7 @@ pub(super) const CHECKS: &[Check] = &[
     run(template_among_services::check, &[KL021]),
     cluster(starts_other_file::check, &[KL620]),
     run(partly_seen::check, &[KL903]),
+    run(partly_seen::set_aside::check, &[KL903]),
     state(partly_seen::saved_output::check, &[KL903]),
     run(unread::check, &[KL002, KL903]),
 ];

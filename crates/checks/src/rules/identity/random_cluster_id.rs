@@ -4,6 +4,7 @@ use super::generated_ids::HELP;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::Format;
+use model::scripted::Scripted;
 use model::storage::mounts::has_named_mount;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -12,11 +13,12 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// One script for several nodes. That it is run for each of them is an assumption.
 fn in_shared_script(cx: &OneCluster<'_>) -> Option<Finding> {
-    let nodes = Vec::from_iter(cx.members().filter(|node| node.drawn_id.is_some()));
+    let drawn_id = |node: &Node| Scripted::of(cx.model, node.at).drawn_id;
+    let nodes = Vec::from_iter(cx.members().filter(|node| drawn_id(node).is_some()));
     let [first, _, ..] = nodes.as_slice() else { return None };
 
     let message = "each node that this script formats gets its own random cluster id";
-    let finding = Finding::new(Code::KL133, first.drawn_id?, message)
+    let finding = Finding::new(Code::KL133, drawn_id(first)?, message)
         .label("a new id each time")
         .help(HELP)
         .severity(Severity::Warning)

@@ -8,6 +8,7 @@ use crate::rules::prelude::*;
 use knowledge::kafka::storage_tool::{self, Directory, Fault, Kind, Server, Setting, Stored};
 use knowledge::script::Format;
 use model::Meta;
+use model::scripted::Scripted;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let cluster = cx.cluster;
@@ -27,15 +28,18 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         of_unknown_node(versions, format, &mut of_any_node);
     }
     if of_any_node.is_empty() {
-        out.extend(formats::name_assumption(cx.model, cx.members().flat_map(of_likely_format).collect()));
+        out.extend(formats::name_assumption(
+            cx.model,
+            cx.members().flat_map(|node| of_likely_format(cx, node)).collect(),
+        ));
     }
     out.extend(of_any_node);
 }
 
 /// The options of an assumed command that do not fit the quorum of the node.
-fn of_likely_format(node: &Node) -> Sink {
+fn of_likely_format(cx: &Context<'_>, node: &Node) -> Sink {
     let mut found = Vec::new();
-    if let Some(format) = &node.likely_format {
+    if let Some(format) = &Scripted::of(cx.model, node.at).format {
         of_node(node, format, &mut found);
     }
     found.retain(|finding| finding.has_key(key(Kind::Quorum)));

@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut found = Vec::new();
     for node in &controllers {
         found.extend(never_formatted(node));
-        found.extend(static_voters(node, controllers.len()));
+        found.extend(static_voters(cx, node, controllers.len()));
     }
     found.extend(by_debezium(&controllers));
     let dynamic: Vec<&Node> =
@@ -26,9 +26,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // Beside controllers that are formatted with static voters, a first voter would start a second quorum: see KL122.
     if controllers.iter().all(|n| {
         has_static_voters(n) == Some(false)
-            || formats::likely(n).iter().all(|f| f.no_initial_controllers.is_some())
+            || formats::likely(cx.model, n).iter().all(|f| f.no_initial_controllers.is_some())
     }) {
-        found.extend(no_voter(cluster, &dynamic));
+        found.extend(no_voter(cx, &dynamic));
     }
     out.extend(formats::name_assumption(cx.model, found));
 }
@@ -102,7 +102,7 @@ fn never_formatted(node: &Node) -> Option<Finding> {
 }
 
 /// KL127: some releases accept this, then follow the initial voters and ignore the static ones.
-fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
+fn static_voters(cx: &Context<'_>, node: &Node, controllers: usize) -> Option<Finding> {
     if has_static_voters(node) != Some(true)
         || !node.versions.within(careless_releases())
         || has_open_choice(node)
@@ -111,8 +111,8 @@ fn static_voters(node: &Node, controllers: usize) -> Option<Finding> {
     }
     let (setting, voters) = node.voters()?;
     let several = controllers > 1 || voters.len() > 1;
-    let standalone = formats::likely(node).iter().find_map(|f| f.standalone);
-    let initial = formats::likely(node).iter().find_map(|f| f.initial_controllers.as_ref());
+    let standalone = formats::likely(cx.model, node).iter().find_map(|f| f.standalone);
+    let initial = formats::likely(cx.model, node).iter().find_map(|f| f.initial_controllers.as_ref());
     let (span, message) = match (standalone, initial) {
         (Some(span), _) if several => {
             (span, format!("{node} becomes its own one-node cluster: --standalone makes it the only voter"))
@@ -149,7 +149,7 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let alone: Vec<(&Node, Span)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n) && !has_open_choice(n))
-        .filter_map(|n| Some((*n, formats::likely(n).iter().find_map(|f| f.standalone)?)))
+        .filter_map(|n| Some((*n, formats::likely(cx.model, n).iter().find_map(|f| f.standalone)?)))
         .collect();
     if let [(first, span), _, ..] = alone.as_slice() {
         let names: Vec<&str> = alone.iter().map(|(n, _)| n.name.as_str()).collect();
@@ -167,7 +167,9 @@ fn separate(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let lists: Vec<(&Node, &reading::text::Text)> = nodes
         .iter()
         .filter(|n| runs_dynamic(n))
-        .filter_map(|n| Some((*n, formats::likely(n).iter().find_map(|f| f.initial_controllers.as_ref())?)))
+        .filter_map(|n| {
+            Some((*n, formats::likely(cx.model, n).iter().find_map(|f| f.initial_controllers.as_ref())?))
+        })
         .collect();
     let (first, own) = lists.first()?;
     let key = |text: &reading::text::Text| voters_of(text);
@@ -204,18 +206,18 @@ fn voters_of(list: &reading::text::Text) -> Option<Vec<String>> {
 }
 
 /// KL126: every controller waits to be added, but no voter exists that could add it.
-fn no_voter(cluster: &Cluster, nodes: &[&Node]) -> Option<Finding> {
+fn no_voter(cx: &OneCluster<'_>, nodes: &[&Node]) -> Option<Finding> {
     let first = nodes.first()?;
     let waits = |f: &Format| f.no_initial_controllers.is_some();
     let all = nodes.iter().all(|n| {
-        !formats::likely(n).is_empty()
-            && formats::likely(n).iter().all(waits)
+        !formats::likely(cx.model, n).is_empty()
+            && formats::likely(cx.model, n).iter().all(waits)
             && n.versions.within(dynamic_releases())
     });
-    if !all || !(cluster.complete || cluster.declared) {
+    if !all || !(cx.cluster.complete || cx.cluster.declared) {
         return None;
     }
-    let span = formats::likely(first).first()?.no_initial_controllers?;
+    let span = formats::likely(cx.model, first).first()?.no_initial_controllers?;
     let names: Vec<&str> = nodes.iter().map(|n| n.name.as_str()).collect();
     let message = format!("every controller of this quorum waits to be added to it: {}", join_names(&names));
     let finding = Finding::new(Code::KL126, span, message)

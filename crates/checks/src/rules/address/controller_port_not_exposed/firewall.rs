@@ -3,7 +3,9 @@
 use std::net::Ipv4Addr;
 
 use crate::rules::prelude::*;
-use model::firewall::{Firewall, Manager, Passage, Rule};
+use model::firewall::{Firewall, Manager, Passage, Rule, is_inactive};
+use model::scripted::Scripted;
+use model::{machine, quorum};
 
 /// Further nodes are not looked at as callers.
 const MAX_CALLERS: usize = 16;
@@ -21,12 +23,13 @@ pub(crate) struct Barrier<'m> {
 
 impl<'m> Barrier<'m> {
     pub(crate) fn before(cx: &Context<'m>, cluster: &'m Cluster, node: &'m Node) -> Option<Self> {
-        let firewalls = match node.firewalls.as_slice() {
+        let of_scripts = Scripted::of(cx.model, node.at).firewalls.as_slice();
+        let firewalls = match of_scripts {
             [] => cx.model.firewalls.get(&node.host.as_ref()?.machine)?,
-            of_scripts => of_scripts,
+            _ => of_scripts,
         };
         // Docker's rules for a published port come before those of the firewall.
-        if !is_controller(node) || matches!(node.stack, Stack::Container | Stack::Unknown) {
+        if !quorum::is_meant_as_controller(node) || matches!(node.stack, Stack::Container | Stack::Unknown) {
             return None;
         }
         let (port, place) = controller_port(node)?;
@@ -55,10 +58,10 @@ impl<'m> Barrier<'m> {
             format!("the firewall of {node} does not let {callers} reach the controller port {port}");
         let label = match rule.passage {
             Passage::Denied => "blocks it",
-            Passage::Inactive => "needs --permanent, and a reload after it",
+            _ if is_inactive(rule) => "needs --permanent, and a reload after it",
             _ => "blocks all that no rule allows",
         };
-        let advice = if node.firewalls.is_empty() {
+        let advice = if node.host.as_ref().is_some_and(|host| host.place.is_some()) {
             format!("Add this task: {}", self.task())
         } else {
             format!("If this script sets up its host, add this command: {}", self.command())
@@ -109,20 +112,10 @@ impl<'m> Barrier<'m> {
     }
 }
 
-/// Without known roles, it must be among its own voters.
-fn is_controller(node: &Node) -> bool {
-    match node.roles() {
-        Some(roles) => roles.controller,
-        None => {
-            node.is_kraft() && node.voter_ids().zip(node.id()).is_some_and(|(all, own)| all.contains(&own))
-        }
-    }
-}
-
 fn is_remote(node: &Node, peer: &Node) -> bool {
     match (&node.host, &peer.host) {
         (Some(own), Some(other)) => own.machine != other.machine,
-        (None, None) => node.is_apart_from(peer) || node.is_for_each_voter(),
+        (None, None) => machine::differs(node, peer) || node.is_for_each_voter(),
         _ => false,
     }
 }

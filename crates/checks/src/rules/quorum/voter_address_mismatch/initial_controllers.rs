@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 /// What is wrong with the entry for this node, and how many entries the list has.
 fn finding(cx: &OneCluster<'_>, node: &Node) -> Option<(Finding, usize)> {
     // With several lists, the files do not say which one formats this node.
-    let mut lists = formats::likely(node).iter().filter_map(|f| f.initial_controllers.as_ref());
+    let mut lists = formats::likely(cx.model, node).iter().filter_map(|f| f.initial_controllers.as_ref());
     let list = lists.next().filter(|list| lists.all(|other| other.as_str() == list.as_str()))?;
     if list.known().is_none() || has_static_voters(node) != Some(false) {
         return None;
