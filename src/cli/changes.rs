@@ -5,7 +5,7 @@ use super::check::{nothing_found, options, outcome};
 use super::progress::Progress;
 use super::{Failure, Outcome, print, read, saved_state};
 use crate::output::plan;
-use crate::plan::{Plan, Verdict};
+use crate::plan::Plan;
 use engine::diagnostic::Severity;
 use engine::settings::{Detail, Settings};
 
@@ -47,6 +47,6 @@ pub(super) fn run(args: &Changes) -> Result<Outcome, Failure> {
 /// A step that fails counts as a warning, and with `--strict` a doubt counts as an error.
 fn fails(plan: &Plan<'_>, settings: &Settings) -> bool {
     let Some(least) = settings.fail_on else { return false };
-    let is_refused = plan.verdict() == Verdict::ManualSteps && least <= Severity::Warning;
+    let is_refused = plan.is_refused() && least <= Severity::Warning;
     is_refused || (settings.strict && !plan.is_certain())
 }

@@ -14,6 +14,7 @@ use crate::input::Input;
 use crate::output::{self, Format, Options};
 use engine::diagnostic::Severity;
 use engine::report::Report;
+use engine::rules::rollout::is_harmless_repair;
 use engine::settings::Detail;
 
 /// Columns of a reader whose screen is not known.
@@ -110,8 +111,11 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
 
 /// Is a finding severe enough for the exit code?
 pub(super) fn outcome(input: &Input, report: &Report) -> Outcome {
+    let Some(least) = input.settings.fail_on else { return Outcome::Clean };
+    // A hook must not block the very fix that kraftlint has asked for.
+    let allows_repairs = least > Severity::Info && !input.settings.strict;
     let fails =
-        input.settings.fail_on.is_some_and(|least| report.diagnostics.iter().any(|d| d.severity >= least));
+        report.diagnostics.iter().any(|d| d.severity >= least && !(allows_repairs && is_harmless_repair(d)));
     if fails { Outcome::Findings } else { Outcome::Clean }
 }
 

@@ -65,7 +65,12 @@ impl Input {
 
     fn compare_with(&mut self, files: &dyn Files, roots: &[String]) {
         self.settings.is_for_plan |= !self.settings.states.is_empty();
-        let before = engine::earlier(files, roots, &self.settings);
+        let mut before = engine::earlier(files, roots, &self.settings);
+        // KL974 must see every cause of a restart.
+        if !self.settings.is_for_plan && engine::rules::rollout::has_data_at_stake(&before) {
+            self.settings.is_for_plan = true;
+            before = engine::earlier(files, roots, &self.settings);
+        }
         self.known.old =
             Baseline::of(&before.report.diagnostics, &before.report.sources, &self.settings.path_base);
         self.known.before = Some(before);

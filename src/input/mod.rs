@@ -14,6 +14,7 @@ use crate::plan;
 use engine::cluster::Model;
 use engine::diagnostic::Baseline;
 use engine::report::Report;
+use engine::rules::rollout::has_data_at_stake;
 use engine::rules::{Health, Revision};
 use engine::settings::Settings;
 use reading::source::{DiskFiles, Excluded, Files, Sources};
@@ -89,9 +90,10 @@ impl Input {
         now
     }
 
-    /// Only a plan shows which nodes restart, and KL973 needs to know. So with a state, one is made first.
+    /// Only a plan shows which nodes restart, so one is made first if KL973 or KL974 needs to know.
     fn with_restarts(&self, files: &dyn Files) -> Cow<'_, Settings> {
-        let (Some(before), [_, ..]) = (&self.known.before, self.settings.states.as_slice()) else {
+        let is_needed = |before: &&Revision| !self.settings.states.is_empty() || has_data_at_stake(before);
+        let Some(before) = self.known.before.as_ref().filter(is_needed) else {
             return Cow::Borrowed(&self.settings);
         };
         let without_states = Settings { states: Vec::new(), ..self.settings.clone() };

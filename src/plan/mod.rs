@@ -82,13 +82,23 @@ impl<'r> Plan<'r> {
 
     /// The most demanding verdict.
     pub(crate) fn verdict(&self) -> Verdict {
-        // A topic may be for a cluster that is not in the files.
-        let harms =
-            |finding: &&Diagnostic| finding.code.is_about_change() && finding.severity > Severity::Info;
-        if has_errors(&self.findings) || self.findings.iter().any(harms) {
+        if self.does_harm_outside() {
             return Verdict::ManualSteps;
         }
         self.clusters.iter().map(|cluster| cluster.rollout.verdict).max().unwrap_or(Verdict::Nothing)
+    }
+
+    /// Does it need manual steps, other than those of a repair?
+    pub(crate) fn is_refused(&self) -> bool {
+        let mut rollouts = self.clusters.iter().map(|cluster| &cluster.rollout);
+        self.does_harm_outside() || rollouts.any(|one| one.verdict == Verdict::ManualSteps && !one.is_repair)
+    }
+
+    /// A topic may be for a cluster that is not in the files.
+    fn does_harm_outside(&self) -> bool {
+        let harms =
+            |finding: &&Diagnostic| finding.code.is_about_change() && finding.severity > Severity::Info;
+        has_errors(&self.findings) || self.findings.iter().any(harms)
     }
 
     /// Is everything known?

@@ -130,7 +130,8 @@ pub(super) fn on_voters(cluster: Transition<'_>, nodes: &Nodes<'_>) -> Vec<Strin
 
 pub(super) fn on_temporary_data(cluster: Transition<'_>, steps: &[Step<'_>]) -> Option<String> {
     let mut names = Vec::new();
-    let restarts = steps.iter().filter(|step| step.action == Action::Restart).flat_map(|step| &step.nodes);
+    let starts = steps.iter().filter(|step| matches!(step.action, Action::Restart | Action::Start));
+    let restarts = starts.flat_map(|step| &step.nodes);
     for old in restarts.filter_map(|node| node.before).filter(|old| old.process.is_some()) {
         if cluster.before.model.data_dirs(old).iter().any(|dir| dir.disk == Disk::Temporary) {
             names.push(old.name.as_str());

@@ -7,7 +7,7 @@ use super::nodes::Nodes;
 use super::notes;
 use engine::cluster::{Cluster, Node, NodeRef};
 use engine::diagnostic::{Code, Diagnostic, Effect, Severity};
-use engine::rules::rollout::{self, Action, Instructions, Outage, Transition};
+use engine::rules::rollout::{self, Action, Instructions, Outage, Transition, is_harmless_repair};
 use engine::rules::{Revision, join_names};
 use reading::hash::HashSet;
 
@@ -44,6 +44,8 @@ pub(crate) struct Rollout {
     pub(crate) instructions: Vec<String>,
     /// The reasons for the verdict and the order, in sentences.
     pub(crate) notes: Vec<String>,
+    /// The files are right, and only nodes that have run with a fault need the manual steps.
+    pub(crate) is_repair: bool,
 }
 
 /// All that is known about the change of one cluster.
@@ -68,6 +70,9 @@ impl Planner<'_> {
         if !objections.is_empty() {
             return manual_steps(objections);
         }
+        if self.findings.reported.iter().any(|finding| is_harmless_repair(finding)) {
+            return repair(rolling.refusals.is_empty());
+        }
 
         let Some(refusal) = rolling.refusals.first() else { return self.keep_running(rolling.steps) };
         let why = format!("A rolling restart fails: {refusal}.");
@@ -84,16 +89,17 @@ impl Planner<'_> {
     /// What the findings want to be done before the files are applied.
     fn objections(&self, stops_all: bool) -> Vec<String> {
         let running: HashSet<&str> = self.nodes.kept.iter().map(|node| node.name.as_str()).collect();
-        let mut codes = BTreeSet::new();
+        let (mut codes, mut is_only_repair) = (BTreeSet::new(), true);
         for finding in &self.findings.reported {
             let is_cured = stops_all && finding.code == Code::KL961;
             if does_harm(finding, &running) && !is_cured && !has_errors(&[finding]) {
                 codes.insert(finding.code.id());
+                is_only_repair &= is_harmless_repair(finding);
             }
         }
 
         let mut objections = Vec::new();
-        if !codes.is_empty() {
+        if !is_only_repair {
             objections.push(format!("Follow the help of {}.", join_names(&Vec::from_iter(codes))));
         }
         // Nodes may only seem to be removed, because their file is broken.
@@ -110,6 +116,7 @@ impl Planner<'_> {
         let mut rollout = self.with_steps(Verdict::StopAll, &steps, &outages);
         rollout.steps.iter_mut().for_each(|step| step.stops_clients = true);
         rollout.notes = vec![why, "Clients are down until all nodes have started again.".to_owned()];
+        rollout.notes.extend(notes::on_temporary_data(self.cluster, &steps));
         rollout
     }
 
@@ -226,8 +233,18 @@ fn manual_steps(mut notes: Vec<String>) -> Rollout {
     without_steps(Verdict::ManualSteps, notes)
 }
 
+fn repair(can_roll: bool) -> Rollout {
+    if !can_roll {
+        return manual_steps(vec!["Follow the help of KL961 and KL975.".to_owned()]);
+    }
+
+    let note = "If these nodes have never run, just apply the files. Otherwise follow the help of KL975, and \
+                then update any other changed nodes, one at a time.";
+    Rollout { is_repair: true, ..without_steps(Verdict::ManualSteps, vec![note.to_owned()]) }
+}
+
 fn without_steps(verdict: Verdict, notes: Vec<String>) -> Rollout {
-    Rollout { verdict, steps: Vec::new(), instructions: Vec::new(), notes }
+    Rollout { verdict, steps: Vec::new(), instructions: Vec::new(), notes, is_repair: false }
 }
 
 fn refs(nodes: &[&Node]) -> HashSet<NodeRef> {

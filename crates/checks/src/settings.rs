@@ -72,7 +72,7 @@ pub struct Settings {
     /// `--state`: the saved output of Kafka's tools.
     #[doc(hidden)]
     pub states: Vec<reading::source::StateFolder>,
-    /// The names of the nodes that the change restarts. Only known with a state.
+    /// The names of the nodes that the change restarts. Only known if a rule needs them.
     #[doc(hidden)]
     pub restarts: std::collections::BTreeSet<String>,
 }

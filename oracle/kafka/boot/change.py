@@ -36,6 +36,8 @@ class Change:
     release: str
     files: Files
     steps: list[Step]
+    # The machines that need not work at first, because their files have a fault. They start last.
+    faulty: tuple[str, ...] = ()
 
     def releases(self) -> list[str]:
         """The release of each step."""

@@ -59,8 +59,8 @@ class Rollout(Machines):
         """The result of each step."""
         try:
             self.prepare()
-            first = self.apply(Step(self.change.files, "all"))
-            if not first.works:
+            first = self.apply(Step(self.change.files, "all", late=self.change.faulty))
+            if not first.works and not (self.change.faulty and self.written):
                 raise RuntimeError(f"the cluster does not work before the change: {first}")
             return [self.apply(step) for step in self.change.steps]
         finally:

@@ -24,6 +24,10 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("steps: rules that are switched off", switched_off),
     ("steps: commands for Compose", compose_commands),
     ("steps: commands for Kubernetes", kubernetes_commands),
+    ("steps: a full stop keeps the claims", claims),
+    ("steps: a full stop without lasting disks", without_disks),
+    ("steps: Confluent's operator restarts its own pods", confluents_roll),
+    ("steps: a repair passes, unless it can lose data", repairs),
 ];
 
 const SIDES: [&str; 3] = ["--before", "before", "after"];
@@ -223,4 +227,56 @@ fn kubernetes_commands(c: &mut Complaints) {
     let by_hand = set.replace("\n  serviceName:", "\n  updateStrategy: {type: OnDelete}\n  serviceName:");
     c.has(&upgrade(&by_hand), &["delete pod"]);
     c.lacks(&upgrade(&by_hand), &["rollout status"]);
+}
+
+fn changes_in(name: &str, option: &str) -> run::Ran {
+    run::run(&case::root().join("testcases").join(name), &[&["changes", option], &SIDES[..]].concat())
+}
+
+fn claims(c: &mut Complaints) {
+    let folder = case::root().join("testcases/KL961-listener-breaks-rolling-restart/claims-go-with-pods");
+    let lines = &plan(&folder, &SIDES)["clusters"][0]["instructions"];
+    c.has(&lines[0].to_string(), &["controller.persistentVolumeClaimRetentionPolicy.whenScaled to Retain"]);
+    c.has(&lines[1].to_string(), &["--replicas=0"]);
+}
+
+fn without_disks(c: &mut Complaints) {
+    let missed = changes_in("KL974-restart-erases-data/full-stop", "--hints");
+    c.has(&missed.out, &["Verdict: manual steps first"]);
+    c.lacks(&missed.out, &["docker stop"]);
+
+    let throwaway = changes_in("KL974-restart-erases-data/near-throwaway", "--format=json");
+    c.has(&throwaway.out, &["stop-all", "may start empty"]);
+    c.equal("exit code", &0, &throwaway.code);
+}
+
+fn confluents_roll(c: &mut Complaints) {
+    let files = "apiVersion: platform.confluent.io/v1beta1
+kind: Kafka
+metadata: {name: shop}
+spec:
+  replicas: 3
+  image: {application: 'confluentinc/cp-server:7.9.0'}
+  mountedSecrets: [{secretRef: extra}]
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: extra}
+stringData: {token: first}
+";
+    let lines = instructions("confluent.yaml", files, &files.replace("first", "second"));
+    c.has(&lines, &["kafkacluster-manual-roll"]);
+    c.lacks(&lines, &["rollout restart"]);
+}
+
+fn repairs(c: &mut Complaints) {
+    let changes = |name: &str, option| changes_in(&format!("KL975-repair-needs-format/{name}"), option);
+    let ids = changes("both-ids", "--hints");
+    c.has(&ids.out, &["Verdict: manual steps first"]);
+    c.lacks(&ids.out, &["KL950", "KL951", "KL956"]);
+
+    c.equal("ids", &0, &ids.code);
+    c.equal("with --strict", &1, &changes("both-ids", "--strict").code);
+    c.equal("separate quorums", &1, &changes("each-listed-itself", "--hints").code);
+    c.equal("healthy nodes", &1, &changes("near-majority-changes", "--hints").code);
 }

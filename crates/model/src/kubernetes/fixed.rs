@@ -39,6 +39,9 @@ pub struct FixedSpec {
     pub deletes_claims_with_set: bool,
     /// `whenScaled: Delete`: they go with the pods that it no longer has.
     pub deletes_claims_with_pods: bool,
+    /// A patch or a template may set `whenScaled`.
+    #[doc(hidden)]
+    pub has_open_policy: bool,
 }
 
 /// An entry of `volumeClaimTemplates`.

@@ -58,6 +58,11 @@ pub(crate) fn precaution(finding: &Finding) -> Option<&'static str> {
     }
 }
 
+/// Does this precaution ask the user to stop the node?
+pub(crate) fn stops_node(precaution: &str) -> bool {
+    [COPY_DATA, MAY_MOVE].contains(&precaution)
+}
+
 /// What a key decides, which may be misspelt or a variable.
 fn stake_of(written: &str) -> Option<Stake> {
     let key = written

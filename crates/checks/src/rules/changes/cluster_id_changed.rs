@@ -1,25 +1,18 @@
 //! KL951: the id with which a node is formatted at its start is no longer the one on its disk.
 
+use super::cluster_ids::{DiskId, disk_id, format_id};
+use super::repairs::Repairs;
 use super::together::{Found, once_per_value};
 use super::view::Pair;
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
-use knowledge::image::MissingId;
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use model::storage::disks::DataDir;
 
-/// The id that a disk was formatted with.
-enum OldId<'m> {
-    /// Up to 3.6, Kafka may store another last character than the files have.
-    Known {
-        written: &'m str,
-        stored: String,
-    },
-    Random,
-}
-
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    out.extend(once_per_value(cx.pairs_with_data(), |pair| judge(cx, pair)));
+    let repairs = Repairs::of(cx);
+    let pairs = cx.pairs_with_data().filter(|pair| !repairs.cluster_ids.contains(&pair.new.at));
+    out.extend(once_per_value(pairs, |pair| judge(cx, pair)));
 }
 
 fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
@@ -32,43 +25,27 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Found<Option<String>>> {
     let given = format_id(new, cx.cluster)?;
     let IdValue::Known(id) = &given.value else { return None };
     let id = id.known()?.trim();
-    let old_id = old_id(old, cx.old_cluster)?;
+    let old_id = disk_id(old, cx.old_cluster)?;
     if fits_disk(new, id, &old_id) {
         return None;
     }
 
     let finding = Finding::new(Code::KL951, given.span, message(pair, id, &old_id, &dir)).key("cluster.id");
     let stored = match old_id {
-        OldId::Known { stored, .. } => Some(stored),
-        OldId::Random => None,
+        DiskId::Known { stored, .. } => Some(stored),
+        DiskId::Random => None,
     };
-    let finding = with_outcome(finding, stored.is_some() && compares_at_each_start(new, given))
+    let mut finding = with_outcome(finding, stored.is_some() && compares_at_each_start(new, given))
         .label(stored.as_ref().map_or("was random".to_owned(), |stored| format!("the disk has {stored}")))
         .advise(restore(cx, new, stored.as_deref(), &dir));
+    if cx.before.health.has_any(old.at, &[Code::KL130]) {
+        finding = finding.advise("Give that id to the other nodes, too.");
+    }
     Some(Found { was: stored, finding })
 }
 
-/// The id that the node is formatted with, or else the one that a command gives its whole cluster.
-fn format_id<'m>(node: &'m Node, cluster: &'m Cluster) -> Option<&'m ClusterId> {
-    node.cluster_ids.iter().chain(&cluster.ids).find(|id| id.source != IdSource::Meta)
-}
-
-/// `None` if it is unknown.
-fn old_id<'m>(old: &'m Node, cluster: &'m Cluster) -> Option<OldId<'m>> {
-    match format_id(old, cluster).map(|id| &id.value) {
-        Some(IdValue::Known(text)) => {
-            let written = text.known()?.trim();
-            let stored = cluster_id::stored(written, old.versions).unwrap_or_else(|| written.to_owned());
-            Some(OldId::Known { written, stored })
-        }
-        Some(IdValue::Random) => Some(OldId::Random),
-        None if old.missing_id == MissingId::Random => Some(OldId::Random),
-        _ => None,
-    }
-}
-
-fn fits_disk(new: &Node, id: &str, old_id: &OldId<'_>) -> bool {
-    let OldId::Known { written, stored } = old_id else { return false };
+fn fits_disk(new: &Node, id: &str, old_id: &DiskId<'_>) -> bool {
+    let DiskId::Known { written, stored } = old_id else { return false };
     if id == stored || cluster_id::canonical(written).as_deref() == Ok(id) {
         return true;
     }
@@ -86,17 +63,17 @@ fn compares_at_each_start(node: &Node, id: &ClusterId) -> bool {
     always_formats && comparing_releases(node) == node.versions
 }
 
-fn message(Pair { old, new }: Pair<'_>, id: &str, old_id: &OldId<'_>, dir: &DataDir<'_>) -> String {
+fn message(Pair { old, new }: Pair<'_>, id: &str, old_id: &DiskId<'_>, dir: &DataDir<'_>) -> String {
     match old_id {
-        OldId::Known { written, stored } if *written == id => format!(
+        DiskId::Known { written, stored } if *written == id => format!(
             "Kafka {} stored the cluster id {id} as {stored}, and {} no longer takes that for the same id",
             old.versions.describe(),
             comparing_releases(new).describe()
         ),
-        OldId::Known { written, .. } => {
+        DiskId::Known { written, .. } => {
             format!("the cluster id changes from {written} to {id}, but {dir} was formatted with the old one")
         }
-        OldId::Random => format!("the cluster id is now {id}, but {dir} was formatted with a random one"),
+        DiskId::Random => format!("the cluster id is now {id}, but {dir} was formatted with a random one"),
     }
 }
 

@@ -1,7 +1,8 @@
 //! KL952: a node no longer finds a directory in which it has data.
 
-use super::advice::{NEW_CLUSTER, tools_before, while_stopped};
+use super::advice::{LEAVE_SHARED_DIR, NEW_CLUSTER, tools_before, while_stopped};
 use super::image_family_changed;
+use super::repairs::Repairs;
 use super::view::{ChangedDirs, Pair};
 use crate::rules::platform::wording::generated::{Part, input_of, workload_name};
 use crate::rules::prelude::*;
@@ -9,7 +10,10 @@ use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    out.extend(cx.pairs_with_data().filter_map(|pair| judge(cx, pair)));
+    // A directory with wrong ids must not be kept or copied.
+    let repairs = Repairs::of(cx);
+    let pairs = cx.pairs_with_data().filter(|pair| !repairs.has_wrong_disk(pair.new));
+    out.extend(pairs.filter_map(|pair| judge(cx, pair)));
 }
 
 fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
@@ -64,6 +68,7 @@ fn contains(outer: &DataDir<'_>, inner: &DataDir<'_>) -> bool {
 /// How the node gets back to the old place, or the data to the new one.
 fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, to: &DataDir<'_>) -> Advice {
     match (&from.disk, &to.disk) {
+        _ if cx.before.health.has_any(pair.old.at, &[Code::KL302]) => LEAVE_SHARED_DIR.into(),
         (_, Disk::Temporary) => keep_disk(cx, pair.new, from).into(),
         (Disk::Claim(old), Disk::Claim(new)) if old != new => {
             let keep = keep_names(cx, pair, old, new).unwrap_or_else(|| keep_disk(cx, pair.new, from));
@@ -74,7 +79,7 @@ fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, to: &Dat
             let keep = format!("{remark}Keep the old volume; `name: {old}` in its declaration does that.");
             let copy =
                 format!("Run `docker run --rm -v {old}:/from:ro -v {new}:/to alpine cp -a /from/. /to`.");
-            Advice::from(keep).then("Or copy it:").then(Advice::Steps(while_stopped(pair.new, [copy.into()])))
+            Advice::from(keep).then("Or copy it:").then(Advice::Steps(while_stopped(cx, pair, [copy.into()])))
         }
         _ => {
             let work = if !from.has_partitions && to.has_partitions {
@@ -82,7 +87,7 @@ fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, to: &Dat
             } else {
                 format!("Move everything from {from} to {to}, with meta.properties and the same owner.")
             };
-            let steps = while_stopped(pair.new, [work.into()]);
+            let steps = while_stopped(cx, pair, [work.into()]);
             let keep = format!("{}Keep the old directory, or move it:", remark_on_folder(from, to));
             Advice::from(keep).then(Advice::Steps(steps))
         }
@@ -167,7 +172,7 @@ fn dropped(
     let mut steps = vec![tools_before(cx, old).run(Task::Reassign { plan })];
     if dir.has_metadata {
         let work = format!("Move the folder __cluster_metadata-0 to {}.", kept.path);
-        steps.extend(while_stopped(new, [work.into()]));
+        steps.extend(while_stopped(cx, Pair { old, new }, [work.into()]));
     } else {
         steps.push(Advice::Apply(new.at, Apply::Rolling));
     }

@@ -3,6 +3,7 @@
 //! Each rule has a file or a folder. Its `check` gets one cluster in two revisions (`view`), and most rules
 //! judge one pair of nodes at a time. `together` reports what all nodes have in common only once. `values`,
 //! `quorum` and `advice` have what several rules need. `node_id_changed` is a good one to read first.
+//! `repairs` tells the repair of a fault from a change that breaks a healthy node.
 //! What is deleted may have no later cluster, so its rules get both revisions as a `whole`.
 
 pub(super) mod advice;
@@ -10,8 +11,10 @@ mod authorizer_turned_on;
 mod broker_removed;
 mod clients_locked_out;
 pub(super) mod cluster_id_changed;
+mod cluster_ids;
 mod data_directory_changed;
 mod data_left_behind;
+pub(super) mod fault_repaired;
 mod image_family_changed;
 mod listener_changed;
 mod metadata_log_moved;
@@ -21,6 +24,8 @@ mod node_id_changed;
 mod quorum;
 mod quorum_kind_changed;
 mod release_lowered;
+mod repairs;
+pub(super) mod restart_erases_data;
 mod restart_stops_topics;
 pub(super) mod retention_lowered;
 pub(super) mod rollout;
@@ -56,4 +61,6 @@ pub(super) const CHECKS: &[Check] = &[
     revisions(data_left_behind::check, &[KL970]),
     change(clients_locked_out::check, &[KL972]),
     change(restart_stops_topics::check, &[KL973]),
+    change(restart_erases_data::check, &[KL974]),
+    change(fault_repaired::check, &[KL975]),
 ];

@@ -1,13 +1,16 @@
 //! KL950: a node that keeps its disk gets another id.
 
 use super::advice::tools_before;
+use super::repairs::Repairs;
 use super::view::Pair;
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
 use model::storage::disks::DataDir;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
-    out.extend(cx.pairs_with_data().filter_map(|pair| judge(cx, pair)));
+    let repairs = Repairs::of(cx);
+    let pairs = cx.pairs_with_data().filter(|pair| !repairs.node_ids.contains(&pair.new.at));
+    out.extend(pairs.filter_map(|pair| judge(cx, pair)));
 }
 
 fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
@@ -63,6 +66,14 @@ fn disk_of_another_node(
 fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32, is: i32) -> Advice {
     if let Some(input) = input_of(cx, new, Part::NodeId) {
         return format!("Leave {input} unchanged.").into();
+    }
+
+    if cx.before.health.has_any(old.at, &[Code::KL101, Code::KL608]) {
+        let advice = format!(
+            "Several nodes had the id {was}. Leave it to the one that the cluster knows by it, and give each of \
+             the others an id of its own."
+        );
+        return advice.into();
     }
 
     let keep = Advice::from(format!("Keep the id {was}."));

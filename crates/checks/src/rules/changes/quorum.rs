@@ -3,9 +3,18 @@
 use super::advice::tools_before;
 use crate::finding::task::Shell;
 use crate::rules::prelude::*;
+use crate::rules::quorum::separate_quorums::image_needs_voters;
 
 pub(super) const VOTERS: &str = "controller.quorum.voters";
 pub(super) const SERVERS: &str = "controller.quorum.bootstrap.servers";
+
+pub(super) const NEEDS_OWN_COMMAND: &str = "A dynamic quorum needs your own command in place of the image's \
+    entrypoint, which stops without a voter list (`kraftlint explain KL126`).";
+
+/// Would all of the later controllers start without their voter list?
+pub(super) fn can_be_dynamic(cx: &OneChange<'_>) -> bool {
+    !cx.later().any(|new| new.is_controller() && image_needs_voters(new))
+}
 
 /// The voter list of a node, unless it is empty.
 pub(super) fn static_voters(node: &Node) -> Option<&Setting> {
@@ -29,11 +38,18 @@ pub(super) fn make_dynamic(cx: &OneChange<'_>, old: &Node, new: &Node) -> Vec<Ad
         steps.push("Upgrade to Kafka 4.1 or later, with the voters as they were.".into());
     }
 
+    if image_needs_voters(old) {
+        steps.push("Let the controllers start as in the new files, but still with their voter list.".into());
+    }
+
     let upgrade = Task::command("features", "upgrade --feature kraft.version=1");
     let upgrade = tools_for_dynamic(cx, old).run_after("While the old voter list is in use,", upgrade);
-    steps.push(upgrade.then("It needs a metadata.version of 3.9 or later."));
+    steps.push(upgrade.then("It needs a metadata.version of 3.9 or later, and cannot be undone."));
 
-    let switch = Advice::from(format!("In the old files, only replace {VOTERS} with {SERVERS}."));
+    let mut switch = Advice::from(format!("In the old files, only replace {VOTERS} with {SERVERS}."));
+    if !old.formats.is_empty() || !new.formats.is_empty() || !cx.old_cluster.formats.is_empty() {
+        switch = switch.then("The format command of a controller then needs --no-initial-controllers.");
+    }
     steps.push(switch.then(Advice::Apply(new.at, Apply::Rolling)));
     steps
 }

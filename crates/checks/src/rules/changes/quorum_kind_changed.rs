@@ -1,6 +1,9 @@
 //! KL957: a controller goes from a static quorum to a dynamic one, or back, but its disk decides the kind.
 
-use super::quorum::{SERVERS, VOTERS, bootstrap_servers, make_dynamic, static_voters};
+use super::quorum::{
+    NEEDS_OWN_COMMAND, SERVERS, VOTERS, bootstrap_servers, can_be_dynamic, make_dynamic, static_voters,
+};
+use super::repairs::Repairs;
 use super::together::once;
 use super::view::Pair;
 use crate::rules::platform::wording::generated::choose_quorum;
@@ -8,9 +11,11 @@ use crate::rules::prelude::*;
 use knowledge::script::Format;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    let repairs = Repairs::of(cx);
     let controllers: Vec<Pair<'_>> = cx
         .pairs_with_data()
         .filter(|pair| pair.old.is_controller() && pair.new.is_controller() && cx.kept_dir(*pair).is_some())
+        .filter(|pair| !repairs.stored_voters.contains(&pair.new.at))
         .collect();
 
     out.extend(once(controllers.iter().copied(), |pair| to_dynamic(cx, pair)));
@@ -28,6 +33,7 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
         old.versions.within(VersionSet::before((4, 1, 0))) && old.settings.get(SERVERS).is_none();
     let advice = match choose_quorum(cx, new, 0) {
         Some(stay_static) => Advice::from(stay_static),
+        None if !can_be_dynamic(cx) => Advice::from("Keep the list.").then(NEEDS_OWN_COMMAND),
         None => Advice::from("Keep the list until the quorum is dynamic:")
             .then(Advice::Steps(make_dynamic(cx, old, new))),
     };

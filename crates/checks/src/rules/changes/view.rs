@@ -4,6 +4,7 @@ use std::ops::Deref;
 
 use super::rollout::Transition;
 use crate::rules::engine::context::Context;
+use crate::rules::engine::health::Health;
 use crate::rules::engine::revision::Revision;
 use model::change::{ClusterChange, NodeChange};
 use model::storage::disks::DataDir;
@@ -17,6 +18,8 @@ pub(crate) struct OneChange<'m> {
     context: &'m Context<'m>,
     /// The earlier revision. Its spans and refs mean nothing in the later one.
     pub(crate) before: &'m Revision,
+    /// What is wrong in the later one.
+    pub(crate) health: &'m Health,
     pub(crate) nodes: &'m [NodeChange<'m>],
     pub(crate) old_cluster: &'m Cluster,
     pub(crate) cluster: &'m Cluster,
@@ -40,12 +43,13 @@ impl<'m> OneChange<'m> {
     pub(crate) fn new(
         context: &'m Context<'m>,
         before: &'m Revision,
+        health: &'m Health,
         clusters: &'m Clusters,
         change: &'m ClusterChange<'m>,
     ) -> Option<OneChange<'m>> {
         let old_cluster = before.clusters.get(change.before?)?;
         let cluster = clusters.get(change.after?)?;
-        Some(OneChange { context, before, nodes: &change.nodes, old_cluster, cluster })
+        Some(OneChange { context, before, health, nodes: &change.nodes, old_cluster, cluster })
     }
 
     /// What Kafka's tools have said about it, with `--state`. Its spans are those of the later revision.

@@ -1,7 +1,8 @@
 //! KL956: the voters of a quorum that has data change.
 
-use super::advice::{NEW_CLUSTER, tools_before};
-use super::quorum::{SERVERS, make_dynamic, tools_for_dynamic};
+use super::advice::{NEW_CLUSTER, full_stop, tools_before};
+use super::quorum::{NEEDS_OWN_COMMAND, SERVERS, can_be_dynamic, make_dynamic, tools_for_dynamic};
+use super::repairs::{Repairs, stores_voters};
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
 
@@ -23,15 +24,20 @@ struct Voters {
 impl Voters {
     fn of(cx: &OneChange<'_>) -> Option<Voters> {
         let (old, new) = (agreed_voters(cx.earlier())?, agreed_voters(cx.later())?);
+        if old == new {
+            return None;
+        }
 
         // A node with another id is still the same voter here, since KL950 reports it.
-        let new_ids: HashMap<i32, i32> =
-            cx.pairs().filter_map(|pair| pair.old.id().zip(pair.new.id())).collect();
-        let mut kept: HashSet<i32> = old.iter().map(|id| *new_ids.get(id).unwrap_or(id)).collect();
+        let ids = Vec::from_iter(cx.pairs().filter_map(|pair| pair.old.id().zip(pair.new.id())));
+        let paired: HashSet<i32> = ids.iter().map(|(was, _)| *was).collect();
+        let mut kept: HashSet<i32> = old.iter().copied().filter(|id| !paired.contains(id)).collect();
+        kept.extend(ids.iter().filter(|(was, _)| old.binary_search(was).is_ok()).map(|(_, is)| *is));
         kept.retain(|id| new.binary_search(id).is_ok());
 
         // A broker has a copy of the metadata log.
-        let with_log: HashSet<i32> = cx.pairs_with_data().filter_map(|pair| pair.new.id()).collect();
+        let started = cx.pairs_with_data().filter(|pair| !was_unlisted(cx, pair.old));
+        let with_log: HashSet<i32> = started.filter_map(|pair| pair.new.id()).collect();
         let empty = new.iter().copied().filter(|id| !kept.contains(id) && !with_log.contains(id)).collect();
 
         Some(Voters { old, new, kept: kept.len(), empty })
@@ -46,6 +52,11 @@ impl Voters {
     }
 }
 
+/// Did the earlier files keep this controller from starting, because it was not a voter?
+fn was_unlisted(cx: &OneChange<'_>, old: &Node) -> bool {
+    cx.before.health.has_any(old.at, &[Code::KL114])
+}
+
 /// The sorted ids of the voters, if all controllers list the same.
 fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<i32>> {
     let mut controllers = nodes.filter(|node| node.is_controller());
@@ -55,7 +66,7 @@ fn agreed_voters<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Vec<i32>> 
 
 fn static_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
     let voters = Voters::of(cx)?;
-    if !voters.gains_some() && !voters.loses_some() {
+    if (!voters.gains_some() && !voters.loses_some()) || Repairs::of(cx).has_voters {
         return None;
     }
 
@@ -81,13 +92,14 @@ fn static_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
 /// Adds the worst that can happen.
 fn with_outcome(finding: Finding, cx: &OneChange<'_>, voters: &Voters, controller: &Node) -> Finding {
     if voters.empty.len() * 2 > voters.new.len() {
-        // A voter that is not in these files may have a copy of the log.
-        let severity =
-            if may_all_be_in_files(cx, &voters.empty) { Severity::Error } else { Severity::Warning };
+        // A voter that is not in these files, or ran with older ones, may have a copy of the log.
+        let is_proven =
+            may_all_be_in_files(cx, &voters.empty) && !cx.earlier().any(|old| was_unlisted(cx, old));
+        let severity = if is_proven { Severity::Error } else { Severity::Warning };
         return finding.severity(severity).effect(Effect::DataAtRisk, None).help(empty_majority(voters));
     }
 
-    if controller.versions.within(VersionSet::before((3, 8, 0))) {
+    if stores_voters(controller) {
         return finding.severity(Severity::Error).effect(Effect::RefusesStart, Some(RefusedBy::Broker)).help(
             "Up to Kafka 3.7, a controller has the ids of the voters on its disk, and does not start with \
              others.",
@@ -130,6 +142,17 @@ fn change_voters(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) ->
         return format!("Leave {input} unchanged. If the cluster needs another quorum, {NEW_CLUSTER}").into();
     }
 
+    let is_repair = cx.earlier().any(|old| was_unlisted(cx, old));
+    // All pods of a workload have the same roles.
+    let can_promote = !voters.loses_some() && cx.model.replicas(new) == Some(1);
+    if can_promote && (is_repair || !can_be_dynamic(cx)) {
+        return promote_brokers(cx, voters, old, new);
+    }
+    if !can_be_dynamic(cx) {
+        let keep = format!("If the cluster has data, keep its voters, or {NEW_CLUSTER}");
+        return Advice::from(keep).then(NEEDS_OWN_COMMAND);
+    }
+
     let tools = tools_for_dynamic(cx, old);
     let mut steps = make_dynamic(cx, old, new);
     if voters.gains_some() {
@@ -141,6 +164,25 @@ fn change_voters(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) ->
         steps.push(remove_controllers(&tools));
     }
     Advice::from("Keep the list, and let Kafka change the voters:").then(Advice::Steps(steps))
+}
+
+/// The quorum stays static, and its new voters get the metadata log before they vote.
+fn promote_brokers(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) -> Advice {
+    let mut steps: Vec<Advice> = Vec::new();
+    if !old.versions.within(VersionSet::since((3, 8, 0))) {
+        steps.push("Upgrade to Kafka 3.9 or later, with the voters as they were.".into());
+    }
+    if !voters.empty.is_empty() {
+        steps.push(Advice::from(
+            "Start the new voters as brokers only, each on a lasting disk: with the old voter list, and without \
+             the controller's entry in their listeners. Create no topics until the last step is done.",
+        ));
+    }
+
+    let describe = tools_before(cx, old).run(Task::command("metadata-quorum", "describe --replication"));
+    steps.push(describe.then("Only go on when it lists each new voter with a Lag of 0."));
+    steps.push(Advice::from("Switch to the new files.").then(full_stop(cx, new)));
+    Advice::from("Let the new voters copy the metadata first:").then(Advice::Steps(steps))
 }
 
 /// A dynamic quorum has its voters in its log. They stay there when a controller leaves the files.

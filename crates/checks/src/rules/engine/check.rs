@@ -133,7 +133,7 @@ pub(crate) fn search_changes(
     let mut found = parallel::in_parts(&changes, |part| {
         let mut found = Sink::new();
         for change in part {
-            let Some(one) = OneChange::new(&cx, before, &loaded.clusters, change) else { continue };
+            let Some(one) = OneChange::new(&cx, before, health, &loaded.clusters, change) else { continue };
             found.extend(in_change(checks, &one, change.after));
         }
         found

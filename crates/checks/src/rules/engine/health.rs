@@ -23,6 +23,8 @@ pub struct Health {
     wrong_ids: BTreeSet<(String, Code)>,
     /// The keys of the errors of each node, whatever their effect.
     wrong_keys: HashMap<NodeRef, HashSet<String>>,
+    /// The rules that have an error or a warning about each node.
+    rules: HashSet<(NodeRef, Code)>,
     /// How many findings say that a file is broken or was not read.
     unread: HashMap<String, usize>,
 }
@@ -31,6 +33,7 @@ impl Health {
     pub(crate) fn of(found: &[Finding], model: &Model, sources: &Sources) -> Health {
         let mut health = Health { all: count(found, sources), ..Health::default() };
         for d in found.iter().filter(|d| d.severity >= Severity::Warning) {
+            health.rules.extend(d.nodes.iter().map(|node| (*node, d.code)));
             if d.effect == Effect::RefusesStart {
                 let client = d.client.and_then(|at| model.clients.get(at)).map(|client| &client.name);
                 let is_certain = d.severity == Severity::Error
@@ -55,6 +58,11 @@ impl Health {
             *health.unread.entry(sources.name(finding.primary.span.file).to_owned()).or_default() += 1;
         }
         health
+    }
+
+    /// Is the node part of an error or a warning of one of these rules?
+    pub(crate) fn has_any(&self, node: NodeRef, rules: &[Code]) -> bool {
+        rules.iter().any(|rule| self.rules.contains(&(node, *rule)))
     }
 
     /// Has the node an error for this key?

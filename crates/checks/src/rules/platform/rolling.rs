@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use super::wording::form::Form;
 use crate::rules::prelude::*;
 use model::change::NodeChange;
-use model::storage::disks::Disk;
+use model::storage::disks::{DataDir, Disk};
+use model::storage::keeper::{Keeper, keeper};
+use reading::container::MountKind;
 
 /// Nobody takes care to keep a node running if a restart loses its data anyway.
 pub(crate) fn is_meant_to_last(model: &Model, node: &Node) -> bool {
@@ -14,6 +16,43 @@ pub(crate) fn is_meant_to_last(model: &Model, node: &Node) -> bool {
     }
     let dirs = model.data_dirs(node);
     (dirs.is_empty() && node.process.is_none()) || dirs.iter().any(|dir| dir.disk != Disk::Temporary)
+}
+
+/// Does the node certainly lose a directory when it gets a change?
+pub(crate) fn is_erased_by_restart(model: &Model, node: &Node) -> bool {
+    restart_erases(model, node, |_| true)
+}
+
+/// The same for the `chosen` directories.
+pub(crate) fn restart_erases(model: &Model, node: &Node, chosen: fn(&DataDir<'_>) -> bool) -> bool {
+    if let Some(member) = &node.member {
+        let mut pools = model.strimzi_cluster(node).into_iter().flat_map(|cluster| &cluster.pools);
+        let own = pools.find(|pool| pool.name.as_str() == member.pool);
+        return own.is_some_and(|pool| pool.ephemeral.is_some() && !pool.has_claims && !pool.is_patched);
+    }
+    model.data_dirs(node).iter().any(|dir| chosen(dir) && goes_with_container(model, node, dir))
+}
+
+fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
+    let Some(process) = model.process_of(node) else { return false };
+    // The scripts of wurstmeister/kafka choose the directory.
+    if dir.disk != Disk::Temporary || dir.may_last() || node.image.family == Family::Wurstmeister {
+        return false;
+    }
+
+    // `docker compose up` passes unnamed volumes on to the new container.
+    let loses_unnamed_volumes = match Form::in_revision(model, node) {
+        Form::Workflow => return false,
+        _ if model.is_pod(node) => return true,
+        Form::DockerRun => true,
+        _ => process.workload().swarm.is_some(),
+    };
+    match keeper(node, process, dir.path) {
+        Keeper::Anonymous | Keeper::Image => loses_unnamed_volumes,
+        // An unknown image may declare a volume.
+        Keeper::Container => loses_unnamed_volumes || node.image_known,
+        Keeper::Named | Keeper::Other => dir.mount.is_some_and(|mount| mount.kind == MountKind::Tmpfs),
+    }
 }
 
 /// The pods that are down together, step by step, once the files are applied: each workload replaces its

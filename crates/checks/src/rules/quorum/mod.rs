@@ -13,7 +13,7 @@ mod migration;
 mod mixed_quorum_modes;
 mod more_controllers_than_voters;
 mod port_without_controller;
-mod separate_quorums;
+pub(super) mod separate_quorums;
 mod split_cluster;
 mod unformatted_storage;
 pub(crate) mod unresolvable_voter_host;

@@ -68,19 +68,20 @@ fn careless_releases() -> VersionSet {
     *RELEASES
 }
 
-/// KL126: the entrypoint formats without any initial voters.
-fn never_formatted(node: &Node) -> Option<Finding> {
-    if !node.image.family.formats_plainly()
-        || node.entry.is_none()
-        || !node.formats.is_empty()
-        || has_static_voters(node) != Some(false)
-    {
-        return None;
+/// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
+pub(crate) fn image_needs_voters(node: &Node) -> bool {
+    if !node.image.family.formats_plainly() || !node.formats.is_empty() {
+        return false;
     }
     // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).
     let mut rest = node.entry.iter().flat_map(|e| &e.rest);
     let is_dynamic = rest.find(|v| v.name.as_str() == "IS_DYNAMIC_QUORUM").and_then(|v| v.value.as_ref());
-    if is_dynamic.is_some_and(|v| v.known().is_none_or(|v| v.trim() == "true")) {
+    is_dynamic.is_none_or(|v| v.known().is_some_and(|v| v.trim() != "true"))
+}
+
+/// KL126: the entrypoint formats without any initial voters.
+fn never_formatted(node: &Node) -> Option<Finding> {
+    if node.entry.is_none() || !image_needs_voters(node) || has_static_voters(node) != Some(false) {
         return None;
     }
     let servers = node.settings.get("controller.quorum.bootstrap.servers")?;

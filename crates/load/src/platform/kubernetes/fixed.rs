@@ -62,6 +62,9 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
             && !spec.items("volumeClaimTemplates").is_empty()
             && !group.all.may_set(object, when)
     };
+    let policy = spec.at("persistentVolumeClaimRetentionPolicy");
+    let is_written = matches!(policy, Value::Missing | Value::Map(..))
+        && policy.text("whenScaled").is_none_or(|value| ["Retain", "Delete"].contains(&value.as_str()));
     Some(FixedSpec {
         first_pod: first_pod(&name, object),
         object: name,
@@ -69,6 +72,7 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
         templates,
         deletes_claims_with_set: deletes_claims("whenDeleted"),
         deletes_claims_with_pods: deletes_claims("whenScaled"),
+        has_open_policy: !is_written || group.all.may_set(object, "whenScaled"),
     })
 }
 

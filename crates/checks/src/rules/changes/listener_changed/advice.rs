@@ -1,6 +1,6 @@
 //! How a cluster gets another listener between its nodes.
 
-use crate::rules::changes::advice::{NEW_CLUSTER, tools_before};
+use crate::rules::changes::advice::{NEW_CLUSTER, full_stop, tools_before};
 use crate::rules::changes::quorum::SERVERS;
 use crate::rules::changes::rollout::peer::Obstacle;
 use crate::rules::changes::rollout::refusals::Refusal;
@@ -14,7 +14,7 @@ const ADD_TO_CONTROLLERS: &str = "In the old files, add the new listener to the 
 
 /// A full stop, or else a way on which old and new nodes accept each other.
 pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
-    let full_stop = Advice::Apply(refusal.new.at, Apply::AllAtOnce);
+    let full_stop = full_stop(cx, refusal.new);
     let first = match refusal.obstacle {
         Obstacle::ScramPassword => {
             return "The cluster stores one SCRAM password for each user, and no restart changes it. Create a \
@@ -44,7 +44,7 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
 
 /// A full stop, or else three rolling restarts.
 pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Advice {
-    let full_stop = Advice::Apply(new.at, Apply::AllAtOnce);
+    let full_stop = full_stop(cx, new);
     let part = match side {
         Side::Brokers => Part::InterBrokerListener,
         Side::Controllers => Part::ControllerListener,

@@ -10,6 +10,7 @@ use model::storage::keeper::image_volume;
 use model::storage::mounts::{has_named_mount, is_at_or_below};
 use model::storage::volumes::is_shared;
 use model::{Backing, Pod, PodVolume};
+use reading::container::MountKind;
 
 const USUAL_FOLDER: &str = "/var/lib/kafka";
 const CLAIM_SPEC: &str = "spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}";
@@ -29,19 +30,26 @@ pub(crate) struct Terms {
 }
 
 pub(crate) fn terms(cx: &Context<'_>, node: &Node) -> Terms {
+    terms_in_revision(cx.model, node)
+}
+
+/// The same for a node of any revision.
+pub(crate) fn terms_in_revision(model: &Model, node: &Node) -> Terms {
     const COPY_FILES: &str = "If the node has data, first stop it and copy the data to the new place.";
     const COPY_TOPICS: &str = "If the node has data, first copy the topics that you need to another \
                                cluster, because stopping the node deletes its files.";
 
-    let is_removed = cx.process_of(node).is_some_and(|process| process.switches.is_removed);
+    let is_removed = model.process_of(node).is_some_and(|process| process.switches.is_removed);
+    let mut mounts = model.data_dirs(node).into_iter().filter_map(|dir| dir.mount);
+    let is_in_memory = mounts.any(|mount| mount.kind == MountKind::Tmpfs);
     let container = Terms {
         loss: "replacing the container",
         volume: "a named volume",
         unnamed: "in an unnamed volume",
         below_top: "",
-        precaution: if is_removed { COPY_TOPICS } else { COPY_FILES },
+        precaution: if is_removed || is_in_memory { COPY_TOPICS } else { COPY_FILES },
     };
-    match Form::of(cx, node) {
+    match Form::in_revision(model, node) {
         Form::Compose => Terms { loss: "`docker compose down`", ..container },
         Form::Workflow => Terms { loss: "the end of the job", precaution: "", ..container },
         Form::DockerRun | Form::Host | Form::Ansible | Form::CpAnsible => container,

@@ -1,4 +1,6 @@
-//! What each platform does with the disks of a node that is removed.
+//! What each platform does with the disks of a node that is stopped or removed.
+
+use std::collections::BTreeSet;
 
 use super::form::Form;
 use crate::rules::prelude::*;
@@ -21,6 +23,38 @@ pub(crate) fn deleted_with_workload(model: &Model, node: &Node) -> Option<&'stat
 pub(crate) fn deleted_with_replicas(model: &Model, node: &Node) -> Option<&'static str> {
     let sentence = "whenScaled is Delete, so Kubernetes deletes the claims of these pods and their data.";
     model.pod(node)?.fixed.as_ref()?.deletes_claims_with_pods.then_some(sentence)
+}
+
+/// What must come before these nodes are stopped, which means that their workloads are scaled to zero.
+///
+/// They must be the earlier nodes: only the policy that is deployed counts.
+pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &'m Node>) -> Option<String> {
+    const POLICY: &str = "persistentVolumeClaimRetentionPolicy.whenScaled";
+
+    let (mut places, mut is_certain) = (BTreeSet::new(), false);
+    for node in nodes {
+        let Some(set) = model.pod(node).and_then(|pod| pod.fixed.as_ref()) else { continue };
+        if !set.deletes_claims_with_pods && !set.has_open_policy {
+            continue;
+        }
+
+        is_certain |= set.deletes_claims_with_pods;
+        places.insert(match Form::in_revision(model, node) {
+            Form::BitnamiValues if node.is_controller() => format!("controller.{POLICY}"),
+            Form::BitnamiValues => format!("broker.{POLICY}"),
+            _ => format!("{POLICY} of the StatefulSet {}", set.object.name),
+        });
+    }
+    if places.is_empty() {
+        return None;
+    }
+
+    let cause = if is_certain { "Because" } else { "If" };
+    let places = Vec::from_iter(places).join(" and ");
+    Some(format!(
+        "{cause} whenScaled is Delete, stopping the pods deletes their claims and data. First set {places} to \
+         Retain in the old and the new files, and apply the old ones."
+    ))
 }
 
 /// Where the data is if the files do not say that it is deleted.

@@ -28,6 +28,10 @@ pub(super) fn complete(cx: &Context<'_>, fault: &mut Fault, is_same_for_all: boo
     let finding = &mut fault.first;
     finding.advice.extend(key_in_values(cx.model, finding).map(Advice::from));
     finding.precaution = finding.precaution.or_else(|| existing_data::precaution(finding));
+    if finding.precaution.is_some_and(existing_data::stops_node) {
+        let nodes = finding.nodes.iter().filter_map(|at| cx.model.node(*at));
+        finding.advice.extend(wording::old_disks::retain_claims(cx.model, nodes).map(Advice::from));
+    }
 
     if !is_same_for_all && let Some(node) = numbered_node(cx.model, finding) {
         let what = if node.host.is_some() { "values" } else { "name and id" };

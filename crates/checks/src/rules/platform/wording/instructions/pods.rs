@@ -4,6 +4,7 @@ use super::{Instructions, argument, general, nodes_for, once_each, owner};
 use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::platform::rolling::{roll_together, workload};
 use crate::rules::platform::wording::apply::applier;
+use crate::rules::platform::wording::old_disks::retain_claims;
 use crate::rules::platform::wording::target::namespace;
 use crate::rules::prelude::*;
 use model::Operator;
@@ -14,7 +15,10 @@ impl Instructions<'_> {
         let (removed, kept): (Vec<_>, Vec<_>) = stopped.copied().partition(|node| node.after.is_none());
 
         let mut lines = match &first.member {
-            _ if !kept.is_empty() => vec![general(self.after, first, Apply::AllAtOnce)],
+            _ if !kept.is_empty() => {
+                let retain = retain_claims(&self.before.model, cluster.earlier());
+                retain.into_iter().chain([general(self.after, first, Apply::AllAtOnce)]).collect()
+            }
             Some(member) => {
                 let trigger = (!self.unnoticed.is_empty()).then(|| ask_for_restart(member.operator));
                 [Some(self.apply(first)), trigger, Some(wait_for_operator(member.operator, steps))]
@@ -94,13 +98,18 @@ fn kubectl(model: &Model, node: &Node) -> String {
 }
 
 fn ask_for_restart(operator: Operator) -> String {
-    let command = match operator {
-        Operator::Strimzi => "kubectl annotate strimzipodset NAME strimzi.io/manual-rolling-update=true",
-        Operator::Confluent => "kubectl rollout restart statefulset/NAME",
+    let how = match operator {
+        Operator::Strimzi => {
+            "run `kubectl annotate strimzipodset NAME strimzi.io/manual-rolling-update=true` for the pods \
+             that use it"
+        }
+        // `kubectl rollout restart` may lose data: docs.confluent.io/operator/3.0/co-roll-cluster.html.
+        Operator::Confluent => {
+            "give spec.podTemplate.annotations.kafkacluster-manual-roll a new value in each resource that \
+             uses it, and apply that"
+        }
     };
-    format!(
-        "The operator does not watch this ConfigMap or Secret, so run `{command}` for the pods that use it."
-    )
+    format!("The operator does not watch this ConfigMap or Secret, so {how}.")
 }
 
 fn wait_for_operator(operator: Operator, steps: &[Step<'_>]) -> String {

@@ -1,0 +1,203 @@
+//! Which nodes get other ids or voters because theirs were wrong.
+//!
+//! It is only a repair if the earlier files had the fault, and this node is the one that has to give way.
+//! KL975 reports repairs, and the rules that would advise the old value leave them out.
+
+use super::cluster_ids::{DiskId, disk_id};
+use super::quorum::{bootstrap_servers, static_voters};
+use super::view::Pair;
+use crate::diagnostic::Code::*;
+use crate::rules::prelude::*;
+
+/// The findings that say that nodes are meant to be one cluster, but are not.
+const FAULTS: [Code; 9] = [KL101, KL114, KL116, KL117, KL122, KL130, KL133, KL140, KL608];
+
+/// The repaired nodes, by their refs in the later revision.
+#[derive(Default)]
+pub(super) struct Repairs {
+    pub(super) node_ids: HashSet<NodeRef>,
+    pub(super) cluster_ids: HashSet<NodeRef>,
+    /// Controllers whose disks have the wrong kind of quorum, or up to Kafka 3.7 a wrong voter list.
+    pub(super) stored_voters: HashSet<NodeRef>,
+    /// Controllers whose wrong voter list let them elect a leader of their own.
+    pub(super) own_quorums: HashSet<NodeRef>,
+    /// Some voter list is repaired, whether a disk has it or not.
+    pub(super) has_voters: bool,
+}
+
+impl Repairs {
+    pub(super) fn of(cx: &OneChange<'_>) -> Repairs {
+        let mut repairs = Repairs::default();
+        if !cx.earlier().any(|old| cx.before.health.has_any(old.at, &FAULTS)) {
+            return repairs;
+        }
+
+        let pairs = Vec::from_iter(cx.pairs_with_data().filter(|pair| may_be_repaired(cx, *pair)));
+        repairs.add_node_ids(cx, &pairs);
+        repairs.add_cluster_ids(cx, &pairs);
+        repairs.add_voters(cx, &pairs);
+        repairs.add_misnumbered_voters(cx);
+        repairs.add_quorum_kinds(cx, &pairs);
+        repairs
+    }
+
+    /// Is the old disk of this later node useless to it?
+    pub(super) fn has_wrong_disk(&self, new: &Node) -> bool {
+        [&self.node_ids, &self.cluster_ids, &self.stored_voters].iter().any(|nodes| nodes.contains(&new.at))
+    }
+
+    fn add_node_ids(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+        let unchanged = cx.pairs().filter(|pair| pair.old.id() == pair.new.id());
+        let kept_ids: HashSet<i32> = unchanged.filter_map(|pair| pair.old.id()).collect();
+
+        for &Pair { old, new } in pairs {
+            let (Some(was), Some(is)) = (old.id(), new.id()) else { continue };
+            if was == is || cx.health.has_any(new.at, &[KL101, KL114, KL115, KL117, KL608]) {
+                continue;
+            }
+
+            let had_id_of_another_voter = cx.before.health.has_any(old.at, &[KL117])
+                && voter_host(old, is).is_some_and(|host| Some(host) == voter_host(new, is));
+            if kept_ids.contains(&was) || had_id_of_another_voter {
+                self.node_ids.insert(new.at);
+            }
+        }
+    }
+
+    fn add_cluster_ids(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+        let before = ClusterIds::of(cx.earlier().collect(), cx.old_cluster);
+        let after = ClusterIds::of(cx.later().collect(), cx.cluster);
+        let running = cx.state().and_then(|state| state.cluster_id.as_ref()?.known());
+
+        for &Pair { old, new } in pairs {
+            let Some(DiskId::Known { stored: is, written }) = disk_id(new, cx.cluster) else { continue };
+            let was_wrong = match disk_id(old, cx.old_cluster) {
+                Some(DiskId::Known { stored, written: was }) => {
+                    stored != is && was != written && !before.may_have_majority(&stored)
+                }
+                Some(DiskId::Random) => {
+                    cx.before.health.has_any(old.at, &[KL130, KL133])
+                        && (before.all > 1 || !old.is_controller())
+                }
+                None => false,
+            };
+            if was_wrong && after.may_have_majority(&is) && running.is_none_or(|id| id == is) {
+                self.cluster_ids.insert(new.at);
+            }
+        }
+    }
+
+    fn add_voters(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+        let controllers =
+            Vec::from_iter(cx.earlier().filter(|old| old.is_controller() && !was_refused(cx, old)));
+        let lists: HashSet<Vec<i32>> = controllers.iter().filter_map(|old| old.voter_ids()).collect();
+        let ids: HashSet<i32> = controllers.iter().filter_map(|old| old.id()).collect();
+
+        for &Pair { old, new } in pairs.iter().filter(|pair| pair.old.is_controller()) {
+            let (Some(was), Some(is)) = (old.voter_ids(), new.voter_ids()) else { continue };
+            let was_wrong = lists.len() > 1 || (was.len() == 1 && controllers.len() > 1);
+            if was == is || !was_wrong || cx.health.has_any(new.at, &[KL114, KL116]) {
+                continue;
+            }
+
+            self.has_voters = true;
+            if can_both_elect(&was, &is, &ids) {
+                self.own_quorums.insert(new.at);
+            } else if stores_voters(new) {
+                self.stored_voters.insert(new.at);
+            }
+        }
+    }
+
+    /// The list had the right addresses, but lacked the id of a controller, as if it counted from zero.
+    fn add_misnumbered_voters(&mut self, cx: &OneChange<'_>) {
+        let lacks_id = cx.later().any(|new| cx.health.has_any(new.at, &[KL114]));
+        if lacks_id || !cx.earlier().any(|old| cx.before.health.has_any(old.at, &[KL114])) {
+            return;
+        }
+
+        for Pair { old, new } in cx.pairs_with_data().filter(|pair| pair.old.is_controller()) {
+            let has_same_hosts = voter_hosts(old).is_some_and(|hosts| Some(hosts) == voter_hosts(new));
+            if !has_same_hosts || old.voter_ids() == new.voter_ids() {
+                continue;
+            }
+
+            self.has_voters = true;
+            if stores_voters(new) && !was_refused(cx, old) {
+                self.stored_voters.insert(new.at);
+            }
+        }
+    }
+
+    /// A controller had no voter list, while most of them had one.
+    fn add_quorum_kinds(&mut self, cx: &OneChange<'_>, pairs: &[Pair<'_>]) {
+        let controllers = Vec::from_iter(cx.earlier().filter(|old| old.is_controller()));
+        if controllers.iter().filter(|old| static_voters(old).is_some()).count() * 2 <= controllers.len() {
+            return;
+        }
+
+        for &Pair { old, new } in pairs {
+            if old.is_controller() && bootstrap_servers(old).is_some() && static_voters(new).is_some() {
+                self.stored_voters.insert(new.at);
+            }
+        }
+    }
+}
+
+pub(super) fn stores_voters(node: &Node) -> bool {
+    node.versions.within(VersionSet::before((3, 8, 0)))
+}
+
+fn voter_hosts(node: &Node) -> Option<Vec<&str>> {
+    node.voters()?.1.iter().map(|voter| voter.host()).collect()
+}
+
+/// A healthy node that comes from another cluster is not repaired, but moved.
+fn may_be_repaired(cx: &OneChange<'_>, pair: Pair<'_>) -> bool {
+    pair.is_kraft() && cx.before.health.has_any(pair.old.at, &FAULTS) && !was_refused(cx, pair.old)
+}
+
+/// With an id that does not fit its voters, a node is not even formatted.
+fn was_refused(cx: &OneChange<'_>, old: &Node) -> bool {
+    cx.before.health.has_any(old.at, &[KL114, KL115])
+}
+
+fn voter_host(node: &Node, id: i32) -> Option<&str> {
+    node.voters()?.1.get(id)?.host()
+}
+
+/// Is there a majority for each list, with no voter in both? Of the old voters, only those that `exist` count.
+fn can_both_elect(old: &[i32], new: &[i32], exist: &HashSet<i32>) -> bool {
+    let majority = |voters: &[i32]| voters.len() / 2 + 1;
+    let only_old = old.iter().filter(|id| exist.contains(id) && new.binary_search(id).is_err()).count();
+    majority(old).saturating_sub(only_old) + majority(new) <= new.len()
+}
+
+/// How many controllers have each cluster id. If none is in the files, the brokers stand in for them.
+struct ClusterIds {
+    known: HashMap<String, usize>,
+    unknown: usize,
+    all: usize,
+}
+
+impl ClusterIds {
+    fn of(mut nodes: Vec<&Node>, cluster: &Cluster) -> ClusterIds {
+        if nodes.iter().any(|node| node.is_controller()) {
+            nodes.retain(|node| node.is_controller());
+        }
+
+        let mut ids = ClusterIds { known: HashMap::default(), unknown: 0, all: nodes.len() };
+        for node in nodes {
+            match disk_id(node, cluster) {
+                Some(DiskId::Known { stored, .. }) => *ids.known.entry(stored).or_default() += 1,
+                Some(DiskId::Random) => {}
+                None => ids.unknown += 1,
+            }
+        }
+        ids
+    }
+
+    fn may_have_majority(&self, id: &str) -> bool {
+        (self.known.get(id).unwrap_or(&0) + self.unknown) * 2 > self.all
+    }
+}

@@ -1,0 +1,29 @@
+name: shop
+x-kafka: &kafka
+  CLUSTER_ID: Mx4tG0nVQ7e2rWb9ZyHcuA
+  KAFKA_PROCESS_ROLES: broker,controller
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@k1:9095,2@k2:9095,3@k3:9095
+  KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+  KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9095
+  KAFKA_LOG_DIRS: /tmp/kafka
+  KAFKA_DEFAULT_REPLICATION_FACTOR: 3
+  KAFKA_MIN_INSYNC_REPLICAS: 2
+services:
+  k1:
+    image: apache/kafka:4.1.0
+    environment:
+      <<: *kafka
+      KAFKA_NODE_ID: 1
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://k1:9092
+  k2:
+    image: apache/kafka:4.1.0
+    environment:
+      <<: *kafka
+      KAFKA_NODE_ID: 2
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://k2:9092
+  k3:
+    image: apache/kafka:4.1.0
+    environment:
+      <<: *kafka
+      KAFKA_NODE_ID: 3
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://k3:9092
