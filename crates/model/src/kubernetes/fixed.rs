@@ -32,6 +32,7 @@ pub struct FixedSpec {
     /// The name of its first pod.
     pub first_pod: String,
     /// `selector`, `serviceName` and `podManagementPolicy`.
+    /// If a patch or a template may set `whenScaled`, it comes last, with an unknown value.
     pub fields: Vec<Field>,
     /// `volumeClaimTemplates`, if their names are known.
     pub templates: Option<Vec<ClaimTemplate>>,
@@ -39,9 +40,6 @@ pub struct FixedSpec {
     pub deletes_claims_with_set: bool,
     /// `whenScaled: Delete`: they go with the pods that it no longer has.
     pub deletes_claims_with_pods: bool,
-    /// A patch or a template may set `whenScaled`.
-    #[doc(hidden)]
-    pub has_open_policy: bool,
 }
 
 /// An entry of `volumeClaimTemplates`.

@@ -51,7 +51,7 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
         let is_open = group.all.may_set(object, key) || key == "selector" && gets_labels;
         (key, if is_open { Text::hole(value.span()) } else { value })
     };
-    let fields =
+    let mut fields =
         vec![field("selector", ""), field("serviceName", ""), field("podManagementPolicy", "OrderedReady")];
     let templates = Some(spec.at("volumeClaimTemplates"))
         .filter(|all| matches!(all, Value::List(..) | Value::Missing))
@@ -65,6 +65,9 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
     let policy = spec.at("persistentVolumeClaimRetentionPolicy");
     let is_written = matches!(policy, Value::Missing | Value::Map(..))
         && policy.text("whenScaled").is_none_or(|value| ["Retain", "Delete"].contains(&value.as_str()));
+    if !is_written || group.all.may_set(object, "whenScaled") {
+        fields.push(("whenScaled", Text::hole(name.name.span())));
+    }
     Some(FixedSpec {
         first_pod: first_pod(&name, object),
         object: name,
@@ -72,7 +75,6 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
         templates,
         deletes_claims_with_set: deletes_claims("whenDeleted"),
         deletes_claims_with_pods: deletes_claims("whenScaled"),
-        has_open_policy: !is_written || group.all.may_set(object, "whenScaled"),
     })
 }
 

@@ -34,7 +34,8 @@ pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &
     let (mut places, mut is_certain) = (BTreeSet::new(), false);
     for node in nodes {
         let Some(set) = model.pod(node).and_then(|pod| pod.fixed.as_ref()) else { continue };
-        if !set.deletes_claims_with_pods && !set.has_open_policy {
+        let has_unknown_policy = set.fields.iter().any(|(key, _)| *key == "whenScaled");
+        if !set.deletes_claims_with_pods && !has_unknown_policy {
             continue;
         }
 
