@@ -141,6 +141,13 @@ impl Client {
             .chain(self.parts.iter().filter(move |(k, _)| *k == kind).map(|(_, settings)| settings))
     }
 
+    /// The settings of its producers, also from a file that producers share with other clients.
+    #[doc(hidden)]
+    pub fn producer_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
+        let is_shared = self.kind == ClientKind::Admin && self.settings.get("max.request.size").is_some();
+        self.settings_as(ClientKind::Producer).chain(is_shared.then_some(&self.settings))
+    }
+
     /// Its settings, and those of the clients inside it.
     pub fn all_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
         self.parts.iter().map(|(_, settings)| settings).chain([&self.settings])
@@ -229,6 +236,13 @@ pub struct Topic {
 }
 
 impl Topic {
+    /// The path after `--add-config-file`, as long as the keys in that file are unknown.
+    #[doc(hidden)]
+    pub fn unread_file(&self) -> Option<&Text> {
+        let (keys, file) = self.configs.last()?;
+        (keys.slice().is_all_hole() && keys.span() == file.span()).then_some(file)
+    }
+
     /// The topic of a command in `folder`, if it names one.
     pub fn of(command: &CreateTopic, folder: &str, process: Option<ProcessRef>) -> Option<Topic> {
         let CreateTopic {
@@ -254,4 +268,15 @@ impl Topic {
             span,
         })
     }
+}
+
+/// A property file with the settings of a topic, which no command is known to apply.
+#[derive(Debug)]
+pub struct TopicFile {
+    /// The file.
+    pub file: FileId,
+    /// The topic that its keys or its name suggest.
+    pub name: Option<String>,
+    /// `max.message.bytes`.
+    pub limit: Option<Text>,
 }

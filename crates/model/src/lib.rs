@@ -56,7 +56,7 @@ mod workflow;
 pub use application::{
     Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
 };
-pub use client::{Client, ClientKind, Output, Runner, Tool, Topic};
+pub use client::{Client, ClientKind, Output, Runner, Tool, Topic, TopicFile};
 pub use connector::Connector;
 pub use copies::names_host;
 pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process};

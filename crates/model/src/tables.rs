@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::application::ForeignSetting;
 use crate::built_from::BuiltFrom;
-use crate::client::{Client, ClientKind, Tool, Topic};
+use crate::client::{Client, ClientKind, Tool, Topic, TopicFile};
 use crate::connector::Connector;
 use crate::deletions::Deletions;
 use crate::deployment::Deployment;
@@ -88,6 +88,12 @@ pub struct Model {
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
+    /// The property files of topics, by their cluster.
+    #[doc(hidden)]
+    pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
+    /// The files of clients and topics that only belong to a cluster because they are beside it.
+    #[doc(hidden)]
+    pub placed_by_folder: HashSet<FileId>,
     /// Every resource `KafkaTopic`.
     #[doc(hidden)]
     pub topic_resources: Vec<TopicResource>,

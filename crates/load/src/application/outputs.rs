@@ -4,11 +4,11 @@ use crate::shared::prelude::*;
 use knowledge::neighbour::topic_keys::{TopicKey, is_topic_name, topic_of_connector};
 use knowledge::neighbour::variables::{bare, is_message_size_limit};
 use knowledge::neighbour::{Parser, connect};
-use model::{ClientKind, Connector, Output};
+use model::{Connector, Output};
 
 /// One for each client, or none if no check will ask for them.
 pub(super) fn find(reader: &mut Reader<'_>, model: &Model) -> Vec<Output> {
-    let mut producers = model.clients.iter().flat_map(|client| client.settings_as(ClientKind::Producer));
+    let mut producers = model.clients.iter().flat_map(Client::producer_settings);
     if reader.options.states.is_empty() && !producers.any(|own| own.get("max.request.size").is_some()) {
         return Vec::new();
     }

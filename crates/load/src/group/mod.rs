@@ -27,6 +27,6 @@ pub(crate) fn clusters(
     let (mut clusters, assumptions) =
         grouping::group(model, &reader.sources, &reader.options, selected, root_name);
     Selection::of_mut(model).assumptions = assumptions;
-    assign::assign(model, &mut clusters, reader.files, &reader.sources, scripts);
+    assign::assign(reader, model, &mut clusters, scripts);
     clusters
 }

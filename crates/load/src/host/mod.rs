@@ -16,6 +16,7 @@ mod scripts;
 mod spring_boot;
 mod starts;
 mod templates;
+mod topic_files;
 
 use crate::platform::kubernetes::objects::Objects;
 use crate::shared::commands::ScriptFile;
@@ -46,5 +47,6 @@ pub(crate) fn read(
     copied::find(reader, &mut model.nodes);
     starts::apply(reader, model, &commands);
     env_entries::add(reader, model);
+    topic_files::give_to_commands(reader, model);
     commands
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::host_mounts::HostMounts;
-use super::{log_dirs, spring_boot};
+use super::{log_dirs, spring_boot, topic_files};
 use crate::shared::framework::{self, Application};
 use crate::shared::owner::{self, Owner};
 use crate::shared::prelude::*;
@@ -85,6 +85,10 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             }
             Owner::Client(_) | Owner::Program(_) => {
                 applications.extend(add_program(reader, model, file, owner, &parsed));
+                continue;
+            }
+            Owner::Topic => {
+                topic_files::add(reader, model, file, &parsed);
                 continue;
             }
             Owner::Template => {
@@ -181,7 +185,7 @@ fn add_program(
             reader.log.note(&name, true, title);
             (standalone::program(file, &shown, folder, inside), program.parser == Parser::Java)
         }
-        Owner::Server | Owner::Directory | Owner::Template => return Vec::new(),
+        Owner::Server | Owner::Topic | Owner::Directory | Owner::Template => return Vec::new(),
     };
 
     let kind = DocumentKind::Client(client.kind);

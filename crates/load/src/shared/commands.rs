@@ -83,11 +83,13 @@ fn altered_topics(script: &Script) -> Vec<CreateTopic> {
             .split(b',')
             .filter_map(|pair| pair.split_once(b'='))
             .map(|(k, v)| (k.trim().to_text(), v.trim().to_text()));
+        // The keys of a file are unknown until `topic_files` has found it by this path.
+        let of_file = value("--add-config-file").map(|file| (Text::hole(file.span()), file));
         out.push(CreateTopic {
             name: value("--entity-name").or_else(|| value("--topic")),
             partitions: None,
             replication_factor: None,
-            configs: configs.collect(),
+            configs: configs.chain(of_file).collect(),
             bootstrap: value("--bootstrap-server"),
             is_remote: false,
             host: command.hosts.first().cloned(),

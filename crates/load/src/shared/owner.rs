@@ -1,4 +1,4 @@
-//! Which program a property file is for: a server, a client, another known program, or none. The keys in it
+//! Which program a property file is for: a server, a client, a topic, another known program, or none. The keys in it
 //! decide; its name only matters if they are ambiguous.
 
 use knowledge::kafka::catalog::{self, Scope};
@@ -17,6 +17,8 @@ pub(crate) enum Owner {
     Client(ClientKind),
     /// Another program that contains clients.
     Program(&'static Program),
+    /// A topic, as `kafka-configs --add-config-file` takes it.
+    Topic,
     /// A formatted log directory.
     Directory,
     /// A template in which another program decides by conditions which lines to include: `{% if … %}`.
@@ -37,6 +39,16 @@ const SERVER: [&str; 5] = [
 
 /// Keys that servers have, but other programs as well.
 const PERHAPS_SERVER: [&str; 3] = ["node.id", "broker.id", "advertised.listeners"];
+
+/// The size limits of a broker, a topic and a producer. People write all three into a server's file.
+const LIMITS: [&str; 3] = ["message.max.bytes", "max.message.bytes", "max.request.size"];
+
+/// Keys that name the topic in its file.
+pub(crate) const TOPIC_NAMES: [&str; 3] = ["topic.name", "topic", "name"];
+
+/// Keys for the other options of `kafka-topics`.
+const TOPIC_OPTIONS: [&str; 5] =
+    ["partitions", "num.partitions", "replicas", "replication.factor", "replication-factor"];
 
 /// The program that the file `name` with these `properties` is for; `None` if nothing in it is for Kafka.
 pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
@@ -68,13 +80,44 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
     }
     // Kafka ignores `cluster.id`, but people write it down. With `version`, it is a copy of `meta.properties`.
     let is_noted = |key: &str| key == "cluster.id" && !has("version");
-    let of_server = keys.iter().filter(|key| {
-        !catalog::defs(Scope::Server, key).is_empty() || catalog::is_extra(key) || is_noted(key)
-    });
-    if PERHAPS_SERVER.iter().any(|key| has(key)) && 2 * of_server.count() > keys.len() {
+    let has_limit = has("message.max.bytes") || has("max.message.bytes");
+    let may_be_server =
+        PERHAPS_SERVER.iter().any(|key| has(key)) || has_limit && !names_brokers && is_named_server(&name);
+    let is_of_server = |key: &str| {
+        is_in(Scope::Server, key) || catalog::is_extra(key) || LIMITS.contains(&key) || is_noted(key)
+    };
+    if may_be_server && are_most(&keys, is_of_server) {
         return Some(Owner::Server);
     }
+    if is_topic(&name, &keys) {
+        return Some(Owner::Topic);
+    }
     by_counting(&name, &keys).or_else(|| names_brokers.then_some(Owner::Program(&application::OTHER)))
+}
+
+fn is_in(scope: Scope, key: &str) -> bool {
+    !catalog::defs(scope, key).is_empty()
+}
+
+fn are_most(keys: &[&str], fits: impl Fn(&str) -> bool) -> bool {
+    2 * keys.iter().filter(|key| fits(key)).count() > keys.len()
+}
+
+/// `server.properties`, `broker-2.properties`
+fn is_named_server(name: &str) -> bool {
+    let stem = name.split('.').next().unwrap_or_default();
+    matches!(stem.trim_end_matches(|c: char| !c.is_alphabetic()), "server" | "broker" | "kafka" | "node")
+}
+
+fn is_topic(name: &str, keys: &[&str]) -> bool {
+    let is_for_client = ["producer", "consumer"].iter().any(|word| name.contains(word))
+        || keys.iter().any(|key| matches!(*key, "max.request.size" | "bootstrap.servers"));
+    let is_of_topic =
+        |key: &str| is_in(Scope::Topic, key) || TOPIC_NAMES.contains(&key) || TOPIC_OPTIONS.contains(&key);
+
+    !is_for_client
+        && keys.iter().any(|key| is_in(Scope::Topic, key) && !is_in(Scope::Server, key))
+        && are_most(keys, is_of_topic)
 }
 
 /// Are these the settings of a server, whatever their file is called?
@@ -116,7 +159,10 @@ fn by_counting(name: &str, keys: &[&str]) -> Option<Owner> {
     }
     let named = |part: &str| name.contains(part);
     let is_named_so = named("producer") && producer > 0 || named("consumer") && consumer > 0;
-    if !has_servers && !is_named_so {
+    let is_of_client =
+        |key: &str| is_in(Scope::Producer, key) || is_in(Scope::Consumer, key) || TOPIC_NAMES.contains(&key);
+    let limits_requests = keys.contains(&"max.request.size") && are_most(keys, is_of_client);
+    if !has_servers && !is_named_so && !limits_requests {
         return None;
     }
     // A file for both programs is not specific to either.

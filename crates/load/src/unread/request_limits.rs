@@ -5,7 +5,7 @@ use crate::shared::code_files::is_code;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::search::Search;
-use model::{ClientKind, Clusters, LooseLimit};
+use model::{Clusters, LooseLimit};
 use reading::source::role_of;
 
 const KEY: &str = "max.request.size";
@@ -44,7 +44,7 @@ fn of_stray_clients(model: &Model, clusters: &Clusters) -> Vec<LooseLimit> {
     let strays =
         clusters.iter().filter(|cluster| cluster.nodes.is_empty()).flat_map(|cluster| &cluster.clients);
     for client in strays.filter_map(|at| model.clients.get(*at)) {
-        for setting in client.settings_as(ClientKind::Producer).filter_map(|settings| settings.get(KEY)) {
+        for setting in client.producer_settings().filter_map(|settings| settings.get(KEY)) {
             found.push(LooseLimit { place: setting.value.span(), bytes: setting.value.number() });
         }
     }

@@ -14,6 +14,7 @@ pub(crate) fn silence(found: &mut Sink, sources: &Sources) {
         hide(found, sources, severity);
     }
     hide_repeated_voters(found, sources);
+    hide_misplaced_limits(found, sources);
     joined_lines::keep_causes(found, sources);
 }
 
@@ -40,6 +41,14 @@ fn hide_repeated_voters(found: &mut Sink, sources: &Sources) {
             || !trace::is_rendered(d.primary.span, sources)
             || !ids.contains(&start(d.primary.span))
     });
+}
+
+/// One KL401 points to the misplaced limits of all brokers.
+fn hide_misplaced_limits(found: &mut Sink, sources: &Sources) {
+    let mismatches = found.iter().filter(|d| d.code == Code::KL401 && d.severity > Severity::Info);
+    let lines: HashSet<_> =
+        mismatches.flat_map(Finding::labels).map(|(label, _)| sources.line(label.span)).collect();
+    found.retain(|d| d.code != Code::KL506 || !lines.contains(&sources.line(d.primary.span)));
 }
 
 /// Drops the findings of this severity that follow from one that is at least as severe.

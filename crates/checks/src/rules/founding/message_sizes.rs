@@ -57,6 +57,7 @@ pub(super) fn prove(cx: &Subject<'_>) -> Proof {
         let what = format!("{} may send {bytes} bytes, and some topics only accept {accepted}", client.name);
         return Err(Missing::beyond_files(what, place, "Make sure that its own topics accept its messages."));
     }
+    exclude_topic_files(cx, bytes)?;
     if bytes > in_files {
         let what = format!("only the saved state shows that {bytes} bytes are accepted");
         return Err(Missing::beyond_files(what, place, "Add the limit of the cluster to the files."));
@@ -97,7 +98,7 @@ fn requests(client: &Client) -> Result<Vec<Request<'_>>, Missing> {
     let what = || format!("{MAX_REQUEST_SIZE} of {} is not known", client.name);
     let mut all = Vec::new();
 
-    for settings in client.settings_as(ClientKind::Producer) {
+    for settings in client.producer_settings() {
         match (settings.get(MAX_REQUEST_SIZE), &client.incomplete) {
             (Some(Setting { value, .. }), _) => {
                 let place = first_hole(value).unwrap_or(value.span());
@@ -125,6 +126,22 @@ fn exclude_loose_limit(cx: &Subject<'_>, accepted: i64) -> Result<(), Missing> {
     Err(Missing::beyond_files(what, limit.place, help))
 }
 
+/// A file that no command applies may still be for this cluster, and for any of its topics.
+fn exclude_topic_files(cx: &Subject<'_>, bytes: i64) -> Result<(), Missing> {
+    let homes = [cx.cluster_of(cx.first), None];
+    for topic in homes.iter().filter_map(|home| cx.model.topic_files.get(home)).flatten() {
+        let Some(limit) = topic.limit.as_ref().filter(|_| cx.concerns(topic.file, cx.first)) else {
+            continue;
+        };
+        if limit.number::<i64>().is_none_or(|limit| limit < bytes) {
+            let what =
+                format!("the topic of this file may accept less than the {bytes} bytes that producers send");
+            return Err(Missing::beyond_files(what, limit.span(), COMPARE));
+        }
+    }
+    Ok(())
+}
+
 fn changed_by_command(place: Span) -> Missing {
     Missing::beyond_files(format!("a command changes {MESSAGE_MAX_BYTES}"), place, COMPARE)
 }
@@ -140,6 +157,10 @@ fn exclude_unknown_limits(cx: &Subject<'_>) -> Result<(), Missing> {
     }
 
     let topics = cx.cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at));
+    if let Some(file) = topics.clone().find_map(|topic| topic.unread_file()) {
+        let what = format!("a file that was not found may set {MAX_MESSAGE_BYTES} of a topic");
+        return Err(Missing::beyond_files(what, file.span(), COMPARE));
+    }
     for (key, value) in topics.flat_map(|topic| &topic.configs) {
         let hole = if key.as_str() == MAX_MESSAGE_BYTES { not_a_number(value) } else { first_hole(key) };
         if let Some(place) = hole {
@@ -161,7 +182,10 @@ fn not_a_number(value: &Text) -> Option<Span> {
 fn lowest_limit(cx: &Subject<'_>, accepted: &Accepted<'_>) -> i64 {
     let clients = cx.cluster.clients.iter().filter_map(|at| cx.model.clients.get(*at));
     let named = clients.flat_map(|client| &client.output.topics).map(|name| accepted.of_topic(name.as_str()));
-    let inherited = if accepted.all_override { None } else { accepted.inherited };
+
+    // Nothing shows that the file of a topic is applied.
+    let rests_on_file = accepted.of_users().flatten().any(|cap| cap.is_of_topic_file());
+    let inherited = if accepted.all_override && !rests_on_file { None } else { accepted.inherited };
 
     let all = accepted.of_users().chain(named).chain([inherited]);
     all.flatten().map(|cap| cap.bytes).min().unwrap_or_default()

@@ -5,14 +5,17 @@
 
 use std::collections::BTreeMap;
 
-use super::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, brokers, limit, number};
+use super::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, limit, number, possible_brokers};
 use crate::rules::prelude::*;
 use knowledge::script::DynamicSetting;
-use model::Topic;
+use model::{Topic, TopicFile};
 use reading::state::{self, State};
 
 /// Stands for a limit that is not known, which may be high enough for anything.
 pub(crate) const UNKNOWN: i64 = i64::MAX;
+
+/// Stands for the name of the topic in a file such as `topic.properties`.
+const ANY_TOPIC: &str = "";
 
 /// A limit that a message meets.
 #[derive(Clone, Copy)]
@@ -26,6 +29,8 @@ pub(crate) struct Cap<'m> {
 #[derive(Clone, Copy)]
 pub(super) enum Holder<'m> {
     Topic(&'m str),
+    /// A topic, if someone applies its property file.
+    TopicFile,
     /// A dynamic value for this broker alone.
     OneBroker(&'m Node),
     /// A dynamic value for all brokers.
@@ -54,6 +59,14 @@ impl Cap<'_> {
         matches!(self.source, Source::State(_))
     }
 
+    pub(super) fn is_of_topic(&self) -> bool {
+        matches!(self.holder, Holder::Topic(_) | Holder::TopicFile)
+    }
+
+    pub(crate) fn is_of_topic_file(&self) -> bool {
+        matches!(self.holder, Holder::TopicFile)
+    }
+
     pub(super) fn is_dynamic(&self) -> bool {
         matches!(self.holder, Holder::OneBroker(_) | Holder::AllBrokers)
     }
@@ -63,6 +76,7 @@ impl Cap<'_> {
         let bytes = self.bytes;
         let label = match (self.holder, self.source) {
             (Holder::Topic(name), _) => format!("topic {name} accepts {bytes} bytes"),
+            (Holder::TopicFile, _) => format!("a topic with these settings accepts {bytes} bytes"),
             (Holder::OneBroker(node), _) => format!("the dynamic limit of {node}"),
             (Holder::AllBrokers, _) => "the dynamic limit of all brokers".to_owned(),
             (Holder::File(node), Source::Default(_)) => format!("{node} has Kafka's default, {bytes} bytes"),
@@ -97,11 +111,19 @@ impl<'m> Accepted<'m> {
         let brokers = of_brokers(cx, cluster, state);
         let inherited = brokers.iter().map(|(_, cap)| *cap).min_by_key(|cap| cap.bytes);
 
-        let declared = Vec::from_iter(cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at)));
+        // A state shows which of the files were applied.
+        let is_listed = state.is_some_and(|state| state.has_all_partitions);
+        let files = if is_listed { &[] } else { topic_files(cx, cluster) };
+
+        let mut declared = Vec::from_iter(cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at)));
+        if !files.is_empty() {
+            declared.retain(|topic| !is_in_loop_over_files(topic));
+        }
         let unnamed = declared.iter().filter(|topic| topic.name.known().is_none());
         let unnamed = highest(unnamed.filter_map(|topic| of_declared(topic)));
 
         let mut topics = of_topics(&declared);
+        add_files(&mut topics, files);
         if let Some(state) = state {
             topics.extend(state.topics.iter().map(|(name, own)| (name.as_str(), of_saved(state, name, own))));
             // An operator brings the topic back to its resource.
@@ -109,7 +131,7 @@ impl<'m> Accepted<'m> {
             topics.extend(resources.filter_map(|own| Some((own.name.as_str(), Some(of_declared(own)?)))));
         }
 
-        let has_list = !declared.is_empty() || state.is_some_and(|state| state.has_all_partitions);
+        let has_list = !declared.is_empty() || !files.is_empty() || is_listed;
         let mut all = Accepted { brokers, inherited, topics, unnamed, highest: None, all_override: false };
         all.highest = highest(all.of_users().flatten());
         all.all_override = has_list && all.highest.is_some() && all.of_users().all(|own| own.is_some());
@@ -122,7 +144,7 @@ impl<'m> Accepted<'m> {
     }
 
     pub(crate) fn of_topic(&self, name: &str) -> Option<Cap<'m>> {
-        self.topics.get(name).copied().flatten().or(self.inherited)
+        self.topics.get(name).or(self.topics.get(ANY_TOPIC)).copied().flatten().or(self.inherited)
     }
 
     /// The most that one of these topics accepts, because the large messages may go to just that one. Without
@@ -172,6 +194,30 @@ fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<Cap<'m>>> {
     topics
 }
 
+/// Empty unless one of them has a limit.
+fn topic_files<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> &'m [TopicFile] {
+    let at = cx.nodes(cluster).next().and_then(|node| cx.cluster_of(node));
+    match cx.model.topic_files.get(&at) {
+        Some(files) if files.iter().any(|file| file.limit.is_some()) => files,
+        _ => &[],
+    }
+}
+
+/// The files say more about such a topic than its command.
+fn is_in_loop_over_files(topic: &Topic) -> bool {
+    topic.name.known().is_none() && (topic.configs.is_empty() || topic.unread_file().is_some())
+}
+
+/// Nothing shows that a file is applied, so it only replaces a lower limit of the same topic.
+fn add_files<'m>(topics: &mut BTreeMap<&'m str, Option<Cap<'m>>>, files: &'m [TopicFile]) {
+    let only = topics.keys().next().copied().filter(|_| topics.len() == 1);
+    for file in files {
+        let own = file.limit.as_ref().map(|limit| written(Holder::TopicFile, limit));
+        let known = topics.entry(file.name.as_deref().or(only).unwrap_or(ANY_TOPIC)).or_default();
+        *known = highest(own.into_iter().chain(*known));
+    }
+}
+
 fn of_declared(topic: &Topic) -> Option<Cap<'_>> {
     let holder = Holder::Topic(topic.name.as_str());
     if let Some((key, _)) = topic.configs.iter().find(|(key, _)| key.slice().has_hole()) {
@@ -198,7 +244,7 @@ pub(super) fn of_brokers<'m>(
     let commands = Vec::from_iter(stored.filter(|stored| stored.key.as_str() == MESSAGE_MAX_BYTES));
 
     let mut all = Vec::new();
-    for node in brokers(cx, cluster) {
+    for node in possible_brokers(cx, cluster) {
         let mut dynamic = state.and_then(|state| in_state(state, node));
         if dynamic.is_none() && !state.is_some_and(|own| own.shows_dynamic(node.id(), MESSAGE_MAX_BYTES)) {
             dynamic = in_commands(cx, &commands, node);

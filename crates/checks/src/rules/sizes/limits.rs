@@ -35,6 +35,15 @@ pub(crate) fn brokers<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<&'m Nod
     cx.nodes(cluster).filter(|n| n.roles().is_some_and(|r| r.broker || !r.controller)).collect()
 }
 
+/// The same with the nodes whose roles are unknown or not valid, unless they only listen as controllers.
+pub(super) fn possible_brokers<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> Vec<&'m Node> {
+    let may_be_broker = |node: &&Node| match node.roles() {
+        Some(roles) if roles.broker || roles.controller => roles.broker,
+        _ => node.broker_listeners().is_none_or(|listeners| !listeners.is_empty()),
+    };
+    cx.nodes(cluster).filter(may_be_broker).collect()
+}
+
 /// A limit, and the broker that has it.
 #[derive(Clone, Copy)]
 pub(super) struct BrokerLimit<'m> {

@@ -1,6 +1,8 @@
 //! Which cluster a client, a topic or a format command belongs to: the one with the servers that it names,
 //! otherwise the nearest one.
 
+mod beside;
+mod declared;
 mod formats;
 mod guesses;
 mod operated;
@@ -11,6 +13,8 @@ use std::collections::BTreeSet;
 use super::grouping;
 use crate::shared::commands::{self, ScriptFile};
 use crate::shared::prelude::*;
+use beside::Beside;
+use declared::Declared;
 use formats::{Formats, Target};
 use guesses::Guesses;
 use knowledge::kafka::hosted;
@@ -19,16 +23,17 @@ use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
     cluster_of,
 };
-use reading::source::Files;
 
 /// Assigns clients and topics to each cluster, and the ids in commands that do not name a node.
 pub(crate) fn assign(
+    reader: &Reader<'_>,
     model: &mut Model,
     clusters: &mut Clusters,
-    files: &dyn Files,
-    sources: &Sources,
     scripts: &[ScriptFile],
 ) {
+    let (files, sources) = (reader.files, &reader.sources);
+    let topic_files = model.topic_files.remove(&None).unwrap_or_default();
+    let declared = Declared::new(reader, model, clusters);
     let cluster_of = cluster_of(clusters, model);
     let near = Near::new(model, clusters, &cluster_of);
     let mut search = Search::new(model, &cluster_of);
@@ -51,8 +56,12 @@ pub(crate) fn assign(
             .iter()
             .filter(|_| client.bootstrap.len() > 1)
             .map(|(_, value)| std::iter::once(value));
+        let named =
+            named.or_else(|| each.find_map(|value| search.named(value, client.process, &client.folder)));
+        if declared.covers(client.anchor.file) {
+            return named.or(declared.cluster(client.anchor.file));
+        }
         named
-            .or_else(|| each.find_map(|value| search.named(value, client.process, &client.folder)))
             .or_else(|| near.only(&client.folder, client.process))
             .or_else(|| near.meant(&client.folder, client.process, client.bootstrap.iter().map(|(_, v)| v)))
     };
@@ -78,7 +87,7 @@ pub(crate) fn assign(
         let mut servers = c.bootstrap.iter().map(|(_, servers)| servers);
         client(c).filter(|home| is_for(*home, c.process, &c.folder, c.profile.as_deref(), &mut servers))
     };
-    let homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
+    let mut homes: Vec<Option<ClusterRef>> = model.clients.iter().map(home).collect();
     // MirrorMaker and user interfaces have a setting for each cluster.
     let mut visits = Vec::new();
     for (i, (client, home)) in model.clients.iter().zip(&homes).enumerate() {
@@ -108,6 +117,9 @@ pub(crate) fn assign(
         if named.is_none() && links.peek().is_some() && links.all(is_away) {
             return None;
         }
+        if declared.covers(neighbour.anchor.file) {
+            return named.or(declared.cluster(neighbour.anchor.file));
+        }
         // Its clients have the same name.
         let client = || model.clients.iter().position(|client| client.name == neighbour.name);
         named
@@ -132,9 +144,11 @@ pub(crate) fn assign(
             clusters.get(cluster).into_iter().flat_map(|c| &c.nodes).filter_map(|n| model.node(*n));
         nodes.all(|node| node.process.is_some() && !model.is_pod(node))
     };
+    let is_for_others = |t: &Topic| t.bootstrap.as_ref().is_some_and(|servers| is_elsewhere(model, servers));
     let mut topic = |t: &Topic| match t.owner {
         Some(node) => cluster_of.get(node).copied().flatten(),
         None => command(t.bootstrap.as_ref(), t.process, &t.folder)
+            .or_else(|| declared.cluster(t.span.file).filter(|_| !is_for_others(t)))
             .filter(|home| !t.is_remote || !is_in_docker(*home)),
     };
     let topics: Vec<Option<ClusterRef>> = model.topics.iter().map(&mut topic).collect();
@@ -149,6 +163,13 @@ pub(crate) fn assign(
             command(Some(&t.call.servers), t.process(), folder)
         })
         .collect();
+
+    let mut beside =
+        Beside { sources, clusters, near: &near, declared: &declared, guesses, assumed: HashSet::default() };
+    beside.place_clients(&mut homes, &tools);
+    let topic_files = beside.place_topics(topic_files);
+    let assumed = beside.assumed;
+
     let formats = Formats::new(model, clusters, sources, scripts, &cluster_of, &near).all(scripts);
     let of_processes = model.processes().flat_map(|(_, process)| &process.scram_users);
     for user in of_processes.chain(scripts.iter().flat_map(|file| &file.script.scram_users)) {
@@ -157,6 +178,7 @@ pub(crate) fn assign(
             clusters.get_mut(at).into_iter().for_each(|cluster| cluster.scram_users.push(user.clone()));
         }
     }
+    (model.topic_files, model.placed_by_folder) = (topic_files, assumed);
     let mut homeless = Cluster::default();
     for (client, home) in homes.into_iter().enumerate() {
         match home.and_then(|c| clusters.get_mut(c)) {

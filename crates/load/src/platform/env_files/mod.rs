@@ -2,6 +2,7 @@
 //! give a deployment each, too, but those are alternatives.
 
 mod envsubst;
+mod sourced;
 mod targets;
 
 use std::collections::BTreeMap;
@@ -34,10 +35,16 @@ pub(super) fn read(
     if !options.env_files.is_empty() || !options.projects.is_empty() {
         return found;
     }
-    let files = env_files(reader, projects);
+    let fillers = sourced::fillers(reader, candidates);
+    let mut files = env_files(reader, projects);
+    files.extend(sourced::env_files(reader, candidates, &fillers));
     if files.is_empty() {
         return found;
     }
+
+    // A template does not run as it is.
+    let finished = projects.len();
+    projects.extend(sourced::compose_templates(reader, projects, &fillers));
     let lacks_env_file =
         |project: &Project| project.services.iter().any(|service| service.environment_incomplete.is_some());
     let is_template = |(candidate, file): &&(Candidate, FileId)| {
@@ -70,6 +77,9 @@ pub(super) fn read(
             Some(project) => {
                 let is_replaced = |target: &Target| !target.is_stage || !has_own_values(reader, project);
                 replaced.extend(targets.iter().any(is_replaced).then_some(number));
+                if number >= finished && !targets.is_empty() {
+                    reader.log.note(&template.name, true, "a template, filled in for each host");
+                }
                 let names = files.iter().flat_map(|file| &file.names).map(String::as_str);
                 Source::Project(project, names.collect())
             }
@@ -83,6 +93,7 @@ pub(super) fn read(
             }
         }
     }
+    projects.truncate(finished);
     let mut numbers = 0..;
     projects.retain(|_| numbers.next().is_some_and(|number| !replaced.contains(&number)));
     found

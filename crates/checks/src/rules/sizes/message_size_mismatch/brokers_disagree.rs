@@ -71,6 +71,11 @@ fn in_files(limits: &[BrokerLimit<'_>]) -> Option<Finding> {
         };
     }
 
+    // The limit of a controller does not count.
+    if lowest.node.roles().is_none() || highest.node.roles().is_none() {
+        finding = finding.severity(Severity::Warning);
+    }
+
     if !limits.iter().all(|limit| has_room_for(limit.node, highest.bytes)) {
         return Some(finding.advise("Give every broker the same limit."));
     }

@@ -1,5 +1,6 @@
 //! A producer that may send more than any of its topics accepts.
 
+use super::misplaced::Misplaced;
 use super::producers::{self, Producer};
 use super::raise;
 use crate::rules::prelude::*;
@@ -20,6 +21,7 @@ pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node], limits: &[BrokerLimi
         files: Accepted::new(cx, cx.cluster, None),
         running: cx.state().map(|state| Accepted::new(cx, cx.cluster, Some(state))),
         largest_fetch: largest_fetch(cx, brokers),
+        misplaced: Misplaced::on(brokers),
     };
     let lowest = limits.iter().min_by_key(|limit| limit.bytes);
 
@@ -51,6 +53,7 @@ struct Judge<'m> {
     /// The same with the saved state.
     running: Option<Accepted<'m>>,
     largest_fetch: i64,
+    misplaced: Misplaced<'m>,
 }
 
 impl Judge<'_> {
@@ -101,7 +104,10 @@ impl Judge<'_> {
     fn is_proven(&self, producer: &Producer<'_>, cap: Cap<'_>) -> bool {
         // Its code may send the large messages to another topic, and a command may never have run.
         let fits_elsewhere = self.files.most(&[]).is_some_and(|other| other.bytes >= producer.bytes);
-        if fits_elsewhere || cap.is_dynamic() {
+        if fits_elsewhere || cap.is_dynamic() || cap.is_of_topic_file() {
+            return false;
+        }
+        if matches!(cap.holder, Holder::File(node) if node.roles().is_none()) {
             return false;
         }
 
@@ -123,7 +129,13 @@ impl Judge<'_> {
             None => format!("Set the producer's {MAX_REQUEST_SIZE} to {bytes}."),
         };
 
-        let mut finding = finding(producer, &format!("only {bytes} bytes are accepted")).help(WHY);
+        let mut finding = match self.misplaced.meant_for(cap) {
+            Some(meant) => {
+                let but = format!("only {bytes} bytes are accepted; a broker ignores {meant}");
+                self.misplaced.explain(finding(producer, &but).help(WHY))
+            }
+            None => finding(producer, &format!("only {bytes} bytes are accepted")).help(WHY),
+        };
         if let Holder::Topic(name) = cap.holder {
             let named = producer.topics.iter().find(|topic| topic.as_str() == name);
             finding = finding.related_if(named.copied(), "its topic");

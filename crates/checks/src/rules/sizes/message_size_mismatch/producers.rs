@@ -77,7 +77,7 @@ fn of_client<'m>(cx: &OneCluster<'m>, client: &'m Client, consoles: &Consoles<'m
         topics: topics(cx, client, consoles),
     };
 
-    let mut parts = client.settings_as(ClientKind::Producer);
+    let mut parts = client.producer_settings();
     if cx.state().is_some() && keeps_default(cx, client) {
         return vec![producer(DEFAULT_REQUEST, None, parts.any(compresses))];
     }

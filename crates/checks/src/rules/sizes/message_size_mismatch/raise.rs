@@ -24,6 +24,9 @@ pub(super) fn instead(cx: &Context<'_>, all: &Accepted<'_>, cap: Cap<'_>, bytes:
         Holder::Topic(_) => {
             Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} on each topic that it writes to.").into())
         }
+        Holder::TopicFile => {
+            Some(format!("Or set {MAX_MESSAGE_BYTES} to {bytes} in the topic's file, and apply it.").into())
+        }
         Holder::File(node) if !all.brokers.iter().any(|(_, cap)| cap.is_dynamic() && cap.bytes < common) => {
             let raised = Assignments::numbers(node, &[MESSAGE_MAX_BYTES], common);
             Some(raised.advice_after("Or, for every broker,"))

@@ -1,0 +1,133 @@
+//! The limit of a topic or a producer on a broker. Kafka ignores it there, but it shows what was meant.
+
+use std::fmt;
+
+use super::producers::{self, Producer};
+use crate::rules::advice::key_spelling::spelled;
+use crate::rules::prelude::*;
+use crate::rules::sizes::accepted::{Accepted, Cap, Holder};
+use crate::rules::sizes::client_limits::MAX_REQUEST_SIZE;
+use crate::rules::sizes::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, has_room_for, limit, number};
+
+/// A limit that the user has written on a broker.
+#[derive(Clone, Copy)]
+pub(super) struct Written<'m> {
+    node: &'m Node,
+    setting: &'m Setting,
+    bytes: i64,
+}
+
+impl fmt::Display for Written<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}={}", self.setting.key(), self.bytes)
+    }
+}
+
+fn written<'m>(brokers: &[&'m Node], key: &str) -> Vec<Written<'m>> {
+    let mut all = Vec::new();
+    for node in brokers {
+        let Some(setting) = node.settings.get(key).filter(|own| own.origin != Origin::Image) else {
+            continue;
+        };
+        all.extend(setting.value.known().and_then(number).map(|bytes| Written { node, setting, bytes }));
+    }
+    all
+}
+
+/// The limits that the brokers of one cluster ignore.
+pub(super) struct Misplaced<'m> {
+    of_topics: Vec<Written<'m>>,
+    of_producers: Vec<Written<'m>>,
+}
+
+impl<'m> Misplaced<'m> {
+    pub(super) fn on(brokers: &[&'m Node]) -> Misplaced<'m> {
+        Misplaced {
+            of_topics: written(brokers, MAX_MESSAGE_BYTES),
+            of_producers: written(brokers, MAX_REQUEST_SIZE),
+        }
+    }
+
+    fn all(&self) -> impl Iterator<Item = &Written<'m>> {
+        self.of_topics.iter().chain(&self.of_producers)
+    }
+
+    /// The one that should have changed this limit of a broker.
+    pub(super) fn meant_for(&self, cap: Cap<'_>) -> Option<&Written<'m>> {
+        self.all().find(|own| matches!(cap.holder, Holder::File(_)) && own.bytes != cap.bytes)
+    }
+
+    /// Points to all of them, and names the right key.
+    pub(super) fn explain(&self, mut finding: Finding) -> Finding {
+        for own in self.all() {
+            let is_for_topics = own.setting.key() == MAX_MESSAGE_BYTES;
+            let label = if is_for_topics { "a setting of topics" } else { "a setting of producers" };
+            finding = finding.related(own.setting.name.span(), label);
+        }
+
+        let kinds = Vec::from_iter(self.of_topics.first().into_iter().chain(self.of_producers.first()));
+        let Some(first) = kinds.first() else { return finding };
+        let names = join_names(&Vec::from_iter(kinds.iter().map(|own| own.setting.name.as_str())));
+        let right = spelled(first.node, MESSAGE_MAX_BYTES);
+        finding.advise(format!("Remove {names} from the brokers: their limit is called {right}."))
+    }
+}
+
+/// Compares the limits as they are written.
+pub(super) fn check(cx: &OneCluster<'_>, brokers: &[&Node]) -> Option<Finding> {
+    let misplaced = Misplaced::on(brokers);
+    misplaced.all().next()?;
+
+    let (finding, bytes) = among_brokers(brokers, &misplaced).or_else(|| below_producer(cx, &misplaced))?;
+    let finding = misplaced.explain(finding).severity(Severity::Warning);
+    Some(finding.advise(what_to_set(brokers, bytes)).keys([MAX_REQUEST_SIZE, MESSAGE_MAX_BYTES]))
+}
+
+/// The finding, and how much is meant to be sent.
+fn among_brokers(brokers: &[&Node], misplaced: &Misplaced<'_>) -> Option<(Finding, i64)> {
+    let sent = misplaced.of_producers.iter().min_by_key(|own| std::cmp::Reverse(own.bytes))?;
+    let real = written(brokers, MESSAGE_MAX_BYTES);
+    let accepted = real.iter().chain(&misplaced.of_topics).min_by_key(|own| own.bytes)?;
+    if sent.bytes <= accepted.bytes {
+        return None;
+    }
+
+    let ignored = if accepted.setting.key() == MAX_MESSAGE_BYTES { "both keys" } else { MAX_REQUEST_SIZE };
+    let message = format!("{sent} on {} is above {accepted}, and a broker ignores {ignored}", sent.node);
+    let finding = Finding::at(Code::KL401, sent.setting.place(), message)
+        .label("the higher limit")
+        .related_value(accepted.setting.place(), "the lower limit")
+        .help("Producers keep their own limit, and would exceed the lower one with this value.");
+    Some((finding.node(sent.node), sent.bytes))
+}
+
+fn below_producer(cx: &OneCluster<'_>, misplaced: &Misplaced<'_>) -> Option<(Finding, i64)> {
+    let meant = misplaced.of_topics.iter().min_by_key(|own| own.bytes)?;
+    let accepted = Accepted::new(cx, cx.cluster, None);
+    let exceeds = |producer: &Producer<'_>| {
+        let has_own_topic = accepted.most(&producer.topic_names()).is_some_and(|cap| cap.is_of_topic());
+        producer.setting.is_some() && producer.bytes > meant.bytes && !producer.compresses && !has_own_topic
+    };
+    let producer = producers::all(cx).into_iter().filter(exceeds).max_by_key(|producer| producer.bytes)?;
+
+    let (names, bytes) = (join_names(&producer.names), producer.bytes);
+    let message = format!(
+        "{names} may send requests of {bytes} bytes, but {} has {meant}, which a broker ignores",
+        meant.node
+    );
+    let finding = Finding::at(Code::KL401, producer.setting?.place(), message)
+        .label("the higher limit")
+        .help("If the lower limit took effect, the broker would reject messages between the two.");
+    Some((finding.node(meant.node), bytes))
+}
+
+fn what_to_set(brokers: &[&Node], bytes: i64) -> String {
+    // A lower limit would reject messages that pass today.
+    let accepts = |node: &&Node| limit(node, MESSAGE_MAX_BYTES).is_some_and(|own| own.bytes >= bytes);
+    if brokers.iter().any(accepts) || !brokers.iter().all(|node| has_room_for(node, bytes)) {
+        return format!("Keep {MAX_REQUEST_SIZE} of each producer at or below that limit.");
+    }
+    format!(
+        "For messages of {bytes} bytes, set it to that size on every broker, and {MAX_REQUEST_SIZE} on each producer."
+    )
+}

@@ -1,0 +1,2 @@
+export ID=2
+export LIMIT=6000000

@@ -1,0 +1,2 @@
+export ID=3
+export LIMIT=3000000

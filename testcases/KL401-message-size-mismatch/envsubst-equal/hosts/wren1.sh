@@ -1,0 +1,2 @@
+export ID=1
+export LIMIT=6000000
