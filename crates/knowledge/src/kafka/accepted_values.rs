@@ -111,7 +111,7 @@ fn no(reason: &str) -> Verdict {
 /// it.
 fn whole_number(text: &str, least: i64, most: i64, ty: Type) -> Result<f64, Verdict> {
     let digits = text.strip_prefix(['+', '-']).unwrap_or(text);
-    if digits.chars().any(|c| !c.is_ascii() && c.is_numeric()) {
+    if !digits.is_ascii() && digits.chars().all(char::is_numeric) {
         // Java also accepts digits of other scripts, if the file's encoding preserves them.
         return Err(Verdict::Unknown);
     }

@@ -1,5 +1,5 @@
 //! Two lines that became one spoil one setting and lose another. Only that cause is reported.
-//! The same goes for a list that was not joined.
+//! The same goes for a list that was not joined, or that a line break cuts short.
 
 use std::cmp::Reverse;
 
@@ -15,9 +15,10 @@ pub(super) fn keep_causes(found: &mut Sink, sources: &Sources) {
     let mut by_line = HashMap::default();
     let mut by_key: HashMap<NodeRef, HashMap<String, Cause>> = HashMap::default();
     for finding in found.iter() {
-        let (Some(line), Some(node)) = (finding.joined_line, finding.nodes.first()) else { continue };
+        let Some(line) = finding.joined_line else { continue };
         let cause = (finding.primary.span, finding.cluster);
         by_line.entry(sources.line(line)).or_insert(cause);
+        let Some(node) = finding.nodes.first() else { continue };
         by_key.entry(*node).or_default().extend(finding.keys.iter().map(|key| (key.clone(), cause)));
     }
     if by_line.is_empty() {

@@ -325,6 +325,8 @@ mod tests {
         for (line, rule) in [
             ("TimeoutException: Timed out waiting for a node assignment. Call: listNodes", Code::KL221),
             ("Group coordinator lookup failed: COORDINATOR_NOT_AVAILABLE", Code::KL310),
+            ("Error: Could not find or load main class \"-Xmx2g -Xms2g\"", Code::KL014),
+            ("[At least one KafkaNodePool with the broker role and at least one replica", Code::KL632),
             ("kafka.errors.NoBrokersAvailable: NoBrokersAvailable", Code::KL801),
             (
                 "%3|1767323045.678|FAIL|rdkafka#producer-1| Failed to resolve 'bus:9092': Name or service not known",

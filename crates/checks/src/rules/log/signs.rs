@@ -109,6 +109,21 @@ pub(super) const SIGNS: &[Sign] = &[
         meaning: "The image does not exist, or its registry does not answer or needs a login.",
         rules: &[KL606],
     },
+    Sign {
+        kind: Kind::Cause,
+        lines: &[
+            "At least one KafkaNodePool with the controller role and at least one replica is required",
+            "At least one KafkaNodePool with the broker role and at least one replica is required",
+        ],
+        meaning: "",
+        rules: &[KL632],
+    },
+    Sign {
+        kind: Kind::Symptom,
+        lines: &["Could not find or load main class"],
+        meaning: "Java takes the first word that is not an option for the name of a class.",
+        rules: &[KL014, KL618],
+    },
     Sign { kind: Kind::Cause, lines: &["is Denied operation"], meaning: "", rules: &[KL711, KL719] },
     Sign {
         kind: Kind::Cause,

@@ -18,6 +18,7 @@ mod unjoined_list;
 mod unquoted_options;
 mod unset_variable;
 mod values;
+mod wrapped_list;
 
 use crate::rules::engine::check::*;
 
@@ -25,6 +26,7 @@ pub(super) const CHECKS: &[Check] = &[
     run(problems::check, &[KL001, KL002, KL003, KL005, KL007, KL008, KL010, KL014]),
     file(properties::check, &[KL001, KL004, KL005, KL006, KL012, KL014]),
     file(dropped_line_break::check, &[KL012]),
+    file(wrapped_list::check, &[KL012]),
     run(program_yaml::check, &[KL002]),
     run(slips::check, &[KL002, KL003, KL008, KL022, KL675]),
     node(unjoined_list::check, &[KL014]),
