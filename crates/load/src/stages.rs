@@ -54,6 +54,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.scripts.downloads = release::downloads(&reader, &model);
     let notes = reader.log.take_notes();
     model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &unused_inventories, &notes);
+    model.excerpts = unread::excerpts::find(&mut reader, &model);
     model.slips = std::mem::take(&mut reader.log.slips);
     model.slips.push(kubernetes::kustomization_slips::find(&reader, &model, &manifests.objects));
 

@@ -96,7 +96,7 @@ pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Re
 pub use tables::{
     Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
 };
-pub use unread::{Form, LooseLimit, Unread};
+pub use unread::{Excerpt, Form, LooseLimit, Unread};
 pub use variant::{Variant, VariantKind, Variants};
 pub use witness::{Evidence, Witness};
 pub use workflow::STEPS;

@@ -117,6 +117,9 @@ pub struct Model {
     pub slips: Vec<crate::slip::Slips>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
+    /// The literal settings of templates and scripts, file by file.
+    #[doc(hidden)]
+    pub excerpts: Vec<crate::unread::Excerpt>,
     /// The limits of producers that belong to no cluster.
     #[doc(hidden)]
     pub loose_limits: Vec<crate::unread::LooseLimit>,

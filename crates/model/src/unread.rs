@@ -1,5 +1,7 @@
 //! What looks like a Kafka deployment, but was not read.
 
+use crate::node::Node;
+use crate::table::NodeRef;
 use reading::source::{FileId, Span};
 
 /// Something that was not read.
@@ -60,4 +62,21 @@ pub struct LooseLimit {
     pub place: Span,
     /// Its value, if that is known.
     pub bytes: Option<i64>,
+}
+
+/// Lines of a template or a script that take effect together, although the whole file was not followed.
+#[derive(Debug)]
+pub struct Excerpt {
+    /// Their settings, with a hole for all that is filled in or set twice. It is not a node of the model.
+    pub node: Node,
+    /// The node that was made of other parts of the same file.
+    pub part_of: Option<NodeRef>,
+    /// A condition chooses some of the lines.
+    pub is_branch: bool,
+    /// It is a service that runs beside the others of its file.
+    pub is_service: bool,
+    /// Several hosts seem to get these lines, and nothing near them sets a node id.
+    pub is_shared: bool,
+    /// Something near them may forward another port to the controller listener.
+    pub may_forward: bool,
 }

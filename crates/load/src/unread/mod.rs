@@ -3,6 +3,7 @@
 //! Each form is recognised by a few signs, after all readers had their turn.
 
 mod env_files;
+pub(crate) mod excerpts;
 mod helm;
 mod inventories;
 mod kubernetes;

@@ -31,6 +31,7 @@ pub(crate) struct Check {
 enum Sees {
     Run(fn(&WholeRun<'_>, &mut Sink)),
     Operator(fn(&WholeRun<'_>, &mut Sink)),
+    Fallback(fn(&WholeRun<'_>, &mut Sink)),
     File(fn(&OneFile<'_>, &mut Sink)),
     Deployment(fn(&OneDeployment<'_>, &mut Sink)),
     Cluster(fn(&OneCluster<'_>, &mut Sink)),
@@ -49,6 +50,11 @@ pub(crate) const fn run(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Co
 /// The same for the resources of an operator. Its findings replace those of the same rule that other checks have on their lines.
 pub(crate) const fn operator(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
     Check { sees: Sees::Operator(check), rules }
+}
+
+/// The same for a check that knows less than the others. Its findings only count on lines where they have none.
+pub(crate) const fn fallback(check: fn(&WholeRun<'_>, &mut Sink), rules: &'static [Code]) -> Check {
+    Check { sees: Sees::Fallback(check), rules }
 }
 
 /// Sees one properties file at a time.
@@ -161,11 +167,14 @@ fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRe
 /// Runs all other checks. A finding can hide another one or stop a node, so they run whatever rules are selected.
 pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) -> Sink {
     let cx = Context::new(loaded, settings);
-    let (mut found, mut of_operators) = (Sink::new(), Sink::new());
+    let (mut found, mut of_operators, mut fallbacks) = (Sink::new(), Sink::new(), Sink::new());
     for check in checks.iter().copied().flatten() {
         match check.sees {
             Sees::Operator(look) => {
                 check.run(&mut of_operators, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
+            }
+            Sees::Fallback(look) => {
+                check.run(&mut fallbacks, |out| look(&WholeRun::new(&cx, loaded), out), |_| {})
             }
             Sees::Run(look) => check.run(&mut found, |out| look(&WholeRun::new(&cx, loaded), out), |_| {}),
             Sees::File(look) => {
@@ -190,6 +199,7 @@ pub(crate) fn search(checks: &[&[Check]], loaded: &Loaded, settings: &Settings) 
     found.extend(parallel::in_parts(&clusters, |part| {
         part.chunks(BATCH).flat_map(|batch| in_clusters(checks, &cx, batch)).collect()
     }));
+    consequences::fall_back(fallbacks, &mut found, &loaded.sources);
     consequences::prefer(of_operators, &mut found, &loaded.sources);
     found
 }
@@ -229,6 +239,7 @@ fn in_clusters(checks: &[&[Check]], cx: &Context<'_>, clusters: &[(ClusterRef, &
                 }
                 Sees::Run(_)
                 | Sees::Operator(_)
+                | Sees::Fallback(_)
                 | Sees::File(_)
                 | Sees::Deployment(_)
                 | Sees::Change(_)

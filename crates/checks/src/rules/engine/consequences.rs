@@ -115,3 +115,14 @@ pub(crate) fn prefer(mut own: Sink, found: &mut Sink, sources: &Sources) {
     found.retain(|d| lines.is_empty() || !lines.contains(&line(d.code, d.primary.span)));
     found.append(&mut own);
 }
+
+/// Adds the `fallbacks` whose lines have no error or warning yet.
+pub(crate) fn fall_back(mut fallbacks: Sink, found: &mut Sink, sources: &Sources) {
+    if fallbacks.is_empty() {
+        return;
+    }
+    let faults = found.iter().filter(|d| d.severity > Severity::Info);
+    let lines: HashSet<_> = faults.map(|d| sources.line(d.primary.span)).collect();
+    fallbacks.retain(|d| !d.labels().any(|(label, _)| lines.contains(&sources.line(label.span))));
+    found.append(&mut fallbacks);
+}

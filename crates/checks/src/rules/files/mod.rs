@@ -1,6 +1,7 @@
 //! Files that are missing or were not read, and scripts and variables that do not reach Kafka as intended.
 
 mod broken_start_script;
+mod contradictions;
 mod missing_reference;
 mod partly_seen;
 mod setting_as_java_property;
@@ -18,6 +19,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(broken_start_script::shell_signs::in_container, &[KL017]),
     run(broken_start_script::arguments::in_scripts, &[KL017]),
     deployment(broken_start_script::arguments::in_containers, &[KL017]),
+    fallback(contradictions::check, &[KL101, KL112, KL116, KL117, KL130, KL216, KL401]),
     run(setting_not_passed::check, &[KL018]),
     node(setting_as_java_property::check, &[KL020]),
     run(setting_as_java_property::in_scripts, &[KL020]),

@@ -22,7 +22,7 @@ pub(crate) fn advise(found: &mut Sink, model: &Model) {
     for finding in found {
         let Some(advice) = advice(finding.code) else { continue };
         let has_own_id = |pod: &&Node| model.siblings(pod).iter().any(|other| other.id() != pod.id());
-        if finding.nodes.iter().all(|at| pods.get(at).is_some_and(has_own_id)) {
+        if !finding.nodes.is_empty() && finding.nodes.iter().all(|at| pods.get(at).is_some_and(has_own_id)) {
             finding.advice.push(advice.into());
             // Baselines know it by its first key alone.
             finding.keys.truncate(1);

@@ -1,0 +1,57 @@
+//! KL140 for an inventory: the hosts of one group get one template, and each is its own only voter.
+
+use std::collections::BTreeMap;
+
+use crate::rules::prelude::*;
+
+pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
+    let earlier = out.iter().filter(|finding| finding.code == Code::KL140);
+    let reported: HashSet<NodeRef> = earlier.flat_map(|finding| finding.nodes.iter().copied()).collect();
+
+    let mut groups: BTreeMap<_, Vec<&Node>> = BTreeMap::new();
+    for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.declared && cluster.nodes.len() == 1) {
+        for node in cx.nodes(cluster).filter(|node| !reported.contains(&node.at)) {
+            let Some(host) = node.host.as_deref().filter(|host| host.place.is_some()) else { continue };
+            if node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id])) {
+                let template = cx.sources.template_of(node.anchor.file);
+                groups.entry((&host.inventory, &host.groups, template)).or_default().push(node);
+            }
+        }
+    }
+
+    for nodes in groups.values().filter(|nodes| are_meant_as_one(nodes)) {
+        out.extend(finding(nodes));
+    }
+}
+
+/// A group may also have a broker for each site or developer, so two signs have to agree.
+fn are_meant_as_one(nodes: &[&Node]) -> bool {
+    let hosts: HashSet<&str> = nodes.iter().map(|node| node.folder.as_str()).collect();
+    let ids: HashSet<Option<&str>> = nodes.iter().map(|node| node.written_cluster_id()).collect();
+    if nodes.len() < 2 || hosts.len() < nodes.len() || ids.len() > 1 {
+        return false;
+    }
+
+    let stems: HashSet<String> =
+        hosts.iter().map(|host| host.replace(|c: char| c.is_ascii_digit(), "")).collect();
+    let (has_one_id, are_numbered, are_many) = (!ids.contains(&None), stems.len() == 1, nodes.len() > 2);
+    [has_one_id, are_numbered, are_many].into_iter().filter(|sign| *sign).count() >= 2
+}
+
+fn finding(nodes: &[&Node]) -> Option<Finding> {
+    let (voters, _) = nodes.first()?.voters()?;
+    let names = join_names(&Vec::from_iter(nodes.iter().map(|node| node.name.as_str())));
+
+    let message =
+        format!("{names} are hosts of one group, but separate clusters, because each is its own only voter");
+    let finding = Finding::at(Code::KL140, voters.place(), message)
+        .label("one voter on each host")
+        .help("Each node looks healthy, but knows neither the topics nor the brokers of the others.")
+        .advise(
+            "If they should be one cluster, check the variables behind this value: each host needs its own \
+             node id and the list of all voters.",
+        )
+        .precaution("Clusters that have run cannot be merged: keep their directories, and copy their topics to the new cluster.")
+        .key(voters.key());
+    Some(nodes.iter().fold(finding, |finding, node| finding.node(node)))
+}

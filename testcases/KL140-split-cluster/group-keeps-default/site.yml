@@ -1,0 +1,5 @@
+- hosts: all
+  tasks:
+    - template:
+        src: server.properties.j2
+        dest: /etc/kafka/server.properties
