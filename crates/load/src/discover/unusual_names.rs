@@ -1,5 +1,6 @@
 //! The files of servers under other names than `*.properties` and `*.yml`: `kafka1.conf`, `server.properties.2`, `compose.yml.oslo`.
 
+use crate::shared::owner::Owner;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{file_names, owner, signs};
@@ -28,9 +29,12 @@ pub(super) fn may_be_of_server(name: &str) -> bool {
     is_plausible && role_of(name).is_none()
 }
 
-/// How to read the file, if it is the finished file of a server.
+/// How to read the file, if it is the finished file of a server, or has a size limit.
 pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
     let text = content.bytes();
+    if has_size_limit(path, content) {
+        return Some(Role::Properties);
+    }
     if signs::is_template(path) || !(has_any(text, &OF_NODE) || signs::has_id_variable(text)) {
         return None;
     }
@@ -42,6 +46,22 @@ pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
         Role::Script | Role::Dotenv | Role::Lookalike => false,
     };
     is_of_server.then_some(role)
+}
+
+/// Is it the file of a topic or a producer, such as `orders.conf`?
+fn has_size_limit(path: &str, content: &Content) -> bool {
+    let is_in_use = file_names::has_plain_extension(path) && !signs::is_sample(path);
+    if !is_in_use || !has_any(content.bytes(), &["max.message.bytes", "max.request.size"]) {
+        return false;
+    }
+
+    // Notes and logs have other lines, too.
+    let file = properties::parse_file(FileId(0), content);
+    let is_setting = |line: signs::Line<'_>| {
+        line.text.contains('=') && !line.text.ends_with("= null") && !is_output_of_tool(line.text)
+    };
+    signs::lines(content.bytes()).all(is_setting)
+        && matches!(owner::of(path, &file), Some(Owner::Topic | Owner::Client(_)))
 }
 
 /// Notes, logs and templates have such settings, too.

@@ -60,6 +60,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, files: &[(Candidate, FileId)]) -> Pl
 
     let mut used = model.files_of_deployments();
     used.extend(&templates);
+    used.extend(&reader.sourced);
     let other_files: Vec<_> = files.iter().filter(|(_, file)| !used.contains(file)).cloned().collect();
     let of_workflows = workflows::deployments(reader, files);
     let of_tasks = ansible::containers::deployments(reader, &other_files);

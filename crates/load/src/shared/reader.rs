@@ -40,6 +40,8 @@ pub(crate) struct Reader<'a> {
     whole_scripts: RefCell<HashMap<FileId, Arc<Script>>>,
     /// Scripts that a container runs.
     pub(crate) in_containers: HashSet<FileId>,
+    /// Shell files that were read as the env file of a host.
+    pub(crate) sourced: HashSet<FileId>,
     /// Each rendered unit has an entry, because its name may not show what it is.
     pub(crate) drop_ins: DropIns,
     /// The units that were filled in for a host, and start a node there.
@@ -66,6 +68,7 @@ impl<'a> Reader<'a> {
             scripts: RefCell::default(),
             whole_scripts: RefCell::default(),
             in_containers: HashSet::default(),
+            sourced: HashSet::default(),
             drop_ins: DropIns::default(),
             rendered_units: Vec::new(),
             rendered: Rendered::default(),

@@ -105,7 +105,11 @@ pub(super) fn read_one(
     let file = store.open(path)?;
     store.note(file, ".env");
     variables.has_file = true;
-    let dotenv = store.dotenv(file, false);
+    let dotenv = if path.ends_with(".sh") {
+        dotenv::parse_sourced(file, store.sources.file(file).content()).into()
+    } else {
+        store.dotenv(file, false)
+    };
     problems.add_dotenv(&dotenv);
     let outer = variables.outer();
     let resolved = dotenv::resolve(&dotenv, &|n| outer.lookup(n), &|n| variables.lookup(n), view.unset());

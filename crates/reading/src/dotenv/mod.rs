@@ -122,6 +122,22 @@ pub fn parse(file: FileId, content: &Content) -> Dotenv {
     parser.found
 }
 
+/// Parses a shell file that only sets variables, apart from lines that [change none](changes_no_variable).
+pub fn parse_sourced(file: FileId, content: &Content) -> Dotenv {
+    let mut bytes = content.bytes().to_vec();
+    for line in bytes.split_mut(|byte| *byte == b'\n').filter(|line| changes_no_variable(line)) {
+        line.fill(b' ');
+    }
+    parse(file, &bytes.into())
+}
+
+/// Is this line of a shell file a message, or an option of the shell?
+pub fn changes_no_variable(line: &[u8]) -> bool {
+    ["echo ", "printf '", "printf \"", "set "]
+        .iter()
+        .any(|start| line.trim_ascii_start().starts_with(start.as_bytes()))
+}
+
 /// Parses a file in `format: raw`.
 pub fn parse_raw(file: FileId, content: &Content) -> Dotenv {
     let source = decode(file, content.bytes());

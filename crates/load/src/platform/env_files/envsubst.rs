@@ -20,7 +20,8 @@ pub(super) fn node(
     let (mut variables, mut files) = (HashMap::<String, Text>::default(), Vec::new());
     for name in &target.env_files {
         let file = reader.open(name).ok()?;
-        let parsed = dotenv::parse(file, reader.sources.file(file).content());
+        let parse = if name.ends_with(".sh") { dotenv::parse_sourced } else { dotenv::parse };
+        let parsed = parse(file, reader.sources.file(file).content());
         let resolved =
             dotenv::resolve(&parsed, &|_| Value::Unset, &|name| lookup(&variables, name), Unset::Hole);
         variables.extend(

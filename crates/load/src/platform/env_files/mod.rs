@@ -146,9 +146,11 @@ impl Source<'_> {
 
 /// Records an env file with its comments, unless that is done.
 fn note(reader: &mut Reader<'_>, name: &str) {
-    if reader.sources.find(name).is_none()
-        && let Ok(file) = reader.open(name)
-    {
+    let is_new = match reader.sources.find(name) {
+        Some(file) => name.ends_with(".sh") && reader.sourced.insert(file),
+        None => true,
+    };
+    if is_new && let Ok(file) = reader.open(name) {
         reader.log.note(name, true, "the variables of a host or a stage");
         reader.log.comments.extend(dotenv::parse(file, reader.sources.file(file).content()).comments);
     }

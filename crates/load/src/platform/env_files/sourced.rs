@@ -4,6 +4,7 @@ use super::targets::EnvFile;
 use crate::shared::prelude::*;
 use crate::shared::signs;
 use reading::compose::{self, Project};
+use reading::dotenv;
 
 /// The scripts that run `envsubst`.
 pub(super) fn fillers(reader: &Reader<'_>, candidates: &[(Candidate, FileId)]) -> Vec<FileId> {
@@ -25,8 +26,10 @@ pub(super) fn env_files(
         if !is_near || signs::is_sample(path) {
             continue;
         }
-        let names: Option<Vec<String>> =
-            signs::lines(reader.sources.file(*file).bytes()).map(assigned).collect();
+        let lines = signs::lines(reader.sources.file(*file).bytes());
+        let lines = lines
+            .filter(|line| !dotenv::changes_no_variable(line.text.as_bytes()) || line.text.contains('>'));
+        let names: Option<Vec<String>> = lines.map(assigned).collect();
         found.extend(names.map(|names| EnvFile { path: path.clone(), names }));
     }
     found
