@@ -58,7 +58,7 @@ mod workflow;
 pub use application::{
     Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
 };
-pub use client::{Client, ClientKind, Output, Runner, Tool, Topic};
+pub use client::{Client, ClientKind, Output, Runner, Tool, Topic, TopicFile};
 pub use connector::Connector;
 pub use copies::names_host;
 pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process};
@@ -98,7 +98,7 @@ pub use table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, ProcessRef, Re
 pub use tables::{
     Cluster, ClusterGroup, Clusters, Document, DocumentKind, Loaded, Model, cluster_of, gap, given,
 };
-pub use unread::{Form, LooseLimit, Unread};
+pub use unread::{Excerpt, Form, LooseLimit, Unread};
 pub use variant::{Variant, VariantKind, Variants};
 pub use witness::{Evidence, Witness};
 pub use workflow::STEPS;

@@ -5,7 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use crate::application::ForeignSetting;
 use crate::built_from::BuiltFrom;
-use crate::client::{Client, ClientKind, Tool, Topic};
+use crate::client::{Client, ClientKind, Tool, Topic, TopicFile};
 use crate::connector::Connector;
 use crate::deletions::Deletions;
 use crate::deployment::Deployment;
@@ -92,6 +92,12 @@ pub struct Model {
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
+    /// The property files of topics, by their cluster.
+    #[doc(hidden)]
+    pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
+    /// The files of clients and topics that only belong to a cluster because they are beside it.
+    #[doc(hidden)]
+    pub placed_by_folder: HashSet<FileId>,
     /// Every resource `KafkaTopic`.
     #[doc(hidden)]
     pub topic_resources: Vec<TopicResource>,
@@ -115,6 +121,9 @@ pub struct Model {
     pub slips: Vec<crate::slip::Slips>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
+    /// The literal settings of templates and scripts, file by file.
+    #[doc(hidden)]
+    pub excerpts: Vec<crate::unread::Excerpt>,
     /// The limits of producers that belong to no cluster.
     #[doc(hidden)]
     pub loose_limits: Vec<crate::unread::LooseLimit>,

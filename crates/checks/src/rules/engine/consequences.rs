@@ -14,6 +14,7 @@ pub(crate) fn silence(found: &mut Sink, sources: &Sources) {
         hide(found, sources, severity);
     }
     hide_repeated_voters(found, sources);
+    hide_misplaced_limits(found, sources);
     joined_lines::keep_causes(found, sources);
 }
 
@@ -40,6 +41,14 @@ fn hide_repeated_voters(found: &mut Sink, sources: &Sources) {
             || !trace::is_rendered(d.primary.span, sources)
             || !ids.contains(&start(d.primary.span))
     });
+}
+
+/// One KL401 points to the misplaced limits of all brokers.
+fn hide_misplaced_limits(found: &mut Sink, sources: &Sources) {
+    let mismatches = found.iter().filter(|d| d.code == Code::KL401 && d.severity > Severity::Info);
+    let lines: HashSet<_> =
+        mismatches.flat_map(Finding::labels).map(|(label, _)| sources.line(label.span)).collect();
+    found.retain(|d| d.code != Code::KL506 || !lines.contains(&sources.line(d.primary.span)));
 }
 
 /// Drops the findings of this severity that follow from one that is at least as severe.
@@ -105,4 +114,15 @@ pub(crate) fn prefer(mut own: Sink, found: &mut Sink, sources: &Sources) {
         own.iter().flat_map(|d| d.labels().map(|(label, _)| line(d.code, label.span))).collect();
     found.retain(|d| lines.is_empty() || !lines.contains(&line(d.code, d.primary.span)));
     found.append(&mut own);
+}
+
+/// Adds the `fallbacks` whose lines have no error or warning yet.
+pub(crate) fn fall_back(mut fallbacks: Sink, found: &mut Sink, sources: &Sources) {
+    if fallbacks.is_empty() {
+        return;
+    }
+    let faults = found.iter().filter(|d| d.severity > Severity::Info);
+    let lines: HashSet<_> = faults.map(|d| sources.line(d.primary.span)).collect();
+    fallbacks.retain(|d| !d.labels().any(|(label, _)| lines.contains(&sources.line(label.span))));
+    found.append(&mut fallbacks);
 }
