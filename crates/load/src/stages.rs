@@ -8,7 +8,7 @@ use crate::{
     application, container, discover, doubts, group, host, inputs, paths, release, select, setup_scripts,
     state, unread,
 };
-use model::selection::Selection;
+use model::inferred::Inferred;
 use model::{Loaded, Places};
 use reading::source::Files;
 
@@ -57,7 +57,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.scripts.downloads = release::downloads(&reader, &model);
     let notes = reader.log.take_notes();
     model.unread = unread::find(&mut reader, &model, &other_files, &manifests, &unused_inventories, &notes);
-    model.excerpts = unread::excerpts::find(&mut reader, &model);
+    Inferred::of_mut(&mut model).excerpts = unread::excerpts::find(&mut reader, &model);
     model.slips = std::mem::take(&mut reader.log.slips);
     model.slips.push(kubernetes::kustomization_slips::find(&reader, &model, &manifests.objects));
 
@@ -79,7 +79,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     let unused: HashSet<FileId> = set_aside.iter().map(|file| file.place.file).collect();
     let is_checked = |file| !unused.contains(&file) && reader.sources.file(file).rendering().is_none();
     reader.log.comments.retain(|comment| is_checked(comment.file));
-    Selection::of_mut(&mut model).set_aside = set_aside;
+    Inferred::of_mut(&mut model).set_aside = set_aside;
 
     model.deletions = discover::deletions::read(files, &normalised);
     model.problems = reader.log.problems;

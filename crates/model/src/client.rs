@@ -141,13 +141,6 @@ impl Client {
             .chain(self.parts.iter().filter(move |(k, _)| *k == kind).map(|(_, settings)| settings))
     }
 
-    /// The settings of its producers, also from a file that producers share with other clients.
-    #[doc(hidden)]
-    pub fn producer_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
-        let is_shared = self.kind == ClientKind::Admin && self.settings.get("max.request.size").is_some();
-        self.settings_as(ClientKind::Producer).chain(is_shared.then_some(&self.settings))
-    }
-
     /// Its settings, and those of the clients inside it.
     pub fn all_settings(&self) -> impl Iterator<Item = &KafkaSettings> {
         self.parts.iter().map(|(_, settings)| settings).chain([&self.settings])
@@ -236,13 +229,6 @@ pub struct Topic {
 }
 
 impl Topic {
-    /// The path after `--add-config-file`, as long as the keys in that file are unknown.
-    #[doc(hidden)]
-    pub fn unread_file(&self) -> Option<&Text> {
-        let (keys, file) = self.configs.last()?;
-        (keys.slice().is_all_hole() && keys.span() == file.span()).then_some(file)
-    }
-
     /// The topic of a command in `folder`, if it names one.
     pub fn of(command: &CreateTopic, folder: &str, process: Option<ProcessRef>) -> Option<Topic> {
         let CreateTopic {
@@ -268,6 +254,18 @@ impl Topic {
             span,
         })
     }
+}
+
+/// The settings of a client's producers, also from a file that producers share with other clients.
+pub fn producer_settings(client: &Client) -> impl Iterator<Item = &KafkaSettings> {
+    let is_shared = client.kind == ClientKind::Admin && client.settings.get("max.request.size").is_some();
+    client.settings_as(ClientKind::Producer).chain(is_shared.then_some(&client.settings))
+}
+
+/// The path after `--add-config-file`, as long as the keys in that file are unknown.
+pub fn unread_config_file(topic: &Topic) -> Option<&Text> {
+    let (keys, file) = topic.configs.last()?;
+    (keys.slice().is_all_hole() && keys.span() == file.span()).then_some(file)
 }
 
 /// A property file with the settings of a topic, which no command is known to apply.

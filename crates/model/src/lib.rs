@@ -22,6 +22,7 @@ pub mod former;
 pub mod health;
 mod host;
 mod in_doubt;
+pub mod inferred;
 pub mod inputs;
 mod instance;
 mod jaas_file;
@@ -41,7 +42,6 @@ mod release;
 mod saved;
 pub mod scripted;
 mod scripts;
-pub mod selection;
 mod siblings;
 pub mod slip;
 mod stack;
@@ -58,7 +58,9 @@ mod workflow;
 pub use application::{
     Application, Feature, ForeignSetting, Misnamed, Outgoing, OwnCode, Scrape, SpringListener, UsedLibrary,
 };
-pub use client::{Client, ClientKind, Output, Runner, Tool, Topic, TopicFile};
+pub use client::{
+    Client, ClientKind, Output, Runner, Tool, Topic, TopicFile, producer_settings, unread_config_file,
+};
 pub use connector::Connector;
 pub use copies::names_host;
 pub use deployment::{Deployment, EnvEntry, Parsed, Phase, Platform, Process};

@@ -5,11 +5,12 @@ use std::sync::{Arc, OnceLock};
 
 use crate::application::ForeignSetting;
 use crate::built_from::BuiltFrom;
-use crate::client::{Client, ClientKind, Tool, Topic, TopicFile};
+use crate::client::{Client, ClientKind, Tool, Topic};
 use crate::connector::Connector;
 use crate::deletions::Deletions;
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
+use crate::inferred::Inferred;
 use crate::kubernetes::bitnami::BitnamiRelease;
 use crate::kubernetes::resources::Index;
 use crate::kubernetes::topic::TopicResource;
@@ -19,7 +20,6 @@ use crate::paths::Paths;
 use crate::place::index::Places;
 use crate::scripted::Scripted;
 use crate::scripts::Scripts;
-use crate::selection::Selection;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, Table};
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
@@ -60,10 +60,8 @@ pub struct Model {
     pub documents: Vec<Document>,
     /// Every node.
     pub nodes: Table<NodeRef, Node>,
-    /// Which files were set aside, and what is only assumed about the others.
-    pub(crate) selection: Selection,
-    /// What scripts probably do for each node.
-    pub(crate) scripted: HashMap<NodeRef, Scripted>,
+    /// What is likely, but not proven.
+    inferred: Inferred,
     /// The resources of Kubernetes by their names. Empty until someone asks.
     pub(crate) kubernetes: OnceLock<Index>,
     /// Everything that reaches the nodes. Empty unless it was loaded for a plan.
@@ -92,12 +90,6 @@ pub struct Model {
     pub foreign_settings: Vec<ForeignSetting>,
     /// Every topic that a command creates.
     pub topics: Vec<Topic>,
-    /// The property files of topics, by their cluster.
-    #[doc(hidden)]
-    pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
-    /// The files of clients and topics that only belong to a cluster because they are beside it.
-    #[doc(hidden)]
-    pub placed_by_folder: HashSet<FileId>,
     /// Every resource `KafkaTopic`.
     #[doc(hidden)]
     pub topic_resources: Vec<TopicResource>,
@@ -121,9 +113,6 @@ pub struct Model {
     pub slips: Vec<crate::slip::Slips>,
     /// What looks like a deployment, but was not read.
     pub unread: Vec<Unread>,
-    /// The literal settings of templates and scripts, file by file.
-    #[doc(hidden)]
-    pub excerpts: Vec<crate::unread::Excerpt>,
     /// The limits of producers that belong to no cluster.
     #[doc(hidden)]
     pub loose_limits: Vec<crate::unread::LooseLimit>,
@@ -162,15 +151,15 @@ impl Model {
 }
 
 // The library would export a public field or method of the model, so these two have functions of their own.
-impl Selection {
+impl Inferred {
     /// That of a model.
-    pub fn of(model: &Model) -> &Selection {
-        &model.selection
+    pub fn of(model: &Model) -> &Inferred {
+        &model.inferred
     }
 
     /// The same, to change it.
-    pub fn of_mut(model: &mut Model) -> &mut Selection {
-        &mut model.selection
+    pub fn of_mut(model: &mut Model) -> &mut Inferred {
+        &mut model.inferred
     }
 }
 
@@ -178,12 +167,12 @@ impl Scripted {
     /// That of a node.
     pub fn of(model: &Model, node: NodeRef) -> &Scripted {
         static NOTHING: Scripted = Scripted { format: None, drawn_id: None, firewalls: Vec::new() };
-        model.scripted.get(&node).unwrap_or(&NOTHING)
+        model.inferred.scripted.get(&node).unwrap_or(&NOTHING)
     }
 
     /// The same, to change it.
     pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Scripted {
-        model.scripted.entry(node).or_default()
+        model.inferred.scripted.entry(node).or_default()
     }
 }
 

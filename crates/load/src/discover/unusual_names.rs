@@ -1,4 +1,4 @@
-//! The files of servers under other names than `*.properties` and `*.yml`: `kafka1.conf`, `server.properties.2`, `compose.yml.oslo`.
+//! The files of servers, producers and topics under other names than `*.properties` and `*.yml`: `kafka1.conf`, `server.properties.2`, `compose.yml.oslo`.
 
 use crate::shared::owner::Owner;
 use crate::shared::prelude::*;

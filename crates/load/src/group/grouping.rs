@@ -16,7 +16,7 @@ use crate::options::Options;
 use crate::select::Selected;
 use crate::shared::prelude::*;
 use knowledge::kafka::list;
-use model::selection::Assumption;
+use model::inferred::Assumption;
 use model::{Cluster, Clusters, Table, quorum};
 
 /// Groups the nodes of `model` into clusters, and says which of them are only assumed to be in theirs.

@@ -13,7 +13,7 @@ use crate::select::Selected;
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
 use model::Clusters;
-use model::selection::Selection;
+use model::inferred::Inferred;
 
 /// Groups the nodes into clusters, and gives each cluster its clients, topics and the format commands of `scripts`.
 pub(crate) fn clusters(
@@ -26,7 +26,7 @@ pub(crate) fn clusters(
     let root_name = if matches!(root_name, "" | "." | "..") { "cluster" } else { root_name };
     let (mut clusters, assumptions) =
         grouping::group(model, &reader.sources, &reader.options, selected, root_name);
-    Selection::of_mut(model).assumptions = assumptions;
+    Inferred::of_mut(model).assumptions = assumptions;
     assign::assign(reader, model, &mut clusters, scripts);
     clusters
 }

@@ -3,6 +3,7 @@
 use crate::shared::owner::TOPIC_NAMES;
 use crate::shared::prelude::*;
 use knowledge::kafka::placeholder;
+use model::inferred::Inferred;
 use model::{Topic, TopicFile};
 
 const LIMIT: &str = "max.message.bytes";
@@ -22,7 +23,7 @@ pub(super) fn add(reader: &mut Reader<'_>, model: &mut Model, file: FileId, pars
     let limit = value(LIMIT).cloned();
 
     reader.log.note(path, limit.is_some(), NOTE);
-    model.topic_files.entry(None).or_default().push(TopicFile { file, name, limit });
+    Inferred::of_mut(model).topic_files.entry(None).or_default().push(TopicFile { file, name, limit });
 }
 
 /// `orders` for `orders.properties` and `topic-orders.properties`.
@@ -65,14 +66,18 @@ pub(super) fn give_to_commands(reader: &mut Reader<'_>, model: &mut Model) {
         reader.log.note(&path, true, NOTE);
         applied.insert(file);
     }
-    model.topic_files.entry(None).or_default().retain(|topic| !applied.contains(&topic.file));
+    Inferred::of_mut(model)
+        .topic_files
+        .entry(None)
+        .or_default()
+        .retain(|topic| !applied.contains(&topic.file));
 }
 
 /// The paths of the files with each name.
 type Namesakes = HashMap<String, Vec<String>>;
 
 fn path_of_file(topic: &Topic) -> Option<&str> {
-    topic.unread_file().map(Text::as_str)
+    model::unread_config_file(topic).map(Text::as_str)
 }
 
 fn find(model: &Model, topic: &Topic, namesakes: &Namesakes) -> Option<String> {

@@ -16,7 +16,7 @@ mod variants;
 use crate::discover::Found;
 use crate::shared::prelude::*;
 use model::file_note::FileNote;
-use model::selection::SetAside;
+use model::inferred::SetAside;
 use servers::{Servers, Verdict};
 
 /// What the later stages need to know of the decisions.

@@ -44,7 +44,7 @@ fn of_stray_clients(model: &Model, clusters: &Clusters) -> Vec<LooseLimit> {
     let strays =
         clusters.iter().filter(|cluster| cluster.nodes.is_empty()).flat_map(|cluster| &cluster.clients);
     for client in strays.filter_map(|at| model.clients.get(*at)) {
-        for setting in client.producer_settings().filter_map(|settings| settings.get(KEY)) {
+        for setting in model::producer_settings(client).filter_map(|settings| settings.get(KEY)) {
             found.push(LooseLimit { place: setting.value.span(), bytes: setting.value.number() });
         }
     }

@@ -9,7 +9,7 @@ use super::health::Health;
 use super::passed_secrets::hide_passed_secrets;
 use super::revision::Revision;
 use super::table::CHECKS;
-use super::{assumed, check, consequences, filled_in, placed_by_folder, refusal, replaced, suppression};
+use super::{assumed, check, consequences, filled_in, refusal, replaced, suppression};
 use crate::diagnostic::deletion::real_name;
 use crate::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::finding::Sink;
@@ -52,7 +52,6 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 
     refusal::settle(&mut found, &loaded.model);
     found.retain(|finding| !finding.quiet);
-    placed_by_folder::admit(&mut found, &loaded.model, &loaded.sources);
 
     let cx = Context::new(&loaded, settings);
     let suspected = Faults::among(&cx, &found);

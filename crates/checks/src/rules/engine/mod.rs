@@ -12,7 +12,6 @@ pub(crate) mod filled_in;
 pub(crate) mod health;
 mod joined_lines;
 pub(crate) mod passed_secrets;
-mod placed_by_folder;
 pub(crate) mod refusal;
 mod replaced;
 pub(crate) mod revision;

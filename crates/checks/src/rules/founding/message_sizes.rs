@@ -5,6 +5,7 @@ use crate::rules::prelude::*;
 use crate::rules::sizes::accepted::{Accepted, UNKNOWN, is_internal};
 use crate::rules::sizes::client_limits::{DEFAULT_REQUEST, MAX_REQUEST_SIZE};
 use crate::rules::sizes::limits::{DEFAULT_LIMIT, MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES};
+use model::inferred::Inferred;
 use reading::state::{Number, State};
 
 const WRITE_NUMBER: &str = "Write the number there, or give its variable a value.";
@@ -98,7 +99,7 @@ fn requests(client: &Client) -> Result<Vec<Request<'_>>, Missing> {
     let what = || format!("{MAX_REQUEST_SIZE} of {} is not known", client.name);
     let mut all = Vec::new();
 
-    for settings in client.producer_settings() {
+    for settings in model::producer_settings(client) {
         match (settings.get(MAX_REQUEST_SIZE), &client.incomplete) {
             (Some(Setting { value, .. }), _) => {
                 let place = first_hole(value).unwrap_or(value.span());
@@ -129,7 +130,7 @@ fn exclude_loose_limit(cx: &Subject<'_>, accepted: i64) -> Result<(), Missing> {
 /// A file that no command applies may still be for this cluster, and for any of its topics.
 fn exclude_topic_files(cx: &Subject<'_>, bytes: i64) -> Result<(), Missing> {
     let homes = [cx.cluster_of(cx.first), None];
-    for topic in homes.iter().filter_map(|home| cx.model.topic_files.get(home)).flatten() {
+    for topic in homes.iter().filter_map(|home| Inferred::of(cx.model).topic_files.get(home)).flatten() {
         let Some(limit) = topic.limit.as_ref().filter(|_| cx.concerns(topic.file, cx.first)) else {
             continue;
         };
@@ -157,7 +158,7 @@ fn exclude_unknown_limits(cx: &Subject<'_>) -> Result<(), Missing> {
     }
 
     let topics = cx.cluster.topics.iter().filter_map(|at| cx.model.topics.get(*at));
-    if let Some(file) = topics.clone().find_map(|topic| topic.unread_file()) {
+    if let Some(file) = topics.clone().find_map(model::unread_config_file) {
         let what = format!("a file that was not found may set {MAX_MESSAGE_BYTES} of a topic");
         return Err(Missing::beyond_files(what, file.span(), COMPARE));
     }

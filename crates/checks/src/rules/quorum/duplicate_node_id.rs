@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::lookups::voter_lists::is_own_address;
 use crate::rules::prelude::*;
+use model::inferred::{Assumption, Inferred};
 use model::quorum::is_meant_as_controller;
-use model::selection::{Assumption, Selection};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (id, nodes) in nodes_by_id(cx) {
@@ -52,7 +52,7 @@ fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
 /// The node at the address of the voter `id` keeps that id, or else the first node that is not a copy does.
 fn node_to_change<'m>(cx: &Context<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
     let is_copy =
-        |node: &Node| Selection::of(cx.model).assumptions.get(&node.at) == Some(&Assumption::CopyRuns);
+        |node: &Node| Inferred::of(cx.model).assumptions.get(&node.at) == Some(&Assumption::CopyRuns);
     let keeper = duplicates.iter().min_by_key(|node| (!is_voter(cx, node, id), is_copy(node)))?;
     duplicates.iter().copied().find(|node| node != keeper)
 }

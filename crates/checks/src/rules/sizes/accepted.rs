@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use super::limits::{MAX_MESSAGE_BYTES, MESSAGE_MAX_BYTES, limit, number, possible_brokers};
 use crate::rules::prelude::*;
 use knowledge::script::DynamicSetting;
+use model::inferred::Inferred;
 use model::{Topic, TopicFile};
 use reading::state::{self, State};
 
@@ -197,7 +198,7 @@ fn of_topics<'m>(declared: &[&'m Topic]) -> BTreeMap<&'m str, Option<Cap<'m>>> {
 /// Empty unless one of them has a limit.
 fn topic_files<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> &'m [TopicFile] {
     let at = cx.nodes(cluster).next().and_then(|node| cx.cluster_of(node));
-    match cx.model.topic_files.get(&at) {
+    match Inferred::of(cx.model).topic_files.get(&at) {
         Some(files) if files.iter().any(|file| file.limit.is_some()) => files,
         _ => &[],
     }
@@ -205,7 +206,7 @@ fn topic_files<'m>(cx: &Context<'m>, cluster: &'m Cluster) -> &'m [TopicFile] {
 
 /// The files say more about such a topic than its command.
 fn is_in_loop_over_files(topic: &Topic) -> bool {
-    topic.name.known().is_none() && (topic.configs.is_empty() || topic.unread_file().is_some())
+    topic.name.known().is_none() && (topic.configs.is_empty() || model::unread_config_file(topic).is_some())
 }
 
 /// Nothing shows that a file is applied, so it only replaces a lower limit of the same topic.

@@ -19,6 +19,7 @@ use formats::{Formats, Target};
 use guesses::Guesses;
 use knowledge::kafka::hosted;
 use model::folders::home;
+use model::inferred::Inferred;
 use model::{
     BootstrapRef, Cluster, ClusterRef, Clusters, DeploymentRef, Resolved, Runner, Table, Through, Topic,
     cluster_of,
@@ -32,7 +33,7 @@ pub(crate) fn assign(
     scripts: &[ScriptFile],
 ) {
     let (files, sources) = (reader.files, &reader.sources);
-    let topic_files = model.topic_files.remove(&None).unwrap_or_default();
+    let topic_files = Inferred::of_mut(model).topic_files.remove(&None).unwrap_or_default();
     let declared = Declared::new(reader, model, clusters);
     let cluster_of = cluster_of(clusters, model);
     let near = Near::new(model, clusters, &cluster_of);
@@ -178,7 +179,8 @@ pub(crate) fn assign(
             clusters.get_mut(at).into_iter().for_each(|cluster| cluster.scram_users.push(user.clone()));
         }
     }
-    (model.topic_files, model.placed_by_folder) = (topic_files, assumed);
+    let inferred = Inferred::of_mut(model);
+    (inferred.topic_files, inferred.placed_by_folder) = (topic_files, assumed);
     let mut homeless = Cluster::default();
     for (client, home) in homes.into_iter().enumerate() {
         match home.and_then(|c| clusters.get_mut(c)) {

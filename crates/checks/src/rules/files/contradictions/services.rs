@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::rules::advice::existing_data::{KEEP_CLUSTER_ID, KEEP_VOTERS};
 use crate::rules::prelude::*;
 use crate::rules::sizes::limits::MESSAGE_MAX_BYTES;
 use model::Excerpt;
@@ -48,7 +49,11 @@ fn other_voters(node: &Node, other: &Node) -> Option<Finding> {
     }
     let message = "two services of one cluster list different voters".to_owned();
     let help = "The nodes disagree on who elects the leader. Give every node the same list.";
-    Some(at_both(Code::KL116, "controller.quorum.voters", [node, other], message)?.help(help))
+    Some(
+        at_both(Code::KL116, "controller.quorum.voters", [node, other], message)?
+            .help(help)
+            .precaution(KEEP_VOTERS),
+    )
 }
 
 fn other_cluster_id(node: &Node, other: &Node) -> Option<Finding> {
@@ -57,7 +62,7 @@ fn other_cluster_id(node: &Node, other: &Node) -> Option<Finding> {
     }
     let message = "two services of one cluster have different cluster ids".to_owned();
     let help = "The other nodes reject a node with a different cluster id. Give every node the same id.";
-    Some(at_both(Code::KL130, "cluster.id", [node, other], message)?.help(help))
+    Some(at_both(Code::KL130, "cluster.id", [node, other], message)?.help(help).precaution(KEEP_CLUSTER_ID))
 }
 
 fn other_limit(node: &Node, other: &Node) -> Option<Finding> {

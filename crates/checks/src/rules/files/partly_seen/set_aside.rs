@@ -1,14 +1,14 @@
 //! KL903 for a sample or a backup that may be the file of a node after all.
 
 use crate::rules::prelude::*;
+use model::inferred::{Inferred, SetAside};
 use model::quorum;
-use model::selection::{Selection, SetAside};
 
 /// How many of the nodes near a file are asked for their cluster.
 const MOST_ASKED: usize = 64;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    let set_aside = &Selection::of(cx.model).set_aside;
+    let set_aside = &Inferred::of(cx.model).set_aside;
     if set_aside.is_empty() {
         return;
     }

@@ -77,7 +77,7 @@ fn of_client<'m>(cx: &OneCluster<'m>, client: &'m Client, consoles: &Consoles<'m
         topics: topics(cx, client, consoles),
     };
 
-    let mut parts = client.producer_settings();
+    let mut parts = model::producer_settings(client);
     if cx.state().is_some() && keeps_default(cx, client) {
         return vec![producer(DEFAULT_REQUEST, None, parts.any(compresses))];
     }

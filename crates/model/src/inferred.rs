@@ -1,16 +1,26 @@
-//! What loading has decided about which files run, where the files themselves leave that open.
+//! What loading takes to be likely, where the files leave it open. No error may rest on it.
 
-use crate::table::NodeRef;
-use reading::hash::HashMap;
-use reading::source::Span;
+use crate::client::TopicFile;
+use crate::scripted::Scripted;
+use crate::table::{ClusterRef, NodeRef};
+use crate::unread::Excerpt;
+use reading::hash::{HashMap, HashSet};
+use reading::source::{FileId, Span};
 
-/// The decisions that the user should hear of.
+/// All of it.
 #[derive(Debug, Default)]
-pub struct Selection {
+pub struct Inferred {
     /// The files that have the settings of a server, but are not nodes.
     pub set_aside: Vec<SetAside>,
     /// The nodes that are only assumed to be in their cluster.
     pub assumptions: HashMap<NodeRef, Assumption>,
+    /// The files of clients and topics that only belong to a cluster because they are beside it.
+    pub placed_by_folder: HashSet<FileId>,
+    /// The property files of topics, by their cluster.
+    pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
+    /// The literal settings of templates and scripts, file by file.
+    pub excerpts: Vec<Excerpt>,
+    pub(crate) scripted: HashMap<NodeRef, Scripted>,
 }
 
 /// A sample or a backup.
