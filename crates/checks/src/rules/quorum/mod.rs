@@ -15,7 +15,6 @@ mod more_controllers_than_voters;
 mod port_without_controller;
 pub(super) mod separate_quorums;
 mod split_cluster;
-mod split_group;
 mod unformatted_storage;
 pub(crate) mod unresolvable_voter_host;
 pub(super) mod voter_address_mismatch;
@@ -49,7 +48,7 @@ pub(super) const CHECKS: &[Check] = &[
     cluster(duplicate_directory_id::check, &[KL135]),
     run(unformatted_storage::check, &[KL137]),
     run(split_cluster::check, &[KL140]),
-    run(split_group::check, &[KL140]),
+    run(split_cluster::group::check, &[KL140]),
     run(controller_tool_asks_broker::check, &[KL150, KL802]),
     cluster(migration::check, &[KL850, KL851]),
     node(duplicate_node_id::check_template, &[KL101]),

@@ -1,6 +1,8 @@
 //! KL140: nodes that belong together, but each form their own healthy cluster: unedited copies on several hosts, brokers that a
 //! client takes for one cluster, and nodes whose names and settings show that they are meant as one.
 
+pub(super) mod group;
+
 use std::collections::BTreeMap;
 
 use crate::rules::advice::assignments::Assignments;
