@@ -12,6 +12,17 @@ pub fn address(node: &Node) -> Option<&str> {
     hosts.find(|host| !host.is_empty() && !address::stays_on_machine(host) && !address::is_wildcard(host))
 }
 
+/// The host that all of its controllers have, if it advertises that one, too.
+pub fn of_whole_quorum(node: &Node) -> Option<String> {
+    let controllers = quorum::addresses(node)?;
+    let host = &controllers.first()?.host;
+    let (_, advertised) = node.advertised()?;
+
+    let is_there = advertised.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host));
+    let are_all_there = controllers.iter().all(|controller| controller.host == *host);
+    (is_there && are_all_there).then(|| host.to_string())
+}
+
 /// The known ports of its listeners.
 pub fn ports(node: &Node) -> Vec<u16> {
     let listeners = node.listeners().into_iter().flat_map(|(_, all)| all.iter());

@@ -23,13 +23,14 @@ const OF_NODE: [&str; 7] = [
 /// Is a file of this name worth a look, although discovery has passed it by?
 pub(super) fn may_be_of_server(name: &str) -> bool {
     let is_plausible = match name.rsplit_once('.') {
+        Some(_) if address::is_ip(name) => true,
         Some(_) => file_names::has_plain_extension(name) || file_names::split_at_suffix(name).is_some(),
         None => model::names_host(name),
     };
     is_plausible && role_of(name).is_none()
 }
 
-/// How to read the file, if it is the finished file of a server, or has a size limit.
+/// How to read the file, if it is that of a server, or has a size limit. An unfinished one is only a lookalike.
 pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
     let text = content.bytes();
     if has_size_limit(path, content) {
@@ -39,13 +40,13 @@ pub(super) fn role(path: &str, content: &Content) -> Option<Role> {
         return None;
     }
 
-    let role = role_of_named(path, text);
-    let is_of_server = match role {
-        Role::Yaml => signs::may_be_compose_with_node(text) && file_names::split_at_suffix(path).is_some(),
-        Role::Properties => is_finished(&properties::parse_file(FileId(0), content)),
-        Role::Script | Role::Dotenv | Role::Lookalike => false,
-    };
-    is_of_server.then_some(role)
+    match role_of_named(path, text) {
+        Role::Yaml if file_names::split_at_suffix(path).is_some() => {
+            signs::may_be_compose_with_node(text).then_some(Role::Yaml)
+        }
+        Role::Properties => role_of_settings(path, &properties::parse_file(FileId(0), content)),
+        _ => None,
+    }
 }
 
 /// Is it the file of a topic or a producer, such as `orders.conf`?
@@ -65,15 +66,23 @@ fn has_size_limit(path: &str, content: &Content) -> bool {
 }
 
 /// Notes, logs and templates have such settings, too.
-fn is_finished(file: &Properties) -> bool {
-    let is_key = |key: &str| key == "listeners" || key == "port" || key.trim_matches('.').contains('.');
-    let is_value = |value: &str| value != "null" && !is_output_of_tool(value) && !placeholder::is_in(value);
+fn role_of_settings(path: &str, file: &Properties) -> Option<Role> {
     let lines = || file.properties.iter().map(|line| (line.key.as_str(), line.value.as_str().trim()));
+    let is_key = |key: &str| key == "listeners" || key == "port" || key.trim_matches('.').contains('.');
+    let is_repeated = |id: &str| lines().filter(|(key, _)| *key == id).count() > 1;
 
-    owner::is_server(file)
-        && lines().all(|(key, value)| is_key(key) && is_value(value))
-        && lines().filter(|(key, _)| *key == "node.id").count() < 2
-        && lines().filter(|(key, _)| *key == "broker.id").count() < 2
+    // A real file may have a stray line, such as the `EOF` of a tutorial.
+    let most_stray_lines = if path.ends_with(".txt") { 0 } else { file.properties.len() / 5 };
+    let is_prose = lines().filter(|(key, _)| !is_key(key)).count() > most_stray_lines;
+    let is_output = lines().any(|(_, value)| value == "null" || is_output_of_tool(value));
+    if !owner::is_server(file) || is_prose || is_output {
+        return None;
+    }
+
+    let is_to_fill = lines()
+        .any(|(key, value)| (OF_NODE.contains(&key) || key == "listeners") && placeholder::is_in(value));
+    let is_unfinished = is_to_fill || is_repeated("node.id") || is_repeated("broker.id");
+    Some(if is_unfinished { Role::Lookalike } else { Role::Properties })
 }
 
 fn is_output_of_tool(value: &str) -> bool {
@@ -85,8 +94,8 @@ pub(super) fn give_roles(reader: &mut Reader<'_>, candidates: &mut [(Candidate, 
     for (candidate, file) in candidates.iter_mut().filter(|(candidate, _)| candidate.role == Role::Lookalike)
     {
         match role(&candidate.path, reader.sources.file(*file).content()) {
+            None | Some(Role::Lookalike) => note_unfinished(reader, &candidate.path, *file),
             Some(role) => candidate.role = role,
-            None => note_unfinished(reader, &candidate.path, *file),
         }
     }
 }

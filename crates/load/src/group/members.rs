@@ -187,7 +187,12 @@ impl Copies {
         let is_for_voter = match (self.controllers.cmp(&voters), self.ids.len() > 1) {
             (Ordering::Equal, true) => likeness::have_same_keys(a, b),
             (Ordering::Equal, false) | (Ordering::Less, true) => side_by_side::are_copies(a, b, all.sources),
-            _ => false,
+            (Ordering::Less, false) => {
+                quorum::spans_hosts(a)
+                    && likeness::have_same_tuning(a, b)
+                    && side_by_side::are_numbered(a, b, all.sources)
+            }
+            (Ordering::Greater, _) => false,
         };
         if is_for_voter {
             return true;

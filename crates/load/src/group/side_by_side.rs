@@ -123,14 +123,15 @@ fn to_join(
         }
     }
 
-    // A cluster that lacks a voter has room for them.
     if let [(home, member)] = *with_quorum
-        && !clusters.get(home)?.complete
         && quorum::addresses(member).is_some()
-        && loose.iter().any(|(_, node)| likeness::have_like_keys(member, node))
     {
-        loose.retain(|(_, node)| likeness::have_like_keys(member, node));
-        return Some((home, loose.into_iter().map(|(at, _)| at).collect()));
+        let cluster = clusters.get(home)?;
+        let fitting =
+            Vec::from_iter(loose.iter().filter(|(_, node)| fits(cluster, member, node)).map(|(at, _)| *at));
+        if !fitting.is_empty() {
+            return Some((home, fitting));
+        }
     }
 
     let [(home, first), _, ..] = *loose else { return None };
@@ -139,6 +140,15 @@ fn to_join(
     let are_several =
         distance == Distance::OneFile || others.any(|node| are_two(first, node, is_near, sources));
     are_several.then(|| (home, loose.into_iter().map(|(at, _)| at).collect()))
+}
+
+/// A cluster that lacks a voter has room for a node. Otherwise, the node must be a whole one, in a place of its own.
+fn fits(cluster: &Cluster, member: &Node, node: &Node) -> bool {
+    let is_further_node = cluster.nodes.len() > 1
+        && node.is_complete()
+        && node.is_broker()
+        && likeness::have_own_places(member, node);
+    likeness::have_like_keys(member, node) && (!cluster.complete || is_further_node)
 }
 
 /// With the same id, they may also be one node in two setups.
@@ -158,7 +168,7 @@ fn is_one_host(node: &Node, distance: Distance) -> bool {
     path::upwards(&node.folder).nth(level).is_some_and(|folder| model::names_host(path::file_name(folder)))
 }
 
-fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
+pub(super) fn are_numbered(a: &Node, b: &Node, sources: &Sources) -> bool {
     file_names::differ_in_number(sources.name(a.anchor.file), sources.name(b.anchor.file))
         || Naming::of(&a.name).is_sibling_of(&Naming::of(&b.name))
 }

@@ -3,8 +3,8 @@
 
 use super::servers::{self, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::discover::Found;
-use crate::shared::likeness;
 use crate::shared::prelude::*;
+use crate::shared::{file_names, likeness};
 use model::quorum;
 
 pub(super) fn decide(servers: &mut Servers) {
@@ -56,8 +56,7 @@ impl<'s> Peers<'s> {
     fn of(servers: &'s Servers, copy: &Server) -> Peers<'s> {
         let voters = quorum::addresses(&copy.node).map_or(0, |voters| voters.len());
         let is_peer = |other: &&Server| {
-            (other.runs() || matches!(other.suspicion, Some(Suspicion::Copy(_))))
-                && likeness::share_quorum(&copy.node, &other.node)
+            (other.runs() || other.is_named_like_copy()) && likeness::share_quorum(&copy.node, &other.node)
         };
 
         let mut peers = Peers::default();
@@ -129,7 +128,7 @@ fn as_own_node(servers: &Servers, copy: &Server) -> Option<Verdict> {
 
 /// A copy that still has the id of another node.
 fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
-    if copy.runs() || copy.node.id().is_none() || !matches!(copy.suspicion, Some(Suspicion::Copy(_))) {
+    if copy.runs() || copy.node.id().is_none() || !copy.is_named_like_copy() {
         return None;
     }
     let peers = Peers::of(servers, copy);
@@ -139,19 +138,22 @@ fn as_unedited_copy(servers: &Servers, copy: &Server) -> Option<Verdict> {
         return None;
     }
 
+    let assume = |why| Verdict::Needed { why, is_assumed: true };
     let is_among_nodes = peers.running.iter().any(|other| !other.has_id_of(copy));
-    let why = if quorum::is_meant_as_controller(&copy.node) && quorum::list(&copy.node).is_some() {
+    if quorum::is_meant_as_controller(&copy.node) && quorum::list(&copy.node).is_some() {
         let lacks_voter = !missing_voters(&copy.node, &peers.running).is_empty();
-        (lacks_voter && (peers.are_enough || is_among_nodes))
-            .then_some("repeats a node, and is taken for a voter that has no file")
+        let is_for_voter = lacks_voter && (peers.are_enough || is_among_nodes);
+        return is_for_voter.then(|| assume("repeats a node, and is taken for a voter that has no file"));
+    }
+
+    let is_further_node = if likeness::coordinator(&copy.node).is_none() {
+        // Nobody keeps several backups of a few lines.
+        servers.below(copy.folder()).filter(|other| other.is_named_like_copy()).count() > 1
     } else {
-        let follows_copy =
-            peers.running.iter().any(|other| matches!(other.suspicion, Some(Suspicion::Copy(_))));
-        let has_own_place = likeness::have_own_places(&copy.node, &twin.node);
-        (is_among_nodes && (follows_copy || has_own_place))
-            .then_some("repeats an id, and is taken for a further node")
+        let follows_copy = peers.running.iter().any(|other| other.is_named_like_copy());
+        is_among_nodes && (follows_copy || likeness::have_own_places(&copy.node, &twin.node))
     };
-    Some(Verdict::Needed { why: why?, is_assumed: true })
+    is_further_node.then(|| assume("repeats an id, and is taken for a further node"))
 }
 
 /// A file in `backup/` that repeats a node of a cluster outside of it. The backup of a whole cluster is checked as a cluster.
@@ -166,7 +168,11 @@ fn in_backup_folder(servers: &Servers, copy: &Server) -> Option<Verdict> {
     let (inside, mut outside): (Vec<&Server>, Vec<&Server>) =
         peers.partition(|other| path::is_below(&other.path, folder));
     outside.retain(|other| other.runs() && !matches!(other.suspicion, Some(Suspicion::Folder(_))));
-    if missing_voters(&copy.node, &inside).is_empty() {
+
+    // `host2 - Copy` may have been made for the third host.
+    let may_be_for_voter = !file_names::is_of_backup(path::file_name(folder))
+        && !missing_voters(&copy.node, &outside).is_empty();
+    if may_be_for_voter || missing_voters(&copy.node, &inside).is_empty() {
         return None;
     }
 

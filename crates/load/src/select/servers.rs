@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use crate::discover::Found;
 use crate::shared::prelude::*;
+use crate::shared::reader::has_any;
 use crate::shared::{file_names, likeness, owner, signs, standalone};
 use model::quorum::{self, Address};
 use reading::compose::{self, Service};
@@ -69,6 +70,10 @@ impl Server {
         matches!(self.verdict, Verdict::Runs | Verdict::Needed { .. })
     }
 
+    pub(super) fn is_named_like_copy(&self) -> bool {
+        matches!(self.suspicion, Some(Suspicion::Copy(_)))
+    }
+
     pub(super) fn is_known_to_run(&self) -> bool {
         self.is_declared || !self.users.is_empty()
     }
@@ -104,19 +109,7 @@ pub(super) struct Servers {
 
 impl Servers {
     pub(super) fn read(reader: &mut Reader<'_>, found: &Found) -> Servers {
-        // Compose files are many, and slow to read twice. They only matter near one that may be a copy.
-        let mut near_copy = HashSet::default();
-        for (candidate, file) in found.files.iter().filter(|(candidate, _)| candidate.role == Role::Yaml) {
-            let Some(suspicion) = suspicion(reader, found, &candidate.path) else { continue };
-            if signs::may_be_compose_with_node(reader.sources.file(*file).bytes()) {
-                let folder = if let Suspicion::Folder(folder) = &suspicion {
-                    folder
-                } else {
-                    path::parent(&candidate.path)
-                };
-                near_copy.insert(path::parent(folder).to_owned());
-            }
-        }
+        let near_copy = near_compose_copies(reader, found);
 
         let mut all = Vec::new();
         for (Candidate { path, role, .. }, file) in &found.files {
@@ -171,6 +164,38 @@ impl Servers {
     }
 }
 
+/// Compose files are many, and slow to read twice. They only matter below these folders, near one that may be a copy or a variant.
+fn near_compose_copies(reader: &Reader<'_>, found: &Found) -> HashSet<String> {
+    let mut folders = HashSet::default();
+    for (Candidate { path, .. }, file) in
+        found.files.iter().filter(|(candidate, _)| candidate.role == Role::Yaml)
+    {
+        let text = reader.sources.file(*file).bytes();
+        let folder = match &suspicion(reader, found, path) {
+            Some(Suspicion::Folder(folder)) => path::parent(folder).to_owned(),
+            Some(_) => path::parent(path::parent(path)).to_owned(),
+            None if may_be_variant_for_one_host(path::file_name(path), text) => path::parent(path).to_owned(),
+            None => continue,
+        };
+        if signs::may_be_compose_with_node(text) {
+            folders.insert(folder);
+        }
+    }
+    folders
+}
+
+/// Most variants have a whole cluster, and so stay apart anyway. This one has more voters than ids.
+fn may_be_variant_for_one_host(name: &str, text: &[u8]) -> bool {
+    if compose::is_default_file(name)
+        || !has_any(text, &["_QUORUM_VOTERS"])
+        || file_names::variant(name).is_empty()
+    {
+        return false;
+    }
+    let ids = signs::lines(text).filter(|line| line.text.contains("_NODE_ID")).count();
+    signs::lines(text).any(|line| line.text.matches('@').count() > ids)
+}
+
 pub(super) fn is_declared(reader: &Reader<'_>, found: &Found, path: &str, file: FileId) -> bool {
     let mut of_clusters = reader.options.clusters.iter().flat_map(|cluster| &cluster.paths);
     found.named.contains(&file) || of_clusters.any(|declared| declared == path)
@@ -191,7 +216,9 @@ pub(super) fn suspicion(reader: &Reader<'_>, found: &Found, file: &str) -> Optio
 
     let depth = reader.names.below_root(file).matches('/').count();
     let mut folders = path::folders_above(file).take(depth);
-    let folder = folders.find(|folder| file_names::is_of_backup(path::file_name(folder)))?;
+    let is_suspect =
+        |name: &str| file_names::is_of_backup(name) || file_names::original_of_copy(name).is_some();
+    let folder = folders.find(|folder| is_suspect(path::file_name(folder)))?;
     Some(Suspicion::Folder(folder.to_owned()))
 }
 

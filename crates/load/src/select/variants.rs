@@ -1,18 +1,16 @@
-//! Property files in one folder that set up the same node in different ways, such as `server-ssl` and `server-sasl`. Only one of
+//! Files in one folder that set up the same node in different ways, such as `server-ssl` and `server-sasl`. Only one of
 //! them runs at a time, so they do not share an id within a cluster.
 
-use super::servers::{MOST_COMPARED, Server, Servers, Verdict, is_at, missing_voters};
+use super::servers::{MOST_COMPARED, Server, Servers, Suspicion, Verdict, is_at, missing_voters};
 use crate::shared::prelude::*;
 use crate::shared::{file_names, likeness};
 use model::quorum;
 
 pub(super) fn decide(servers: &mut Servers) {
-    let mut by_id: HashMap<(&str, i32), Vec<usize>> = HashMap::default();
+    let mut by_id: HashMap<(&str, bool, i32), Vec<usize>> = HashMap::default();
     for (at, server) in servers.all.iter().enumerate() {
-        if let Some(id) =
-            server.node.id().filter(|_| !server.is_compose && matches!(server.verdict, Verdict::Runs))
-        {
-            by_id.entry((server.folder(), id)).or_default().push(at);
+        if let Some(id) = server.node.id().filter(|_| may_be_variant(server)) {
+            by_id.entry((server.folder(), server.is_compose, id)).or_default().push(at);
         }
     }
 
@@ -34,6 +32,12 @@ pub(super) fn decide(servers: &mut Servers) {
             server.verdict = verdict;
         }
     }
+}
+
+/// A copy that is still here was found to be needed, or the user has named it.
+fn may_be_variant(server: &Server) -> bool {
+    matches!(server.verdict, Verdict::Runs)
+        && !matches!(server.suspicion, Some(Suspicion::Copy(_) | Suspicion::Backup(_)))
 }
 
 /// The lowest stays with the other nodes: a file that is used, has a plain name, and is numbered like them.
@@ -86,7 +90,7 @@ fn is_variant(server: &Server, main: &Server) -> bool {
         return !likeness::have_own_places(node, other) || !likeness::have_same_keys(node, other);
     }
     let is_numbered = file_names::number(&server.path).is_some() || model::names_host(stem(server));
-    if is_numbered || likeness::coordinator(node).is_none() {
+    if is_numbered || server.is_compose || likeness::coordinator(node).is_none() {
         return false;
     }
 

@@ -93,8 +93,13 @@ pub(crate) fn copy(file: &str) -> Option<Copy> {
     Some(Copy { original, is_backup: backed_up.is_some() })
 }
 
-/// `server` for `server_old` and `example.server`.
+/// `server` for `server_old`, `server-20250301` and `example.server`.
 fn original_of_backup<'n>(stem: &'n str, extension: &str) -> Option<&'n str> {
+    let mut cuts = stem.match_indices(['.', '-', '_']).filter_map(|(at, _)| stem.split_at_checked(at));
+    if let Some((original, _)) = cuts.find(|(_, rest)| words(rest).next().is_some_and(is_date)) {
+        return Some(original);
+    }
+
     // `compose.example.yml` is often the one that people start.
     if !extension.eq_ignore_ascii_case("properties") {
         return before_word(stem, &["bak", "backup", "old", "orig"]);
@@ -106,7 +111,7 @@ fn original_of_backup<'n>(stem: &'n str, extension: &str) -> Option<&'n str> {
 }
 
 /// `server` for `server (1)`, `server - Copy (2)` and `Copy of server`.
-fn original_of_copy(stem: &str) -> Option<&str> {
+pub(crate) fn original_of_copy(stem: &str) -> Option<&str> {
     for start in ["copy of ", "kopie von ", "copie de "] {
         if let Some((own, rest)) = stem.split_at_checked(start.len())
             && own.eq_ignore_ascii_case(start)
@@ -133,15 +138,12 @@ fn before_word<'n>(stem: &'n str, words: &[&str]) -> Option<&'n str> {
 /// Has the name a word for a backup, or a date?
 pub(crate) fn is_of_backup(name: &str) -> bool {
     let is_backup = |word: &str| BACKUP.iter().any(|known| known.eq_ignore_ascii_case(letters(word)));
-    let is_date = |word: &str| {
-        letters(word).is_empty() && (word.len() >= 6 || word.len() == 4 && word.starts_with("20"))
-    };
     words(name).any(|word| is_backup(word) || is_date(word))
 }
 
 /// The words of a path that name a stage, a variant, a backup or a lesson. Files that differ in them are alternatives.
 pub(crate) fn variant(file: &str) -> Vec<String> {
-    let file = file.to_ascii_lowercase();
+    let file = file.to_ascii_lowercase().replace("docker-compose", "compose");
     let mut words = words(&file).peekable();
 
     let mut found = Vec::new();
@@ -171,6 +173,12 @@ pub(crate) fn number(file: &str) -> Option<u32> {
 /// How many parts at the end of two paths may be the same.
 pub(crate) fn shared_end(config: &str, file: &str) -> usize {
     config.rsplit('/').zip(file.rsplit('/')).take_while(|(written, own)| script::fits(written, own)).count()
+}
+
+/// `20250301`, or the year of `2025-03-01`. A node may have the id 2001.
+fn is_date(word: &str) -> bool {
+    letters(word).is_empty()
+        && (word.len() >= 6 || word.parse().is_ok_and(|year: u32| (2020..2050).contains(&year)))
 }
 
 fn words(name: &str) -> impl Iterator<Item = &str> {
@@ -204,7 +212,14 @@ mod tests {
         ] {
             assert_eq!(read(&format!("{stem}.properties")), of_server(false), "{stem}");
         }
-        for stem in ["server.bak", "server_old", "server-backup", "server.orig", "example.server"] {
+        for stem in [
+            "server.bak",
+            "server_old",
+            "server-backup",
+            "server.orig",
+            "example.server",
+            "server_2025-03-01",
+        ] {
             assert_eq!(read(&format!("{stem}.properties")), of_server(true), "{stem}");
         }
         for stem in ["server", "server1", "server 1", "server-1", "gold", "old", "copy", "threshold", ""] {

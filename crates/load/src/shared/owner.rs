@@ -80,9 +80,9 @@ pub(crate) fn of(name: &str, properties: &Properties) -> Option<Owner> {
     }
     // Kafka ignores `cluster.id`, but people write it down. With `version`, it is a copy of `meta.properties`.
     let is_noted = |key: &str| key == "cluster.id" && !has("version");
-    let has_limit = has("message.max.bytes") || has("max.message.bytes");
+    let is_compared = has("message.max.bytes") || has("max.message.bytes") || has("cluster.id");
     let may_be_server =
-        PERHAPS_SERVER.iter().any(|key| has(key)) || has_limit && !names_brokers && is_named_server(&name);
+        PERHAPS_SERVER.iter().any(|key| has(key)) || is_compared && !names_brokers && is_named_server(&name);
     let is_of_server = |key: &str| {
         is_in(Scope::Server, key) || catalog::is_extra(key) || LIMITS.contains(&key) || is_noted(key)
     };

@@ -3,6 +3,7 @@
 use crate::copies;
 use crate::deployment::Process;
 use crate::instance::Networking;
+use crate::machine;
 use crate::node::Node;
 use crate::quorum;
 use crate::stack::Stack;
@@ -178,16 +179,9 @@ fn start_script(node: &Node) -> Option<FileId> {
         .map(|start| start.span.file)
 }
 
-/// A script starts it, and it advertises the host that all of its controllers have.
 fn at_one_address(node: &Node) -> Option<String> {
     let script = start_script(node)?;
-    let controllers = quorum::addresses(node)?;
-    let host = &controllers.first()?.host;
-    let (_, advertised) = node.advertised()?;
-
-    let is_there = advertised.iter().any(|listener| listener.host.as_str().eq_ignore_ascii_case(host));
-    let are_all_there = controllers.iter().all(|controller| controller.host == *host);
-    (is_there && are_all_there).then(|| format!("{host} in script {}", script.0))
+    Some(format!("{} in script {}", machine::of_whole_quorum(node)?, script.0))
 }
 
 fn on_loopback(node: &Node) -> Option<String> {

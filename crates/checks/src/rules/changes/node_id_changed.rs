@@ -1,6 +1,6 @@
 //! KL950: a node that keeps its disk gets another id.
 
-use super::advice::tools_before;
+use super::advice::{NEW_CLUSTER, tools_before};
 use super::repairs::Repairs;
 use super::view::Pair;
 use crate::rules::platform::wording::generated::{Part, input_of};
@@ -65,6 +65,13 @@ fn disk_of_another_node(
 
 fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32, is: i32) -> Advice {
     if let Some(input) = input_of(cx, new, Part::NodeId) {
+        if cx.earlier().any(|other| cx.before.health.has_any(other.at, &[Code::KL101, Code::KL115])) {
+            let advice = format!(
+                "With the old ids, other nodes cannot join. If this one has never run, accept the change with --add-ignore. \
+                 Otherwise, {NEW_CLUSTER}"
+            );
+            return advice.into();
+        }
         return format!("Leave {input} unchanged.").into();
     }
 

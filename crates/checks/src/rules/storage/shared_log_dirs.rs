@@ -1,16 +1,16 @@
 //! KL302: nodes that store their data in the same directory.
 //!
-//! Only where one file system is certain: the same volume or host folder in one Compose project, or nodes that open ports on the same
+//! An error only where one file system is certain: the same volume or host folder in one Compose project, or nodes that open ports on the same
 //! host. Source: booted nodes of 3.6.2, 3.9.2 and 4.3.1.
 
 use std::collections::BTreeMap;
 
 use crate::rules::prelude::*;
-use model::quorum;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::storage::mounts::{has_unknown_mount, provider};
 use model::storage::volumes::volume_at;
+use model::{machine, quorum};
 
 /// A node with one of its directories.
 type User<'m> = (&'m Node, Dir<'m>);
@@ -53,7 +53,7 @@ fn place(cx: &OneCluster<'_>, node: &Node, dir: &Dir) -> Option<Place> {
         if let Stack::Host(host) = &node.stack {
             return Some((None, format!("{host} {}", behind_volume(&node.run_volumes, dir.path)?)));
         }
-        let machine = node.machine().map(str::to_owned).or_else(|| bound_host(node))?;
+        let machine = shared_address(node).or_else(|| known_machine(node))?;
         return Some((None, format!("{machine} {}", dir.path)));
     };
     let process = cx.model.process(at).filter(|s| !has_unknown_mount(s))?;
@@ -77,6 +77,23 @@ fn behind_volume(options: &[Text], dir: &str) -> Option<String> {
     Some([source.known()?.trim_end_matches('/'), below].concat())
 }
 
+fn is_one_machine(a: &Node, b: &Node) -> bool {
+    a.machine().is_some() && a.machine() == b.machine()
+        || bound_host(a).is_some() && bound_host(a) == bound_host(b)
+}
+
+fn known_machine(node: &Node) -> Option<String> {
+    node.machine().map(str::to_owned).or_else(|| bound_host(node))
+}
+
+/// The address that it shares with several controllers. That is nearly always one machine, unless it binds to another.
+fn shared_address(node: &Node) -> Option<String> {
+    let host = machine::of_whole_quorum(node).filter(|host| !address::stays_on_machine(host))?;
+    let is_plain =
+        node.is_complete() && node.built.is_none() && bound_host(node).is_none_or(|bound| bound == host);
+    (is_plain && quorum::addresses(node)?.len() > 1).then_some(host)
+}
+
 /// The host that the node opens its ports on: the address is one of the machine's own. If the voter list has that address for
 /// another node and not for this one, it was left in a copy, and KL246 reports it.
 fn bound_host(node: &Node) -> Option<String> {
@@ -95,7 +112,7 @@ fn finding(users: &[User<'_>]) -> Option<Finding> {
     let ((first, theirs), (node, dir)) = (users.first()?, users.get(1)?);
     let titles: Vec<String> = users.iter().map(|(node, _)| node.title()).collect();
     let message = format!("{} store their data in the same directory, {}", join_names(&titles), dir.path);
-    let finding = Finding::new(Code::KL302, dir.set.unwrap_or(node.anchor), message)
+    let mut finding = Finding::new(Code::KL302, dir.set.unwrap_or(node.anchor), message)
         .label(format!("also the directory of {}", first.title()))
         .related(theirs.set.unwrap_or(first.anchor), format!("the directory of {}", first.title()))
         .help(
@@ -104,6 +121,11 @@ fn finding(users: &[User<'_>]) -> Option<Finding> {
         )
         .node(node)
         .key("log.dirs");
+    if node.process.is_none() && !is_one_machine(node, first) {
+        let assumption =
+            "This assumes that the nodes run on one machine, because they have the same address.";
+        finding = finding.severity(Severity::Warning).advise(assumption);
+    }
     Some(users.iter().fold(finding, |finding, (node, dir)| {
         finding
             .node(node)

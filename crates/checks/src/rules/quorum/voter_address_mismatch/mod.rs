@@ -3,6 +3,7 @@
 //! Only if all nodes agree on the entry; otherwise KL116 reports it.
 
 pub(crate) mod initial_controllers;
+mod unopened_port;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -17,6 +18,7 @@ use reading::text::Same;
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for node in cx.members() {
         out.extend(advertised(cx, node));
+        out.extend(unopened_port::finding(cx, node));
     }
     let lists = Lists::new(cx.listed());
     out.extend(cx.listed().iter().filter_map(of_template));
