@@ -25,10 +25,29 @@ const COMPARED: [(&str, &[&str]); 6] = [
 ];
 
 /// The cases that need their names, and why.
-const NEED_NAMES: &[(&str, &str)] = &[];
+const NEED_NAMES: &[(&str, &str)] = &[
+    (
+        "KL130-cluster-id-mismatch/only-cluster-ids",
+        "many programs have a cluster.id, so only the name says Kafka",
+    ),
+    (
+        "KL240-controller-port-not-exposed/script-for-each-host",
+        "only its name says which node a script is for",
+    ),
+];
+
+const DEFAULT_UNKNOWN: &str =
+    "it compares with the broker's default, which a few lines of a file do not show";
+const NO_ADDRESS: &str = "the address of the program or command no longer leads to the node";
 
 /// The cases that need keys which their finding does not compare, and why.
 const NEED_KEYS: &[(&str, &str)] = &[
+    ("KL401-message-size-mismatch/limit-of-librdkafka", DEFAULT_UNKNOWN),
+    ("KL401-message-size-mismatch/misplaced-instead-of-broker-key", DEFAULT_UNKNOWN),
+    ("KL401-message-size-mismatch/named-topic-beside-larger", DEFAULT_UNKNOWN),
+    ("KL401-message-size-mismatch/limit-in-a-mounted-file", NO_ADDRESS),
+    ("KL401-message-size-mismatch/named-topic-lowered", NO_ADDRESS),
+    ("KL401-message-size-mismatch/script-raises-too-little", NO_ADDRESS),
     (
         "KL101-duplicate-node-id/dynamic-broker-has-controller-id",
         "without a quorum, two folders with one node each and the same id may be two projects",

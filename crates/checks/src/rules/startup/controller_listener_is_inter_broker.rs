@@ -69,7 +69,8 @@ pub(super) fn as_written(cx: &Context<'_>, node: &Node) -> Option<Finding> {
         );
     }
     let only_serves_quorum = node.broker_listeners().is_some_and(|listeners| listeners.is_empty());
-    if node.is_controller() || only_serves_quorum {
+    let advertises_default = matches!(inter_broker, InterBroker::Default) && node.advertised().is_some();
+    if node.is_controller() || only_serves_quorum && !advertises_default {
         return refusal(node, VersionSet::since((4, 0, 0)), RefusedBy::Config, on_controller(cx, node)?);
     }
 
