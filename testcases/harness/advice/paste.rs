@@ -93,7 +93,10 @@ impl<'d> Paste<'d> {
             let is_one_of_all = self.lead.contains("every node")
                 || (self.lead.contains("every broker") && node.is_broker())
                 || (self.lead.contains("every controller") && node.is_controller());
-            node.name == *first || (is_one_of_all && cluster.is_some_and(|cluster| has(cluster, &node.name)))
+            // The nodes of a split cluster are only together in its finding.
+            let is_with_first = self.finding.nodes.contains(&node.name)
+                || cluster.is_some_and(|cluster| has(cluster, &node.name));
+            node.name == *first || (is_one_of_all && is_with_first)
         };
         model.nodes.iter().filter(is_meant).collect()
     }

@@ -154,10 +154,23 @@ fn each_alone(cx: &Context<'_>, mut finding: Finding, nodes: &[&Node]) -> Findin
          cluster, format all nodes with the same cluster id, in empty directories.",
     );
     match nodes.first().zip(common_list(cx, nodes)) {
-        Some((first, list)) => finding
-            .advise(Assignments::one(first, "controller.quorum.voters", list).advice_after("On every node,")),
+        Some((first, list)) => finding.advise(as_one_cluster(first, list, nodes)),
         None => finding.advise("On every node, list all controllers in controller.quorum.voters."),
     }
+}
+
+/// The internal topics are made anew, and should not keep the one replica that a single node needs.
+fn as_one_cluster(first: &Node, voters: String, nodes: &[&Node]) -> Advice {
+    let mut assignments = Assignments::one(first, "controller.quorum.voters", voters);
+    let has_three_brokers = nodes.iter().filter(|node| node.is_broker()).count() >= 3;
+
+    for topic in ["offsets.topic", "transaction.state.log", "share.coordinator.state.topic"] {
+        let key = format!("{topic}.replication.factor");
+        if has_three_brokers && first.lookup(&key).known() == Some("1") {
+            assignments.set(&key, "3");
+        }
+    }
+    assignments.advice_after("On every node,")
 }
 
 /// The voter list with all of these nodes, if each has an id and an address of its own.
