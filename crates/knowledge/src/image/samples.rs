@@ -20,6 +20,8 @@ const FILES: [Lines; 4] = [
     &[
         ("process.roles", "broker"),
         ("node.id", "2"),
+        // In 2.8.
+        ("node.id", "1"),
         ("listeners", "PLAINTEXT://localhost:9092"),
         ("advertised.listeners", "PLAINTEXT://localhost:9092"),
         ("log.dirs", "/tmp/kraft-broker-logs"),
