@@ -2,7 +2,7 @@
 //! current releases and once with the other release, and lists the defaults that changed in between. The data
 //! for `kraftlint upgrade`.
 //!
-//! The rules check the keys and values. The effect of a new default is in `rules/catalog/key-changes.tsv`.
+//! The rules check the keys and values. The effect of a new default is in `crates/knowledge/catalog/key-changes.tsv`.
 
 use reading::hash::{HashMap, HashSet};
 

@@ -5,7 +5,7 @@ on:
     - cron: "23 3 * * 1"
   workflow_dispatch:
   pull_request:
-    paths: ["oracle/**", "rules/catalog/**", "testcases/oracle/**"]
+    paths: ["oracle/**", "crates/knowledge/catalog/**", "testcases/oracle/**"]
 
 permissions: {}
 

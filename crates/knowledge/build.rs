@@ -1,4 +1,4 @@
-//! Turns rules/catalog/* into `$OUT_DIR/catalog.rs`: static tables, so that the program parses nothing when it starts.
+//! Turns catalog/* into `$OUT_DIR/catalog.rs`: static tables, so that the program parses nothing when it starts.
 //!
 //! `src/kafka/catalog/mod.rs` includes the result and defines its types. A line that cannot be read stops the build with its file and number.
 
@@ -72,9 +72,8 @@ fn fail(message: &str) -> ! {
 fn main() {
     let Some(out_dir) = std::env::var_os("OUT_DIR") else { return };
     let out_dir = Path::new(&out_dir);
-    // With relative paths, cargo watches the files of the checkout that it builds, even if two checkouts share a target folder. `catalog`
-    // is a link, and a copy in the published package. git on Windows may not create links.
-    let folder = Path::new(if Path::new("catalog").is_dir() { "catalog" } else { "../../rules/catalog" });
+    // With relative paths, cargo watches the files of the checkout that it builds, even if two checkouts share a target folder.
+    let folder = Path::new("catalog");
     let releases = read_releases(&folder.join("releases.txt"));
 
     let mut texts = Texts::default();
@@ -97,7 +96,7 @@ fn main() {
         });
     });
 
-    let mut out = String::from("// Written by build.rs out of rules/catalog.\n\n");
+    let mut out = String::from("// Written by build.rs out of catalog.\n\n");
     let _ = writeln!(out, "/// The releases that the catalog knows, oldest first.");
     let _ = writeln!(out, "pub const RELEASES: &[&str] = &{releases:?};\n");
     let numbers: Vec<String> =
@@ -141,7 +140,7 @@ fn write(target: &Path, text: &str) {
 /// The levels of features, as `src/kafka/storage_tool/levels.rs` includes them.
 fn levels(path: &Path, releases: &[String]) -> String {
     let mut out =
-        String::from("// Written by build.rs out of rules/catalog.\n\nstatic LEVELS: &[Level] = &[\n");
+        String::from("// Written by build.rs out of catalog.\n\nstatic LEVELS: &[Level] = &[\n");
     read_table(path, 7, |line, columns| {
         let level = |text: &str| -> i16 {
             text.parse().unwrap_or_else(|_| line.refuse("a level that is not a number"))

@@ -4,7 +4,7 @@ import pathlib
 import random
 import re
 
-CATALOG = pathlib.Path(__file__).resolve().parent.parent.parent / "rules" / "catalog"
+CATALOG = pathlib.Path(__file__).resolve().parent.parent.parent / "crates/knowledge/catalog"
 KINDS = ["producer", "consumer", "admin"]
 SERVERS = ("bootstrap.servers", "localhost:9092")
 

@@ -16,7 +16,7 @@ import jars
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-CATALOG = ROOT / "rules" / "catalog"
+CATALOG = ROOT / "crates/knowledge/catalog"
 RECORD = ROOT / "testcases" / "oracle" / "kafka" / "clients.jsonl"
 RELEASES = (CATALOG / "releases.txt").read_text().split()
 DUMPS = HERE / "target" / "dumps"

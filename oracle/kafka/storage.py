@@ -8,7 +8,7 @@ import tempfile
 
 HERE = pathlib.Path(__file__).resolve().parent
 TOP = HERE.parent.parent
-CATALOG = TOP / "rules" / "catalog"
+CATALOG = TOP / "crates/knowledge/catalog"
 CLASSES = HERE / "target" / "classes"
 
 

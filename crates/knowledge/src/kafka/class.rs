@@ -1,6 +1,6 @@
 //! The classes that a setting may name: which exist in a release, and what they can be used for.
 //!
-//! Source: `rules/catalog/classes.tsv`, exported from the released jars by `oracle/kafka`. Users' own classes
+//! Source: `catalog/classes.tsv`, exported from the released jars by `oracle/kafka`. Users' own classes
 //! are unknown.
 
 use super::catalog;

@@ -1,4 +1,4 @@
-//! Keys that a server may have although Kafka's own lists do not include them (`rules/catalog/extra.tsv`).
+//! Keys that a server may have although Kafka's own lists do not include them (`catalog/extra.tsv`).
 
 use super::{EXTRA_KEYS, EXTRA_PREFIXES, EXTRA_SUFFIXES, EXTRA_WHYS};
 
@@ -19,7 +19,7 @@ pub fn is_extra(key: &str) -> bool {
         || is_of_mechanism(key)
 }
 
-/// What reads a key that [`is_extra`], according to `rules/catalog/extra.tsv`.
+/// What reads a key that [`is_extra`], according to `catalog/extra.tsv`.
 pub fn why_extra(key: &str) -> Option<&'static str> {
     let text = EXTRA_KEYS
         .iter()

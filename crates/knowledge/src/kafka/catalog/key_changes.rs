@@ -1,4 +1,4 @@
-//! What became of a key: deprecated, removed or renamed, and what replaces it (`rules/catalog/key-changes.tsv`).
+//! What became of a key: deprecated, removed or renamed, and what replaces it (`catalog/key-changes.tsv`).
 
 use std::sync::OnceLock;
 
@@ -6,7 +6,7 @@ use reading::hash::HashMap;
 
 use super::{CHANGES_OF_PREFIXES, KEY_CHANGES, Scope, defs};
 
-/// Facts about a key that the jars do not contain: a row of `rules/catalog/key-changes.tsv`, which explains the
+/// Facts about a key that the jars do not contain: a row of `catalog/key-changes.tsv`, which explains the
 /// columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct KeyChange {

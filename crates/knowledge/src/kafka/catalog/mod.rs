@@ -1,7 +1,7 @@
 //! What each supported Kafka release knows about configuration: keys, types, defaults and validators, with one
 //! row for each distinct definition.
 //!
-//! Sources: `rules/catalog/configs.tsv` and `classes.tsv`, exported from the released jars by `oracle/kafka`;
+//! Sources: `catalog/configs.tsv` and `classes.tsv`, exported from the released jars by `oracle/kafka`;
 //! `extra.tsv` and `key-changes.tsv` beside them, maintained by hand. `build/catalog.rs` turns them into static
 //! tables.
 

@@ -1,4 +1,4 @@
-//! `metadata.version` and the other features: which levels a release can format (rules/catalog/levels.tsv).
+//! `metadata.version` and the other features: which levels a release can format (catalog/levels.tsv).
 
 use std::collections::BTreeMap;
 

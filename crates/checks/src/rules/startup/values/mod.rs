@@ -1,6 +1,6 @@
 //! KL202, KL505: values that `ConfigDef` refuses because of their type, their range or the allowed words.
 //!
-//! Sources: `ConfigDef.parseType` and the validators, which `rules/catalog` has for every release. Keys with their own rule are left
+//! Sources: `ConfigDef.parseType` and the validators, which `crates/knowledge/catalog` has for every release. Keys with their own rule are left
 //! to that rule.
 
 pub(crate) mod plugins;

@@ -1,7 +1,7 @@
 //! KL505 for classes that the node itself creates when it starts: they do not exist, or are of another kind.
 //!
 //! Source: `KafkaConfig`, `KafkaMetricsReporter.startReporters`, `DynamicMetricsReporters`, `ReplicaManager`, and real nodes of 3.9.2 and
-//! 4.1.2. `rules/catalog/classes.tsv` has Kafka's own plugins.
+//! 4.1.2. `crates/knowledge/catalog/classes.tsv` has Kafka's own plugins.
 
 use crate::rules::prelude::*;
 use knowledge::spelling;
