@@ -22,6 +22,25 @@ jobs:
       # It installs Helm and Kustomize with the conda of the runner.
       - run: .ci/run
 
+  # The README's first command, in a clone as git on Windows makes it.
+  example:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [windows-2025, macos-15]
+    runs-on: ${{ matrix.runner }}
+    permissions:
+      contents: read
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - run: git config --global core.autocrlf true && git config --global core.symlinks false
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: .ci/example
+
   # What surrounds the program: scripts, workflows, the action on a release made here.
   dist:
     runs-on: ubuntu-24.04

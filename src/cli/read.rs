@@ -128,8 +128,7 @@ fn written_like(root: &str, named: &str) -> Option<String> {
     if root.starts_with('/') == named.starts_with('/') {
         return None;
     }
-    let real =
-        |name: &str| Some(fs::canonicalize(Path::new(".").join(name)).ok()?.to_string_lossy().into_owned());
+    let real = |name: &str| Some(path::of_real(&fs::canonicalize(Path::new(".").join(name)).ok()?));
     Some(path::join(root, &path::relative(&real(named)?, &real(root)?)))
 }
 
@@ -164,13 +163,15 @@ pub(super) fn baseline(path: &str) -> Result<Baseline, Failure> {
 
 /// The folder that paths are relative to: see [`PathBase`].
 fn path_base(settings_file: Option<&str>, roots: &[String]) -> PathBase {
-    let text = |path: &Path| path.to_string_lossy().into_owned();
     let Some(here) = paths::working_directory() else { return PathBase::default() };
     let folder = match settings_file {
         Some(name) => fs::canonicalize(name).ok().and_then(|f| f.parent().map(Path::to_owned)),
         None => roots.first().and_then(|root| paths::work_tree(root)),
     };
-    PathBase { folder: folder.map_or_else(|| text(&here), |f| text(&f)), working_directory: text(&here) }
+    PathBase {
+        folder: path::of_real(folder.as_ref().unwrap_or(&here)),
+        working_directory: path::of_real(&here),
+    }
 }
 
 /// An error unless `path` is a file or a folder that can be opened.

@@ -63,6 +63,12 @@ pub fn normalise(path: &str) -> String {
     if absolute { format!("/{joined}") } else { joined }
 }
 
+/// A path that the system has resolved, as text.
+pub fn of_real(path: &std::path::Path) -> String {
+    let text = path.to_string_lossy();
+    if cfg!(windows) { text.trim_start_matches(r"\\?\").replace('\\', "/") } else { text.into_owned() }
+}
+
 /// True if [`normalise`] would not change it. Nearly every path is like that.
 fn is_normal(path: &str) -> bool {
     let mut parts = path.strip_prefix('/').unwrap_or(path).as_bytes().split(|b| *b == b'/');

@@ -51,9 +51,8 @@ impl Revision {
 
 /// The absolute path of `folder`, without links.
 pub(super) fn real(folder: &str) -> Result<String, String> {
-    let path = std::fs::canonicalize(folder).map_err(|e| e.to_string())?;
-    let path = path.to_string_lossy();
-    Ok(if cfg!(windows) { path.trim_start_matches(r"\\?\").replace('\\', "/") } else { path.into_owned() })
+    let real = std::fs::canonicalize(folder).map_err(|e| e.to_string())?;
+    Ok(path::of_real(&real))
 }
 
 /// The nearest project that has both the submodule at `top` and the folder `here`.
