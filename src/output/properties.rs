@@ -2,9 +2,6 @@
 
 use std::io;
 
-use encoding_rs::UTF_8;
-use java_properties::PropertiesWriter;
-
 use super::text::{Audience, tame};
 use super::{Views, plain};
 use engine::cluster::Model;
@@ -41,53 +38,35 @@ pub fn write(node: &Node, report: &Report, model: &Model, out: &mut dyn io::Writ
             if shown != *value {
                 text.push_str(&format!("# Secret:{at}\n"));
             }
-            text.push_str(&line(key, &shown)?);
+            text.push_str(&line(key, &shown));
         }
     }
     // Its escapes are those of JSON.
     out.write_all(tame(&text, Audience::Json).as_bytes())
 }
 
-/// `java-properties` writes these as escapes that Java does not accept.
+/// A control character without a short escape such as `\n`.
 fn is_unwritable(c: char) -> bool {
     c < ' ' && !matches!(c, '\n' | '\r' | '\t' | '\x0c')
 }
 
 /// `key=value` and a line end, as Java reads it.
-fn line(key: &str, value: &str) -> io::Result<String> {
-    Ok(format!("{}={}\n", escaped(key)?, readable(&escaped(value)?)))
+fn line(key: &str, value: &str) -> String {
+    // Java skips the blanks before a value.
+    let guard = if value.starts_with(' ') { "\\" } else { "" };
+    format!("{}={guard}{}\n", escaped(key, " :=#!"), escaped(value, ""))
 }
 
-fn escaped(text: &str) -> io::Result<String> {
-    let mut line = Vec::new();
-    let mut writer = PropertiesWriter::new_with_encoding(&mut line, UTF_8);
-    writer.write(text, "").and_then(|()| writer.finish()).map_err(io::Error::other)?;
-    let line = String::from_utf8_lossy(&line);
+/// `text` in ASCII, because Kafka reads the file as ISO 8859-1, and with a backslash before each of the `special` characters.
+fn escaped(text: &str, special: &str) -> String {
     let mut out = String::new();
-    for c in line.strip_suffix("=\n").unwrap_or("").chars() {
-        if c.is_ascii() {
-            out.push(c);
-        } else {
-            // Kafka reads the file as ISO 8859-1.
-            c.encode_utf16(&mut [0; 2]).iter().for_each(|unit| out.push_str(&format!("\\u{unit:04x}")));
-        }
-    }
-    Ok(out)
-}
-
-/// An escaped value without the backslashes that only a key needs: `PLAINTEXT://:9092`, not `PLAINTEXT\://\:9092`.
-fn readable(value: &str) -> String {
-    let mut out = String::new();
-    let mut chars = value.chars();
-    while let Some(c) = chars.next() {
-        match (c, chars.clone().next()) {
-            ('\\', Some(':' | '=' | '#' | '!')) => {}
-            ('\\', Some(' ')) if !out.is_empty() => {}
-            ('\\', Some(next)) => {
-                out.extend([c, next]);
-                chars.next();
-            }
-            _ => out.push(c),
+    for c in text.chars() {
+        match c {
+            '\\' | '\n' | '\r' | '\t' => out.extend(c.escape_default()),
+            '\x0c' => out.push_str("\\f"),
+            _ if special.contains(c) => out.extend(['\\', c]),
+            _ if c.is_ascii() => out.push(c),
+            _ => out.extend(c.encode_utf16(&mut [0; 2]).iter().map(|unit| format!("\\u{unit:04x}"))),
         }
     }
     out
@@ -106,14 +85,14 @@ mod tests {
             ("größe €", "gr\\u00f6\\u00dfe \\u20ac"),
             ("😀", "\\ud83d\\ude00"),
         ] {
-            assert_eq!(line("a b", value).unwrap(), format!("a\\ b={written}\n"));
+            assert_eq!(line("a b", value), format!("a\\ b={written}\n"));
         }
     }
 
     proptest::proptest! {
         #[test]
         fn an_independent_reader_gets_the_same(key in "[a-z.:= #!\\\\é]{1,9}", value in "[a-z:= #!\\\\\n\t€é]{0,20}") {
-            let text = line(&key, &value).unwrap();
+            let text = line(&key, &value);
             let read = java_properties::read(text.as_bytes()).unwrap();
             proptest::prop_assert_eq!(read.get(&key), Some(&value));
         }
