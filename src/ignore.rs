@@ -10,6 +10,7 @@ use crate::input::Input;
 use engine::diagnostic::{Code, Diagnostic, Edit};
 use engine::report::Report;
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::{File, FileId, Files, Overlay, Span};
 
 /// The comments for all findings of a report.
@@ -144,7 +145,7 @@ impl Writer<'_> {
         for edit in new {
             let edits = self.edits.entry(edit.span.file).or_default();
             edits.push(edit);
-            edits.sort_by_key(|e| e.span.start as usize);
+            edits.order_by_key(|e| e.span.start as usize);
         }
         Some(found.len())
     }
@@ -157,7 +158,7 @@ impl Writer<'_> {
         }
         let mut changed = HashMap::default();
         for (id, mut edits) in all {
-            edits.sort_by_key(|e| e.span.start as usize);
+            edits.order_by_key(|e| e.span.start as usize);
             let file = self.report.sources.file(id);
             changed.insert(file.name().to_owned(), fix::apply(file, &edits));
         }
@@ -167,7 +168,7 @@ impl Writer<'_> {
     fn edit(&self, group: &Group<'_>, spot: Spot) -> Edit {
         let file = self.report.sources.file(group.file);
         let mut codes: Vec<&str> = group.findings.iter().map(|d| d.rule()).collect();
-        codes.sort();
+        codes.order();
         codes.dedup();
         let comment = format!("# kraftlint: ignore[{}] {}", codes.join(","), self.reason);
         let comment = comment.trim_end();

@@ -14,6 +14,7 @@ use engine::kafka::version::{Parts, VersionSet};
 use engine::lint;
 use engine::report::{Report, Suppressed};
 use engine::settings::Settings;
+use reading::sort::Order as _;
 use reading::source::Files;
 
 /// The changes.
@@ -276,7 +277,7 @@ fn defaults(before: &Model, after: &Model, nodes: &[Node]) -> Vec<NewDefault> {
             }
         }
     }
-    changed.sort_by(|a, b| a.key.cmp(b.key));
+    changed.order_by(|a, b| a.key.cmp(b.key));
     changed
 }
 

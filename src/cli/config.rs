@@ -22,6 +22,7 @@ use engine::kafka::version::VersionSet;
 use engine::policy::Policy;
 use engine::settings::{Choice, ClusterGroup, Ignore, Pattern, Release, SettingsFile};
 use reading::compose::ProjectFiles;
+use reading::sort::Order as _;
 use reading::source::{Glob, path};
 
 /// The name of the settings file.
@@ -247,7 +248,7 @@ fn parse(name: &str, text: &str, exists: impl Fn(&str) -> bool) -> Result<Config
         config.severity.push((rule(pattern), document.choice(severity, &SEVERITIES)?));
     }
     // The most specific first: the first match counts.
-    config.severity.sort_by_key(|(pattern, _)| std::cmp::Reverse(pattern.weight()));
+    config.severity.order_by_key(|(pattern, _)| std::cmp::Reverse(pattern.weight()));
     let glob = |pattern: &Word| {
         Glob::new(pattern.get_ref())
             .map_err(|why| document.wrong(pattern, &format!("`{}`: {why}", pattern.get_ref())))

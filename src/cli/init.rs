@@ -2,7 +2,7 @@
 //!
 //! Prose starts with `# `, a setting with `#` alone.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::args::{Init, Reading, RuleArgs};
@@ -12,6 +12,7 @@ use super::{Failure, Outcome, note, read};
 use crate::output;
 use engine::diagnostic::Code;
 use engine::report::{Cluster, Report};
+use reading::sort::{Groups, Order as _};
 use reading::source::path;
 
 pub(super) fn run(args: &Init) -> Result<Outcome, Failure> {
@@ -146,14 +147,14 @@ fn may_be_base(file: &str) -> bool {
 
 /// `3.9.1 (host1/kafka, host2/kafka)`, the most frequent first.
 fn releases(report: &Report) -> Vec<String> {
-    let mut nodes: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut nodes = Groups::default();
     // For Kafka before 3.0 there is no version to set.
     let all = report.nodes();
     for node in all.filter(|node| !node.versions.is_empty()) {
-        nodes.entry(node.versions.describe()).or_default().push(&node.name);
+        nodes.add(node.versions.describe(), node.name.as_str());
     }
     let mut all: Vec<_> = nodes.into_iter().collect();
-    all.sort_by_key(|(_, names)| usize::MAX - names.len());
+    all.order_by_key(|(_, names)| usize::MAX - names.len());
     let shown = |(version, names): (String, Vec<&str>)| {
         let more = if names.len() > 3 { format!(" and {} more", names.len() - 3) } else { String::new() };
         let names: Vec<&str> = names.into_iter().take(3).collect();

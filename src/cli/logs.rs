@@ -13,6 +13,7 @@ use crate::output::{self, Options, plain};
 use engine::diagnostic::Severity;
 use engine::report::Report;
 use engine::rules::log::{KnownLine, faults};
+use reading::sort::Order as _;
 use reading::source::{Content, Role, path, role_of};
 
 /// The rest of a longer log is not read, in bytes.
@@ -157,7 +158,7 @@ impl Section {
 }
 
 fn explain_several(mut sections: Vec<Section>, report: &Report) -> Result<Outcome, Failure> {
-    sections.sort_by_key(|section| section.cause);
+    sections.order_by_key(|section| section.cause);
     let text = Vec::from_iter(sections.iter().map(|section| section.text.as_slice())).join(&b'\n');
     print(|out| out.write_all(&text))?;
 

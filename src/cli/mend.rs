@@ -162,7 +162,7 @@ impl Mender<'_> {
     /// The files with `plan` applied, too. It has fixes of the `wanted` findings.
     fn after(&self, plan: &Plan, wanted: &HashSet<u64>) -> Mended {
         let sources = &self.mended.report.sources;
-        let mut new = BTreeMap::new();
+        let mut new = HashMap::default();
         for (id, edits) in &plan.files {
             let file = sources.file(*id);
             // A file that is read under two names is fixed once.

@@ -6,6 +6,7 @@ use engine::cluster::Node;
 use engine::diagnostic::Diagnostic;
 use engine::rules::Revision;
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::{Sources, path};
 
 /// What a finding is about, in the names of the later revision.
@@ -57,7 +58,7 @@ fn only_in<'r>(one: &'r Revision, other: &Revision) -> Vec<&'r Diagnostic> {
 /// The nodes of a finding, if it has some and all of them are in both revisions.
 fn nodes<'r>(d: &Diagnostic, new_name: impl Fn(&str) -> Option<&'r str>) -> Option<Subject<'r>> {
     let mut names: Vec<&str> = d.nodes.iter().map(|name| new_name(name)).collect::<Option<_>>()?;
-    names.sort_unstable();
+    names.order();
     (!names.is_empty()).then_some(Subject::Nodes(names))
 }
 

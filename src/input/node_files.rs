@@ -6,6 +6,8 @@ use std::sync::Arc;
 use engine::cluster::inputs::{Content, Parts};
 use engine::cluster::{IdSource, IdValue, Model, Node, Process};
 use reading::container::MountSource;
+use reading::hash::HashSet;
+use reading::sort::distinct;
 use reading::source::{FileId, Sources};
 use reading::text::Text;
 
@@ -37,7 +39,7 @@ pub(super) fn of(model: &Model, sources: &Sources) -> BTreeSet<String> {
 
     for file in read {
         let origins = sources.file(file).rendering().into_iter().flat_map(|rendering| &rendering.origins);
-        let files: BTreeSet<FileId> = origins.map(|origin| origin.source.file).chain([file]).collect();
+        let files = distinct(origins.map(|origin| origin.source.file).chain([file]));
         names.extend(files.into_iter().map(|file| sources.name(file).to_owned()));
     }
     names
@@ -50,7 +52,7 @@ fn files_of(value: &Text) -> impl Iterator<Item = FileId> {
 /// All else that a plan compares. What nodes share comes once.
 fn inputs(model: &Model) -> Vec<&Content> {
     let mut open: Vec<&Parts> = model.inputs.nodes.values().collect();
-    let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut all, mut seen) = (Vec::new(), HashSet::default());
     while let Some(parts) = open.pop() {
         for part in parts.values() {
             if let Content::Object(inner, _) | Content::Shared(inner) = &part.content

@@ -1,5 +1,6 @@
 //! Standard input in place of a file. The files next to that file are read from the disk as always.
 
+use reading::sort::Order as _;
 use reading::source::{Candidate, DiskFiles, Files, Kind, ReadError, path};
 
 /// What standard input held, and the file that it is read as.
@@ -69,7 +70,7 @@ impl Files for Given {
             && !listed.contains(name)
         {
             listed.push(name.clone());
-            listed.sort();
+            listed.order();
         }
         listed
     }

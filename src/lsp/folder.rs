@@ -13,6 +13,7 @@ use super::check::{Check, View};
 use super::editor::{Editor, Texts};
 use super::region::{Region, Ties};
 use crate::input::Input;
+use reading::sort::distinct;
 use reading::source::{Files as _, Kind, path};
 
 /// With no more files than this, a whole check is quick enough.
@@ -251,10 +252,10 @@ fn is_bystander(name: &str, texts: [&[u8]; 2], whole: &Check, ties: &Ties<'_>) -
         return false;
     }
     let changed: Vec<&str> = old_lines.symmetric_difference(&new_lines).copied().collect();
-    let new_addresses: BTreeSet<String> = changed.iter().flat_map(|line| addresses::in_text(line)).collect();
+    let new_addresses = distinct(changed.iter().flat_map(|line| addresses::in_text(line)));
     let sources = &whole.report.sources;
     let is_known = |address: &String| {
-        let involved: BTreeSet<_> = ties.involved().filter_map(|name| sources.find(name)).collect();
+        let involved = distinct(ties.involved().filter_map(|name| sources.find(name)));
         involved.into_iter().any(|id| addresses::is_in(address, sources.file(id).bytes()))
     };
     !changed.iter().any(|line| has_word(line))

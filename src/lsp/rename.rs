@@ -9,9 +9,9 @@ use engine::diagnostic::{Diagnostic, Edit, Severity};
 use engine::kafka::listener::Listener;
 use engine::kafka::voter::Voter;
 use engine::report::Report;
-use reading::source::{FileId, Span};
+use reading::sort::{Groups, Order as _};
+use reading::source::Span;
 use reading::text::Slice;
-use std::collections::BTreeMap;
 
 /// What can be renamed.
 enum Subject<'s> {
@@ -84,7 +84,7 @@ fn written_here(cursor: &Cursor<'_>, name: Slice<'_>) -> Option<Span> {
 fn found<'s>(cursor: &Cursor<'s>) -> Option<Found<'s>> {
     // A variable may give both the id of a node and its entry among the voters.
     let mut settings = cursor.settings();
-    settings.sort_by_key(|(_, setting)| setting.key() == "controller.quorum.voters");
+    settings.order_by_key(|(_, setting)| setting.key() == "controller.quorum.voters");
     settings.into_iter().find_map(|(node, setting)| {
         let (subject, name) = match setting.key() {
             "node.id" | "broker.id" => {
@@ -177,13 +177,13 @@ fn names(node: &Node) -> Vec<(&str, Slice<'_>)> {
 
 /// An error that the files only have with `edits`.
 fn new_error(cursor: &Cursor<'_>, edits: &[Edit]) -> Option<Diagnostic> {
-    let mut files: BTreeMap<FileId, Vec<Edit>> = BTreeMap::new();
+    let mut files = Groups::default();
     for edit in edits {
-        files.entry(edit.span.file).or_default().push(edit.clone());
+        files.add(edit.span.file, edit.clone());
     }
     let mut texts = cursor.editor.texts();
     for (id, mut edits) in files {
-        edits.sort_by_key(|edit| edit.span.start);
+        edits.order_by_key(|edit| edit.span.start);
         let file = cursor.sources().file(id);
         texts.insert(file.name().to_owned(), fix::apply(file, &edits));
     }

@@ -13,6 +13,7 @@ use engine::diagnostic::mask;
 use engine::path_base::PathBase;
 use reading::compose::{Problem, Resolved, Service};
 use reading::container::{Gap, MountKind, MountSource, Port, PortRange};
+use reading::sort::Order as _;
 use reading::source::{Sources, Span, path};
 use reading::text::Text;
 use serde_json::{Map, Value, json};
@@ -162,7 +163,7 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     if !s.environment.is_empty() {
         // A mapping has no order, so the names are sorted.
         let mut all: Vec<_> = s.environment.iter().collect();
-        all.sort_by(|a, b| a.name.as_str().cmp(b.name.as_str()));
+        all.order_by(|a, b| a.name.as_str().cmp(b.name.as_str()));
         let value = |v: &reading::compose::Variable| match &v.value {
             Some(text) => views.secrets.value(v.name.as_str(), text.as_str(), &text.slice().spans()).into(),
             None => Value::Null,
@@ -184,7 +185,7 @@ fn service(s: &Service, path_base: &PathBase, views: &Views<'_>) -> Vec<Field> {
     }
     if !s.networks.is_empty() && s.network_mode.as_ref().is_none_or(|m| m.as_str().is_empty()) {
         let mut all: Vec<_> = s.networks.iter().collect();
-        all.sort_by(|a, b| a.name.cmp(&b.name));
+        all.order_by(|a, b| a.name.cmp(&b.name));
         let map: Map<String, Value> = all.iter().map(|a| (a.name.clone(), network(a))).collect();
         add("networks", map.into(), Vec::new());
     }

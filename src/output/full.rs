@@ -14,6 +14,7 @@ use engine::diagnostic::{Code, Diagnostic, HelpPart};
 use engine::report::Report;
 use engine::rules::join_names;
 use reading::hash::HashMap;
+use reading::sort::Order as _;
 use reading::source::FileId;
 use sections::{Fault, Section, sections};
 use snippet::Pen;
@@ -52,7 +53,7 @@ pub(super) fn write(report: &Report, options: &Options, out: &mut dyn io::Write)
         }
     }
     let mut left_out: Vec<_> = shown.into_iter().filter(|(_, n)| *n > MOST_FINDINGS).collect();
-    left_out.sort_by_key(|((code, file), _)| (*file, *code));
+    left_out.order_by_key(|((code, file), _)| (*file, *code));
     for ((code, file), n) in left_out {
         let (more, name) = (count(n - MOST_FINDINGS, "more finding"), plain(report.sources.name(file)));
         writeln!(out, "\n{name}: {more} of {} {}; `--format concise` lists all", code.id(), code.name())?;

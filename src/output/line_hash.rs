@@ -1,9 +1,8 @@
 //! By what GitHub's code scanning knows a finding again: a hash of its line and what follows, as the action that uploads reports
 //! computes it (github/codeql-action, `src/fingerprints.ts`). Another value would only make it warn.
 
-use std::collections::BTreeMap;
-
 use engine::diagnostic::Secrets;
+use reading::hash::HashMap;
 use reading::source::{File, FileId};
 
 /// Characters that a hash is made of, blanks not counted.
@@ -15,7 +14,7 @@ pub(super) struct LineHashes(Vec<Option<String>>);
 impl LineHashes {
     pub(super) fn new(id: FileId, file: &File, secrets: &Secrets<'_>) -> LineHashes {
         let (units, starts) = units(file.bytes());
-        let mut seen: BTreeMap<u64, usize> = BTreeMap::new();
+        let mut seen: HashMap<u64, usize> = HashMap::default();
         let hash = |start: &usize| {
             let block = units.get(*start..).unwrap_or_default().iter().take(BLOCK);
             let (from, to) = (block.clone().next(), block.clone().next_back());

@@ -8,6 +8,7 @@ use engine::diagnostic::{Code, Diagnostic, Severity};
 use engine::kafka::catalog::{self, Scope};
 use engine::report::{Client, Report};
 use reading::hash::HashMap;
+use reading::hash::HashSet;
 use reading::source::{FileId, Sources, Span};
 
 /// The errors and warnings of a report, by node and by place.
@@ -91,7 +92,7 @@ impl Mark {
     }
 
     pub(super) fn codes(&self) -> Vec<&'static str> {
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::default();
         self.0.iter().filter(|(_, code)| seen.insert(*code)).map(|(_, code)| code.id()).collect()
     }
 

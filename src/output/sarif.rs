@@ -13,6 +13,7 @@ use super::{Views, lines, plain, text};
 use crate::pages;
 use engine::diagnostic::{Code, Diagnostic, Label, Severity};
 use engine::report::Report;
+use reading::sort::Order as _;
 use reading::source::Span;
 
 /// The URL of the specification's schema (OASIS, SARIF 2.1.0 Errata 01).
@@ -22,7 +23,7 @@ const SCHEMA: &str =
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&report.sources);
     let mut codes: Vec<Code> = report.diagnostics.iter().map(|d| d.code).collect();
-    codes.sort();
+    codes.order();
     codes.dedup();
     let results: Vec<Value> = report.diagnostics.iter().map(|d| result(d, &codes, report, &views)).collect();
     let log = json!({

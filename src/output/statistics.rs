@@ -7,6 +7,7 @@ use super::summary::noun;
 use super::{RESET, paint};
 use engine::diagnostic::{Code, Severity};
 use engine::report::Report;
+use reading::sort::Order as _;
 
 /// Writes one line per rule, the most frequent first.
 ///
@@ -21,7 +22,7 @@ pub fn statistics(report: &Report, color: bool, out: &mut dyn io::Write) -> io::
         *fixable += usize::from(!d.fixes.is_empty());
     }
     let mut rules: Vec<_> = rules.into_iter().collect();
-    rules.sort_by_key(|(code, (count, _, _))| (std::cmp::Reverse(*count), *code));
+    rules.order_by_key(|(code, (count, _, _))| (std::cmp::Reverse(*count), *code));
     let width = rules.first().map_or(1, |(_, (count, _, _))| count.to_string().len());
     for ((code, name), (count, worst, fixable)) in rules {
         let (on, off) = if color { (paint(worst), RESET) } else { ("", "") };

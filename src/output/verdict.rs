@@ -6,6 +6,7 @@ use engine::cluster::{ClusterRef, Table};
 use engine::diagnostic::{Code, Severity};
 use engine::report::{Cluster, Forms, Obstacle, Report, Tolerance};
 use engine::rules::join_names;
+use reading::sort::distinct;
 use std::collections::BTreeSet;
 
 /// The verdict on one cluster.
@@ -89,7 +90,7 @@ fn tolerance(of: &Tolerance) -> Vec<String> {
     let noun = if of.observers.is_empty() { "controller" } else { "voter" };
     lines.push(format!("{}, the quorum {quorum}.", down(of.controllers_may_fail, voters, noun)));
 
-    let numbers: BTreeSet<usize> = of.brokers_may_fail.iter().map(|m| m.number).collect();
+    let numbers = distinct(of.brokers_may_fail.iter().map(|m| m.number));
     for number in numbers.into_iter().rev() {
         let uses = of.brokers_may_fail.iter().filter(|m| m.number == number);
         let uses: Vec<&str> = uses.map(|m| m.what.as_str()).collect();

@@ -1,6 +1,6 @@
 //! Compares what is around Kafka: the container of a node, and how many copies of it run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::difference::{Difference, Kind};
 use super::pair::Pair;
@@ -12,6 +12,7 @@ use engine::cluster::{Node, Process};
 use engine::effective::Value;
 use reading::container::{Mount, MountSource, Port, PortRange};
 use reading::size::Units;
+use reading::sort::{Order as _, distinct};
 use reading::source::{Span, path};
 use reading::text::{HOLE, Text};
 
@@ -41,7 +42,7 @@ fn compare_parts(pair: &mut Pair<'_, '_>) {
     let (old, new) = (parts(pair.old), parts(pair.new));
     let units = pair.new.model().platform(pair.new.node.process).units();
 
-    let names: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
+    let names = distinct(old.keys().chain(new.keys()));
     for name in names {
         let (was, is) = (old.get(name).unwrap_or(&Value::Unset), new.get(name).unwrap_or(&Value::Unset));
         let kind = if name == REPLICAS { Kind::Count } else { Kind::Runtime };
@@ -217,6 +218,6 @@ fn unordered(mut elements: Vec<String>, place: Span) -> Option<Value> {
     if elements.is_empty() {
         return None;
     }
-    elements.sort();
+    elements.order();
     Some(Value::Set(elements.join(", "), place))
 }

@@ -6,6 +6,7 @@ use std::ops::Range;
 use super::difference::Place;
 use engine::cluster::inputs::{Content, File};
 use reading::comments;
+use reading::sort::Order as _;
 use reading::source::{Sources, Span, path};
 use reading::text::Text;
 
@@ -120,7 +121,7 @@ impl<'d> Document<'d> {
         }
 
         if format == Some("properties") && !lines.iter().any(|line| line.code.ends_with(b"\\")) {
-            lines.sort_by(|a, b| a.key().cmp(b.key()));
+            lines.order_by(|a, b| a.key().cmp(b.key()));
         }
         lines
     }

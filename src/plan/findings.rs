@@ -10,6 +10,7 @@ use engine::cluster::ClusterRef;
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
 use engine::rules::Revision;
+use reading::sort::Order as _;
 
 /// The findings of one cluster, the most severe first.
 #[derive(Clone, Default)]
@@ -86,7 +87,7 @@ pub(super) fn has_errors(findings: &[&Diagnostic]) -> bool {
 
 fn group<'r>(findings: &'r [Diagnostic], report: &Report) -> BTreeMap<Option<Owner>, Vec<&'r Diagnostic>> {
     let mut sorted: Vec<&Diagnostic> = findings.iter().collect();
-    sorted.sort_by_key(|finding| Reverse(finding.severity));
+    sorted.order_by_key(|finding| Reverse(finding.severity));
 
     let members = LazyCell::new(|| Members::new(report));
     let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();

@@ -10,6 +10,7 @@ use super::side::Side;
 use engine::cluster::inputs::{Content, ENCRYPTED, Parts};
 use engine::cluster::{Origin, Setting};
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::Text;
 
@@ -109,7 +110,7 @@ impl<'s, 'r> Understood<'s, 'r> {
         let memory = side.process().and_then(|process| process.memory.as_ref());
         found.values.extend(memory.map(|memory| (memory.span(), memory.as_str())));
 
-        found.properties.values_mut().for_each(|all| all.sort());
+        found.properties.values_mut().for_each(|all| all.order());
         found
     }
 

@@ -31,6 +31,7 @@ use engine::rules::rollout::Transition;
 use engine::rules::{Revision, join_names};
 use findings::{ByCluster, Findings, has_errors};
 use nodes::Nodes;
+use reading::hash::HashSet;
 use rollout::Planner;
 use side::Snapshot;
 
@@ -111,7 +112,7 @@ impl<'r> Plan<'r> {
         let of_clusters = self.clusters.iter().flat_map(|cluster| &cluster.findings.reported);
         let all = of_clusters.chain(&self.findings).copied();
 
-        let mut seen = BTreeSet::new();
+        let mut seen = HashSet::default();
         all.filter(move |finding| seen.insert(std::ptr::from_ref(*finding)))
     }
 }

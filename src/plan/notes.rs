@@ -7,6 +7,7 @@ use engine::cluster::storage::disks::Disk;
 use engine::cluster::{Cluster, Model, Node};
 use engine::rules::join_names;
 use engine::rules::rollout::{Action, Outage, Step, Transition};
+use reading::sort::distinct;
 
 /// For a user who restarts the nodes by hand.
 pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
@@ -28,7 +29,7 @@ fn is_alone(nodes: &Nodes<'_>) -> bool {
 }
 
 pub(super) fn on_outages(nodes: &Nodes<'_>, of_steps: &[Vec<Outage>]) -> Vec<String> {
-    let outages: BTreeSet<Outage> = of_steps.iter().flatten().copied().collect();
+    let outages = distinct(of_steps.iter().flatten().copied());
     if is_alone(nodes) && outages.contains(&Outage::Brokers) {
         return vec!["There is only one node, so clients are down while it restarts.".to_owned()];
     }

@@ -1,7 +1,6 @@
 //! Finds the parts that differ between two revisions. What nodes share is compared once.
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use super::difference::{Difference, Kind, Place, Shown, Values};
@@ -11,6 +10,7 @@ use super::side::Snapshot;
 use engine::cluster::inputs::{Content, Part, Parts, Takes};
 use engine::diagnostic::mask;
 use reading::hash::HashMap;
+use reading::sort::distinct;
 use reading::source::Sources;
 use reading::text::Text;
 
@@ -50,7 +50,7 @@ impl<'s, 'r> Comparison<'s, 'r> {
             return known.clone();
         }
 
-        let names: BTreeSet<&String> = old.keys().chain(new.keys()).collect();
+        let names = distinct(old.keys().chain(new.keys()));
         let changes =
             Vec::from_iter(names.into_iter().flat_map(|name| self.part(name, old.get(name), new.get(name))));
         self.groups.borrow_mut().insert(key, changes.clone());

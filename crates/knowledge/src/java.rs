@@ -1,5 +1,6 @@
 //! Java releases in the names of packages and folders: `openjdk-11-jre`, `/usr/lib/jvm/java-11-openjdk`.
 
+use reading::sort::Order as _;
 use std::ops::Range;
 
 /// Every release that `text` names, with its place, in order.
@@ -15,7 +16,7 @@ pub fn releases(text: &str) -> Vec<(u32, Range<usize>)> {
         Some((number, at + usize::from(name.starts_with(['/', ' ']))..text.len() - after.len()))
     });
     let mut found: Vec<_> = found.collect();
-    found.sort_by_key(|(_, range)| range.start);
+    found.order_by_key(|(_, range)| range.start);
     found
 }
 

@@ -6,6 +6,7 @@ use crate::node::Node;
 use crate::pairing::pair;
 use crate::table::{ClusterRef, NodeRef, Table};
 use crate::tables::{Clusters, Model, cluster_of};
+use reading::hash::HashMap;
 
 pub use crate::pairing::{disks, machine_names};
 
@@ -44,7 +45,7 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
     let old_cluster = cluster_of(before.clusters, before.model);
     let mut is_kept: Table<NodeRef, bool> = vec![false; before.model.nodes.len()].into();
     // For each earlier cluster, the most nodes that went to one later cluster, and its place in the result.
-    let mut heirs: BTreeMap<ClusterRef, (usize, usize)> = BTreeMap::new();
+    let mut heirs: HashMap<ClusterRef, (usize, usize)> = HashMap::default();
     let mut all = Vec::new();
     for (at, cluster) in after.clusters.entries().filter(|(_, cluster)| !cluster.nodes.is_empty()) {
         let change = |node: &NodeRef| NodeChange {

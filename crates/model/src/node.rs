@@ -26,6 +26,7 @@ use knowledge::kafka::{address, list, provider};
 use knowledge::script::{Certificate, Format, PossibleEdits, ServerStart};
 use reading::container::{Gap, Variable};
 use reading::properties::Properties;
+use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::{Extent, Slice, Slices, Text};
 
@@ -467,7 +468,7 @@ impl Node {
         let (_, voters) =
             self.voters().filter(|(_, voters)| !voters.incomplete && voters.faults().next().is_none())?;
         let mut ids: Vec<i32> = voters.iter().map(|voter| voter.id).collect::<Option<_>>()?;
-        ids.sort_unstable();
+        ids.order();
         ids.dedup();
         Some(ids).filter(|ids| !ids.is_empty())
     }

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use crate::node::Node;
 use knowledge::kafka::{address, voter};
+use reading::sort::Order as _;
 use reading::text::Text;
 
 /// A voter, or a bootstrap server of the quorum.
@@ -46,7 +47,7 @@ pub fn addresses(node: &Node) -> Option<Vec<Address<'_>>> {
             }
         }
     }
-    all.sort();
+    all.order();
     (!all.is_empty()).then_some(all)
 }
 

@@ -25,6 +25,7 @@ pub mod logstash;
 pub mod parallel;
 pub mod properties;
 pub mod size;
+pub mod sort;
 pub mod source;
 pub mod state;
 pub mod text;

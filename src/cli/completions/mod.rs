@@ -12,6 +12,7 @@ use super::words;
 use engine::diagnostic::code::META;
 use engine::kafka::catalog::{self, Scope};
 use engine::kafka::version::{Release, VersionSet};
+use reading::sort::Order as _;
 
 /// The script, or completions for the last word of `args`.
 pub(super) fn run(args: &Completions) -> Vec<u8> {
@@ -188,7 +189,7 @@ fn rules(word: &str) -> impl Iterator<Item = (String, String)> {
 
 fn keys() -> impl Iterator<Item = (String, String)> {
     let mut keys: Vec<&str> = Scope::ALL.into_iter().flat_map(catalog::keys).collect();
-    keys.sort();
+    keys.order();
     keys.dedup();
     keys.into_iter().map(|key| (key.to_owned(), String::new()))
 }

@@ -12,6 +12,7 @@ use engine::cluster::ClusterRef;
 use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity};
 use engine::report::Report;
 use reading::hash::HashMap;
+use reading::sort::Order as _;
 
 /// The other nodes of a fault whose advice is shown.
 const MOST_HELPS: usize = 50;
@@ -89,14 +90,14 @@ pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'
     let mut clusters: BTreeMap<BTreeSet<ClusterRef>, Faults<'_>> = BTreeMap::new();
     let mut findings: Vec<&Diagnostic> =
         report.diagnostics.iter().filter(|d| hints || d.severity > Severity::Info).collect();
-    findings.sort_by_key(|d| Reverse(d.severity));
+    findings.order_by_key(|d| Reverse(d.severity));
     for d in findings {
         clusters.entry(members.clusters(d, report)).or_default().push(d, &members.kind_in_cluster(d, report));
     }
     let mut sections: Vec<Section<'_>> =
         clusters.into_iter().map(|(clusters, faults)| Section { clusters, faults: faults.list }).collect();
     // A file that cannot be read explains what is missing elsewhere, so what belongs to no cluster comes first.
-    sections.sort_by_key(|s| Reverse(s.faults.first().map(|f| f.first.severity)));
+    sections.order_by_key(|s| Reverse(s.faults.first().map(|f| f.first.severity)));
     sections
 }
 
@@ -112,7 +113,7 @@ pub(in crate::output) fn by_cluster<'r>(
         }
     }
     for own in faults.values_mut() {
-        own.sort_by_key(|fault| Reverse(fault.first.severity));
+        own.order_by_key(|fault| Reverse(fault.first.severity));
     }
     faults
 }

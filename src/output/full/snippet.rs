@@ -16,6 +16,7 @@ use miette::{
 use super::super::wrap::{TAB, columns, wrap};
 use super::super::{Options, View, Views, drawn_labels, is_control, plain};
 use engine::diagnostic::{Diagnostic, Severity};
+use reading::sort::Order as _;
 use reading::source::FileId;
 
 /// Columns of a value that is shown without its line.
@@ -176,7 +177,7 @@ impl Snippet {
             }
         }
         for (number, mut marks) in marks {
-            marks.sort_by_key(|m| (m.range.start, m.range.end));
+            marks.order_by_key(|m| (m.range.start, m.range.end));
             let start = part.text.len();
             part.lines.push(Line { start, number });
             let places = draw(view, d, view.shown_line(number, d), &marks, room, gap, &mut part.text);

@@ -20,6 +20,7 @@ use engine::diagnostic::Severity;
 use engine::report::{Client, Cluster, Node, Obstacle, Report};
 use engine::rules::join_names;
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 
 const HEAD: &str = concat!(
     "<meta charset=\"utf-8\"/>\n<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\"/>\n",
@@ -69,7 +70,7 @@ impl Page<'_> {
             Part { id: at.position(), cluster, verdict: verdict.as_ref(), picture, faults }
         });
         let mut parts: Vec<Part<'_>> = parts.collect();
-        parts.sort_by_key(|part| {
+        parts.order_by_key(|part| {
             let verdict = part.verdict.and_then(|verdict| verdict.severity).filter(|s| *s > Severity::Info);
             Reverse((verdict, part.faults.first().map(|fault| fault.first.severity)))
         });

@@ -1,12 +1,12 @@
 //! A flowchart in Mermaid's language, which GitHub and GitLab draw in Markdown.
 
-use std::collections::BTreeMap;
 use std::io;
 
 use super::{Card, Kind, Picture};
 use crate::output::marks::Mark;
 use crate::output::plain;
 use engine::diagnostic::Severity;
+use reading::sort::Groups;
 
 /// Nodes one below the other.
 const ROWS: usize = 8;
@@ -17,14 +17,14 @@ pub(super) fn write(picture: &Picture, out: &mut dyn io::Write) -> io::Result<()
     let title = format!("{}{verdict}", picture.title);
     let title: String = plain(&title).chars().map(|c| if is_safe(c) { c } else { '?' }).collect();
     writeln!(out, "```mermaid\n---\ntitle: \"{title}\"\n---\nflowchart LR")?;
-    let mut hosts: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
+    let mut hosts = Groups::default();
     for (i, card) in picture.cards.iter().enumerate() {
         match &card.host {
-            Some(host) => hosts.entry(host).or_default().push(i),
+            Some(host) => hosts.add(host, i),
             None => writeln!(out, "  {}", node(i, card))?,
         }
     }
-    for (i, (host, cards)) in hosts.iter().enumerate() {
+    for (i, (host, cards)) in hosts.into_iter().enumerate() {
         writeln!(out, "  subgraph h{i} [\"{}\"]", text(host))?;
         for (i, card) in cards.iter().filter_map(|i| Some((*i, picture.cards.get(*i)?))) {
             writeln!(out, "    {}", node(i, card))?;

@@ -6,7 +6,6 @@ mod layout;
 mod mermaid;
 mod svg;
 
-use std::collections::BTreeSet;
 use std::io;
 
 use super::Views;
@@ -17,6 +16,7 @@ use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
 use engine::report::{Client, Cluster, Connection, Node, Report};
 use reading::hash::{HashMap, HashSet};
+use reading::sort::{Order as _, distinct};
 use reading::source::path;
 
 pub(super) use layout::Size;
@@ -114,7 +114,7 @@ impl Picture {
 
     fn of(cluster: &Cluster, verdict: Option<&Verdict<'_>>, marks: &Marks<'_>, views: &Views<'_>) -> Picture {
         let mut nodes: Vec<&Node> = cluster.nodes.iter().collect();
-        nodes.sort_by_key(|node| (kind(node), node.id));
+        nodes.order_by_key(|node| (kind(node), node.id));
         let has_hosts = nodes.windows(2).any(|pair| matches!(pair, [a, b] if a.host != b.host));
         let errors = verdict.iter().flat_map(|v| v.obstacles).filter(|o| o.severity == Severity::Error);
         let out: HashSet<&String> = errors.flat_map(|obstacle| &obstacle.nodes).collect();
@@ -274,8 +274,7 @@ fn of_client(client: &Client, marks: &Marks<'_>) -> Card {
 /// In a complete cluster, a voter whose id no node has is a node with the wrong id.
 fn missing_voters(cluster: &Cluster) -> Vec<Card> {
     let ids: HashSet<i64> = cluster.nodes.iter().filter_map(|node| node.id).collect();
-    let voters: BTreeSet<&String> =
-        cluster.nodes.iter().flat_map(|node| node.voters.iter().flatten()).collect();
+    let voters = distinct(cluster.nodes.iter().flat_map(|node| node.voters.iter().flatten()));
     let is_missing =
         |voter: &&String| !cluster.complete && voter_id(voter).is_none_or(|id| !ids.contains(&id));
     let card = |voter: &String| Card {

@@ -11,6 +11,7 @@ use crate::output::summary::noun;
 use crate::output::wrap::wrap;
 use crate::output::xml::{escape, text};
 use engine::diagnostic::Severity;
+use reading::sort::Order as _;
 
 /// The style for [`inline`].
 pub(in crate::output) const STYLE: &str = include_str!("picture.css");
@@ -139,7 +140,7 @@ impl<'p> Drawing<'p> {
         layout.registration.iter().try_for_each(|corners| arrow(out, "link", corners))?;
         // Broken links lie on top.
         let mut links: Vec<_> = picture.links.iter().map(|link| link.is_broken).zip(&layout.links).collect();
-        links.sort_by_key(|(is_broken, _)| *is_broken);
+        links.order_by_key(|(is_broken, _)| *is_broken);
         for (is_broken, corners) in links {
             arrow(out, if is_broken { "broken" } else { "link" }, corners)?;
         }

@@ -8,13 +8,14 @@ use crate::output::steps::how_to_accept;
 use crate::output::text::{Audience, tame};
 use crate::output::{Views, plain};
 use crate::plan::{Cluster, Difference, Plan, Values};
+use reading::sort::Order as _;
 
 pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
     let mut text = format!("### kraftlint: {}\n", verdict(plan.verdict(), plan.is_certain()));
     list("Notes", plan.notes.iter().map(|note| bullet(note)), &mut text);
     let mut shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
-    shown.sort_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
+    shown.order_by_key(|cluster| std::cmp::Reverse(cluster.rollout.verdict));
     shown.into_iter().for_each(|one| cluster(one, &views, &mut text));
     list("Findings in other files", plan.findings.iter().map(|d| item(d, &views)), &mut text);
     list("Not compared", plan.unknown.iter().map(|gap| bullet(gap)), &mut text);

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::mask::HIDDEN;
 use super::{Diagnostic, Severity};
 use crate::path_base::PathBase;
+use reading::sort::Order as _;
 use reading::source::{Sources, path};
 
 /// The version of the file format. Other versions are not supported.
@@ -149,7 +150,7 @@ impl Baseline {
     /// The contents of the file: one finding per line, sorted by place, so that changes are easy to review.
     pub fn text(&self) -> String {
         let mut all: Vec<&Known> = self.known.values().collect();
-        all.sort_by(|a, b| {
+        all.order_by(|a, b| {
             let (one, other) = ((&a.file, &a.code, &a.node, &a.key), (&b.file, &b.code, &b.node, &b.key));
             one.cmp(&other).then_with(|| a.fingerprint.cmp(&b.fingerprint))
         });

@@ -19,6 +19,7 @@ use knowledge::kafka::version::VersionSet;
 use model::ClusterRef;
 use model::former::IntoRef;
 use reading::hash::HashSet;
+use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, path};
 use reading::text::{Slice, Text};
 
@@ -378,7 +379,7 @@ impl Diagnostic {
 /// Sorts findings into the order that all outputs use (file, place, code, message), removes duplicates, hides
 /// secrets in their texts, and sets their fingerprints.
 pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &PathBase) {
-    diagnostics.sort_by(|a, b| {
+    diagnostics.order_by(|a, b| {
         let place = |d: &Diagnostic| (d.primary.span.start, d.primary.span.end);
         sources
             .name(a.primary.span.file)

@@ -10,6 +10,7 @@ use std::ops::Range;
 use super::{Diagnostic, mask};
 use knowledge::kafka::catalog::{self, Scope};
 use reading::hash::HashSet;
+use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span};
 
 /// How far from a label to look for secrets that a text may quote.
@@ -102,7 +103,7 @@ impl<'s> Secrets<'s> {
         }
         users.iter().flat_map(|user| words(user)).for_each(|word| _ = near.words.remove(word));
         // The longest first: replacing part of a secret would prevent the whole from being found.
-        near.whole.sort_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
+        near.whole.order_by(|a, b| b.len().cmp(&a.len()).then_with(|| a.cmp(b)));
         near.whole.dedup();
         near
     }

@@ -23,5 +23,6 @@ pub(super) use model::{
 };
 pub(super) use reading::container::{Mount, MountSource, Port, Variable, Words};
 pub(super) use reading::hash::{HashMap, HashSet};
+pub(super) use reading::sort::{Groups, Order as _, distinct};
 pub(super) use reading::source::{FileId, Span, path};
 pub(super) use reading::text::{HOLE, Holes, Slice, Text};

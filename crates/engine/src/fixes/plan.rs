@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use checks::diagnostic::{Diagnostic, Edit, Fix, Safety};
 use checks::report::Report;
 use reading::hash::HashMap;
+use reading::sort::Order as _;
 use reading::source::{File, FileId, Sources};
 
 /// The fixes to apply.
@@ -79,7 +80,7 @@ fn fitting(fix: &Fix, taken: &BTreeMap<FileId, BTreeMap<u32, Edit>>, sources: &S
         }
         new.push(edit);
     }
-    new.sort_by_key(|edit| edit.span);
+    new.order_by_key(|edit| edit.span);
     let is_apart = new.iter().zip(new.iter().skip(1)).all(|(a, b)| !collide(a, b));
     (is_apart && !fix.edits.is_empty()).then_some(new)
 }

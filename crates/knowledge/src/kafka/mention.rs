@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use super::version::Named;
+use reading::sort::Order as _;
 
 /// A release named in a text.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -46,7 +47,7 @@ pub fn releases(text: &str) -> Vec<Mention> {
             out.extend(named.map(|named| Mention { range: at..number.end, named }));
         }
     }
-    out.sort_by_key(|m| m.range.start);
+    out.order_by_key(|m| m.range.start);
     out
 }
 

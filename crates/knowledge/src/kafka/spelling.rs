@@ -4,6 +4,7 @@ use std::str::FromStr;
 
 use super::catalog::{self, Scope, Type};
 use super::data_keys::{Stake, stake};
+use reading::sort::Order as _;
 use reading::source::path;
 
 /// The lists in which the order does not count.
@@ -27,7 +28,7 @@ pub fn normalise(key: &str, text: &str) -> String {
         return Vec::from_iter(elements.into_iter().map(path::normalise)).join(",");
     }
     if UNORDERED_LISTS.contains(&key) {
-        elements.sort_unstable();
+        elements.order();
         return elements.join(",");
     }
 

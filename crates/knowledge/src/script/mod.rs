@@ -60,6 +60,7 @@ pub use writes::Created;
 use std::ops::Range;
 
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::{FileId, Sources, Span, is_makefile, path};
 use reading::text::{Base, Encoding, Slice, Text};
 
@@ -462,7 +463,7 @@ impl Script {
     /// The calls of `kafka-topics --create`.
     pub fn created_topics(&self) -> Vec<CreateTopic> {
         let mut outer: Vec<&Command> = self.commands.iter().filter(|c| c.hosts.is_empty()).collect();
-        outer.sort_by_key(|c| c.span.start);
+        outer.order_by_key(|c| c.span.start);
         // Does `ssh` or `kubectl` run the command, and not in a container of Docker there?
         let is_remote = |command: &Command| {
             let before = outer.partition_point(|c| c.span.start <= command.span.start);

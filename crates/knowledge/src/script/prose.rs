@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::{Script, parse_script};
 use reading::container::Words;
+use reading::sort::Order as _;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -27,7 +28,7 @@ fn without(text: &Text, messages: fn(&Script, &str) -> Vec<Range<usize>>) -> Tex
     let script = parse_script(text.file(), text.as_str().as_bytes());
     let mut cuts = messages(&script, text.as_str());
     cuts.extend(script.comments.iter().map(offsets));
-    cuts.sort_by_key(|cut| cut.start);
+    cuts.order_by_key(|cut| cut.start);
 
     let (mut rest, mut start) = (Text::at(text.place()), 0);
     for cut in cuts {

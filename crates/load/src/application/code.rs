@@ -66,7 +66,7 @@ pub(super) fn find(reader: &mut Reader<'_>, model: &Model, unknown: &[(ProcessRe
             .iter()
             .flat_map(|folder| path::all_below(listed, folder).filter(|file| is_own(file, folder)))
             .collect();
-        inside.sort();
+        inside.order();
         inside.dedup();
         let script = built.as_ref().map_or_else(|| process.actions(), |built| process.start_actions(built));
         let bootstrap = in_code(reader, &inside, script, shares_code(deployment, process), |file, text| {

@@ -139,7 +139,7 @@ fn builders<'m>(model: &'m Model, builds: &Builds<'m>, client: &Client) -> Vec<&
     // The working directory is not above `../shop`.
     let folders = path::upwards(&client.folder).filter(|folder| path::is_below(&client.folder, folder));
     let mut above = Vec::from_iter(folders.filter_map(|folder| builds.get(folder)).flatten());
-    above.sort_by_key(|(position, _)| position);
+    above.order_by_key(|(position, _)| position);
     above.into_iter().map(|(_, build)| *build).collect()
 }
 

@@ -179,7 +179,7 @@ impl Look<'_, '_> {
                 let mut files: Vec<String> =
                     folders.flat_map(|folder| self.below(folder, usize::MAX)).collect();
                 files.retain(|file| code_files::is_code(file));
-                files.sort();
+                files.order();
                 files.dedup();
                 files
             }

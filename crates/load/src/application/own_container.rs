@@ -71,6 +71,6 @@ fn started_with(reader: &mut Reader<'_>, givers: &BySource<'_>, neighbour: &Neig
     };
 
     let mut near = Vec::from_iter(path::upwards(&name).filter_map(|source| givers.get(source)).flatten());
-    near.sort_by_key(|(position, ..)| *position);
+    near.order_by_key(|(position, ..)| *position);
     near.into_iter().find(|(.., process)| is_it(process)).map(|(_, at, _)| *at)
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use model::deletions::{Accepted, Deletions, LIST};
+use reading::sort::distinct;
 use reading::source::{Files, Kind, path};
 
 /// Those in, above and below the normalised `roots`.
@@ -10,7 +11,7 @@ pub(crate) fn read(files: &dyn Files, roots: &[String]) -> Deletions {
     // A root may be a file, or be deleted.
     let is_folder = |name: &&str| !matches!(files.kind(name), Kind::File | Kind::Missing);
     let folders = roots.iter().map(|root| path::upwards(root).find(is_folder).unwrap_or(""));
-    let folders = BTreeSet::from_iter(folders);
+    let folders = distinct(folders);
 
     let mut lists = BTreeSet::from_iter(files.listed(&|name| name == LIST));
     for folder in &folders {

@@ -59,7 +59,7 @@ pub(crate) fn files(reader: &mut Reader<'_>, roots: &[String]) -> Found {
         }
     }
     candidates.extend(by_content(reader, roots).into_iter().filter(|(_, file)| seen.insert(*file)));
-    candidates.sort_by(|a, b| a.0.path.cmp(&b.0.path));
+    candidates.order_by(|a, b| a.0.path.cmp(&b.0.path));
     let is_for_image =
         |(candidate, _): &mut (Candidate, FileId)| is_dockerfile(path::file_name(&candidate.path));
     let dockerfiles: Vec<String> =

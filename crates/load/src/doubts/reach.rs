@@ -53,7 +53,7 @@ pub(crate) fn give(found: Found, model: &mut Model, sources: &Sources) {
     let below = below(model);
     for ((whom, place), mut doubts) in groups {
         // One place is enough for each doubt.
-        doubts.sort_by(|a, b| (what(a), a.span).cmp(&(what(b), b.span)));
+        doubts.order_by(|a, b| (what(a), a.span).cmp(&(what(b), b.span)));
         doubts.dedup_by(|a, b| what(a) == what(b));
         let doubts: Arc<[Doubt]> = doubts.into();
         let candidates = match &whom {

@@ -17,7 +17,7 @@ pub(super) fn find(search: &Search<'_>, found: &mut Found) {
         principals.entry(place.file).or_default().push(place);
     }
     let mut grants: Vec<Span> = GRANTING.iter().flat_map(|name| search.places(name)).collect();
-    grants.sort();
+    grants.order();
     grants.dedup_by_key(|place| place.file);
     for grant in grants {
         // The users may be in a list above the command. One without a name is `*` or a variable.

@@ -6,7 +6,7 @@
 //! Complete clusters are never merged: ten examples in one folder are ten clusters.
 
 use std::borrow::Cow;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::members::{Closed, Copies, Crowd, Doubles, Given, Nodes};
 use super::scopes::{Scope, Scopes};
@@ -78,7 +78,7 @@ pub(crate) fn group(
             ..cluster(nodes.to_vec(), "an operator makes them of the same resources".into(), false)
         }));
     }
-    clusters.sort_by_key(|c| c.nodes.first().copied());
+    clusters.order_by_key(|c| c.nodes.first().copied());
     let mut seen: HashMap<String, usize> = HashMap::default();
     for cluster in &mut clusters {
         let count = seen.entry(cluster.name.clone()).or_insert(0);
@@ -122,7 +122,7 @@ fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterat
         copies.entry(path::file_name(folder)).or_default().insert(folder);
     }
     let divided = divided_inventories(model);
-    let mut stages: BTreeMap<_, Vec<NodeRef>> = BTreeMap::new();
+    let mut stages = Groups::default();
     for n in free {
         let host = nodes.get(n).and_then(|node| node.host.as_deref());
         let inventory = host.map(|host| {
@@ -132,7 +132,7 @@ fn stages(model: &Model, free: Vec<NodeRef>, selected: &Selected) -> impl Iterat
             folder(n).map(path::file_name).filter(|name| copies.get(name).is_some_and(|all| all.len() > 1));
         let maker = nodes.get(n).and_then(|node| model.deployment_of(node.process)?.maker());
         let variant = nodes.get(n).and_then(|node| selected.variants.get(&node.anchor.file));
-        stages.entry((inventory, maker, stage, variant)).or_default().push(n);
+        stages.add((inventory, maker, stage, variant), n);
     }
     stages.into_values()
 }
@@ -232,9 +232,9 @@ impl<'m> Grouper<'m> {
     }
 
     fn finish(&mut self, free: &[NodeRef]) -> Vec<Cluster> {
-        let mut roots: BTreeMap<NodeRef, Vec<NodeRef>> = BTreeMap::new();
+        let mut roots = Groups::default();
         for n in free {
-            roots.entry(self.root(*n)).or_default().push(*n);
+            roots.add(self.root(*n), *n);
         }
         let mut out = Vec::new();
         for (root, nodes) in roots {
@@ -506,9 +506,9 @@ impl Union {
     }
 
     fn sets(&mut self) -> Vec<Vec<usize>> {
-        let mut out: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        let mut out = Groups::default();
         for i in 0..self.parent.len() {
-            out.entry(self.find(i)).or_default().push(i);
+            out.add(self.find(i), i);
         }
         out.into_values().collect()
     }

@@ -38,7 +38,7 @@ impl Given {
     pub(crate) fn by<'n>(all: Nodes<'_>, members: impl IntoIterator<Item = &'n NodeRef>) -> Given {
         let mut tokens = Vec::new();
         members.into_iter().for_each(|n| tokens.extend_from_slice(all.gives(*n)));
-        tokens.sort_unstable();
+        tokens.order();
         Given(tokens)
     }
 

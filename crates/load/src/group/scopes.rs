@@ -1,14 +1,13 @@
 //! Where the nodes of a cluster are looked for: each project or file, then each folder, from the deepest up.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
 use super::members::Nodes;
 use super::view::Token;
 use crate::shared::prelude::*;
-use model::{DeploymentRef, quorum};
+use model::quorum;
 
 /// Nodes that are looked at together.
 pub(crate) struct Scope<'m> {
@@ -43,7 +42,7 @@ pub(crate) struct Scopes<'m> {
 impl<'m> Scopes<'m> {
     pub(crate) fn of(all: Nodes<'m>, free: &[NodeRef]) -> Scopes<'m> {
         let folder = |n: NodeRef| all.nodes.get(n).map_or("", |n| n.folder.as_str());
-        let mut units: BTreeMap<(Option<DeploymentRef>, &str), Vec<NodeRef>> = BTreeMap::new();
+        let mut units = Groups::default();
         for n in free {
             let Some(node) = all.nodes.get(*n) else { continue };
             let is_open = || quorum::list(node).is_some_and(|list| list.known().is_none());
@@ -55,7 +54,7 @@ impl<'m> Scopes<'m> {
                 (Some(at), _) => (Some(at.deployment), ""),
                 (None, _) => (None, node.name.as_str()),
             };
-            units.entry(unit).or_default().push(*n);
+            units.add(unit, *n);
         }
         let units = units.into_values().filter_map(|members| {
             let folder = folder(*members.first()?);
@@ -63,7 +62,7 @@ impl<'m> Scopes<'m> {
         });
 
         let mut nodes = free.to_vec();
-        nodes.sort_by(|a, b| path::by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
+        nodes.order_by(|a, b| path::by_folder(folder(*a), folder(*b)).then(a.cmp(b)));
         let mut ranges: HashMap<&str, Range<usize>> = HashMap::default();
         let mut start = 0;
         for same in nodes.chunk_by(|a, b| folder(*a) == folder(*b)) {
@@ -94,7 +93,7 @@ impl<'m> Scopes<'m> {
                 continue;
             }
             let mut members = self.nodes.get(range.clone()).unwrap_or_default().to_vec();
-            members.sort();
+            members.order();
             if visit(&Scope { folder: Some(folder), members }) {
                 changed.extend(path::upwards(folder).nth(1));
             }

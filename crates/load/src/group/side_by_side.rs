@@ -74,7 +74,7 @@ pub(super) fn join(clusters: &mut Vec<Cluster>, model: &Model, sources: &Sources
         }
 
         let Some(cluster) = clusters.get_mut(home) else { continue };
-        cluster.nodes.sort();
+        cluster.nodes.order();
         if nodes(model, cluster).all(is_loose) {
             cluster.evidence.clear();
         }

@@ -39,7 +39,7 @@ pub(crate) fn bring_home(clusters: &mut Vec<Cluster>, model: &Model, sources: &S
                 });
                 home.evidence.extend(moved);
                 home.nodes.append(&mut stray.nodes);
-                home.nodes.sort();
+                home.nodes.order();
             }
         }
         clusters.retain(|cluster| !cluster.nodes.is_empty());
@@ -88,7 +88,7 @@ fn home(clusters: &[Cluster], at: usize, near: &BTreeMap<usize, &Node>, model: &
         fits.then_some(((cluster.complete, likeness, needs_brokers), *other))
     };
     let mut ranked: Vec<_> = near.iter().filter_map(rank).collect();
-    ranked.sort_unstable();
+    ranked.order();
     let (best @ (is_complete, ..), home) = ranked.pop()?;
     (!is_complete || ranked.last().is_none_or(|(second, _)| *second != best)).then_some(home)
 }
@@ -98,7 +98,7 @@ fn are_all_voters(model: &Model, stray: &Cluster, home: &Cluster) -> bool {
     let controllers =
         || nodes(model, stray).chain(nodes(model, home)).filter(|node| quorum::is_meant_as_controller(node));
     let mut ids = Vec::from_iter(controllers().filter_map(Node::id));
-    ids.sort_unstable();
+    ids.order();
     ids.len() > 1 && controllers().all(|node| node.voter_ids().as_ref() == Some(&ids))
 }
 

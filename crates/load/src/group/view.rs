@@ -191,8 +191,8 @@ impl<'m> Viewer<'m> {
                 spelled.push(address::lower(v.entry.as_str()));
                 ids.extend(v.id);
             }
-            spelled.sort();
-            ids.sort();
+            spelled.order();
+            ids.order();
             let outside = view.entries.iter().all(|e| e.outside.is_some());
             // A list with a single loopback voter is in every example, and names in one project mean nothing in
             // another.
@@ -301,7 +301,7 @@ impl<'m> Viewer<'m> {
                     asked.keys().flatten().copied().filter(|p| range.covers(*p)).for_each(&mut add);
                 }
             }
-            found.sort();
+            found.order();
             found.dedup();
             view.gives.extend(found.into_iter().map(Token::Address));
         }

@@ -177,7 +177,7 @@ fn places_of_settings(model: &Model) -> BTreeMap<Span, NodeRef> {
 fn texts_with(values: &[Cow<'_, Value>], part: &str) -> Vec<Text> {
     let mut out: Vec<Text> = values.iter().flat_map(|value| value.texts_with(part)).cloned().collect();
     // Aliases repeat them.
-    out.sort_by_key(Text::place);
+    out.order_by_key(Text::place);
     out.dedup_by_key(|text| text.place());
     out
 }

@@ -66,7 +66,7 @@ impl<'n> Owners<'n> {
         for node in nodes {
             let mut dirs: Vec<String> =
                 log_dirs(node).iter().map(|d| path::file_name(d).to_owned()).collect();
-            dirs.sort();
+            dirs.order();
             dirs.dedup();
             for folder in path::upwards(&node.folder) {
                 only(&mut owners.nodes, folder, node.at);

@@ -52,7 +52,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             false => read.push((*file, false)),
         }
     }
-    read.sort_by(|a, b| reader.sources.name(a.0).cmp(reader.sources.name(b.0)));
+    read.order_by(|a, b| reader.sources.name(a.0).cmp(reader.sources.name(b.0)));
     let on_hosts = HostMounts::of_nodes(model);
     let filled_in = filled_in(reader, model, candidates, &read);
     for (file, is_mounted) in read {

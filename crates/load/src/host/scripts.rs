@@ -71,7 +71,7 @@ pub(crate) fn scripts(
     }
     let is_outside =
         |file: &FileId| reader.sources.name(*file).ends_with(".sh") && model.scripts.get(*file).is_none();
-    for file in reader.in_containers.iter().copied().filter(is_outside).collect::<BTreeSet<_>>() {
+    for file in distinct(reader.in_containers.iter().copied().filter(is_outside)) {
         model.scripts.push(script_files::read(reader, model, &projects, file, false));
     }
     for (candidate, file) in candidates.iter().filter(|(c, _)| c.role == Role::Yaml) {

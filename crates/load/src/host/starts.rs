@@ -1,7 +1,7 @@
 //! Property files with which scripts and systemd units start servers: `--override` changes a node's settings,
 //! one file may define several nodes, and a command may change the file first.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::shared::commands::ScriptFile;
 use crate::shared::prelude::*;
@@ -48,7 +48,7 @@ pub(crate) fn apply(reader: &mut Reader<'_>, model: &mut Model, scripts: &[Scrip
             }
         }
         // The one with the file's own id comes first.
-        nodes.sort_by_key(|n| n.first().is_some_and(|s| s.id().is_some()));
+        nodes.order_by_key(|n| n.first().is_some_and(|s| s.id().is_some()));
         for (i, starts) in nodes.iter().enumerate() {
             if i == 0 {
                 model.nodes.get_mut(at).into_iter().for_each(|node| change(node, starts));
@@ -98,7 +98,7 @@ fn edit(
             node.known = Known::default();
         }
     }
-    for at in by_path.values().copied().collect::<BTreeSet<NodeRef>>() {
+    for at in distinct(by_path.values().copied()) {
         let started_as = configs().find(|config| node_at(config) == Some(at));
         let is_it = |path: &Text| match (node_at(path), started_as) {
             (None, Some(config)) => {

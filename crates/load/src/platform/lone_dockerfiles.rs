@@ -14,7 +14,7 @@ const SIGNS: [&str; 3] = ["kafka-server-start", "PROCESS_ROLES", "server.propert
 pub(crate) fn deployments(reader: &mut Reader<'_>, model: &Model, named: &[String]) -> Vec<Deployment> {
     let mut files = reader.files.listed(&dockerfiles::is_dockerfile);
     files.extend(named.iter().cloned());
-    files.sort();
+    files.order();
     files.dedup();
     if files.is_empty() {
         return Vec::new();

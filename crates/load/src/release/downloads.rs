@@ -1,7 +1,5 @@
 //! Downloads of Kafka in scripts and Dockerfiles.
 
-use std::collections::BTreeSet;
-
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
 use knowledge::kafka::mention::{self, Mention};
@@ -17,7 +15,7 @@ pub(crate) fn downloads(reader: &Reader<'_>, model: &Model) -> Vec<Download> {
     let built = processes.filter_map(|process| sources.find(&process.build.as_ref()?.file()?));
     let others =
         sources.ids().filter(|file| dockerfile::variant(path::file_name(sources.name(*file))).is_some());
-    let files: BTreeSet<FileId> = built.chain(others).chain(model.scripts.files()).collect();
+    let files = distinct(built.chain(others).chain(model.scripts.files()));
     files
         .into_iter()
         .filter(|file| reader.mentions(*file, &SERVERS))

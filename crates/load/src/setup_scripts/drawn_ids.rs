@@ -22,7 +22,7 @@ pub(super) fn for_each_node(script: &Script, run: &Run<'_>, all: &[Run<'_>]) -> 
     let runs = Vec::from_iter(all.iter().filter(|other| place_of_id(&other.format) == Some(place)));
 
     let mut nodes = Vec::from_iter(runs.iter().flat_map(|run| run.nodes.iter().copied()));
-    nodes.sort_by_key(|node| node.at);
+    nodes.order_by_key(|node| node.at);
     nodes.dedup();
     if nodes.len() < 2 {
         return None;

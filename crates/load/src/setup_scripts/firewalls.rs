@@ -52,7 +52,9 @@ pub(crate) fn read(reader: &mut Reader<'_>, model: &mut Model, files: &[(Candida
     for (at, machine) in machines.into_iter().filter(|(_, machine)| !machine.own.is_empty()) {
         let mut all = [machine.possible, machine.own].concat();
         // A rule that is not in effect only explains why no other one lets a connection through.
-        all.sort_by_key(|(_, change)| matches!(change, Change::Add(rule) if rule.passage == Passage::Closed));
+        all.order_by_key(
+            |(_, change)| matches!(change, Change::Add(rule) if rule.passage == Passage::Closed),
+        );
         Scripted::of_mut(model, at).firewalls = changes::firewalls(&all);
     }
 }

@@ -1,6 +1,6 @@
 //! The nodes of a format command that does not name one: `-c "$(hostname)/server.properties"`, or a path that each host has.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::drawn_ids::{self, Run};
 use super::reach;
@@ -33,13 +33,13 @@ const FOR_SOME_HOSTS: [&str; 12] = [
 pub(crate) fn share(reader: &Reader<'_>, model: &mut Model, clusters: &Clusters) {
     let mut scripts: HashMap<FileId, Script> = HashMap::default();
     for cluster in clusters.iter().filter(|cluster| cluster.nodes.len() > 1) {
-        let mut by_node: BTreeMap<NodeRef, Vec<Choice>> = BTreeMap::new();
+        let mut by_node = Groups::default();
         for file in formatting_scripts(reader, model, cluster) {
             let script = scripts.entry(file).or_insert_with(|| reach::unrolled(reader, file));
             let runs = runs(&reader.sources, model, cluster, script);
             for run in &runs {
                 let choice = Choice::of(script, run, &runs);
-                run.nodes.iter().for_each(|node| by_node.entry(node.at).or_default().push(choice.clone()));
+                run.nodes.iter().for_each(|node| by_node.add(node.at, choice.clone()));
             }
         }
 

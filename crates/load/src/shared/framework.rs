@@ -4,8 +4,6 @@
 //! A file may have several documents, and a document may be for one profile only: it then overrides those for
 //! all profiles. In the same way, `application-prod.yml` overrides `application.yml` next to it.
 
-use std::collections::BTreeMap;
-
 use super::addresses::is_local;
 use super::binding;
 use super::names::Names;
@@ -59,7 +57,7 @@ impl Application {
     }
 
     fn by_profile(file: FileId, program: &'static Program, documents: Vec<Vec<Entry>>) -> Vec<Application> {
-        let mut all: BTreeMap<Option<String>, Vec<Entry>> = BTreeMap::new();
+        let mut all = Groups::default();
         for document in documents.into_iter().map(binding::keys) {
             let named = document
                 .iter()
@@ -67,7 +65,7 @@ impl Application {
                 .map(|entry| entry.value.as_str().to_owned());
             for entry in document {
                 let profile = profile_of_address(&entry).map(str::to_owned).or_else(|| named.clone());
-                all.entry(profile).or_default().push(entry);
+                all.add(profile, entry);
             }
         }
         all.into_iter().map(|(profile, entries)| Application { file, program, entries, profile }).collect()

@@ -4,6 +4,7 @@ use model::Unread;
 use model::file_note::FileNote;
 use reading::compose::Problem;
 use reading::container::Gap;
+use reading::sort::Order as _;
 use reading::source::Span;
 
 #[derive(Default)]
@@ -31,7 +32,7 @@ impl Log {
     pub(crate) fn take_notes(&mut self) -> Vec<FileNote> {
         let mut notes = std::mem::take(&mut self.notes);
         notes.reverse();
-        notes.sort_by(|a, b| a.path.cmp(&b.path));
+        notes.order_by(|a, b| a.path.cmp(&b.path));
         notes.dedup_by(|later, first| later.path == first.path);
         notes
     }

@@ -9,6 +9,7 @@ pub(crate) use model::{Client, Deployment, Model, Neighbour, Node, NodeRef, Proc
 pub(crate) use reading::container::{Mount, MountSource, Variable};
 pub(crate) use reading::hash::{HashMap, HashSet};
 pub(crate) use reading::properties::Properties;
+pub(crate) use reading::sort::{Groups, Order as _, distinct};
 pub(crate) use reading::source::{Candidate, FileId, Role, Sources, Span, path};
 pub(crate) use reading::text::{Slice, Text};
 pub(crate) use reading::yaml::Tree;

@@ -8,6 +8,7 @@ use knowledge::neighbour::variables::{bare, names_servers};
 use knowledge::neighbour::{self, Program, application};
 use model::{ClientKind, Neighbour};
 use reading::properties::{Properties, Property};
+use reading::sort::Order as _;
 use reading::source::{FileId, Span};
 use reading::text::Text;
 
@@ -88,7 +89,7 @@ fn limit_of_librdkafka(entries: &[Entry]) -> Option<(ClientSetting, Setting)> {
 
 /// Gives each kind of client its settings. Those that none of them knows are the program's own.
 pub(crate) fn by_kind(mut found: Vec<(ClientSetting, Setting)>) -> Vec<(ClientKind, KafkaSettings)> {
-    found.sort_by_key(|(of, _)| of.rank);
+    found.order_by_key(|(of, _)| of.rank);
     let kinds = [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin].into_iter();
     let of_kind = kinds.filter_map(|kind| {
         let scope = kind.scope()?;

@@ -1,10 +1,9 @@
 //! The parts of any YAML file that can change a deployment: commands, variables and settings, but no prose.
 
-use std::collections::BTreeSet;
-
 use super::yaml_fields::{at, nodes};
 use knowledge::kafka::mention::says_kafka;
 use knowledge::script::{self, Script};
+use reading::sort::{Order as _, distinct};
 use reading::source::{Span, path};
 use reading::yaml::{Kind, NodeId, Problem, Tree};
 
@@ -59,7 +58,7 @@ pub(crate) fn scripts(tree: &Tree) -> Vec<Script> {
 pub(crate) fn scripts_with(tree: &Tree, word: &str) -> Vec<Script> {
     let pairs = nodes(tree).flat_map(|node| pairs(tree, node));
     let commands = pairs.filter(|(key, _)| tree.str(*key).is_some_and(is_command));
-    let commands: BTreeSet<NodeId> = commands.filter_map(|(_, value)| tree.resolve(*value)).collect();
+    let commands = distinct(commands.filter_map(|(_, value)| tree.resolve(*value)));
 
     let mut scripts = Vec::new();
     for command in &commands {
@@ -105,7 +104,7 @@ pub(crate) fn effective(tree: &Tree, name: &str, is_read: bool) -> Vec<Span> {
             _ => {}
         }
     }
-    places.sort();
+    places.order();
     places
 }
 

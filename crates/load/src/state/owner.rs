@@ -39,7 +39,7 @@ pub(super) fn find(state: &State, name: Option<&str>, files: Side<'_>) -> Owner 
     let saved = Marks::of_state(state);
     let mut fits =
         Vec::from_iter(clusters.map(|(at, cluster)| (saved.fit(&Marks::of_files(cluster, files.model)), at)));
-    fits.sort_by_key(|(fit, _)| Reverse(*fit));
+    fits.order_by_key(|(fit, _)| Reverse(*fit));
 
     match *fits.as_slice() {
         // With a single cluster, one difference is a fault to report.

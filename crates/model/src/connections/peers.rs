@@ -3,6 +3,7 @@
 use super::answer::{Answer, Route, Wanted};
 use crate::{Aspect, Cluster, Model, Node, Resolved, Stack, Through};
 use knowledge::kafka::address;
+use reading::sort::Order as _;
 
 /// Among more nodes than this, it stays unknown which others are behind `localhost`.
 const MOST_ON_A_HOST: usize = 64;
@@ -66,7 +67,7 @@ impl<'m> Peer<'m> {
 
         let members = cluster.nodes.iter().filter_map(|at| model.node(*at));
         let mut near: Vec<&Node> = members.filter(|other| model.may_share_host(node, other)).collect();
-        near.sort_by_key(|other| *other != node);
+        near.order_by_key(|other| *other != node);
         near.into_iter().map(|other| wanted.on_port(other, port)).collect()
     }
 }

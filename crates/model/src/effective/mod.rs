@@ -9,6 +9,7 @@ use crate::{Lookup, Model};
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::version::VersionSet;
 use reading::hash::HashMap;
+use reading::hash::HashSet;
 use reading::source::{FileId, Sources, Span};
 
 pub use programs::programs;
@@ -54,7 +55,7 @@ pub struct Change {
 /// The values that differ, for the programs that have the same name in both models.
 pub fn changes(before: (&Model, &Sources), after: (&Model, &Sources)) -> Vec<Change> {
     let (before, after) = (programs(before.0, before.1), programs(after.0, after.1));
-    let mut seen = BTreeSet::new();
+    let mut seen = HashSet::default();
     let all = pairs(&before, &after).filter_map(|(old, new)| Some(old.changes(new?))).flatten();
     // A program beside the brokers is a client, too.
     all.filter(|change| seen.insert((change.program.clone(), change.key.clone()))).collect()

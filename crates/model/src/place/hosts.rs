@@ -11,6 +11,7 @@ use crate::table::ProcessRef;
 use crate::tables::Model;
 use knowledge::kafka::address;
 use reading::hash::HashSet;
+use reading::sort::Order as _;
 use reading::source::{FileId, path};
 
 impl Model {
@@ -196,7 +197,7 @@ fn on_loopback(node: &Node) -> Option<String> {
         }
         all.push(voter.entry.as_str());
     }
-    all.sort();
+    all.order();
     match all.as_slice() {
         _ if voters.faults().len() > 0 => None,
         [] => None,

@@ -9,6 +9,7 @@ use crate::node::Node;
 use crate::table::{DeploymentRef, NodeRef, Table};
 use knowledge::kafka::address;
 use reading::hash::{HashMap, HashSet};
+use reading::sort::Order as _;
 use reading::source::path;
 
 /// A deployment, and the process in it that answers to a name, if that is known.
@@ -129,10 +130,10 @@ impl Places {
             names.by_name = (0..count).collect();
             names
                 .by_name
-                .sort_by_key(|at| deployment.processes.get(*at).map(|process| process.name.as_str()));
-            names.processes.sort_unstable();
+                .order_by_key(|at| deployment.processes.get(*at).map(|process| process.name.as_str()));
+            names.processes.order();
             names.processes.dedup();
-            names.published.sort_unstable();
+            names.published.order();
             places.deployments.push(names);
         }
         places.meet(deployments);
@@ -206,7 +207,7 @@ impl Places {
             }
         }
         for called in self.networks.values_mut().flat_map(HashMap::values_mut) {
-            called.sort_by(|a, b| path::by_folder(folder_of(deployments, a.0), folder_of(deployments, b.0)));
+            called.order_by(|a, b| path::by_folder(folder_of(deployments, a.0), folder_of(deployments, b.0)));
         }
     }
 }
@@ -219,7 +220,7 @@ pub(super) fn folder_of(deployments: &Table<DeploymentRef, Deployment>, at: Depl
 fn keys(deployment: &Deployment) -> Vec<&str> {
     let processes = deployment.processes.iter().filter(|s| s.has_own_addresses());
     let mut keys: Vec<&str> = processes.flat_map(|s| &s.instance.networks).map(String::as_str).collect();
-    keys.sort_unstable();
+    keys.order();
     keys.dedup();
     keys
 }

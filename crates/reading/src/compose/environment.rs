@@ -19,6 +19,7 @@ use super::variables::Variables;
 use crate::container::{Gap, Variable};
 use crate::hash::HashSet;
 use crate::interpolate::Value;
+use crate::sort::Order as _;
 use crate::source::Span;
 use crate::text::{Slice, Text, Use};
 use crate::yaml::{NodeId, Plain, Style};
@@ -172,7 +173,7 @@ fn mapping(
         table.set(Variable::new(name, value));
     }
     // compose-go treats extensions as variables (`loader/loader.go`, `processExtensions`).
-    extensions.sort_by(|a, b| a.0.as_str().cmp(b.0.as_str()));
+    extensions.order_by(|a, b| a.0.as_str().cmp(b.0.as_str()));
     if let Some((first, _)) = extensions.first() {
         let pairs: Vec<String> = extensions.iter().map(|(name, value)| format!("{name}:{value}")).collect();
         let name = Text::decoded("#extensions", first.place());

@@ -16,6 +16,7 @@ use super::problem::Problem;
 use super::recognise::{MAIN, OVERRIDE};
 use crate::container::MountSource;
 use crate::hash::{HashMap, HashSet};
+use crate::sort::{self, Order as _};
 use crate::source::{FileId, Sources, path};
 
 impl Finder<'_> {
@@ -318,7 +319,7 @@ impl<'l> Joined<'l> {
             }
         }
         let mut list: Vec<(usize, HashSet<&Need>)> = closed.into_iter().collect();
-        list.sort_by_key(|(i, needs)| (*i != 0, std::cmp::Reverse(needs.len()), *i));
+        list.order_by_key(|(i, needs)| (*i != 0, std::cmp::Reverse(needs.len()), *i));
         let mut done: HashSet<&Need> = HashSet::default();
         for (closer, needs) in list {
             if !needs.is_subset(&done) && self.add(own, closer, false) {
@@ -346,9 +347,9 @@ impl<'l> Joined<'l> {
 
     /// The projects of each group, starting with the base.
     fn groups(self) -> Vec<Vec<usize>> {
-        let mut members: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
+        let mut members = sort::Groups::default();
         for i in 0..self.loaded.len() {
-            members.entry(self.groups.find(i)).or_default().push(i);
+            members.add(self.groups.find(i), i);
         }
         let place = |i: &usize| {
             let first = self.loaded.get(*i).and_then(|l| l.project.files.first());
@@ -358,7 +359,7 @@ impl<'l> Joined<'l> {
         members
             .into_values()
             .map(|mut group| {
-                group.sort_by_key(place);
+                group.order_by_key(place);
                 group
             })
             .collect()

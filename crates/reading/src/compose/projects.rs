@@ -12,6 +12,7 @@ use super::project::Project;
 use super::recognise::{self, MAIN, OVERRIDE};
 use super::store::Store;
 use crate::hash::{HashMap, HashSet};
+use crate::sort::Order as _;
 use crate::source::{FileId, Files, Kind, Role, Sources, Span, path};
 
 /// Every project of a run.
@@ -74,7 +75,7 @@ pub(super) fn read(
     }
     let (skipped, used, comments) = (finder.skipped, finder.store.used, finder.store.comments);
     let first = |p: &Project| p.files.first().map(|f| sources.name(*f));
-    projects.sort_by(|a, b| first(a).cmp(&first(b)));
+    projects.order_by(|a, b| first(a).cmp(&first(b)));
     Projects { projects, skipped, used, comments }
 }
 
@@ -224,7 +225,7 @@ impl Finder<'_> {
             let name = self.store.sources.name(c.0);
             (path::parent(name), name)
         };
-        candidates.sort_by(|a, b| name(a).cmp(&name(b)));
+        candidates.order_by(|a, b| name(a).cmp(&name(b)));
         candidates.dedup_by_key(|c| c.0);
         let mut loose = Vec::new();
         let in_one_folder = |a: &(FileId, bool), b: &(FileId, bool)| {
@@ -313,7 +314,7 @@ impl Finder<'_> {
         };
         let listed = self.files.listed(&|name| name == ".env");
         homes.extend(listed.iter().map(|file| path::parent(file).to_owned()));
-        homes.sort();
+        homes.order();
         homes.dedup();
         let mut specs = Vec::new();
         for home in homes {

@@ -7,6 +7,7 @@ use super::parsed::Parsed;
 use super::scalar;
 use super::variables::Variables;
 use crate::interpolate::{Problem, interpolate};
+use crate::sort::Order as _;
 use crate::source::{Span, path};
 use crate::text::{Encoding, HOLE, Text};
 use crate::yaml::{Kind, NodeId, Plain, Tree};
@@ -141,7 +142,7 @@ impl Values {
                     .map(|e| (tree.str(e.key).unwrap_or(""), e.value))
                     .map(|(key, node)| pair(key) + &value(key, node))
                     .collect();
-                all.sort();
+                all.order();
                 format!("{{{}}}", all.join(", "))
             }
             Some(Kind::Sequence(items)) => {
@@ -165,7 +166,7 @@ impl Values {
                     .iter()
                     .map(|e| (tree.str(e.key).unwrap_or(""), self.printed(e.value)))
                     .collect();
-                all.sort();
+                all.order();
                 let all: Vec<String> = all.into_iter().map(|(key, value)| format!("{key}:{value}")).collect();
                 format!("map[{}]", all.join(" "))
             }

@@ -3,6 +3,7 @@
 use super::library::Arguments;
 use super::traced::Traced;
 use super::value::Value;
+use crate::sort::Order as _;
 use crate::source::Span;
 
 /// The result of such a filter; `None` if it is unknown, or another kind of filter.
@@ -49,7 +50,7 @@ pub(super) fn filter(name: &str, value: &Value, arguments: &Arguments<'_>, place
             let entries =
                 value.entries().map(|(key, value)| Some((key.as_str()?.to_lowercase(), pair(key, value))));
             let mut entries: Vec<_> = entries.collect::<Option<_>>()?;
-            entries.sort_by(|a, b| a.0.cmp(&b.0));
+            entries.order_by(|a, b| a.0.cmp(&b.0));
             Value::list(entries.into_iter().map(|(_, entry)| entry))
         }
         ("dict2items", Value::Map(_), []) if is_plain => {

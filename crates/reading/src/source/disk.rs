@@ -16,6 +16,7 @@ use super::names::local;
 use super::search::Search;
 use super::walk;
 use super::{Files, Kind, ReadError, SIZE_LIMIT, ignore, path};
+use crate::sort::Order as _;
 
 impl DiskFiles {
     /// git's ignore files in `folder`, which is a real path.
@@ -103,7 +104,7 @@ impl Files for DiskFiles {
             .flat_map(|(folder, all)| all.files().filter(|n| wanted(n)).map(|n| path::child(folder, n)))
             .filter(|name| !self.excluded.matches("", name, false))
             .collect();
-        found.sort();
+        found.order();
         found
     }
 

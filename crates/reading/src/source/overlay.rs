@@ -1,6 +1,7 @@
 //! [`Files`] with changes in memory: to see their effect before they are written, and for what an editor has not saved.
 
 use crate::hash::HashMap;
+use crate::sort::Order as _;
 
 use super::discovery::candidate;
 use super::{Candidate, Files, Kind, ReadError, SIZE_LIMIT, path};
@@ -18,7 +19,7 @@ impl<'a> Overlay<'a> {
     pub fn new(under: &'a dyn Files, changed: HashMap<String, Vec<u8>>) -> Overlay<'a> {
         let mut new: Vec<String> =
             changed.keys().filter(|name| under.kind(name) == Kind::Missing).cloned().collect();
-        new.sort();
+        new.order();
         Overlay { under, changed, new }
     }
 }
@@ -51,7 +52,7 @@ impl Files for Overlay<'_> {
             }
         }
         if !self.new.is_empty() {
-            found.sort();
+            found.order();
         }
         (found, failed)
     }
@@ -62,7 +63,7 @@ impl Files for Overlay<'_> {
         let before = listed.len();
         listed.extend(new.cloned());
         if listed.len() > before {
-            listed.sort();
+            listed.order();
         }
         listed
     }

@@ -6,6 +6,7 @@ use std::fmt::Debug;
 use std::panic::RefUnwindSafe;
 
 use super::{File, FileId, Sources, Span};
+use crate::sort::Order as _;
 
 /// Runs Helm and Kustomize. Without one, no chart and no overlay is rendered.
 pub trait Renderer: Debug + Send + Sync + RefUnwindSafe {
@@ -124,7 +125,7 @@ impl Sources {
 
     /// Says where the parts of a rendered file come from.
     pub fn set_origins(&mut self, file: FileId, variant: Option<FileId>, mut origins: Vec<Origin>) {
-        origins.sort_by_key(|one| (one.rendered.start, Reverse(one.rendered.end)));
+        origins.order_by_key(|one| (one.rendered.start, Reverse(one.rendered.end)));
         let Some(rendering) = self.files.get_mut(file.0 as usize).and_then(|file| file.rendering.as_mut())
         else {
             return;

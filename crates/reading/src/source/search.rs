@@ -10,6 +10,7 @@ use super::roots::{DiskFiles, read_error};
 use super::walk::{self, Entry, Listing};
 use super::{Kind, ReadError, path};
 use crate::hash::HashMap;
+use crate::sort::Order as _;
 
 /// See the module's documentation.
 pub(super) struct Search<'d> {
@@ -46,13 +47,13 @@ impl<'d> Search<'d> {
             }
             let mut links = self.walk(&folder);
             self.trees.push((real, folder));
-            links.sort();
+            links.order();
             for link in links.into_iter().rev() {
                 open.extend(self.link(link));
             }
         }
         self.links();
-        self.found.sort();
+        self.found.order();
         (self.found, self.failed)
     }
 

@@ -6,6 +6,7 @@ use super::content::Content;
 use super::names::local;
 use super::path;
 use super::roots::read_error;
+use crate::sort::Order as _;
 
 /// The most that its files may have together, in MiB. That is enough for a million partitions.
 const LIMIT: u64 = 256;
@@ -33,7 +34,7 @@ impl StateFolder {
                 "{place} has no files; `kraftlint state` prints the commands that save them"
             ));
         }
-        names.sort();
+        names.order();
 
         let size: u64 = names.iter().filter_map(|name| Some(local(name).metadata().ok()?.len())).sum();
         if size > LIMIT << 20 {

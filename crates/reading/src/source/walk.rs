@@ -10,6 +10,7 @@ use gix_glob::Pattern;
 
 use super::names::{self, local};
 use super::{ignore, path};
+use crate::sort::Order as _;
 
 /// The contents of one folder, sorted by name.
 #[derive(Debug, Default)]
@@ -100,7 +101,7 @@ fn list(folder: &str) -> io::Result<Listing> {
         let entry = entry?;
         all.push((names::to_text(entry.file_name()).into_boxed_str(), entry.file_type()?));
     }
-    all.sort_by(|a, b| a.0.cmp(&b.0));
+    all.order_by(|a, b| a.0.cmp(&b.0));
     Ok(Listing(all))
 }
 

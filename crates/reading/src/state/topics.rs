@@ -3,6 +3,7 @@
 use super::facts::{Partition, State, TopicSettings};
 use super::flaw::{CUT, LACKS_TOPIC, MIXED};
 use super::line::Line;
+use crate::sort::Order as _;
 
 /// `None` if the line is cut short.
 pub(super) fn read(line: Line<'_>, state: &mut State) -> Option<()> {
@@ -59,7 +60,7 @@ pub(super) fn finish(state: &mut State) {
 
     let earlier = state.flaws.len();
     for topic in state.topics.values_mut() {
-        topic.partitions.sort_by_key(|partition| partition.number);
+        topic.partitions.order_by_key(|partition| partition.number);
         topic.partitions.dedup_by(|one, other| one.number == other.number && one.replicas == other.replicas);
 
         let found = i64::try_from(topic.partitions.len()).unwrap_or(i64::MAX);

@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::{Node, NodeId, Plain, Problem, Shape, Stretch, Style, Tree, plain};
 use crate::invisible;
+use crate::sort::Order as _;
 use crate::source::Span;
 
 /// With more keys than this, a mapping gets a sorted index; below that, a linear search is faster.
@@ -393,7 +394,7 @@ fn sort(tree: &Tree, pairs: &[(NodeId, NodeId)], found: &mut Vec<Problem>) -> (B
     for (i, (key, _)) in (0u32..).zip(pairs) {
         keys.extend(key_bytes(tree, *key).map(|name| (name, i)));
     }
-    keys.sort();
+    keys.order();
     let mut any = false;
     for same in keys.chunk_by(|a, b| a.0 == b.0).filter(|same| same.len() > 1) {
         any = true;

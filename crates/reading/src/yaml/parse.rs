@@ -5,6 +5,7 @@ use std::borrow::Cow;
 use super::load::{Hidden, Loader, What, odd_characters};
 use super::{Problem, Tree, check, simple};
 use crate::hash::HashMap;
+use crate::sort::Order as _;
 use crate::source::{Content, FileId, Span, Utf16};
 use arcstr::ArcStr;
 use granit_parser::Parser;
@@ -43,9 +44,9 @@ pub fn parse(file: FileId, source: &Content, with_comments: bool) -> Tree {
         }
     }
     let mut problems = std::mem::take(&mut tree.problems);
-    problems.sort_by_key(|problem| tree.place(problem).start as usize);
+    problems.order_by_key(|problem| tree.place(problem).start as usize);
     tree.problems = problems;
-    tree.comments.sort();
+    tree.comments.order();
     tree
 }
 

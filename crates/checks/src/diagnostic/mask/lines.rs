@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
+use reading::sort::Order as _;
 use reading::source::File;
 
 use super::harmless::{Trust, trust};
@@ -107,7 +108,7 @@ fn urls(text: &str, found: &mut Vec<Range<usize>>) {
 /// The same bytes in sorted ranges that do not overlap.
 pub fn merge(mut ranges: Vec<Range<usize>>) -> Vec<Range<usize>> {
     ranges.retain(|r| r.start < r.end);
-    ranges.sort_by_key(|r| (r.start, r.end));
+    ranges.order_by_key(|r| (r.start, r.end));
     let mut out: Vec<Range<usize>> = Vec::with_capacity(ranges.len());
     for range in ranges {
         match out.last_mut() {

@@ -1,9 +1,6 @@
 //! KL225: brokers of one cluster that advertise the same host and port.
 
-use std::collections::BTreeMap;
-
 use crate::rules::prelude::*;
-use model::NodeRef;
 
 /// How many brokers each one is compared with, so that the time stays in proportion to their number.
 const FEW: usize = 16;
@@ -16,7 +13,7 @@ struct Advertiser<'m> {
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     // Clients get the addresses of one listener at a time.
-    let mut endpoints: BTreeMap<(&str, String, u16), Vec<Advertiser<'_>>> = BTreeMap::new();
+    let mut endpoints = Groups::default();
     for node in cx.members().filter(|n| n.is_broker()) {
         for advertised in
             node.advertised_listeners().into_iter().filter(|t| t.setting.origin != Origin::Image)
@@ -26,20 +23,22 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             };
             if !host.is_empty() && !address::is_wildcard(host) && port != 0 {
                 let endpoint = (advertised.listener.name, host.to_lowercase(), port);
-                endpoints.entry(endpoint).or_default().push(Advertiser { node, advertised });
+                endpoints.add(endpoint, Advertiser { node, advertised });
             }
         }
     }
+    let endpoints = Vec::from_iter(endpoints);
+
     // One finding for each group of brokers, however many of their addresses are the same.
-    let mut groups: BTreeMap<Vec<NodeRef>, Vec<Vec<&Advertiser<'_>>>> = BTreeMap::new();
+    let mut groups = Groups::default();
     for ((_, host, port), all) in &endpoints {
         let some = all.get(..all.len().min(FEW)).unwrap_or_default();
         let is_rival = |a: &&Advertiser<'_>| some.iter().any(|b| are_rivals(cx, a, b, host, *port));
         let rivals: Vec<&Advertiser<'_>> = all.iter().filter(is_rival).collect();
-        groups.entry(rivals.iter().map(|a| a.node.at).collect()).or_default().push(rivals);
+        groups.add(Vec::from_iter(rivals.iter().map(|a| a.node.at)), rivals);
     }
-    for shared in groups.values() {
-        out.extend(finding(cx, shared));
+    for shared in groups.into_values() {
+        out.extend(finding(cx, &shared));
     }
 }
 

@@ -22,7 +22,7 @@ impl Entry {
 pub(crate) fn nested(entries: &[Entry]) -> Vec<String> {
     let mut entries =
         Vec::from_iter(entries.iter().filter_map(|one| Some((one.keys.split_last()?, &one.value))));
-    entries.sort_by_key(|((_, parents), _)| *parents);
+    entries.order_by_key(|((_, parents), _)| *parents);
 
     let mut lines = Vec::new();
     let mut open: &[String] = &[];

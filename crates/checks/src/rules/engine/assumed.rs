@@ -48,7 +48,7 @@ fn of_clients_and_topics(found: &mut [Finding], cx: &Context<'_>) {
         }
 
         let mut names = Vec::from_iter(files.iter().map(|file| path::file_name(cx.sources.name(*file))));
-        names.sort_unstable();
+        names.order();
         names.dedup();
         let (is, it) = if names.len() == 1 { ("is", "it") } else { ("are", "them") };
         let assumption = format!(

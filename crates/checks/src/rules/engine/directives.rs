@@ -10,6 +10,7 @@ use reading::hash::HashMap;
 
 use crate::diagnostic::Diagnostic;
 use crate::settings::Pattern;
+use reading::sort::Order as _;
 use reading::source::{File, FileId, MARK, Sources, Span};
 
 /// The maximum number of comments between a suppression and its line.
@@ -53,7 +54,7 @@ impl Suppressions {
     pub(crate) fn read(comments: &[Span], sources: &Sources, require_reason: bool) -> Suppressions {
         let mut found = Suppressions { require_reason, ..Suppressions::default() };
         let mut comments: Vec<Span> = comments.to_vec();
-        comments.sort();
+        comments.order();
         comments.dedup();
         for comment in comments {
             if let Some(suppression) = suppression(&sources.text(comment), comment) {

@@ -8,6 +8,7 @@ use crate::finding::Finding;
 use knowledge::kafka::version::VersionSet;
 use model::{Client, Model, Node};
 use reading::hash::HashMap;
+use reading::sort::Order as _;
 
 /// A finding that stops the releases in `refusing`: an error if the node can only run these, a warning if it may run others too, and `None`
 /// if it cannot run any of them.
@@ -56,7 +57,7 @@ pub(crate) fn settle(found: &mut Vec<Finding>, model: &Model) {
         let client = client.and_then(|c| model.clients.get(c));
         let Some(versions) = client.map(|c| c.releases()).or_else(|| Some(node?.versions)) else { continue };
         let weight = |i: &usize| found.get(*i).map(|d| (d.severity, d.refused_in.iter().count()));
-        all.sort_by_key(|i| (std::cmp::Reverse(weight(i)), *i));
+        all.order_by_key(|i| (std::cmp::Reverse(weight(i)), *i));
         // If one release rejects both, they are two separate faults.
         let mut kept: Vec<(usize, VersionSet)> = Vec::new();
         for i in all {

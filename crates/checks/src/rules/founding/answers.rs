@@ -50,7 +50,7 @@ impl Faults {
             }
         }
         for own in faults.values_mut() {
-            own.sort_by_key(|(code, span)| (*code, cx.sources.name(span.file), span.start));
+            own.order_by_key(|(code, span)| (*code, cx.sources.name(span.file), span.start));
         }
         Faults(faults)
     }
@@ -94,7 +94,7 @@ pub(crate) fn of(
 /// For each cluster, the largest loose limit near its files. One that is unknown may be the largest.
 fn loose_limits(cx: &Context<'_>) -> HashMap<ClusterRef, LooseLimit> {
     let mut all = cx.model.loose_limits.clone();
-    all.sort_by_key(|limit| (Reverse(limit.bytes.unwrap_or(i64::MAX)), cx.sources.name(limit.place.file)));
+    all.order_by_key(|limit| (Reverse(limit.bytes.unwrap_or(i64::MAX)), cx.sources.name(limit.place.file)));
 
     let (mut largest, mut setups) = (HashMap::default(), HashSet::default());
     for limit in all {
@@ -147,7 +147,7 @@ impl Judge<'_> {
 
     fn broken_rules(&self, at: ClusterRef) -> Vec<Code> {
         let faults = CHECKS.iter().filter_map(|row| self.faults.0.get(&(at, row.check))).flatten();
-        Vec::from_iter(BTreeSet::from_iter(faults.map(|(code, _)| *code)))
+        distinct(faults.map(|(code, _)| *code))
     }
 
     fn without_suspicion(&self, at: ClusterRef, check: FoundingCheck) -> Result<(), Missing> {

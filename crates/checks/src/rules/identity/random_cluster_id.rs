@@ -38,7 +38,7 @@ fn in_own_commands(cx: &OneCluster<'_>) -> Option<Finding> {
     let (node, span) = random.first().copied()?;
     // A variable that holds a random id and is used for all nodes is one id.
     let mut places: Vec<Span> = random.iter().map(|r| r.1).collect();
-    places.sort();
+    places.order();
     places.dedup();
     let own_each =
         random.iter().filter(|(n, _)| n.is_some_and(|n| n.process.is_some() || n.host.is_some())).count();

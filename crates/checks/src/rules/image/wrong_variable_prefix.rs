@@ -41,7 +41,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let rank = |l: &Lost<'_>| fatal.iter().position(|k| *k == l.key).unwrap_or(fatal.len());
     let mut lost = lost;
     // The keys that the node needs come first.
-    lost.sort_by_key(rank);
+    lost.order_by_key(rank);
     let needed: Vec<&str> = lost.iter().map(|l| l.key.as_str()).filter(|k| fatal.contains(k)).collect();
     out.extend(finding(node, &lost, &needed));
 }

@@ -8,6 +8,7 @@ use aho_corasick::AhoCorasick;
 use super::entries::{Container, push_letters};
 use super::signs::{Kind, SIGNS};
 use crate::diagnostic::code::{Code, META};
+use reading::sort::Order as _;
 
 /// The longest text, in letters, that `…` stands for.
 const LONGEST_GAP: usize = 200;
@@ -86,7 +87,7 @@ impl Patterns {
                 self.all.iter().filter(|pattern| pattern.parts.iter().any(|part| part.contains(text)));
             found.extend(around.map(|pattern| Match { range: 0..text.len(), same: text.len(), pattern }));
         }
-        found.sort_by_key(|found| (found.range.start, std::cmp::Reverse((found.range.end, found.same))));
+        found.order_by_key(|found| (found.range.start, std::cmp::Reverse((found.range.end, found.same))));
         found
     }
 }

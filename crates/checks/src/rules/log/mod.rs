@@ -8,7 +8,7 @@ mod letters;
 mod signs;
 
 use std::cmp::Reverse;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 #[doc(hidden)]
 pub use crate::diagnostic::mask::message::LogMask;
@@ -17,6 +17,7 @@ pub use entries::without_colours;
 use entries::{Container, Level, seconds};
 use findings::Findings;
 use letters::{Match, Patterns};
+use reading::sort::{Groups, Order as _, distinct};
 use signs::{Kind, NO_CONTROLLER};
 
 /// What a healthy cluster logs too is a fault if it goes on for this many seconds.
@@ -52,8 +53,7 @@ pub fn known_lines(log: &str) -> Vec<KnownLine> {
 /// errors before warnings, and earlier ones before later ones. `None` if nothing is known about the text, not even that it is a log.
 pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
     let containers = entries::containers(log);
-    let levels: BTreeSet<Level> =
-        containers.iter().flat_map(|c| &c.entries).map(|entry| entry.level).collect();
+    let levels = distinct(containers.iter().flat_map(|c| &c.entries).map(|entry| entry.level));
     let judge = Judge {
         patterns: Patterns::new(),
         findings: Findings::new(findings),
@@ -63,7 +63,7 @@ pub fn faults(log: &str, findings: &[Diagnostic]) -> Option<Vec<KnownLine>> {
     let mut faults: Vec<(Level, KnownLine)> = containers.iter().flat_map(|one| judge.faults(one)).collect();
 
     judge.drop_consequences(&mut faults);
-    faults.sort_by_key(|(level, line)| {
+    faults.order_by_key(|(level, line)| {
         let is_unknown = line.rules.is_empty();
         (line.is_over, line.confirmed.is_empty(), line.is_symptom || is_unknown, Reverse(*level), line.number)
     });
@@ -106,10 +106,10 @@ impl Judge<'_> {
         let level = |entry: usize| log.entries.get(entry).map_or(Level::Info, |entry| entry.level);
         let is_over = |entry: usize| Some(entry) < started;
 
-        let mut kinds: BTreeMap<_, Vec<&Hit>> = BTreeMap::new();
+        let mut kinds = Groups::default();
         for hit in hits.iter().filter(|hit| !hit.rules.is_empty()) {
             if hit.kind == Kind::Cause || !is_over(hit.entry) && hit.entry < stopping {
-                kinds.entry((hit.kind, &hit.rules, is_over(hit.entry))).or_default().push(hit);
+                kinds.add((hit.kind, &hit.rules, is_over(hit.entry)), hit);
             }
         }
         let mut explained = BTreeSet::new();
@@ -157,7 +157,7 @@ impl Judge<'_> {
         let first = log.entries.get(entry).map_or(0, |entry| entry.line);
         for number in log.lines_of(entry) {
             let line = self.lines.get(number).copied().unwrap_or_default();
-            let rules = Vec::from_iter(BTreeSet::from_iter(self.findings.named_in(line)));
+            let rules = distinct(self.findings.named_in(line));
             // What else follows an error may be a list of all settings.
             let is_message = number == first || line.contains("Exception: ");
             if is_message && !rules.is_empty() {
@@ -224,7 +224,7 @@ impl Judge<'_> {
         };
         let is_about_joining = NO_CONTROLLER.iter().all(|rule| hit.rules.contains(rule));
         let keep_out = self.findings.keep_out.iter().filter(|_| is_about_joining);
-        let all: BTreeSet<&Code> = hit.rules.union(&hit.others).filter(is_found).chain(keep_out).collect();
+        let all = distinct(hit.rules.union(&hit.others).filter(is_found).chain(keep_out));
         all.into_iter().copied().collect()
     }
 }

@@ -1,14 +1,12 @@
 //! Programs that can be members of the same group, because they are of one kind and run together.
 
-use std::collections::BTreeMap;
-
 use super::beside::{beside, of_absent_brokers, servers};
 use crate::rules::prelude::*;
 use knowledge::neighbour::{Group, karapace};
 
 /// Two programs that can be members of one kind of group, if both run at the same time.
 pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Group); 2]> {
-    let mut together: BTreeMap<_, Vec<(&Neighbour, &Group)>> = BTreeMap::new();
+    let mut together = Groups::default();
     for neighbour in beside(cx).chain(of_absent_brokers(cx)).filter(|n| !is_proxy(cx, n)) {
         let Some(group) = &neighbour.program.group else { continue };
         // Without nodes, only the same address in one project shows that two programs have the same brokers.
@@ -19,10 +17,10 @@ pub(super) fn pairs<'m>(cx: &OneCluster<'m>) -> Vec<[(&'m Neighbour, &'static Gr
             },
             false => None,
         };
-        together.entry(brokers).or_default().push((neighbour, group));
+        together.add(brokers, (neighbour, group));
     }
     let mut pairs = Vec::new();
-    for all in together.values() {
+    for all in together.into_values() {
         for (i, a) in all.iter().enumerate() {
             for b in all.iter().skip(i + 1) {
                 if a.1.what.eq_ignore_ascii_case(b.1.what) && run_together(cx, a.0, b.0) {

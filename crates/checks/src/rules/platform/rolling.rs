@@ -1,7 +1,5 @@
 //! Who restarts the nodes, the user or the platform, and in which order the platform does it.
 
-use std::collections::BTreeMap;
-
 use super::wording::form::Form;
 use crate::rules::prelude::*;
 use model::change::NodeChange;
@@ -65,11 +63,11 @@ pub(crate) fn waves<'m>(model: &Model, restarts: &[NodeChange<'m>]) -> Option<Ve
         return None;
     }
 
-    let mut waves: BTreeMap<usize, Vec<NodeChange<'m>>> = BTreeMap::new();
+    let mut waves = Groups::default();
     let mut replaced: HashMap<String, usize> = HashMap::default();
     for node in restarts.iter().rev() {
         let count = replaced.entry(workload(model, node.after?)?).or_default();
-        waves.entry(*count).or_default().push(*node);
+        waves.add(*count, *node);
         *count += 1;
     }
     Some(waves.into_values().collect())

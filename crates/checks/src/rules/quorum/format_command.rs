@@ -178,7 +178,7 @@ fn directories(node: &Node) -> (Vec<Directory<'_>>, Vec<&Meta>) {
     let mut paths = log_dirs(node);
     let metadata = node.settings.get("metadata.log.dir").and_then(|s| s.value.known());
     paths.extend(metadata.map(str::trim));
-    paths.sort();
+    paths.order();
     paths.dedup();
     let mut metas = Vec::new();
     let only = paths.len() == 1 && node.metas.len() == 1;

@@ -1,17 +1,15 @@
 //! KL114 without ids: one workload or template has more controllers than its list has voters.
 
-use std::collections::BTreeMap;
-
 use crate::rules::lookups::voter_lists::Listed;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
-    let mut workloads: BTreeMap<_, Vec<&Listed<'_>>> = BTreeMap::new();
+    let mut workloads = Groups::default();
     for list in cx.listed().iter().filter(|list| is_countable(cx, list)) {
-        workloads.entry((cx.model.workload_name(list.node), list.text())).or_default().push(list);
+        workloads.add((cx.model.workload_name(list.node), list.text()), list);
     }
 
-    for ((name, _), lists) in &workloads {
+    for ((name, _), lists) in workloads {
         let controllers: u32 = lists.iter().filter_map(|list| cx.model.copies(list.node)).sum();
         if let Some(last) = lists.last()
             && controllers as usize > last.voters.len()

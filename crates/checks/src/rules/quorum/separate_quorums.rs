@@ -202,7 +202,7 @@ fn voters_of(list: &reading::text::Text) -> Option<Vec<String>> {
     let controllers = storage_tool::initial_controllers(list.slice()).ok()?;
     let mut entries: Vec<String> =
         controllers.iter().map(|c| c.entry.as_str().trim_end_matches('=').to_owned()).collect();
-    entries.sort();
+    entries.order();
     Some(entries)
 }
 

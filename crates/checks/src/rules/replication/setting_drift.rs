@@ -91,7 +91,7 @@ fn difference(key: &str, brokers: &[&Node]) -> Option<Finding> {
 
 /// `broker7 has num.partitions=1, but the other 11 brokers have 6`: the smallest group first.
 fn message(key: &str, mut groups: Vec<&[Value<'_>]>) -> String {
-    groups.sort_by_key(|group| group.len());
+    groups.order_by_key(|group| group.len());
     let last = groups.len() - 1;
     let said = groups.iter().enumerate().filter_map(|(i, group)| {
         let names: Vec<&str> = group.iter().map(|value| value.node.name.as_str()).collect();

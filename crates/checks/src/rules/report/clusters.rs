@@ -2,8 +2,6 @@
 //!
 //! Verdicts use all findings, even those that are hidden or ignored later: ignoring a finding does not make a node start.
 
-use std::collections::BTreeSet;
-
 use crate::report::{self, Config, Verdict};
 use crate::rules::clients::constructor;
 use crate::rules::prelude::*;
@@ -103,9 +101,9 @@ pub(crate) fn clusters(
 fn doubts(model: &Model, cluster: &Cluster) -> Vec<Doubt> {
     let nodes = cluster.nodes.iter().filter_map(|at| model.node(*at)?.place(model));
     let clients = cluster.clients.iter().filter_map(|at| model.clients.get(*at)?.place(model));
-    let deployments: BTreeSet<_> = nodes.chain(clients).map(|(deployment, _)| deployment).collect();
+    let deployments = distinct(nodes.chain(clients).map(|(deployment, _)| deployment));
     let all = deployments.into_iter().filter_map(|at| model.deployments.get(at)).flat_map(Deployment::doubts);
-    BTreeSet::from_iter(all).into_iter().cloned().collect()
+    distinct(all).into_iter().cloned().collect()
 }
 
 /// `stopped`: the releases whose constructor rejects the client's settings.
@@ -264,6 +262,6 @@ fn settings(node: &Node, wanted: Detail) -> Vec<report::Setting> {
             }
         }
     }
-    out.sort_by(|a, b| a.key.cmp(&b.key));
+    out.order_by(|a, b| a.key.cmp(&b.key));
     out
 }

@@ -33,7 +33,7 @@ pub(crate) fn of(model: &Model, clusters: &Clusters, found: &[Finding]) -> Vec<O
     for finding in found.iter().filter(|finding| is_obstacle(finding)) {
         let own = finding.nodes.iter().filter_map(|node| homes.get(node).copied());
         let whole = finding.cluster.filter(|_| finding.effect == Effect::CannotJoin);
-        for at in own.chain(whole).collect::<BTreeSet<_>>() {
+        for at in distinct(own.chain(whole)) {
             against.get_mut(at).into_iter().for_each(|all| all.push(finding));
         }
     }
@@ -53,7 +53,7 @@ fn is_obstacle(finding: &Finding) -> bool {
 /// The nodes of one cluster.
 struct Members<'m> {
     model: &'m Model,
-    nodes: BTreeMap<&'m str, &'m Node>,
+    nodes: HashMap<&'m str, &'m Node>,
     /// True if the files show all of them.
     is_whole: bool,
 }
@@ -112,7 +112,7 @@ impl<'m> Members<'m> {
         let mut nodes = self.at_fault(finding);
         if CLASHES.contains(&finding.code) && finding.nodes.len() > 1 {
             nodes = finding.nodes.iter().filter_map(|at| self.member(*at)).collect();
-            nodes.sort_by_key(|node| !node.is_controller());
+            nodes.order_by_key(|node| !node.is_controller());
             nodes.drain(..nodes.len().min(1));
         } else if finding.effect == Effect::CannotJoin {
             // Several nodes may share a mistake about one controller. But a controller that turns a broker away keeps running.

@@ -1,7 +1,5 @@
 //! The connections of clients, tools and nodes, as plain data for `show`.
 
-use std::collections::BTreeMap;
-
 use crate::diagnostic::mask;
 use crate::report;
 use crate::rules::containers::broken_healthcheck::command::{Asked, asked};
@@ -47,7 +45,7 @@ impl<'m> Routes<'m> {
 
     /// The connections of the scripts and containers that are no client, but run a tool.
     pub(crate) fn of_tools(&self, cluster: &'m Cluster) -> Vec<report::Tool> {
-        let mut tools: BTreeMap<&str, Vec<report::Connection>> = BTreeMap::new();
+        let mut tools = Groups::default();
         let mut seen = HashSet::default();
         for connection in
             connections::of(self.model, cluster).iter().filter(|c| c.client.is_none() && c.tool.is_some())
@@ -55,7 +53,7 @@ impl<'m> Routes<'m> {
             let shown = self.of_client(cluster, connection);
             if seen.insert((connection.caller, shown.asked.clone(), shown.speaks.clone(), shown.user.clone()))
             {
-                tools.entry(connection.caller).or_default().push(shown);
+                tools.add(connection.caller, shown);
             }
         }
         tools

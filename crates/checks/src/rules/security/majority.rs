@@ -1,5 +1,7 @@
 //! Sorts nodes into kinds, to tell the usual ones from those that differ.
 
+use reading::sort::Order as _;
+
 /// The most common kind first: one item with each key. Nearly always, all nodes are alike.
 pub(super) fn by_count<T, K: PartialEq>(items: impl Iterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<T> {
     // If very many differ, a few are enough to show that.
@@ -13,6 +15,6 @@ pub(super) fn by_count<T, K: PartialEq>(items: impl Iterator<Item = T>, key: imp
             out.push((own, item, 1));
         }
     }
-    out.sort_by_key(|(.., count)| std::cmp::Reverse(*count));
+    out.order_by_key(|(.., count)| std::cmp::Reverse(*count));
     out.into_iter().map(|(_, item, _)| item).collect()
 }

@@ -3,14 +3,12 @@
 //! Seen on real clusters (`oracle/kafka/boot`), with 3.9.2 and 4.3.1: each controller refuses the others until it has
 //! read the users from the metadata, which it only does once a leader is elected.
 
-use std::collections::BTreeSet;
-
 use crate::rules::lookups::calls::Side;
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let mut calls = cx.calls(Side::Controllers).iter().filter(|call| call.is_answered());
-    let ids: BTreeSet<i32> = calls.clone().filter_map(|call| call.node.id()).collect();
+    let ids: HashSet<i32> = calls.clone().filter_map(|call| call.node.id()).collect();
     let found = calls.find_map(|call| {
         let (mechanism, by) = call.mechanism().filter(|(m, _)| m.starts_with("SCRAM-"))?;
         let controllers = ids.len().max(call.node.voters().map_or(0, |(_, voters)| voters.len()));

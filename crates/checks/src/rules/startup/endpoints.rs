@@ -182,7 +182,7 @@ impl<'w, 'n> Era<'w, 'n> {
             && !controllers.iter().any(|n| secure(n.as_str()))
             && !opened.iter().any(|name| secure(name));
         let mut sorted = opened.clone();
-        sorted.sort_unstable();
+        sorted.order();
         Era { written, since, controllers, opened, sorted, adds }
     }
 
@@ -297,7 +297,7 @@ fn ask(written: &Written<'_>, since: Parts, releases: VersionSet, found: &mut Fo
 /// Does anything occur twice?
 fn has_twins<T: Ord>(all: impl Iterator<Item = T>) -> bool {
     let mut all: Vec<T> = all.collect();
-    all.sort_unstable();
+    all.order();
     all.windows(2).any(|pair| matches!(pair, [a, b] if a == b))
 }
 

@@ -1,7 +1,5 @@
 //! KL101, KL940: the ids of the nodes that run are not those in the files.
 
-use std::collections::BTreeSet;
-
 use super::view::{Member, OneState};
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::prelude::*;
@@ -33,7 +31,7 @@ fn other_id(cx: &OneState<'_>, member: Member<'_>) -> Option<Finding> {
 /// A change adds a node whose id a node outside the files has.
 fn ids_in_use(cx: &OneState<'_>, out: &mut Sink) {
     let earlier = cx.members.iter().filter_map(|member| member.old).chain(cx.removed.iter().copied());
-    let earlier = BTreeSet::from_iter(earlier.filter_map(Node::id));
+    let earlier = HashSet::from_iter(earlier.filter_map(Node::id));
     let in_use = cx.state.members();
 
     for node in cx.members.iter().filter(|member| member.old.is_none()).map(|member| member.new) {

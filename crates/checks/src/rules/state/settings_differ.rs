@@ -1,6 +1,6 @@
 //! KL940: a node was started with a setting that the files do not have.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::values::{family, in_files, in_state, quotable, real_setting, setting};
 use super::view::{Member, OneState};
@@ -23,7 +23,7 @@ struct Difference<'m> {
 }
 
 pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
-    let mut alike: BTreeMap<_, Vec<Difference<'_>>> = BTreeMap::new();
+    let mut alike = Groups::default();
     for member in &cx.members {
         let Some(broker) = cx.broker(*member) else { continue };
         for key in keys(*member, broker) {
@@ -32,11 +32,11 @@ pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
             {
                 let one = Difference::new(member.new, broker, key);
                 let values = (one.real.map(Value::known), one.written.map(|written| written.value.as_str()));
-                alike.entry((one.key, values, severity(cx, &one))).or_default().push(one);
+                alike.add((one.key, values, severity(cx, &one)), one);
             }
         }
     }
-    out.extend(alike.values().filter_map(|differences| finding(cx, differences)));
+    out.extend(alike.into_values().filter_map(|differences| finding(cx, &differences)));
 }
 
 /// One key for each thing that either side sets. The ids have their own check.

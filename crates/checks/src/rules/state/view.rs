@@ -1,12 +1,12 @@
 //! What a check of a state sees: the nodes of one cluster, each with the broker that runs for it.
 
-use std::collections::BTreeMap;
 use std::ops::Deref;
 
 use crate::rules::engine::context::Context;
 use model::change::ClusterChange;
 use model::state::{address_in_files, address_of};
 use model::{Cluster, Node};
+use reading::hash::HashMap;
 use reading::state::{Broker, State};
 
 pub(crate) struct OneState<'m> {
@@ -17,7 +17,7 @@ pub(crate) struct OneState<'m> {
     /// The nodes that a change removes.
     pub(crate) removed: Vec<&'m Node>,
     /// The id of the broker with each address; `None` if several have it.
-    addresses: BTreeMap<String, Option<i32>>,
+    addresses: HashMap<String, Option<i32>>,
 }
 
 /// A node that may run with its earlier files or, if the roll-out has begun, with its later ones.
@@ -36,7 +36,7 @@ impl<'m> OneState<'m> {
         change: Option<&ClusterChange<'m>>,
     ) -> Option<OneState<'m>> {
         let state = cluster.state.as_deref()?;
-        let mut addresses = BTreeMap::new();
+        let mut addresses = HashMap::default();
         for (id, broker) in &state.brokers {
             let Some(address) = broker.advertised().and_then(address_of) else { continue };
             addresses.entry(address).and_modify(|shared| *shared = None).or_insert(Some(*id));

@@ -3,10 +3,10 @@
 use reading::compose::Build;
 use reading::hash::HashMap;
 use reading::interpolate::{Unset, Value, interpolate};
+use reading::sort::{Order as _, distinct};
 use reading::source::Span;
 use reading::text::{Slice, Text};
 use std::cell::Cell;
-use std::collections::BTreeSet;
 
 /// The longest value that is inserted, in bytes; stops `A=$A$A`.
 const MAX_VALUE: usize = 4 << 10;
@@ -45,7 +45,7 @@ impl Variables {
     /// Those of `ENV`, in the order of the file.
     pub(super) fn environment(self) -> Pairs {
         let mut all: Pairs = self.environment.into_values().collect();
-        all.sort_by(|(a, _), (b, _)| (a.span(), a.as_str()).cmp(&(b.span(), b.as_str())));
+        all.order_by(|(a, _), (b, _)| (a.span(), a.as_str()).cmp(&(b.span(), b.as_str())));
         all
     }
 
@@ -89,8 +89,7 @@ impl Variables {
 
     /// Those whose names are in a script.
     pub(super) fn used_in(&self, script: &Text) -> Pairs {
-        let names: BTreeSet<&str> =
-            script.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_').collect();
+        let names = distinct(script.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
         let place = script.span();
         names.into_iter().filter_map(|name| self.get(name, place)).cloned().collect()
     }

@@ -7,6 +7,7 @@ use crate::image::{ConfigFile, Container, Environment, Family, Started, start, v
 use crate::kafka::setting::Origin;
 use crate::kafka::version::VersionSet;
 use reading::container::Variable;
+use reading::sort::Order as _;
 use reading::source::Span;
 use reading::text::Text;
 
@@ -41,7 +42,7 @@ pub fn changes<'t>(
 ) -> Vec<Change> {
     let mut names: Vec<_> = NAMES.split(' ').collect();
     names.extend(defaults::variables(family).iter().map(|(name, _)| *name));
-    names.sort_unstable();
+    names.order();
     names.dedup();
 
     let received = |name: &&str| {

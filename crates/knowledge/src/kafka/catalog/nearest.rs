@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use super::letter_bag::letter_bag;
 use super::{EXTRA_SUFFIXES, NAMES, Scope, TableStr, all_releases, defs, is_of_mechanism, units};
 use crate::spelling;
+use reading::sort::Order as _;
 
 /// A key, prepared for the search for similar ones.
 pub(super) struct Name {
@@ -97,7 +98,7 @@ pub fn similar(name: &str, most: usize) -> Vec<&'static str> {
             Some((rank, key))
         })
         .collect();
-    ranked.sort();
+    ranked.order();
     ranked.into_iter().map(|(_, key)| key).take(most).collect()
 }
 

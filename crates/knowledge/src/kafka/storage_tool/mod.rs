@@ -16,6 +16,7 @@ use super::java::trim;
 use super::role::Roles;
 use super::version::{Parts, Release, VersionSet};
 use crate::script::{Arguments, Given, Grammar, Misuse, Opt, Word};
+use reading::hash::HashMap;
 use reading::text::{Slice, Text};
 
 pub use directory::{Directory, Stored};
@@ -485,7 +486,7 @@ impl<'a> Command<'a> {
                             feature then gets the level that matches the release version.";
         let mut found = Vec::new();
         let mut asked: BTreeMap<&str, i16> = BTreeMap::new();
-        let mut places: BTreeMap<&str, Slice<'_>> = BTreeMap::new();
+        let mut places: HashMap<&str, Slice<'_>> = HashMap::default();
         let mut whole = true;
         for value in self.values(&FEATURE) {
             let fault = |why: &str| {

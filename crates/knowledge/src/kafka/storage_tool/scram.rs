@@ -2,11 +2,10 @@
 //!
 //! Sources: `StorageTool.getUserScramCredentialRecord` (3.5–3.8), `ScramParser` (3.9 and later).
 
-use std::collections::BTreeMap;
-
 use crate::kafka::base64::{BASIC, decode};
 use crate::kafka::java;
 use crate::kafka::version::Release;
+use reading::hash::HashMap;
 
 /// The minimum and maximum number of iterations for both mechanisms (`ScramMechanism`).
 const ITERATIONS: std::ops::RangeInclusive<i32> = 4096..=16384;
@@ -56,7 +55,7 @@ fn early(argument: &str) -> Result<(), &'static str> {
     if inner.next().is_none() || inner.next_back().is_none() {
         return Err(BRACKETS);
     }
-    let mut values = BTreeMap::new();
+    let mut values = HashMap::default();
     for part in java::split(inner.as_str(), ',') {
         let (key, value) = early_pair(part).ok_or(PAIR)?;
         values.insert(key, value.replace('"', ""));
@@ -112,7 +111,7 @@ fn late(argument: &str) -> Result<(), &'static str> {
         return Err(MECHANISM);
     }
     let inner = rest.strip_prefix('[').and_then(|r| r.strip_suffix(']')).ok_or(BRACKETS)?;
-    let mut values = BTreeMap::new();
+    let mut values = HashMap::default();
     for part in java::split(inner, ',') {
         let (key, value) = part.split_once('=').ok_or(PAIR)?;
         let plain = value.strip_prefix('"').and_then(|v| v.strip_suffix('"'));

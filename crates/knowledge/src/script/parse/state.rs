@@ -8,6 +8,7 @@ use super::calls::Calls;
 use super::{MAX_DEPTH, Parser};
 use crate::script::wrapper::{Inner, inner, is_name, reads_script};
 use crate::script::{Command, LoopTest, Output, Script, Shell, Word};
+use reading::sort::Order as _;
 use reading::source::Span;
 use reading::text::{Slice, Text};
 use std::ops::Range;
@@ -374,7 +375,7 @@ impl State {
             self.separators.extend(
                 value.map_or(",:;", |(text, _)| text.as_str()).chars().filter(char::is_ascii).chain([' ']),
             );
-            self.separators.sort_unstable();
+            self.separators.order();
             self.separators.dedup();
         }
         self.assigned.push(name.to_owned());

@@ -8,7 +8,6 @@ mod guesses;
 mod operated;
 
 use std::cell::OnceCell;
-use std::collections::BTreeSet;
 
 use super::grouping;
 use crate::shared::commands::{self, ScriptFile};
@@ -175,7 +174,7 @@ pub(crate) fn assign(
     let of_processes = model.processes().flat_map(|(_, process)| &process.scram_users);
     for user in of_processes.chain(scripts.iter().flat_map(|file| &file.script.scram_users)) {
         let nodes = model.nodes_near(sources.name(user.span.file));
-        for at in nodes.filter_map(|node| *cluster_of.get(node.at)?).collect::<BTreeSet<_>>() {
+        for at in distinct(nodes.filter_map(|node| *cluster_of.get(node.at)?)) {
             clusters.get_mut(at).into_iter().for_each(|cluster| cluster.scram_users.push(user.clone()));
         }
     }

@@ -74,7 +74,7 @@ fn tasks(tree: &Tree, modules: &[&str]) -> Vec<NodeId> {
             _ => {}
         }
     }
-    found.sort();
+    found.order();
     found
 }
 

@@ -1,6 +1,5 @@
 //! Finds the inventories. One may have any name, so its contents decide.
 
-use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::shared::prelude::*;
@@ -29,7 +28,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
     let names = files.listed(&|name| matches!(extension(name), "" | "cfg") || has_name_of_ini(name));
     let named =
         candidates.iter().filter(|(candidate, _)| candidate.named).map(|(candidate, _)| &candidate.path);
-    for name in BTreeSet::from_iter(
+    for name in distinct(
         names
             .iter()
             .chain(named.filter(|name| has_name_of_ini(path::file_name(name))))
@@ -53,7 +52,7 @@ pub(super) fn find(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
         let sign = group_in_yaml(&tree).or_else(|| start_of_broken(reader.sources.name(*file), &tree));
         found.extend(sign.map(|sign| Found { sign, is_yaml: true }));
     }
-    found.sort_by_key(|one| reader.sources.name(one.sign.file));
+    found.order_by_key(|one| reader.sources.name(one.sign.file));
     found
 }
 

@@ -213,7 +213,7 @@ impl Inventory {
             group.own = std::mem::replace(&mut group.hosts, hosts);
         }
         let mut ranked = Vec::from_iter(self.groups.iter().enumerate().skip(UNGROUPED));
-        ranked.sort_by_key(|(number, group)| (depths.get(*number), group.priority(), group.name.as_str()));
+        ranked.order_by_key(|(number, group)| (depths.get(*number), group.priority(), group.name.as_str()));
         for (number, group) in ranked {
             for host in &group.hosts {
                 self.hosts.get_mut(*host)?.groups.push(number);
@@ -269,7 +269,7 @@ impl Inventory {
     pub(super) fn group_names(&self, host: usize) -> Vec<&Traced> {
         let groups = self.hosts.get(host).into_iter().flat_map(|host| &host.groups);
         let mut names = Vec::from_iter(groups.filter_map(|group| Some(&self.groups.get(*group)?.name)));
-        names.sort_by_key(|name| name.as_str());
+        names.order_by_key(|name| name.as_str());
         names
     }
 }

@@ -1,7 +1,5 @@
 //! Which files are one inventory.
 
-use std::collections::BTreeMap;
-
 use super::inventories::{self, FOLDERS, Found, KEYS_OF_GROUP};
 use super::inventory::{ALL, Inventory, UNGROUPED};
 use super::repository::Repository;
@@ -35,9 +33,9 @@ enum Part {
 
 /// Reads the inventories that the `found` files belong to.
 pub(super) fn read(repository: &mut Repository<'_, '_>, found: &[Found]) -> Vec<Inventory> {
-    let mut by_source: BTreeMap<Source, Vec<Found>> = BTreeMap::new();
+    let mut by_source = Groups::default();
     for one in found {
-        by_source.entry(source_of(repository, one)).or_default().push(*one);
+        by_source.add(source_of(repository, one), *one);
     }
 
     let (budget, mut all) = (Budget::shared_by(found.len()), Vec::new());
@@ -162,7 +160,7 @@ fn files_of(repository: &Repository<'_, '_>, source: &Source) -> Vec<String> {
         files.retain(|file| source.is_named || path::parent(file) == one);
         files.retain(|file| !file.get(one.len()..).unwrap_or_default().split('/').any(is_left_out));
         files.retain(|file| !signs::is_sample(file));
-        files.sort_by(|a, b| path::by_folder(a, b));
+        files.order_by(|a, b| path::by_folder(a, b));
         all.append(&mut files);
     }
     all

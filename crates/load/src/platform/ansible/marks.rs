@@ -171,7 +171,7 @@ pub(super) fn leaves<'v>(key: &str, value: &'v Value) -> Vec<(String, &'v Value)
         Value::List(_) => value.listed().iter().flat_map(|item| leaves(key, item)).collect(),
         Value::Map(_) => {
             let mut entries = Vec::from_iter(value.entries());
-            entries.sort_by_key(|(own, _)| own.source());
+            entries.order_by_key(|(own, _)| own.source());
             entries
                 .iter()
                 .flat_map(|(own, below)| leaves(&format!("{key}.{}", own.source()), below))

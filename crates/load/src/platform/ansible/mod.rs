@@ -174,7 +174,7 @@ pub(crate) fn read(reader: &mut Reader<'_>, candidates: &[(Candidate, FileId)]) 
             beside::add_firewalls(&mut machines, &results, doubt);
             inputs.extend(add_programs(repository.reader, results, &mut machines, folder, &mut applied));
         }
-        inputs.sort();
+        inputs.order();
         inputs.dedup();
         applied.machines.append(machines);
         applied.variants.insert(folder.clone(), Variant::new(kind, folder, inventory.place.file, inputs));
@@ -265,7 +265,7 @@ fn first_playbooks<'p>(repository: &mut Repository<'_, '_>, goal: Goal, all: &[&
     let says = |file: &str, words: &[&str]| {
         path::file_name(file).split(['.', '-', '_']).any(|word| words.contains(&word))
     };
-    found.sort_by_key(|file| {
+    found.order_by_key(|file| {
         let is_for_later =
             says(file, &["upgrade", "update", "restart", "remove", "uninstall", "rm", "scale", "rollback"]);
         (
@@ -387,7 +387,7 @@ fn apply(
 ) -> (Machines, Vec<FileId>) {
     let mut found = Machines::default();
     let mut inputs = inventory.files.clone();
-    results.sort_by_key(|played| Reverse(played.each.iter().flat_map(Machines::servers).count()));
+    results.order_by_key(|played| Reverse(played.each.iter().flat_map(Machines::servers).count()));
     let mut taken: HashSet<(usize, &str)> = HashSet::default();
     for Played { each, files, gives_nodes, .. } in results {
         for (host, machines) in each.iter_mut().enumerate() {

@@ -165,7 +165,7 @@ impl<'r, 'a> Repository<'r, 'a> {
             return vec![Layer::Unreadable];
         }
         files.retain(|file| has_variables(path::file_name(file)));
-        files.sort_by(|a, b| path::by_folder(a, b));
+        files.order_by(|a, b| path::by_folder(a, b));
         files.iter().map(|file| self.layer(file)).collect()
     }
 

@@ -102,7 +102,7 @@ impl Role {
         let entries = self.entry.entries().filter(|(key, _)| counts(key.source()));
         let mut parts =
             Vec::from_iter(entries.map(|(key, value)| format!("{}={}", key.source(), spelling(value))));
-        parts.sort();
+        parts.order();
         format!("{:?} {:?} {parts:?}", self.folder, self.included_with.as_ref().map(spelling))
     }
 

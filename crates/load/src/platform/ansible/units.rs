@@ -14,7 +14,7 @@ pub(super) fn add(reader: &mut Reader<'_>, setup: &Setup, unit: &Written, text: 
     let name = path::file_name(&unit.path);
     let is_part = |file: &&Written| script::unit_of_drop_in(&file.path).map(path::file_name) == Some(name);
     let mut parts = Vec::from_iter(setup.files.iter().filter(is_part));
-    parts.sort_by_key(|part| path::file_name(&part.path));
+    parts.order_by_key(|part| path::file_name(&part.path));
 
     let mut is_whole = !setup.edits(name) && !has_unknown_lines(text);
     let mut drop_ins = Vec::new();

@@ -100,7 +100,7 @@ impl Template {
         shared.extend(
             stages.extract_if(.., |(own, ..)| hosts.contains_key(own)).map(|(own, _, file)| (own, file)),
         );
-        shared.sort_by_key(|(own, _)| own.len());
+        shared.order_by_key(|(own, _)| own.len());
         let mut targets = Vec::new();
         for (inventory, all) in &hosts {
             let above =

@@ -138,7 +138,7 @@ fn line(value: &Value) -> Option<String> {
                     parts.push(format!("{key}: {text}"));
                 }
             }
-            parts.sort_unstable();
+            parts.order();
             ('{', parts, '}')
         }
     };

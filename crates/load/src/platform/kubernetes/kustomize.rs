@@ -336,7 +336,7 @@ impl Overlays {
         let files: HashSet<FileId> = files.into_iter().collect();
         let mut found: Vec<usize> =
             files.iter().filter_map(|file| self.by_file.get(file)).flatten().copied().collect();
-        found.sort_unstable();
+        found.order();
         found.dedup();
         found.into_iter().filter_map(|at| self.all.get(at)).collect()
     }

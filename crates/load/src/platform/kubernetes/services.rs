@@ -84,7 +84,7 @@ impl<'m> Services<'m> {
             .copied()
             .filter(fits)
             .collect();
-        found.sort_unstable();
+        found.order();
         found.into_iter().filter_map(|at| self.all.get(at))
     }
 

@@ -10,6 +10,7 @@ use super::revision::{Revision, real};
 use super::tree::{Entry, Found, Repository, Tree};
 use super::work_tree::WorkTree;
 use crate::hash::HashSet;
+use crate::sort::Order as _;
 use crate::source::discovery::{self, Candidate};
 use crate::source::{DiskFiles, Files, Kind, ReadError, path, walk};
 
@@ -317,7 +318,7 @@ impl Files for GitFiles {
         let moved: Vec<String> = found.iter().filter_map(|name| self.earlier_name(name)).collect();
         found.extend(moved);
         found.extend(self.deleted().iter().filter(|name| wanted(path::file_name(name))).cloned());
-        found.sort();
+        found.order();
         found.dedup();
         found
     }
@@ -363,7 +364,7 @@ impl Files for GitFiles {
                 Kind::Missing | Kind::Other => failed.push((name, ReadError::Outside)),
             }
         }
-        found.sort();
+        found.order();
         self.then.read_ahead(found.iter().filter_map(|one| self.path_of(&one.path)));
         (found, failed)
     }

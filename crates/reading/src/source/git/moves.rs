@@ -7,6 +7,7 @@ use super::command::prefixes;
 use super::tree::Tree;
 use super::work_tree::WorkTree;
 use crate::hash::{HashMap, HashSet};
+use crate::sort::Order as _;
 use crate::source::{DiskFiles, Files, Kind, discovery, path};
 
 /// How many of its lines a moved file keeps at least, in percent.
@@ -70,7 +71,7 @@ impl Moves {
     }
 
     fn best_of(mut matches: Vec<Match<'_>>) -> Moves {
-        matches.sort();
+        matches.order();
         let (mut moves, mut taken) = (Moves::default(), HashSet::default());
         for Match { from, to, same_names, .. } in matches {
             if moves.files.contains_key(from) || !taken.insert(to) {

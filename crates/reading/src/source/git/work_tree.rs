@@ -6,6 +6,7 @@ use std::sync::{Mutex, OnceLock};
 use super::command::{command, git, prefixes, records};
 use super::objects::CatFile;
 use crate::hash::{HashMap, HashSet};
+use crate::sort::Order as _;
 use crate::source::path;
 
 /// Few runs need more than the index, so git is asked for the rest on first use.
@@ -98,7 +99,7 @@ impl WorkTree {
                 None => all.push(own.to_owned()),
             }
         }
-        all.sort();
+        all.order();
         all
     }
 

@@ -126,7 +126,7 @@ fn mechanisms<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
     setting.value.known().filter(|value| !jaas::is_open(value))?;
     let mut values: Vec<String> =
         list::filled(setting.value.slice()).map(|name| name.as_str().to_owned()).collect();
-    values.sort();
+    values.order();
     Some(Aspect { values, place: setting.place() })
 }
 
@@ -143,7 +143,7 @@ fn users<'m>(offer: &Offer<'m>) -> Option<Aspect<'m>> {
             module.entry.option(key).filter(|password| !jaas::is_open(password))?
         ));
     }
-    values.sort();
+    values.order();
     Some(Aspect { values, place: module.place })
 }
 

@@ -3,8 +3,6 @@
 mod loss;
 mod words;
 
-use std::collections::BTreeSet;
-
 use super::together::{Found, once_per_value};
 use super::view::Pair;
 use crate::rules::platform::rolling::is_meant_to_last;
@@ -24,7 +22,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let judge = Judge { cx, clients, is_alone };
 
     let listeners = brokers.iter().flat_map(|pair| pair.old.advertised_listeners());
-    for name in listeners.map(|listener| listener.opened.name).collect::<BTreeSet<_>>() {
+    for name in distinct(listeners.map(|listener| listener.opened.name)) {
         out.extend(once_per_value(brokers.iter().copied(), |pair| judge.listener(pair, name)));
     }
 }

@@ -1,7 +1,5 @@
 //! A setting that changes in the files, while the saved state has a dynamic value for it.
 
-use std::collections::BTreeSet;
-
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::{Found, once_per_value};
 use crate::rules::changes::view::Pair;
@@ -13,7 +11,7 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(state) = cx.state() else { return };
     let of_brokers = state.brokers.values().flat_map(|broker| broker.dynamic.keys());
 
-    for key in BTreeSet::from_iter(of_brokers.chain(state.defaults.keys())) {
+    for key in distinct(of_brokers.chain(state.defaults.keys())) {
         out.extend(once_per_value(cx.pairs(), |pair| hidden(cx, state, pair, key)));
     }
 }

@@ -66,7 +66,7 @@ impl<'m> Transition<'m> {
 
     fn try_order(self, restarts: &[NodeChange<'m>], first: First) -> Rolling<'m> {
         let mut order = restarts.to_vec();
-        order.sort_by_key(|node| (!becomes_voter(node), rank(node, first), node.after.and_then(Node::id)));
+        order.order_by_key(|node| (!becomes_voter(node), rank(node, first), node.after.and_then(Node::id)));
 
         let steps = self.around(order.into_iter().map(|node| vec![node]).collect());
         Rolling { refusals: self.refusals(&steps), steps }

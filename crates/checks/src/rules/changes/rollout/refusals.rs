@@ -81,7 +81,7 @@ impl<'m> Transition<'m> {
             step: step_of.get(&refs(node)).copied().unwrap_or(NEVER),
         };
         let mut members: Vec<_> = self.nodes.iter().map(member).collect();
-        members.sort_by_key(|member| member.step);
+        members.order_by_key(|member| member.step);
         members
     }
 

@@ -3,8 +3,6 @@
 pub(crate) mod port_not_published;
 pub(crate) mod waits_for_nobody;
 
-use std::collections::BTreeSet;
-
 use crate::rules::platform::kubernetes::pod_names::other_namespace;
 use crate::rules::prelude::*;
 use knowledge::neighbour::variables::names_servers;
@@ -40,7 +38,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for list in lists {
         let Some(finding) = to_nobody(cx, &list) else { continue };
         let is_tool = list.iter().all(|connection| connection.client.is_none());
-        let addresses = BTreeSet::from_iter(list.iter().map(|one| (one.caller, one.asked.as_str())));
+        let addresses = distinct(list.iter().map(|one| (one.caller, one.asked.as_str())));
         match is_tool.then(|| *told.entry(addresses).or_insert(out.len())).and_then(|i| out.get_mut(i)) {
             Some(first) if first.labels().count() < 8 => {
                 *first = first.clone().related(finding.primary.span, "and here")

@@ -3,9 +3,6 @@
 pub(super) mod saved_output;
 pub(super) mod set_aside;
 
-use std::borrow::Cow;
-use std::collections::BTreeMap;
-
 use crate::rules::platform::wording::supply;
 use crate::rules::prelude::*;
 use knowledge::secret::is_secret_key;
@@ -26,14 +23,14 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     });
     let mut reported: HashSet<Span> = missing.filter(|_| !cx.settings.strict).collect();
     // One finding for each image, however many nodes and clusters run it.
-    let mut images: BTreeMap<Cow<'_, str>, Vec<Place<'_>>> = BTreeMap::new();
-    let mut implied: BTreeMap<(&str, &str), Vec<Place<'_>>> = BTreeMap::new();
+    let mut images = Groups::default();
+    let mut implied = Groups::default();
     for (c, cluster) in cx.clusters() {
         for node in cx.nodes(cluster) {
             let unknown = left_to_script(node).or_else(|| unknown_values(cx, node));
             out.extend(unknown.map(|finding| finding.node(node).cluster(c)));
             if let Some(image) = node.unknown_image {
-                images.entry(cx.sources.text(image)).or_default().push((c, node, image));
+                images.add(cx.sources.text(image), (c, node, image));
             }
             let Some(gap) = node.owners_gap().filter(|gap| !reported.contains(&gap.span)) else {
                 continue;
@@ -44,7 +41,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             reported.insert(gap.span);
             let process = node.process.and_then(|at| cx.model.deployment_of(at)?.processes.get(at.process));
             if let Some(image) = process.and_then(|s| s.image.as_ref()).filter(|_| gap.span == node.anchor) {
-                implied.entry((&gap.why, image.as_str())).or_default().push((c, node, gap.span));
+                implied.add((&gap.why, image.as_str()), (c, node, gap.span));
                 continue;
             }
             out.push(
@@ -62,10 +59,10 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             );
         }
     }
-    out.extend(images.values().filter_map(|nodes| unknown_image(nodes)));
-    for ((why, _), nodes) in &implied {
+    out.extend(images.into_values().filter_map(|nodes| unknown_image(&nodes)));
+    for ((why, _), nodes) in implied {
         let message = |names: String| format!("some settings of {names} may be missing here: {why}");
-        out.extend(of_nodes(nodes, message).map(|f| f.label("not seen").help(FINISHED)));
+        out.extend(of_nodes(&nodes, message).map(|f| f.label("not seen").help(FINISHED)));
     }
     // Unseen input only matters in projects with nodes.
     let deployments = cx.model.deployments.entries().filter(|(i, _)| kafka.contains(i));

@@ -197,7 +197,7 @@ fn severity(node: &Node, ignored: &[(&Variable, String)]) -> Severity {
 fn means_same(key: &str, file: &str, variable: &str) -> bool {
     let entries = |text: &str| {
         let mut entries: Vec<String> = text.split(',').map(|e| e.trim().to_owned()).collect();
-        entries.sort();
+        entries.order();
         entries
     };
     let (all, said) = (entries(file), entries(variable));

@@ -26,7 +26,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             })
             .collect();
         // A value that is written is the better place for the finding.
-        too_high.sort_by_key(|(_, factor, setting)| (setting.is_none(), Reverse(*factor)));
+        too_high.order_by_key(|(_, factor, setting)| (setting.is_none(), Reverse(*factor)));
         // Clusters that mirror each other lack the same topics, so without their names they share one finding.
         let is_named = is_mirror(&neighbour) && !(is_source(cx, neighbour) && is_target(cx, neighbour));
         out.extend(finding(neighbour, (brokers, is_named.then_some(&cx.cluster.name)), &too_high));

@@ -63,7 +63,7 @@ fn reader(neighbour: &Neighbour) -> Option<Reader> {
             let own = neighbour.settings.iter().filter_map(|s| Some((s.key().strip_prefix(base)?, s)));
             let named = own.filter(|(key, _)| key.ends_with("topic") || key.ends_with("topics"));
             let mut topics: Vec<String> = named.map(|(_, s)| s.value.as_str().to_owned()).collect();
-            topics.sort();
+            topics.order();
             Some(Reader { brokers: setting.key().to_owned(), topics, key, default })
         })
     })

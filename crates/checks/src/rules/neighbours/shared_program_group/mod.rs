@@ -168,6 +168,6 @@ fn plugins(cx: &Context<'_>, neighbour: &Neighbour, group: &Group) -> Option<Vec
         Some(build) => format!("{:?} {:?}", build.folder, build.dockerfile.as_ref().map(|d| d.as_str())),
         None => Reference::parse(process.image.as_ref()?.known()?).name.to_owned(),
     });
-    found.sort();
+    found.order();
     Some(found)
 }

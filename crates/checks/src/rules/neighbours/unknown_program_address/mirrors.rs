@@ -2,8 +2,6 @@
 //!
 //! Source: `MirrorMakerConfig.ENABLE_INTERNAL_REST_CONFIG` (KIP-710).
 
-use std::collections::BTreeMap;
-
 use crate::rules::prelude::*;
 use knowledge::neighbour::mirror_maker;
 
@@ -16,15 +14,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     if by_file.is_empty() {
         return;
     }
-    let mut groups: BTreeMap<_, Vec<(&Neighbour, &Process)>> = BTreeMap::new();
+    let mut groups = Groups::default();
     for client in &cx.model.clients {
         let mirror = client.bootstrap.first().and_then(|(_, servers)| by_file.get(&servers.file()));
         let Some((mirror, at)) = mirror.zip(client.process) else { continue };
         if let Some((process, flows)) = always_running(cx, at).zip(flows(mirror)) {
-            groups.entry((at.deployment, flows)).or_default().push((mirror, process));
+            groups.add((at.deployment, flows), (*mirror, process));
         }
     }
-    out.extend(groups.values().filter_map(|nodes| judge(nodes)));
+    out.extend(groups.into_values().filter_map(|nodes| judge(&nodes)));
 }
 
 /// The service, if it always runs MirrorMaker. With `--clusters`, each node may serve a cluster of its own.
@@ -44,7 +42,7 @@ fn flows(mirror: &Neighbour) -> Option<Vec<(&str, &str)>> {
     let settings = mirror.settings.iter().filter(|setting| decides(setting.key()));
     let mut all: Vec<_> =
         settings.map(|s| Some((s.key(), s.value.known()?.trim()))).collect::<Option<_>>()?;
-    all.sort_unstable();
+    all.order();
     Some(all)
 }
 

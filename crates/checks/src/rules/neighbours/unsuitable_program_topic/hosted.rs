@@ -18,7 +18,7 @@ fn judge(cx: &OneCluster<'_>, neighbour: &Neighbour) -> Option<Finding> {
         .filter_map(|topic| Some((topic, factor(cx, neighbour, topic).filter(|(own, _)| *own != allowed)?)))
         .collect();
     // A value that is written is the better place for the finding.
-    refused.sort_by_key(|(_, (_, setting))| setting.is_none());
+    refused.order_by_key(|(_, (_, setting))| setting.is_none());
     let names: Vec<String> =
         refused.iter().map(|(topic, (_, setting))| name_of(neighbour, topic, *setting)).collect();
     let (_, (own, setting)) = refused.first()?;

@@ -20,7 +20,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     occurrences.extend(cx.members().find_map(in_plain_text));
 
     // The controllers decide.
-    occurrences.sort_by_key(|occurrence| !occurrence.node.is_controller());
+    occurrences.order_by_key(|occurrence| !occurrence.node.is_controller());
     let Some((expected, others)) = occurrences.split_first() else { return };
 
     for other in others.iter().filter(|other| other.id != expected.id) {

@@ -1,7 +1,5 @@
 //! The patch with which an overlay changes a value of its base.
 
-use std::collections::BTreeMap;
-
 use super::change::{Change, Paste, Rewrite};
 use super::sharing::Sharing;
 use crate::rules::advice::notation::Notation;
@@ -14,9 +12,9 @@ const PATCHES: &str = "patches";
 pub(super) fn patch(cx: &Context<'_>, sharing: &Sharing<'_>, changes: &[Change]) -> Option<Rewrite> {
     let warning = changes.iter().find_map(|change| sharing.warning(change.place))?;
 
-    let mut by_object: BTreeMap<FileId, Vec<&Change>> = BTreeMap::new();
+    let mut by_object = Groups::default();
     for change in changes {
-        by_object.entry(change.place.file).or_default().push(change);
+        by_object.add(change.place.file, change);
     }
 
     let mut lines = Vec::new();

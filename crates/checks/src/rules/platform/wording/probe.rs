@@ -176,6 +176,6 @@ fn candidates(node: &Node, wanted: Option<u16>) -> Vec<Listener<'_>> {
     let mut all = node.broker_listeners().unwrap_or_default();
     all.extend(node.controller_listeners().unwrap_or_default());
     all.retain(|listener| listener.port().is_some());
-    all.sort_by_key(|listener| listener.port() != wanted);
+    all.order_by_key(|listener| listener.port() != wanted);
     all
 }

@@ -1,26 +1,24 @@
 //! KL140 for an inventory: the hosts of one group get one template, and each is its own only voter.
 
-use std::collections::BTreeMap;
-
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let earlier = out.iter().filter(|finding| finding.code == Code::KL140);
     let reported: HashSet<NodeRef> = earlier.flat_map(|finding| finding.nodes.iter().copied()).collect();
 
-    let mut groups: BTreeMap<_, Vec<&Node>> = BTreeMap::new();
+    let mut groups = Groups::default();
     for (_, cluster) in cx.clusters().filter(|(_, cluster)| !cluster.declared && cluster.nodes.len() == 1) {
         for node in cx.nodes(cluster).filter(|node| !reported.contains(&node.at)) {
             let Some(host) = node.host.as_deref().filter(|host| host.place.is_some()) else { continue };
             if node.is_controller() && node.id().is_some_and(|id| node.voter_ids() == Some(vec![id])) {
                 let template = cx.sources.template_of(node.anchor.file);
-                groups.entry((&host.inventory, &host.groups, template)).or_default().push(node);
+                groups.add((&host.inventory, &host.groups, template), node);
             }
         }
     }
 
-    for nodes in groups.values().filter(|nodes| are_meant_as_one(nodes)) {
-        out.extend(finding(nodes));
+    for nodes in groups.into_values().filter(|nodes| are_meant_as_one(nodes)) {
+        out.extend(finding(&nodes));
     }
 }
 

@@ -3,8 +3,6 @@
 
 pub(super) mod group;
 
-use std::collections::BTreeMap;
-
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::prelude::*;
 use knowledge::kafka::cluster_id::IdValue;
@@ -77,9 +75,9 @@ fn siblings<'m>(cx: &WholeRun<'m>, mut alone: Vec<&'m Node>, out: &mut Sink) {
     let with_lists = cx.model.clients.iter().filter(|client| client.bootstrap.len() > 1);
     let mirrored: HashSet<_> = with_lists.filter_map(|client| Some(client.process?.deployment)).collect();
     for kinship in [Kinship::Nodes, Kinship::Numbers, Kinship::Place, Kinship::Folders] {
-        let mut alike: BTreeMap<String, Vec<&Node>> = BTreeMap::new();
+        let mut alike = Groups::default();
         for (key, node) in alone.iter().filter_map(|node| Some((kinship.key(cx, node)?, *node))) {
-            alike.entry(key).or_default().push(node);
+            alike.add(key, node);
         }
         let mut reported = HashSet::default();
         for nodes in alike.into_values().filter(|nodes| could_be_one(cx, nodes)) {
@@ -241,7 +239,7 @@ fn asked_as_one(cx: &WholeRun<'_>, client: &Client, key: &Text, servers: &Text) 
 }
 
 fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
-    let mut alike: BTreeMap<String, Vec<&Node>> = BTreeMap::new();
+    let mut alike = Groups::default();
     for (_, cluster) in cx.clusters() {
         if cluster.declared {
             continue;
@@ -249,7 +247,7 @@ fn copies(cx: &WholeRun<'_>, out: &mut Sink) {
         let mut nodes = cx.nodes(cluster);
         let (Some(node), None) = (nodes.next(), nodes.next()) else { continue };
         if let Some(key) = likeness(cx, node) {
-            alike.entry(key).or_default().push(node);
+            alike.add(key, node);
         }
     }
     for group in alike.into_values().filter(|g| g.len() > 1) {

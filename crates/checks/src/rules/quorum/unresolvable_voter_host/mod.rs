@@ -74,12 +74,12 @@ fn by_luck(cx: &Context<'_>, list: &Listed<'_>, voter: &Voter<'_>, owners: &Owne
 
 /// The controllers of a cluster by id; `None` if several share the id.
 struct Owners<'m> {
-    by_id: BTreeMap<i32, Option<&'m Node>>,
+    by_id: HashMap<i32, Option<&'m Node>>,
 }
 
 impl<'m> Owners<'m> {
     fn new(cx: &Context<'m>, cluster: &'m Cluster) -> Owners<'m> {
-        let mut by_id: BTreeMap<i32, Option<&'m Node>> = BTreeMap::new();
+        let mut by_id: HashMap<i32, Option<&'m Node>> = HashMap::default();
         for node in cx.nodes(cluster).filter(|n| n.is_controller()) {
             let Some(id) = node.id() else { continue };
             by_id.entry(id).and_modify(|o| *o = None).or_insert(Some(node));

@@ -72,7 +72,7 @@ fn new_values(finding: &Finding) -> Vec<String> {
 }
 
 fn each_once(mut variants: Vec<&Variant>) -> Vec<&Variant> {
-    variants.sort_by_key(|variant| &variant.name);
+    variants.order_by_key(|variant| &variant.name);
     variants.dedup_by_key(|variant| variant.name.as_str());
     variants
 }

@@ -52,7 +52,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         }
     }
     // Several listeners may share a setting.
-    found.sort_by_key(|d| d.primary.span);
+    found.order_by_key(|d| d.primary.span);
     found.dedup_by_key(|d| d.primary.span);
     out.extend(found);
 }

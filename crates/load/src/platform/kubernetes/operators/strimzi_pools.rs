@@ -35,7 +35,7 @@ pub(super) fn assign<'r, 'm>(resources: &'r [Found<'m>], clusters: &Named<'r, 'm
     for (own, cluster) in owned.iter_mut().zip(&clusters.all) {
         // Of several with one name, the nearest counts.
         let count = own.all.len();
-        own.all.sort_by_key(|(one, _)| {
+        own.all.order_by_key(|(one, _)| {
             let shared = path::common(one.group.folder, cluster.group.folder).len();
             (
                 one.name.as_str(),

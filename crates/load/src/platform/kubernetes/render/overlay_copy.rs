@@ -176,7 +176,7 @@ impl Overlay {
     ) -> Json {
         // Components are applied to the resources, wherever they are listed.
         let mut entries = Vec::from_iter(entries);
-        entries.sort_by_key(|(key, _)| key.as_str().eq_ignore_ascii_case("components"));
+        entries.order_by_key(|(key, _)| key.as_str().eq_ignore_ascii_case("components"));
 
         let mut mapping = Map::new();
         for (key, value) in entries {

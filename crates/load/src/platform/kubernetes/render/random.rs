@@ -56,7 +56,7 @@ fn scalars(document: &str) -> Vec<Span> {
     let tree = yaml::parse(FileId(0), &Content::Text(document.into()), false);
     let scalars = yaml_fields::nodes(&tree).filter(|node| matches!(tree.kind(*node), Kind::Scalar(_)));
     let mut spans: Vec<Span> = scalars.map(|node| tree.span(node)).collect();
-    spans.sort();
+    spans.order();
     spans
 }
 

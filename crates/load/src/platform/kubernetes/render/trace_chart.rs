@@ -45,7 +45,7 @@ impl<'d> Document<'d> {
     pub(super) fn origins(&self, outline: &[Vec<Block<'_>>]) -> Vec<Origin> {
         let mut all: Vec<_> =
             outline.iter().filter_map(|blocks| Some((self.align(blocks)?, blocks))).collect();
-        all.sort_by_key(|((score, _), _)| *score);
+        all.order_by_key(|((score, _), _)| *score);
         let Some(((score, alignment), blocks)) = all.pop() else { return Vec::new() };
         if all.last().is_some_and(|((other, _), _)| *other == score) {
             return Vec::new();

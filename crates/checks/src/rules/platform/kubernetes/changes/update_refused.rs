@@ -48,7 +48,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
             grown.extend((size == Some(Ordering::Greater)).then_some(is));
         }
     }
-    all.sort_by_key(|one| one.key != DATA);
+    all.order_by_key(|one| one.key != DATA);
     let outcome = format!("Kubernetes refuses to update the StatefulSet {}", new.object.name);
     let finding = report(Code::KL966, &outcome, &all)?.node(node);
     let sizes = all.iter().filter(|one| one.key == "size").count();

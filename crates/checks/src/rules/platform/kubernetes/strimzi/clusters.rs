@@ -135,7 +135,7 @@ fn copies(cx: &Context<'_>, cluster: &StrimziCluster, pools: &[&Pool]) -> Option
     };
     // A factor says more than a number of replicas in sync.
     let mut all = Vec::from_iter(cluster.config.iter().filter(is_too_high));
-    all.sort_by_key(|(key, _)| key.as_str().ends_with(".isr"));
+    all.order_by_key(|(key, _)| key.as_str().ends_with(".isr"));
     let ((key, value), others) = all.split_first()?;
 
     let too_high = Vec::from_iter(all.iter().map(|(key, _)| key.as_str()));

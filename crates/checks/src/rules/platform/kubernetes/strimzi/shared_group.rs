@@ -16,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     let mut first: HashMap<_, &StrimziWorker> = HashMap::default();
     let mut workers: Vec<_> = all(cx, |strimzi| &strimzi.workers).filter(|worker| worker.is_final).collect();
     // The order of the manifests does not decide which one is reported.
-    workers.sort_by_key(|worker| Reverse(worker.name.as_str()));
+    workers.order_by_key(|worker| Reverse(worker.name.as_str()));
     for worker in workers {
         let Some(servers) = &worker.servers else { continue };
         let group = worker.group.as_ref().map_or(DEFAULT, Text::as_str);
