@@ -1,32 +1,89 @@
 //! Every case: the expected findings are there, in the right places, and there are no others. The rest is a
 //! snapshot.
+//!
+//! Starting the program takes several times as long as checking a case. So most cases run in memory, and the invariant `program::` shows
+//! that the program prints the same.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-use kraftlint::output::Format;
+use engine::report::Report;
+use kraftlint::output::{self, Format, Options};
 use libtest_mimic::Trial;
 use serde_json::Value;
 
 use super::case::{self, Case, Place};
 use super::run;
+use super::subject::Subject;
 use super::view::{self, View, text};
-use super::{Complaints, snapshot, trial};
+use super::{Complaints, sample, snapshot, trial};
 
-pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
-    let one = |case: &Case| {
-        let case = case.clone();
-        trial(format!("cases::{}", case.name), move |complaints| found(&case, complaints))
-    };
-    cases.iter().map(one).collect()
+pub(super) fn trials(cases: &[Case], subjects: &[Subject]) -> Vec<Trial> {
+    let subjects = BTreeMap::from_iter(subjects.iter().map(|subject| (&subject.name, subject)));
+
+    let (mut trials, mut comparisons) = (Vec::new(), Vec::new());
+    for case in cases {
+        let (name, own) = (format!("cases::{}", case.name), case.clone());
+        let Some(&subject) = subjects.get(&case.name).filter(|_| !needs_program(case)) else {
+            trials.push(trial(name, move |c| by_program(&own, c)));
+            continue;
+        };
+
+        let (subject, case) = (subject.clone(), case.clone());
+        trials.push(trial(name, move |c| in_memory(&own, subject.report(), c)));
+        comparisons.push(trial(format!("program::{}", case.name), move |c| by_program(&case, c)));
+    }
+
+    trials.extend(sample::of(comparisons));
+    trials
 }
 
-fn found(case: &Case, complaints: &mut Complaints) {
+/// True if the case has options that the library lacks, or expects the summary or an exit code of its own.
+fn needs_program(case: &Case) -> bool {
+    !has_library_options(case) || case.rule.is_none() || case.exit.is_some()
+}
+
+fn has_library_options(case: &Case) -> bool {
+    !case.has_settings() && !case.has_state() && !case.is_change()
+}
+
+fn in_memory(case: &Case, report: &Report, complaints: &mut Complaints) {
+    let json = View::parse(&run::render(report, Format::Json)).expect("JSON");
+    let terminal = || run::render(report, Format::Full) + &output::closing(report, &Options::default(), None);
+    judge(case, &json, terminal, complaints);
+}
+
+fn by_program(case: &Case, complaints: &mut Complaints) {
     let ran = run::case(case, "json");
     let Some(json) = View::parse(&ran.out) else {
         complaints.add(format!("no JSON but {:?}, exit code {}, {}", ran.out, ran.code, ran.err));
         return;
     };
+    complaints.equal("exit code", &exit_code(case, &json), &ran.code);
+
+    // The library must report the same for the same files in memory, if there is nothing outside them.
+    let is_alone = has_library_options(case) && !ran.out.contains("it is outside the folder being checked");
+    if let Some(files) = case.files().filter(|_| is_alone) {
+        let (mut settings, roots) = case::settings(&case.args);
+        settings.path_base = case.path_base();
+        let (report, _) = engine::lint(&files, &roots, &settings);
+        complaints.check(run::render(&report, Format::Json) == ran.out, || {
+            "lint() over the files in memory and the program give different JSON".to_owned()
+        });
+    }
+
+    judge(case, &json, || terminal(case), complaints);
+}
+
+fn terminal(case: &Case) -> String {
+    let mut case = case.clone();
+    case.args.insert(0, "--hints".to_owned());
+    let ran = run::case(&case, "full");
+    ran.out + &ran.err
+}
+
+/// Compares the result with `case.toml` and the snapshot. `terminal` gives the text for people, with the hints.
+fn judge(case: &Case, json: &View, terminal: impl FnOnce() -> String, complaints: &mut Complaints) {
     let set = |severity: &str, expected: &BTreeSet<String>, complaints: &mut Complaints| {
         complaints.equal(&format!("codes of severity {severity}"), expected, &json.codes(severity));
     };
@@ -37,7 +94,7 @@ fn found(case: &Case, complaints: &mut Complaints) {
         }
     }
     for place in &case.places {
-        complaints.check(stands(place, case, &json), || {
+        complaints.check(stands(place, case, json), || {
             let (line, text) = (place.line, place.text.as_deref().unwrap_or("(any)"));
             format!("no label of {} at {}:{line} over {text}", place.code, place.path)
         });
@@ -56,29 +113,19 @@ fn found(case: &Case, complaints: &mut Complaints) {
     } else {
         complaints.check(!case.clean, || "`clean` means nothing outside of a rule's folder".to_owned());
     }
-    complaints.equal("exit code", &case.exit.unwrap_or_else(|| exit_code(case, &json)), &ran.code);
-    // The library must report the same for the same files in memory, if there is nothing outside them.
-    let is_alone = !ran.out.contains("it is outside the folder being checked")
-        && !case.has_settings()
-        && !case.has_state()
-        && !case.is_change();
-    if let Some(files) = case.files().filter(|_| is_alone) {
-        let (mut settings, roots) = case::settings(&case.args);
-        settings.path_base = case.path_base();
-        let (report, _) = engine::lint(&files, &roots, &settings);
-        complaints.check(run::render(&report, Format::Json) == ran.out, || {
-            "lint() over the files in memory and the program give different JSON".to_owned()
-        });
-    }
     if !complaints.0.is_empty() {
         complaints.add(format!("{}\n{}", case.about, json.list()));
         return;
     }
-    snapshot::compare(case, &json, ran.code);
+    snapshot::compare(case, json, terminal, exit_code(case, json));
 }
 
-/// The exit code that the findings require.
+/// The exit code that the case or its findings require.
 fn exit_code(case: &Case, json: &View) -> i32 {
+    if let Some(code) = case.exit {
+        return code;
+    }
+
     let (settings, _) = case::settings(&case.args);
     let summary = |key: &str| json.0["summary"][key].as_u64().unwrap_or(0);
     let is_unread = |d: &serde_json::Value| d["code"] == "KL903" && d["severity"] == "info";

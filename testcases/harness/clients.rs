@@ -2,7 +2,7 @@
 //! release.
 
 use super::view::text;
-use super::{Complaints, recorded, trial};
+use super::{Complaints, recorded, sample, trial};
 use engine::kafka::version::{Release, VersionSet};
 use engine::settings::Settings;
 use libtest_mimic::Trial;
@@ -13,9 +13,9 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn replay(complaints: &mut Complaints) {
-    for case in recorded::cases("clients") {
+    for case in sample::rows(&recorded::cases("clients")) {
         let kind = text(&case["kind"]);
-        let refused = recorded::refused(&case);
+        let refused = recorded::refused(case);
         let mut files = MemoryFiles::default();
         files.insert(&format!("{kind}.properties"), text(&case["file"]).as_bytes().to_vec());
         let mut settings = Settings::new();

@@ -267,11 +267,7 @@ fn machine_paths(complaints: &mut Complaints) {
     ];
     let root = case::root();
     let mut seen = 0;
-    let mut walk = ignore::WalkBuilder::new(&root);
-    walk.hidden(false).parents(false).require_git(false).git_global(false);
-    walk.filter_entry(|e| e.file_name() != ".git");
-    for entry in walk.build() {
-        let entry = entry.unwrap();
+    for entry in super::checkout::entries() {
         let path = entry.path().strip_prefix(&root).unwrap_or(Path::new("")).to_owned();
         if !entry.file_type().is_some_and(|t| t.is_file()) || path.starts_with(".ci") {
             continue;

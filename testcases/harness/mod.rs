@@ -6,6 +6,7 @@ mod ansible;
 mod answers;
 mod case;
 mod cases;
+mod checkout;
 mod circles;
 mod cli;
 mod clients;
@@ -69,9 +70,11 @@ use libtest_mimic::{Failed, Trial};
 pub(crate) fn trials() -> Vec<Trial> {
     let cases = case::all();
     let pages = page::all();
+    let subjects = subject::all(&cases, &pages);
+
     let mut trials = vec![trial("discovery", discovery)];
     trials.extend(sample::trials());
-    trials.extend(cases::trials(&cases));
+    trials.extend(cases::trials(&cases, &subjects));
     trials.extend(pages::trials(&pages, &cases));
     trials.extend(ansible::trials());
     trials.extend(clients::trials());
@@ -92,7 +95,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(verdict_first::trials());
     trials.extend(invariants::trials());
     trials.extend(circles::trials());
-    let subjects = subject::all(&cases, &pages);
+    trials.extend(checkout::trials());
     trials.extend(order::trials(&subjects));
     trials.extend(starts::trials(&cases));
     trials.extend(unrelated::trials(&subjects));

@@ -1,6 +1,6 @@
-//! A plain `cargo test` tries each invariant on a tenth of its inputs, so that people wait for it. The tenth is the same in every run.
+//! A plain `cargo test` tries each invariant on one in fifty of its inputs, so that people wait for it. They are the same in every run.
 //!
-//! `KRAFTLINT_TEST_ALL=1` or a filter turns that off, and `KRAFTLINT_SEED=N` chooses another tenth.
+//! `KRAFTLINT_TEST_ALL=1` or a filter turns that off, and `KRAFTLINT_SEED=N` chooses others.
 
 use std::collections::BTreeSet;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -14,7 +14,7 @@ use super::{Complaints, case, trial};
 /// The variable that asks for all tests.
 pub(crate) const ALL: &str = "KRAFTLINT_TEST_ALL";
 
-const ONE_IN: u32 = 10;
+const ONE_IN: u32 = 50;
 
 /// True if this run leaves tests out.
 pub(crate) fn is_on() -> bool {
@@ -33,8 +33,22 @@ pub(super) fn of(trials: impl IntoIterator<Item = Trial>) -> Vec<Trial> {
         return trials;
     }
 
-    let seed = env::var("KRAFTLINT_SEED").map_or(0, |seed| seed.parse().expect("KRAFTLINT_SEED is a number"));
-    draw(trials, seed)
+    draw(trials, seed())
+}
+
+/// Those rows of a table that this run takes: at least one.
+pub(super) fn rows<T>(all: &[T]) -> impl Iterator<Item = &T> {
+    let step = if is_on() { all.len().clamp(1, ONE_IN as usize) } else { 1 };
+    all.iter().skip(seed() as usize % step).step_by(step)
+}
+
+/// For a test that takes many seconds, and cannot be cut down: only a run of all tests has it.
+pub(super) fn slow(trial: Trial) -> Option<Trial> {
+    (!is_on()).then_some(trial)
+}
+
+fn seed() -> u64 {
+    env::var("KRAFTLINT_SEED").map_or(0, |seed| seed.parse().expect("KRAFTLINT_SEED is a number"))
 }
 
 /// How many of `all` generated inputs this run tries: at least one.
@@ -65,12 +79,12 @@ fn is_seeded(complaints: &mut Complaints) {
         let trials = numbers.iter().map(|number| trial(number.to_string(), |_| ())).collect();
         draw(trials, seed).iter().map(|trial| trial.name().to_owned()).collect()
     };
-    let sample = drawn((0..200).collect(), 0);
+    let sample = drawn((0..1000).collect(), 0);
 
-    complaints.equal("tests of 200", &20, &sample.len());
+    complaints.equal("tests of 1000", &20, &sample.len());
     complaints.equal("tests of one", &1, &drawn(vec![7], 0).len());
-    complaints.equal("in another order", &sample, &drawn((0..200).rev().collect(), 0));
-    complaints.check(sample != drawn((0..200).collect(), 1), || "the seed changes nothing".to_owned());
+    complaints.equal("in another order", &sample, &drawn((0..1000).rev().collect(), 0));
+    complaints.check(sample != drawn((0..1000).collect(), 1), || "the seed changes nothing".to_owned());
 }
 
 /// Otherwise CI would still pass, with most tests gone.

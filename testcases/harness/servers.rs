@@ -8,7 +8,7 @@ use std::sync::{LazyLock, OnceLock};
 
 use super::recorded::{self, refused, releases};
 use super::view::text;
-use super::{Complaints, docs, trial};
+use super::{Complaints, docs, sample, trial};
 use engine::diagnostic::Severity;
 use engine::kafka::version::{Release, VersionSet};
 use engine::report::{Config, Report};
@@ -30,7 +30,7 @@ pub(super) fn trials() -> Vec<Trial> {
             trial(format!("servers::config {}", part + 1), move |complaints| replay(part, complaints))
         })
         .collect();
-    trials.push(trial("servers::parity page".to_owned(), page));
+    trials.extend(sample::slow(trial("servers::parity page", page)));
     trials
 }
 
@@ -48,7 +48,7 @@ fn lint(case: &Value, versions: VersionSet) -> Report {
 
 fn replay(part: usize, complaints: &mut Complaints) {
     assert!(CASES.len() > 2000, "the recording is there");
-    for (case, report) in CASES.iter().skip(part).step_by(PARTS) {
+    for (case, report) in sample::rows(&CASES).skip(part).step_by(PARTS) {
         let refused = refused(case);
         let report = report.get_or_init(|| lint(case, VersionSet::all()));
         let mut nodes = report.nodes();

@@ -2,7 +2,7 @@
 //!
 //! `KRAFTLINT_SEED=7` generates other scripts.
 
-use super::{Complaints, run, trial};
+use super::{Complaints, run, sample, trial};
 use engine::diagnostic::Code;
 use engine::settings::Settings;
 use libtest_mimic::Trial;
@@ -21,26 +21,31 @@ const GENERATED: usize = 250;
 const FLOOR: usize = 40;
 
 pub(super) fn trials() -> Vec<Trial> {
-    vec![
-        trial("shell::known", |complaints| {
-            for line in section("known") {
-                let is_known = compare(&line, "known", complaints);
-                complaints.check(is_known, || format!("unknown: {line}"));
-            }
-        }),
-        trial("shell::hard", |complaints| {
-            section("hard").iter().for_each(|line| _ = compare(line, "hard", complaints))
-        }),
-        trial("shell::generated", |complaints| {
-            let mut random = Random(std::env::var("KRAFTLINT_SEED").map_or(1, |seed| seed.parse().unwrap()));
-            let known =
-                (0..GENERATED).filter(|_| compare(&random.fill("«script»"), "generated", complaints)).count();
-            println!("{known} of {GENERATED} generated scripts are known");
-            complaints.check(known * 100 >= GENERATED * FLOOR, || {
-                format!("only {known} of {GENERATED} scripts are known")
-            });
-        }),
-    ]
+    let mut trials = vec![trial("shell::known", known), trial("shell::hard", hard)];
+    trials.extend(sample::slow(trial("shell::generated", generated)));
+    trials
+}
+
+fn known(complaints: &mut Complaints) {
+    for line in sample::rows(&section("known")) {
+        let is_known = compare(line, "known", complaints);
+        complaints.check(is_known, || format!("unknown: {line}"));
+    }
+}
+
+fn hard(complaints: &mut Complaints) {
+    for line in sample::rows(&section("hard")) {
+        compare(line, "hard", complaints);
+    }
+}
+
+fn generated(complaints: &mut Complaints) {
+    let mut random = Random(std::env::var("KRAFTLINT_SEED").map_or(1, |seed| seed.parse().unwrap()));
+    let known = (0..GENERATED).filter(|_| compare(&random.fill("«script»"), "generated", complaints)).count();
+
+    println!("{known} of {GENERATED} generated scripts are known");
+    complaints
+        .check(known * 100 >= GENERATED * FLOOR, || format!("only {known} of {GENERATED} scripts are known"));
 }
 
 /// The lines below `## name`.

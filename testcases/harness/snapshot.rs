@@ -4,42 +4,34 @@
 
 use std::fmt::Write as _;
 
+use engine::diagnostic::Code;
+
 use super::case::Case;
 use super::run;
 use super::view::{View, text};
 
-/// `json` and `exit_code` are those of a run over the case.
-pub(super) fn compare(case: &Case, json: &View, exit_code: i32) {
-    // Hints are texts too.
-    let mut case = case.clone();
-    case.args.insert(0, "--hints".to_owned());
-
-    let output = match case.rule {
-        Some(rule) => findings_of(rule.id(), &case, json) + &others(rule.id(), json) + &counts(json),
-        None => whole_output(&case),
+/// `json`, `terminal` and `exit_code` are those of a run over the case with `--hints`.
+pub(super) fn compare(case: &Case, json: &View, terminal: impl FnOnce() -> String, exit_code: i32) {
+    let output = match case.rule.map(Code::id) {
+        Some(code) if json.has(code) => findings_of(code, &terminal()) + &others(code, json) + &counts(json),
+        Some(code) => others(code, json) + &counts(json),
+        None => terminal(),
     };
-    let text = format!("$ kraftlint {}\n{output}exit code: {exit_code}\n", case.args.join(" "));
+    let arguments = String::from_iter(case.args.iter().map(|argument| format!(" {argument}")));
+    let text = format!("$ kraftlint --hints{arguments}\n{output}exit code: {exit_code}\n");
 
     let mut settings = run::snapshots_in(&case.folder);
     settings.set_description(case.about.as_str());
     settings.bind(|| insta::assert_snapshot!("expected", text));
 }
 
-fn whole_output(case: &Case) -> String {
-    let ran = run::case(case, "full");
-    ran.out + &ran.err
-}
-
 /// The findings of one rule as the terminal shows them. Each goes on until the next line that is not indented.
-fn findings_of(code: &str, case: &Case, json: &View) -> String {
-    if !json.has(code) {
-        return String::new();
-    }
+fn findings_of(code: &str, terminal: &str) -> String {
     let starts = ["error", "warning", "hint"].map(|severity| format!("{severity}[{code}]"));
 
     let mut kept = String::new();
     let mut is_of_rule = false;
-    for line in whole_output(case).split_inclusive('\n') {
+    for line in terminal.split_inclusive('\n') {
         if !line.starts_with(char::is_whitespace) {
             is_of_rule = starts.iter().any(|start| line.starts_with(start));
         }

@@ -2,7 +2,7 @@
 //! kraftlint's findings.
 
 use super::storage_tool::{files, refusals};
-use super::{Complaints, recorded, trial};
+use super::{Complaints, recorded, sample, trial};
 use engine::kafka::catalog::RELEASES;
 use engine::kafka::version::VersionSet;
 use libtest_mimic::Trial;
@@ -12,9 +12,9 @@ pub(super) fn trials() -> Vec<Trial> {
 }
 
 fn replay(complaints: &mut Complaints) {
-    for case in recorded::cases("format") {
-        let refusing = recorded::refused(&case);
-        let files = files(&case);
+    for case in sample::rows(&recorded::cases("format")) {
+        let refusing = recorded::refused(case);
+        let files = files(case);
         let real: Vec<bool> =
             VersionSet::all().iter().map(|release| refusing.meets(release.into())).collect();
         for (i, release) in RELEASES.iter().enumerate() {
