@@ -1,7 +1,7 @@
 //! The names by which users ask for a key of Kafka: its own, or that of a variable.
 
 use crate::output::key;
-use engine::image::{Family, variable};
+use engine::image::{Family, of_family, style};
 use engine::kafka::catalog::{self, ChangeKind, Scope};
 use engine::kafka::version::VersionSet;
 
@@ -11,13 +11,11 @@ pub(crate) fn one_key(name: &str) -> Option<String> {
     if is_known(name) {
         return Some(name.to_owned());
     }
-    let families: &[Family] = if name.starts_with("KAFKA_CFG_") {
-        &[Family::Bitnami]
-    } else {
-        &[Family::Apache, Family::Confluent, Family::ConfluentServer, Family::Bitnami, Family::Wurstmeister]
-    };
-    let mapped = families.iter().filter_map(|d| variable::property(*d, name, VersionSet::all()));
-    mapped.into_iter().find(|key| is_known(key))
+
+    let others =
+        [Family::Confluent, Family::ConfluentServer, Family::Bitnami, Family::Wurstmeister].map(of_family);
+    let images = [style::of_variable(name)].into_iter().chain(others);
+    images.filter_map(|image| image.property(name, VersionSet::all())).find(|key| is_known(key))
 }
 
 fn is_known(name: &str) -> bool {

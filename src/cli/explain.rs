@@ -10,7 +10,7 @@ use crate::key_names::one_key;
 use crate::output::{key, plain, rules};
 use engine::diagnostic::code::META;
 use engine::diagnostic::{Code, mask};
-use engine::image::{Family, variable};
+use engine::image::{style, variable};
 use engine::kafka::catalog;
 use engine::kafka::version::VersionSet;
 use engine::settings::Detail;
@@ -59,7 +59,7 @@ fn is_file(name: &str) -> bool {
 
 /// Is `text` from a log? Sentences are, and names such as `UnknownHostException` and `INCONSISTENT_CLUSTER_ID`.
 fn is_log(text: &str) -> bool {
-    let is_name = text.starts_with("KL") || text.starts_with("KAFKA_");
+    let is_name = text.starts_with("KL") || variable::has_prefix(text);
     text.trim().contains(char::is_whitespace) || text.contains(char::is_uppercase) && !is_name
 }
 
@@ -103,8 +103,7 @@ fn unknown(name: &str) -> Failure {
 
 /// What a variable becomes, whoever reads it.
 fn one_variable(name: &str) -> Option<String> {
-    let family = if name.starts_with("KAFKA_CFG_") { Family::Bitnami } else { Family::Apache };
-    variable::property(family, name, VersionSet::all())
+    style::of_variable(name).property(name, VersionSet::all())
 }
 
 #[cfg(test)]

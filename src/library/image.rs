@@ -14,7 +14,8 @@ pub mod bitnami_scripts {
 
 /// What is inside an image: its user, folders and tools.
 pub mod contents {
-    pub use engine::image::contents::{Config, Contents, Probe, data, instead_of, of};
+    pub use engine::image::contents::{Config, Contents, Probe, instead_of};
+    pub use engine::image::former::{contents_of as of, data};
 }
 
 /// Variables that an image's entrypoint requires.
@@ -46,10 +47,10 @@ pub mod scripts {
 
 /// Maps environment variables to property names, and back, whatever the image.
 pub mod variable {
-    pub use engine::image::variable::{is_for_scripts, names_server, style};
+    pub use engine::image::variable::{is_for_scripts, names_server};
 
     // The names and arguments of earlier releases.
-    pub use engine::image::former::{Dialect, dialect, parts_lines, property, variable};
+    pub use engine::image::former::{Dialect, dialect, parts_lines, property, style, variable};
 }
 
 // The modules of earlier releases.

@@ -8,9 +8,9 @@ use super::context::{self, Context, Form};
 use super::cursor::{Cursor, configures};
 use super::editor::{Editor, Texts};
 use crate::output::key;
-use engine::cluster::{DocumentKind, Model, Node};
+use engine::cluster::{DocumentKind, Model, Node, image_facts};
 use engine::diagnostic::{Secrets, mask};
-use engine::image::{Family, variable};
+use engine::image::{Facts, style};
 use engine::kafka::catalog::{self, Def, Scope, Type};
 use engine::kafka::history;
 use engine::kafka::listener::PROTOCOLS;
@@ -77,7 +77,6 @@ fn without_line(cursor: &Cursor<'_>) -> Texts {
 /// What reads the settings that are being typed.
 struct Place<'m> {
     scope: Scope,
-    family: Family,
     versions: VersionSet,
     node: Option<&'m Node>,
     /// The other nodes of the run.
@@ -86,13 +85,7 @@ struct Place<'m> {
 
 impl Default for Place<'_> {
     fn default() -> Self {
-        Place {
-            scope: Scope::Server,
-            family: Family::Unknown,
-            versions: VersionSet::all(),
-            node: None,
-            others: Vec::new(),
-        }
+        Place { scope: Scope::Server, versions: VersionSet::all(), node: None, others: Vec::new() }
     }
 }
 
@@ -116,8 +109,7 @@ fn place<'m>(context: &Context, name: &str, sources: &Sources, model: &'m Model)
     };
     let node = model.nodes.iter().find(is_it)?;
     let others = model.nodes.iter().filter(|other| *other != node).collect();
-    let family = node.image.family;
-    Some(Place { scope: Scope::Server, family, versions: node.versions, node: Some(node), others })
+    Some(Place { scope: Scope::Server, versions: node.versions, node: Some(node), others })
 }
 
 impl Place<'_> {
@@ -126,7 +118,7 @@ impl Place<'_> {
             Some(name) => {
                 let key = match context.form {
                     Form::Properties | Form::Config(_) => Some(name.clone()),
-                    _ => variable::property(self.family(), name, self.versions),
+                    _ => self.image().property(name, self.versions),
                 };
                 key.map(|key| self.values(&key)).unwrap_or_default()
             }
@@ -135,8 +127,8 @@ impl Place<'_> {
     }
 
     /// The variables of an unknown image are named as those of Apache's.
-    fn family(&self) -> Family {
-        if self.family == Family::Unknown { Family::Apache } else { self.family }
+    fn image(&self) -> &'static Facts {
+        self.node.map(image_facts).filter(|image| !image.is_unknown()).unwrap_or(style::usual())
     }
 
     /// The newest definition of a key that one of the releases has.
@@ -152,7 +144,7 @@ impl Place<'_> {
             let def = self.def(key).filter(|def| !def.internal)?;
             let text = match form {
                 Form::Properties | Form::Config(_) => key.to_owned(),
-                _ => variable::variable(self.family(), key, self.versions)?,
+                _ => self.image().variable(key, self.versions)?,
             };
             Some(Choice { text, about: key::now(key, def), is_deprecated: deprecated(key) })
         };

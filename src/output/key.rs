@@ -11,7 +11,7 @@ use crate::library::former::output::ReportAndModel;
 use crate::pages;
 use engine::cluster::{KafkaSettings, Lookup, Model};
 use engine::diagnostic::code::META;
-use engine::image::{Family, variable};
+use engine::image::{Family, of_family};
 use engine::kafka::catalog::{self, ChangeKind, Def, DefaultValue, Scope, Type};
 use engine::kafka::history::{self, Step};
 use engine::kafka::version::VersionSet;
@@ -125,7 +125,7 @@ impl Page<'_> {
 
 fn variables(key: &str, page: &Page<'_>, out: &mut String) {
     let is_servers = !catalog::defs(Scope::Server, without_prefix(key).1).is_empty();
-    let variable = |family| variable::variable(family, key, VersionSet::all());
+    let variable = |family| of_family(family).variable(key, VersionSet::all());
     let named = [(Family::Apache, "Apache, Confluent"), (Family::Bitnami, "Bitnami")];
     let names: Vec<String> = named
         .into_iter()

@@ -1,11 +1,15 @@
-//! The results of the images' own entrypoints for an environment (`oracle/images`) match those of `image::start`.
+//! The results of the images' own entrypoints for an environment (`oracle/images`) match those of `Facts::start`,
+//! and each image gets its own facts.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::fs;
 
-use engine::image::{self, ConfigFile, Container, Environment, Started};
+use engine::image::{
+    ConfigFile, Container, Environment, Family, IMAGES, LogDirs, Recognised, Started, of_family,
+};
 use engine::kafka::setting::{KafkaSettings, Origin, Setting};
+use engine::kafka::version::VersionSet;
 use libtest_mimic::Trial;
 use reading::compose::Variable;
 use reading::properties::{self, Property};
@@ -19,7 +23,53 @@ use super::{Complaints, case, trial};
 pub(super) fn trials() -> Vec<Trial> {
     let tables = case::files_below(&case::root().join("testcases/oracle/images"));
     let name = |path: &std::path::Path| format!("images::{}", path.file_stem().unwrap().to_string_lossy());
-    tables.into_iter().map(|path| trial(name(&path), move |complaints| replay(&path, complaints))).collect()
+
+    let mut trials = vec![
+        trial("images::the facts agree", facts_agree),
+        trial("images::no code asks the family for facts", no_facts_by_family),
+    ];
+    for path in tables {
+        trials.push(trial(name(&path), move |complaints| replay(&path, complaints)));
+    }
+    trials
+}
+
+fn facts_agree(complaints: &mut Complaints) {
+    for family in Family::NAMED {
+        complaints.equal("family", &family, &of_family(family).family);
+    }
+
+    let all = VersionSet::all();
+    for image in IMAGES {
+        let title = image.title;
+        let namesakes = IMAGES.iter().filter(|other| other.name() == image.name()).count();
+        complaints.check(image.is_kafka() && namesakes == 1, || format!("{title} needs its own name"));
+
+        let by_prefix = image.prefix.map(|prefix| format!("{prefix}LOG_DIRS"));
+        complaints.equal(&format!("log.dirs in {title}"), &by_prefix, &image.variable("log.dirs", all));
+
+        if image.prefix.is_some() && image.log_dirs != LogDirs::Overwritten {
+            let key = image.property(image.log_dirs_variable, all);
+            complaints.equal(&format!("log_dirs_variable of {title}"), &Some("log.dirs"), &key.as_deref());
+        }
+    }
+}
+
+/// Such code works for the images that have their own family, so no case notices that it fails for others.
+fn no_facts_by_family(complaints: &mut Complaints) {
+    const WRONG: [&str; 4] = [".family.", "= Family::Unknown", "image::start(", ".known = Known::default()"];
+
+    for package in ["model", "load", "checks"] {
+        for file in case::files_below(&case::root().join("crates").join(package).join("src")) {
+            let code = fs::read_to_string(&file).unwrap();
+            for wrong in WRONG.iter().filter(|wrong| code.contains(*wrong)) {
+                complaints.add(format!(
+                    "{}: `{wrong}` loses the image's own facts; see `image_facts`",
+                    file.display()
+                ));
+            }
+        }
+    }
 }
 
 fn replay(path: &std::path::Path, complaints: &mut Complaints) {
@@ -64,8 +114,8 @@ fn start(case: &Value) -> Started {
         let (name, value) = text(argument).split_once('=').unwrap();
         environment.set(at_anchor(name), Some(at_anchor(value)), Origin::Override);
     }
-    let image = image::recognise(&at_anchor(text(&case["image"])), &[]);
-    image::start(Container {
+    let Recognised { image, facts } = Recognised::of(&at_anchor(text(&case["image"])), &[]);
+    facts.start(Container {
         family: image.family,
         versions: image.versions,
         anchor,

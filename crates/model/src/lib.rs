@@ -88,7 +88,9 @@ pub use kubernetes::volume::{Backing, PodVolume, VolumeClaim};
 pub use login::{Answer, Login, Misfit, Module, OwnLogin, Refusal};
 pub use naming::Naming;
 pub use neighbour::{Link, Neighbour};
-pub use node::{AdvertisedListener, InterBroker, Known, Lookup, Meta, Node};
+pub use node::{
+    AdvertisedListener, InterBroker, Known, Lookup, Meta, Node, forget_answers, image_facts, set_image_facts,
+};
 pub use paths::{Absent, Paths};
 pub use place::index::Places;
 pub use place::{Resolved, Through, is_local};

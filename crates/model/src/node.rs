@@ -12,7 +12,7 @@ use crate::stack::Stack;
 use crate::table::{NodeRef, ProcessRef};
 use crate::witness::Evidence;
 use knowledge::image::dockerfile::Built;
-use knowledge::image::{Image, MissingId};
+use knowledge::image::{self, Facts, Image, MissingId};
 use knowledge::kafka::catalog::{self, Scope};
 use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::listener::{
@@ -214,6 +214,29 @@ pub struct Known {
     of_quorum: OnceLock<Option<Box<[bool]>>>,
     is_plaintext: OnceLock<bool>,
     pub(crate) machine: OnceLock<Option<String>>,
+    /// Loading sets it. It is here because `Node` and `Image` were released without private fields.
+    image: Option<&'static Facts>,
+}
+
+/// The facts about the image of a node.
+#[inline]
+pub fn image_facts(node: &Node) -> &'static Facts {
+    match node.known.image {
+        // `image` is public, so a program may have changed it since.
+        Some(facts) if facts.family == node.image.family => facts,
+        _ => image::of_family(node.image.family),
+    }
+}
+
+/// Drops the answers that were computed from the settings of a node. Call it when they change.
+pub fn forget_answers(node: &mut Node) {
+    node.known = Known { image: node.known.image, ..Known::default() };
+}
+
+/// Records which image a node runs.
+pub fn set_image_facts(node: &mut Node, facts: &'static Facts) {
+    node.image.family = facts.family;
+    node.known.image = Some(facts);
 }
 
 /// How the inter-broker listener is chosen.
@@ -324,7 +347,7 @@ impl Node {
             self.settings.set(Setting { value, overrides: Vec::new(), ..setting });
         }
         self.incomplete.get_or_insert(Gap { span, why });
-        self.known = Known::default();
+        forget_answers(self);
     }
 
     /// A config provider fills in `${file:…}` when Kafka starts, so these parts of its settings are unknown.
@@ -339,7 +362,8 @@ impl Node {
 
     /// Gives it other settings.
     pub fn replace_settings(&mut self, settings: KafkaSettings) {
-        (self.settings, self.known) = (settings, Known::default());
+        self.settings = settings;
+        forget_answers(self);
     }
 
     /// What is known about a server key of the node.

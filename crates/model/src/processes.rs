@@ -51,9 +51,8 @@ impl Model {
         self.processes()
             .filter(|(at, process)| !process.mounts.is_empty() && self.node_of(*at).is_none())
             .filter(move |(at, process)| {
-                let has_tools = || {
-                    process.image.as_ref().is_some_and(|name| image::recognise(name, &[]).family.is_kafka())
-                };
+                let has_tools =
+                    || process.image.as_ref().is_some_and(|name| image::identify(name, &[]).is_kafka());
                 clients.contains(at) || self.neighbour_of(*at).is_some() || has_tools()
             })
     }

@@ -1,9 +1,8 @@
 //! A `server.properties` in a container whose image writes a file of its own, from variables. Nothing reads it, so it is no node.
 
 use crate::deployment::Process;
-use crate::node::Node;
+use crate::node::{Node, image_facts};
 use crate::tables::Model;
-use knowledge::image::Family;
 use reading::container::{Mount, MountSource};
 use reading::source::path;
 
@@ -11,14 +10,7 @@ impl Model {
     /// The mount with such a file, or the copy in the node's Dockerfile.
     pub fn unread_file<'m>(&'m self, node: &'m Node) -> Option<&'m Mount> {
         node.entry.as_ref().filter(|entry| entry.pristine && entry.file.is_none())?;
-        let writes_own = matches!(
-            node.image.family,
-            Family::Apache
-                | Family::ApacheNative
-                | Family::Confluent
-                | Family::ConfluentServer
-                | Family::ConfluentLocal
-        );
+        let writes_own = image_facts(node).ignores_other_files;
         let is_plain = |s: &&Process| {
             s.build.is_none() || node.built.as_ref().is_some_and(|built| built.only_has_settings())
         };

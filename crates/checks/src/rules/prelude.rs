@@ -7,8 +7,8 @@ pub(super) use crate::diagnostic::{Code, Edit, Effect, Fix, RefusedBy, Safety, S
 pub(super) use crate::english::{count, join_names};
 pub(super) use crate::finding::task::{Apply, Task, Tools};
 pub(super) use crate::finding::{Advice, Finding, Sink};
-pub(super) use knowledge::image::Family;
 pub(super) use knowledge::image::reference::Reference;
+pub(super) use knowledge::image::{Facts, Family};
 pub(super) use knowledge::kafka::catalog::{self, Scope};
 pub(super) use knowledge::kafka::listener::Listener;
 pub(super) use knowledge::kafka::setting::{KafkaSettings, Origin, Setting};
@@ -20,6 +20,7 @@ pub(super) use model::connections::Connection;
 pub(super) use model::{
     AdvertisedListener, Aspect, Client, ClientKind, Cluster, ClusterRef, Connector, Deployment,
     DeploymentRef, Lookup, Model, Neighbour, Node, NodeRef, Process, ProcessRef, Resolved, Stack, Through,
+    image_facts,
 };
 pub(super) use reading::container::{Mount, MountSource, Port, Variable, Words};
 pub(super) use reading::hash::{HashMap, HashSet};

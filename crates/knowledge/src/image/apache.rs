@@ -3,14 +3,20 @@
 //! From `docker/resources/common-scripts/configure` and `configureDefaults` of apache/kafka (unchanged since 3.7), and from
 //! `KafkaDockerWrapper`.
 
-use super::demand::SECRETS;
-use super::facts::Facts;
+use super::Family;
+use super::contents::{Config, Contents, USUAL};
+use super::demand::{FIRST, SECRETS};
+use super::facts::{Facts, WrittenFolders};
+use super::java::Java;
 use super::start::{Start, Writer};
+use super::storage::{Data, DataKind, Formatting, LogDirs};
+use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::VersionSet;
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
+    family: Family::Apache,
     name: "apache",
     title: "apache/kafka",
     official: &[("apache", "kafka")],
@@ -18,24 +24,100 @@ pub(super) const KAFKA: Facts = Facts {
     release: |image| image.kafka_release(),
     // Without a tag, it is the newest release, which has been 4.0 or later since March 2025. The first image is 3.7.0.
     unnamed: |image| VersionSet::since(if image.is_latest() { (4, 0, 0) } else { (3, 7, 0) }),
-    entrypoint: &["/etc/kafka/docker/launch", "/etc/kafka/docker/run", "/__cacert_entrypoint.sh"],
-    config_files: &["/mnt/shared/config/server.properties"],
-    default_file: Some("/etc/kafka/docker/server.properties"),
-    start,
+    prefix: Some("KAFKA_"),
     property,
     variable: escaped,
     demands: &[&SECRETS],
     refuses_advertised_on_controller: VersionSet::all,
+    start,
+    entrypoint: &["/etc/kafka/docker/launch", "/etc/kafka/docker/run", "/__cacert_entrypoint.sh"],
+    whole_entrypoint: Some("/etc/kafka/docker/run"),
+    script_folders: &["/etc/kafka/docker"],
+    has_built_in_id: true,
+    has_no_kraft_defaults: true,
+    opens_only_kafkas_ports: true,
+    writes_no_jaas_file: true,
+    config_files: &["/mnt/shared/config/server.properties"],
+    default_file: Some("/etc/kafka/docker/server.properties"),
+    ignores_other_files: true,
+    written_folders: Some(WrittenFolders { config: "/opt/kafka/config", logs: "/opt/kafka/logs" }),
+    data: Some(DATA),
+    log_dirs: LogDirs::KafkasDefault,
+    formatting: Formatting::Plain,
+    tools: ToolPaths {
+        is_wrong: |program| {
+            !program.contains('/') || program.starts_with("/opt/kafka/") && !program.ends_with(".sh")
+        },
+        ..ToolPaths::in_folder("/opt/kafka/bin/")
+    },
+    java: Java {
+        oldest: 17,
+        has_usual_heap: true,
+        chooses_collector: true,
+        reads_jmx_variables: true,
+        log_folder: Some("/opt/kafka/logs"),
+        ..Java::UNKNOWN
+    },
+    has_only_kafkas_classes: true,
+    has_only_kafkas_connectors: true,
+    user_name: Some("appuser"),
+    package_managers: &["apk"],
+    contents: |image, _| (image.space == "apache").then_some(&CONTENTS),
     ..Facts::NONE
 };
 
 pub(super) const NATIVE: Facts = Facts {
+    family: Family::ApacheNative,
     name: "apache-native",
     title: "apache/kafka-native",
     // Other vendors have images of that name with different defaults.
     official: &[("apache", "kafka-native")],
     others: &[],
+    data: Some(Data { kind: DataKind::Absent, ..DATA }),
+    java: Java::UNKNOWN,
+    is_native: true,
+    has_only_kafkas_connectors: false,
+    contents: |_, _| Some(&CONTENTS_OF_NATIVE),
     ..KAFKA
+};
+
+const DATA: Data = Data { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume };
+
+/// apache/kafka `docker/jvm/Dockerfile`, 3.7 to 4.1. The tools are those of Alpine's busybox.
+const CONTENTS: Contents = Contents {
+    user: 1000,
+    folders: &[
+        "/var/lib/kafka",
+        "/var/lib/kafka/data",
+        "/etc/kafka",
+        "/etc/kafka/secrets",
+        "/mnt/shared/config",
+        "/opt/kafka",
+        "/opt/kafka/config",
+        "/home/appuser",
+        "/tmp",
+    ],
+    data: Some("/var/lib/kafka/data"),
+    config: Some(Config { folder: "/opt/kafka/config", owner: 1000, group: 1000 }),
+    missing: &[(FIRST, &["curl", "ss", "jps"])],
+    ..USUAL
+};
+
+/// apache/kafka `docker/native/Dockerfile`, 3.8 to 4.1.
+const CONTENTS_OF_NATIVE: Contents = Contents {
+    user: 1000,
+    folders: &[
+        "/etc/kafka",
+        "/etc/kafka/secrets",
+        "/mnt/shared/config",
+        "/opt/kafka",
+        "/opt/kafka/config",
+        "/home/appuser",
+        "/tmp",
+    ],
+    config: Some(Config { folder: "/opt/kafka/config", owner: 1000, group: 0 }),
+    missing: &[(FIRST, &["curl", "ss", "jps", "java"])],
+    ..USUAL
 };
 
 /// The cluster id that `configureDefaults` gives to every container without one.

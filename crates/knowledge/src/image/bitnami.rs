@@ -2,10 +2,15 @@
 //!
 //! From `libkafka.sh` and `kafka-env.sh` of bitnami/containers, `bitnami/kafka` (3.6 to 4.0).
 
+use super::Family;
 use super::apache::{SAMPLE, SAMPLE_OF_4};
-use super::demand::{Demand, EVER, When};
-use super::facts::Facts;
+use super::contents::{Config, Contents, USUAL};
+use super::demand::{Demand, EVER, FIRST, When};
+use super::facts::{Facts, WrittenFolders};
+use super::java::Java;
 use super::start::{MissingId, Start, Writer};
+use super::storage::{Data, DataKind, Formatting};
+use super::tools::ToolPaths;
 use super::variable::{dotted, plain};
 use crate::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use crate::kafka::jaas::Entry;
@@ -16,6 +21,7 @@ use reading::source::Span;
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
+    family: Family::Bitnami,
     name: "bitnami",
     title: "the Bitnami image",
     official: &[
@@ -24,6 +30,8 @@ pub(super) const KAFKA: Facts = Facts {
         ("bitnamisecure", "kafka"),
         ("soldevelo", "kafka"),
     ],
+    // AutoMQ also publishes its broker with Bitnami's scripts.
+    claims: Some(|image| image.name == "automq" && image.tag.is_some_and(|tag| tag.ends_with("-bitnami"))),
     release: |image| image.kafka_release(),
     // The archive gets no new images.
     unnamed: |image| {
@@ -33,14 +41,61 @@ pub(super) const KAFKA: Facts = Facts {
             VersionSet::all()
         }
     },
-    entrypoint: &["/opt/bitnami/scripts/kafka/run.sh", "/opt/bitnami/scripts/kafka/entrypoint.sh"],
-    config_files: &["/bitnami/kafka/config/server.properties", "/opt/bitnami/kafka/config/server.properties"],
-    config_folder: Some("KAFKA_MOUNTED_CONF_DIR"),
-    start,
+    prefix: Some("KAFKA_CFG_"),
     property,
     variable: |key| plain("KAFKA_CFG_", key),
+    cluster_id_variable: |versions| {
+        let is_late = versions.within(VersionSet::since((4, 0, 0)));
+        if is_late { "KAFKA_CLUSTER_ID" } else { "KAFKA_KRAFT_CLUSTER_ID" }
+    },
+    log_dirs_variable: "KAFKA_CFG_LOG_DIRS",
     demands: &[&DEMANDS],
+    start,
+    entrypoint: &["/opt/bitnami/scripts/kafka/run.sh", "/opt/bitnami/scripts/kafka/entrypoint.sh"],
+    whole_entrypoint: Some("/opt/bitnami/scripts/kafka/run.sh"),
+    script_folders: &["/opt/bitnami/scripts", "/opt/bitnami/kafka/bin", "/docker-entrypoint-preinitdb.d"],
+    opens_only_kafkas_ports: true,
+    creates_scram_users: true,
+    config_files: &["/bitnami/kafka/config/server.properties", "/opt/bitnami/kafka/config/server.properties"],
+    config_folder: Some("KAFKA_MOUNTED_CONF_DIR"),
+    file_replaces_variables: true,
+    written_folders: Some(WrittenFolders {
+        config: "/opt/bitnami/kafka/config",
+        logs: "/opt/bitnami/kafka/logs",
+    }),
+    data: Some(Data { folder: "/bitnami/kafka/data", user: CONTENTS.user, kind: DataKind::Folder }),
+    formatting: Formatting::SkipsFormatted,
+    tools: ToolPaths { is_wrong: |program| !program.ends_with(".sh"), ..ToolPaths::UNKNOWN },
+    java: Java { oldest_since_kafka_3: 11, has_usual_heap: true, ..Java::UNKNOWN },
+    has_only_kafkas_classes: true,
+    user_name: Some("1001"),
+    is_in_root_group: true,
+    package_managers: &["apt-get", "apt", "install_packages"],
+    contents: |image, _| {
+        matches!(image.space, "bitnami" | "bitnamilegacy" | "soldevelo").then_some(&CONTENTS)
+    },
     ..Facts::NONE
+};
+
+/// bitnami/containers `bitnami/kafka/*/debian-*/{Dockerfile,rootfs/opt/bitnami/scripts/kafka/postunpack.sh}`, 3.1 to 4.1; SolDevelo's fork.
+/// The user is in group 0, which can write to these folders.
+const CONTENTS: Contents = Contents {
+    user: 1001,
+    folders: &[
+        "/bitnami",
+        "/bitnami/kafka",
+        "/bitnami/kafka/data",
+        "/bitnami/kafka/config",
+        "/opt/bitnami/kafka/config",
+        "/opt/bitnami/kafka/logs",
+        "/opt/bitnami/kafka/tmp",
+        "/tmp",
+    ],
+    data: Some("/bitnami/kafka/data"),
+    programs: &["/opt/bitnami", "/opt/bitnami/kafka"],
+    config: Some(Config { folder: "/opt/bitnami/kafka/config", owner: 0, group: 0 }),
+    missing: &[(FIRST, &["nc", "wget", "netstat", "ss"])],
+    ..USUAL
 };
 
 /// The mechanisms that `kafka-env.sh` enables.
@@ -59,7 +114,7 @@ fn cluster_id(s: &mut Start<'_>) {
     let is_late = s.versions.meets(VersionSet::since((4, 0, 0)));
     let names: &[&str] =
         if is_late { &["KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"] } else { &["KAFKA_KRAFT_CLUSTER_ID"] };
-    let may_have_one = s.cluster_id(names);
+    let may_have_one = s.cluster_id_from(names);
     // The scripts read a variable's value from the file in the variable with the suffix _FILE.
     let is_file = |name: &Text| name.as_str().strip_suffix("_FILE").is_some_and(|name| names.contains(&name));
     let file = s.received().map(|v| &v.name).find(|name| is_file(name));

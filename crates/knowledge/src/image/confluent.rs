@@ -3,15 +3,21 @@
 //! From confluentinc/kafka-images, branches 7.4.x to 8.1.x: `configure` and `configureDefaults` in
 //! `include/etc/confluent/docker`, `kafka.properties.template` and `kafka-propertiesSpec.json`.
 
+use super::Family;
 use super::apache::{everywhere, key_stores};
-use super::demand::{CONTROLLER_SECRETS, Demand, EVER, SECRETS, When};
-use super::facts::Facts;
+use super::contents::{Config, Contents, USUAL};
+use super::demand::{CONTROLLER_SECRETS, Demand, EVER, FIRST, SECRETS, When};
+use super::facts::{Facts, WrittenFolders};
+use super::java::Java;
 use super::start::{MissingId, Start, Writer};
+use super::storage::{Data, DataKind, Formatting};
+use super::tools::ToolPaths;
 use super::variable::{FOR_SCRIPTS, dotted, escaped};
 use crate::kafka::version::{Named, VersionSet};
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
+    family: Family::Confluent,
     name: "confluent",
     title: "cp-kafka",
     official: &[("confluentinc", "cp-kafka"), ("confluentinc", "cp-enterprise-kafka")],
@@ -23,38 +29,113 @@ pub(super) const KAFKA: Facts = Facts {
         _ if image.is_latest() => VersionSet::since((4, 0, 0)),
         _ => VersionSet::all(),
     },
-    entrypoint: &["/etc/confluent/docker/launch", "/etc/confluent/docker/run"],
-    start,
+    prefix: Some("KAFKA_"),
     property,
     variable: escaped,
     demands: &[&DEMANDS, &SECRETS],
-    refused: &REFUSED,
+    refused_variables: &REFUSED,
     refuses_advertised_on_controller: || VersionSet::since((3, 4, 0)),
+    start,
+    entrypoint: &["/etc/confluent/docker/launch", "/etc/confluent/docker/run"],
+    whole_entrypoint: Some("/etc/confluent/docker/run"),
+    script_folders: &["/etc/confluent"],
+    has_no_kraft_defaults: true,
+    opens_only_kafkas_ports: true,
+    writes_no_jaas_file: true,
+    ignores_other_files: true,
+    written_folders: Some(WrittenFolders { config: "/etc/kafka", logs: "/var/log/kafka" }),
+    data: Some(Data { folder: "/var/lib/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
+    formatting: Formatting::Plain,
+    tools: ToolPaths {
+        folder: None,
+        suffix: "",
+        is_wrong: |program| program.ends_with(".sh"),
+        shared_title: Some("Confluent's images"),
+    },
+    java: Java {
+        oldest_since_kafka_3: 11,
+        has_usual_heap: true,
+        reads_jmx_variables: true,
+        log_folder: Some("/var/log/kafka"),
+        ..Java::UNKNOWN
+    },
+    has_only_kafkas_classes: true,
+    has_only_kafkas_connectors: true,
+    user_name: Some("appuser"),
+    package_managers: &["microdnf", "yum", "dnf"],
+    contents: |_, _| Some(&CONTENTS),
     ..Facts::NONE
 };
 
 pub(super) const SERVER: Facts = Facts {
+    family: Family::ConfluentServer,
     name: "confluent-server",
     title: "cp-server",
     official: &[("confluentinc", "cp-server")],
     others: &[("*", "cp-server")],
-    start: start_server,
     property: property_of_server,
     demands: &[&DEMANDS, &SECRETS, &CONTROLLER_SECRETS],
+    start: start_server,
+    has_own_keys: true,
+    has_only_kafkas_classes: false,
+    has_only_kafkas_connectors: false,
     ..KAFKA
 };
 
 pub(super) const LOCAL: Facts = Facts {
+    family: Family::ConfluentLocal,
     name: "confluent-local",
     title: "confluent-local",
     official: &[("confluentinc", "confluent-local")],
     others: &[("*", "confluent-local")],
-    start: start_local,
     property: property_of_local,
     demands: &[],
-    refused: &[],
+    refused_variables: &[],
     refuses_advertised_on_controller: || VersionSet::NONE,
+    start: start_local,
+    has_built_in_id: true,
+    has_no_kraft_defaults: false,
+    opens_only_kafkas_ports: false,
+    writes_no_jaas_file: false,
+    tools: ToolPaths { suffix: "", ..ToolPaths::UNKNOWN },
+    java: Java { reads_jmx_variables: false, log_folder: None, ..KAFKA.java },
+    has_own_keys: true,
+    has_only_kafkas_classes: false,
+    has_only_kafkas_connectors: false,
+    package_managers: &[],
+    contents: |_, _| Some(&CONTENTS_OF_LOCAL),
     ..KAFKA
+};
+
+/// confluentinc/kafka-images `kafka/Dockerfile.ubi*`, `server/Dockerfile.ubi*`; confluentinc/common-docker `base*/Dockerfile.ubi*`; 7.0
+/// to 8.3. 8.1 is based on a smaller image, 8.3 on an even smaller one.
+const CONTENTS: Contents = Contents {
+    user: 1000,
+    folders: &[
+        "/var/lib/kafka",
+        "/var/lib/kafka/data",
+        "/etc/kafka",
+        "/etc/kafka/secrets",
+        "/var/log/kafka",
+        "/home/appuser",
+        "/tmp",
+    ],
+    data: Some("/var/lib/kafka/data"),
+    programs: &[],
+    sh_is_bash: true,
+    config: Some(Config { folder: "/etc/kafka", owner: 1000, group: 0 }),
+    missing: &[
+        (FIRST, &["netstat", "ss"]),
+        ((4, 1, 0), &["nc", "wget", "jps", "cub", "dub"]),
+        ((4, 3, 0), &["curl"]),
+    ],
+    ..USUAL
+};
+
+/// confluentinc/kafka-images `local/Dockerfile.ubi*`, 7.4 to 8.3.
+const CONTENTS_OF_LOCAL: Contents = Contents {
+    missing: &[(FIRST, &["nc", "wget", "netstat", "ss", "jps", "cub", "dub"]), ((4, 3, 0), &["curl"])],
+    ..CONTENTS
 };
 
 pub(super) const DATA: (&str, &str) = ("KAFKA_LOG_DIRS", "/var/lib/kafka/data");
@@ -141,7 +222,7 @@ fn start_local(s: &mut Start<'_>) {
 
 fn cluster_id(s: &mut Start<'_>) {
     // Up to 7.3, the images did not format at all.
-    if !s.cluster_id(&["CLUSTER_ID"]) && s.versions.within(VersionSet::since((3, 4, 0))) {
+    if !s.cluster_id() && s.versions.within(VersionSet::since((3, 4, 0))) {
         // From 8.1 on, the scripts only look whether the variable exists, and the image sets it to nothing.
         let passes = s.versions.meets(VersionSet::since((4, 1, 0)));
         s.out.missing_id = if passes { MissingId::Empty } else { MissingId::Refused };

@@ -2,29 +2,57 @@
 //!
 //! From debezium/container-images, `kafka/2.7` to `kafka/3.7`.
 
+use super::Family;
+use super::contents::{Contents, USUAL};
+use super::demand::FIRST;
 use super::facts::Facts;
+use super::java::Java;
 use super::reference::Reference;
 use super::start::{Start, Writer};
+use super::storage::{Data, DataKind, LogDirs};
+use super::tools::ToolPaths;
 use super::variable::plain;
 use super::wurstmeister::property;
 use crate::kafka::version::{Named, VersionSet};
 use reading::text::Text;
 
 pub(super) const KAFKA: Facts = Facts {
+    family: Family::Debezium,
     name: "debezium",
     title: "debezium/kafka",
     official: &[("debezium", "kafka")],
     release,
-    entrypoint: &["docker-entrypoint.sh"],
+    prefix: Some("KAFKA_"),
+    property,
+    variable: |key| plain("KAFKA_", key),
+    log_dirs_variable: "KAFKA_DATA",
+    start,
     command: |word| match word {
         "start" => Some(true),
         "watch-topic" | "create-topic" | "list-topics" => Some(false),
         _ => None,
     },
-    start,
-    property,
-    variable: |key| plain("KAFKA_", key),
+    entrypoint: &["docker-entrypoint.sh"],
+    starts_from_sample: true,
+    binds_own_address_without: Some(&["KAFKA_LISTENERS", "HOST_NAME", "KAFKA_HOST_NAME"]),
+    data: Some(Data { folder: "/kafka/data", user: CONTENTS.user, kind: DataKind::Volume }),
+    log_dirs: LogDirs::Overwritten,
+    tools: ToolPaths::in_folder("/kafka/bin/"),
+    // The heap is not the usual one, because HEAP_OPTS sets it.
+    java: Java { oldest_since_kafka_3: 11, ..Java::UNKNOWN },
+    contents: |_, _| Some(&CONTENTS),
     ..Facts::NONE
+};
+
+/// debezium/container-images `kafka/*/Dockerfile`, 2.7 to 3.7.
+const CONTENTS: Contents = Contents {
+    user: 1001,
+    folders: &["/kafka", "/kafka/data", "/kafka/logs", "/kafka/config", "/tmp"],
+    data: Some("/kafka/data"),
+    programs: &["/kafka"],
+    sh_is_bash: true,
+    missing: &[(FIRST, &["nc", "wget", "netstat"])],
+    ..USUAL
 };
 
 /// The cluster id that images of 3.2 and later give to every container without one.
@@ -34,7 +62,7 @@ fn start(s: &mut Start<'_>) {
     if s.versions.within(VersionSet::since((4, 0, 0))) {
         s.cluster_id_or(CLUSTER_ID);
     } else {
-        s.cluster_id(&["CLUSTER_ID"]);
+        s.cluster_id();
     }
     let runs_kraft = runs_kraft(s);
     configure(s, runs_kraft);

@@ -1,7 +1,6 @@
-//! Image families: which image a container runs, which Kafka release is in it, and what its entrypoint makes of the container
-//! ([`start`]).
+//! Which image a container runs, which Kafka release is in it, and what its entrypoint makes of the container.
 //!
-//! Each family has a file with everything about it, taken from the images' own scripts, and a row in [`Family`].
+//! Each image has a file with its [`Facts`], taken from its own scripts, and a row in `IMAGES`.
 
 mod apache;
 mod bitnami;
@@ -15,11 +14,15 @@ mod environment;
 mod facts;
 mod file_only;
 pub mod former;
+mod java;
 mod recognise;
 pub mod reference;
 pub mod samples;
 pub mod scripts;
 mod start;
+mod storage;
+pub mod style;
+mod tools;
 mod ubuntu;
 mod unknown;
 pub mod variable;
@@ -28,132 +31,76 @@ mod wurstmeister;
 pub use apache::sample_file;
 pub use bitnami::{Purpose, login_module};
 pub use environment::Environment;
-pub use recognise::{Image, recognise};
-pub use start::{ConfigFile, Container, MissingId, Started, start};
+pub use facts::{Facts, WrittenFolders};
+pub use former::start;
+pub use java::Java;
+pub use recognise::{Image, Recognised, identify, recognise};
+pub use start::{ConfigFile, Container, MissingId, Started};
+pub use storage::{Data, DataKind, Formatting, LogDirs};
+pub use tools::ToolPaths;
 pub use unknown::guess;
 
-use crate::kafka::version::VersionSet;
-use demand::Demand;
-use facts::Facts;
+/// Every known image of Kafka. If several list a repository, the first one gets it.
+pub const IMAGES: &[&Facts] = &[
+    &apache::KAFKA,
+    &apache::NATIVE,
+    &confluent::KAFKA,
+    &confluent::SERVER,
+    &confluent::LOCAL,
+    &bitnami::KAFKA,
+    &wurstmeister::KAFKA,
+    &debezium::KAFKA,
+    &ubuntu::KAFKA,
+    &file_only::KAFKA,
+];
 
-/// Defines [`Family`] from one row for each family: its variant, and the facts about it.
-macro_rules! families {
-    ($($(#[$about:meta])* $family:ident = $facts:path,)*) => {
-        /// The entrypoint that a container runs.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-        pub enum Family {
-            $($(#[$about])* $family,)*
-            /// A server by another vendor that is compatible with Kafka. kraftlint does not treat it as a Kafka node.
-            NotKafka,
-            /// A client or a tool, judging by its name.
-            Tool,
-            /// Unknown; the style of the variables may help.
-            Unknown,
-        }
-
-        impl Family {
-            /// Every family of Kafka images.
-            pub const NAMED: [Family; [$(stringify!($family)),*].len()] = [$(Family::$family),*];
-
-            fn facts(self) -> &'static Facts {
-                match self {
-                    $(Family::$family => &$facts,)*
-                    Family::Unknown => &unknown::UNKNOWN,
-                    Family::NotKafka | Family::Tool => &Facts::NONE,
-                }
-            }
-        }
-    };
-}
-
-families! {
+// This type is released, so it cannot grow. A new image only gets a row in `IMAGES`.
+/// The entrypoint that a container runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Family {
     /// `apache/kafka`.
-    Apache = apache::KAFKA,
+    Apache,
     /// `apache/kafka-native`.
-    ApacheNative = apache::NATIVE,
+    ApacheNative,
     /// `confluentinc/cp-kafka` and the older `cp-enterprise-kafka`.
-    Confluent = confluent::KAFKA,
+    Confluent,
     /// `confluentinc/cp-server`.
-    ConfluentServer = confluent::SERVER,
+    ConfluentServer,
     /// `confluentinc/confluent-local`.
-    ConfluentLocal = confluent::LOCAL,
+    ConfluentLocal,
     /// `bitnami/kafka` and its forks.
-    Bitnami = bitnami::KAFKA,
+    Bitnami,
     /// `wurstmeister/kafka`: ZooKeeper only.
-    Wurstmeister = wurstmeister::KAFKA,
+    Wurstmeister,
     /// `debezium/kafka`.
-    Debezium = debezium::KAFKA,
+    Debezium,
     /// `ubuntu/kafka` from 4.3 on.
-    Ubuntu = ubuntu::KAFKA,
+    Ubuntu,
     /// A Kafka image that does not read settings from the environment: the earlier ones of Ubuntu, those of Strimzi, and Docker Hardened Images.
-    FileOnly = file_only::KAFKA,
+    FileOnly,
+    /// A server by another vendor that is compatible with Kafka. kraftlint does not treat it as a Kafka node.
+    NotKafka,
+    /// A client or a tool, judging by its name.
+    Tool,
+    /// None of these; the style of the variables may help.
+    Unknown,
 }
 
-impl Family {
-    /// The name for display and JSON; `None` if the family is unknown.
-    pub fn name(self) -> Option<&'static str> {
-        Some(self.facts().name).filter(|name| !name.is_empty())
-    }
-
-    /// The family of that [`name`](Family::name).
-    pub fn named(name: &str) -> Option<Family> {
-        Family::NAMED.iter().copied().find(|f| f.name() == Some(name))
-    }
-
-    /// The image's name in a sentence.
-    pub fn title(self) -> &'static str {
-        self.facts().title
-    }
-
-    /// True for an image whose default entrypoint starts a Kafka server.
-    pub fn is_kafka(self) -> bool {
-        !matches!(self, Family::NotKafka | Family::Tool | Family::Unknown)
-    }
-
-    /// Does the entrypoint format a new data directory with the cluster id alone, without users or initial voters?
-    pub fn formats_plainly(self) -> bool {
-        matches!(
-            self,
-            Family::Apache
-                | Family::ApacheNative
-                | Family::Confluent
-                | Family::ConfluentServer
-                | Family::ConfluentLocal
-        )
-    }
-
-    /// Where the entrypoint looks for a complete configuration file.
-    pub fn config_files(self) -> &'static [&'static str] {
-        self.facts().config_files
-    }
-
-    /// The file that its entrypoint uses if there is none of these, and no variable becomes a setting.
-    pub fn default_file(self) -> Option<&'static str> {
-        self.facts().default_file
-    }
-
-    /// The variable that names another folder with this file.
-    pub fn config_folder(self) -> Option<&'static str> {
-        self.facts().config_folder
-    }
-
-    /// Whether the entrypoint starts a server if the command begins with `word`. `None` if it runs the command instead.
-    pub fn serves(self, word: &str) -> Option<bool> {
-        (self.facts().command)(word)
-    }
-
-    /// The variables without which the entrypoint stops, apart from the cluster id.
-    pub fn demands(self) -> impl Iterator<Item = &'static Demand> {
-        self.facts().demands.iter().copied().flatten()
-    }
-
-    /// Variables that must be empty, or the entrypoint stops, in every release. With the names that it uses for them.
-    pub fn refused_variables(self) -> &'static [(&'static str, &'static str)] {
-        self.facts().refused
-    }
-
-    /// The releases whose entrypoint rejects KAFKA_ADVERTISED_LISTENERS if KAFKA_PROCESS_ROLES is `controller`.
-    pub fn refuses_advertised_on_controller(self) -> VersionSet {
-        (self.facts().refuses_advertised_on_controller)()
+/// The facts about the image that `family` is named after. Other images of that family have their own.
+pub fn of_family(family: Family) -> &'static Facts {
+    match family {
+        Family::Apache => &apache::KAFKA,
+        Family::ApacheNative => &apache::NATIVE,
+        Family::Confluent => &confluent::KAFKA,
+        Family::ConfluentServer => &confluent::SERVER,
+        Family::ConfluentLocal => &confluent::LOCAL,
+        Family::Bitnami => &bitnami::KAFKA,
+        Family::Wurstmeister => &wurstmeister::KAFKA,
+        Family::Debezium => &debezium::KAFKA,
+        Family::Ubuntu => &ubuntu::KAFKA,
+        Family::FileOnly => &file_only::KAFKA,
+        Family::NotKafka => &Facts { family: Family::NotKafka, ..Facts::NONE },
+        Family::Tool => &Facts { family: Family::Tool, ..Facts::NONE },
+        Family::Unknown => &unknown::UNKNOWN,
     }
 }

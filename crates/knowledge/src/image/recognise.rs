@@ -1,7 +1,7 @@
-//! Which image a reference means: its family, and the Kafka releases that it may contain.
+//! Which image a reference means: its facts, and the Kafka releases that it may contain.
 
 use super::reference::Reference;
-use super::{Family, ubuntu};
+use super::{Facts, Family, IMAGES, of_family};
 use crate::kafka::version::{Named, VersionSet};
 use reading::text::Text;
 
@@ -25,37 +25,69 @@ impl Image {
     }
 }
 
-/// Parses an image reference. Only the last segments count, because private mirrors change registry hosts and
-/// namespaces. `aliases` are repositories whose family the user gave, with or without the registry host.
-pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> Image {
-    let reference = Reference::parse(reference.as_str());
-    let is_alias = |alias: &str| {
-        let before = reference.repository.strip_suffix(alias);
-        before.is_some_and(|before| before.is_empty() || before.ends_with('/'))
-    };
-    let alias = aliases.iter().find(|(alias, _)| is_alias(alias));
-    let family = alias.map_or_else(|| family(&reference), |(_, family)| *family);
-    match (family.facts().release)(&reference) {
-        Some(Named { versions, early }) => Image { family, versions, tagged: true, early },
-        None => Image { family, versions: (family.facts().unnamed)(&reference), ..Image::unknown() },
+/// An [`Image`] with its facts. `Image` cannot hold them: a private field would break the programs that build one.
+#[derive(Debug, Clone, Copy)]
+pub struct Recognised {
+    /// What the reference shows.
+    pub image: Image,
+    /// What is known about that image.
+    pub facts: &'static Facts,
+}
+
+impl Recognised {
+    /// An unknown image.
+    pub fn unknown() -> Recognised {
+        Recognised { image: Image::unknown(), facts: of_family(Family::Unknown) }
+    }
+
+    /// Like [`recognise`].
+    pub fn of(reference: &Text, aliases: &[(String, Family)]) -> Recognised {
+        let reference = Reference::parse(reference.as_str());
+        let facts = find(&reference, aliases);
+
+        let family = facts.family;
+        let image = match (facts.release)(&reference) {
+            Some(Named { versions, early }) => Image { family, versions, tagged: true, early },
+            None => Image { family, versions: (facts.unnamed)(&reference), ..Image::unknown() },
+        };
+        Recognised { image, facts }
     }
 }
 
-fn family(image: &Reference<'_>) -> Family {
-    // AutoMQ also publishes its broker with Bitnami's scripts.
-    if image.name == "automq" && image.tag.is_some_and(|tag| tag.ends_with("-bitnami")) {
-        return Family::Bitnami;
+/// Parses an image reference. Only the last segments count, because private mirrors change registry hosts and
+/// namespaces. `aliases` are repositories whose family the user gave, with or without the registry host.
+pub fn recognise(reference: &Text, aliases: &[(String, Family)]) -> Image {
+    Recognised::of(reference, aliases).image
+}
+
+/// The facts about the image that [`recognise`] finds, for callers that do not need its Kafka release.
+pub fn identify(reference: &Text, aliases: &[(String, Family)]) -> &'static Facts {
+    find(&Reference::parse(reference.as_str()), aliases)
+}
+
+fn find(image: &Reference<'_>, aliases: &[(String, Family)]) -> &'static Facts {
+    for (alias, family) in aliases {
+        let before = image.repository.strip_suffix(alias.as_str());
+        if before.is_some_and(|before| before.is_empty() || before.ends_with('/')) {
+            return of_family(*family);
+        }
     }
-    if ubuntu::is_it(image) {
-        return Family::Ubuntu;
+
+    for facts in IMAGES {
+        if facts.claims.is_some_and(|claims| claims(image)) {
+            return facts;
+        }
     }
-    let is_one =
-        |(space, name): &(&str, &str)| *name == image.name && (*space == "*" || *space == image.space);
-    let known = Family::NAMED.iter().copied().find(|f| {
-        let facts = f.facts();
-        facts.official.iter().chain(facts.others).any(is_one)
-    });
-    known.unwrap_or_else(|| match image.name {
+
+    for facts in IMAGES {
+        for (space, name) in facts.official.iter().chain(facts.others) {
+            if *name == image.name && (*space == "*" || *space == image.space) {
+                return facts;
+            }
+        }
+    }
+
+    of_family(match image.name {
         "redpanda" | "redpanda-nightly" | "pulsar" | "pulsar-all" | "tansu" | "kafka-lite" => {
             Family::NotKafka
         }

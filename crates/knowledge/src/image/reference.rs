@@ -1,6 +1,6 @@
 //! The parts of an image reference, and which of them belong to the vendor.
 
-use super::Family;
+use super::IMAGES;
 use crate::kafka::version::{Named, VersionSet};
 use reading::source::path;
 use reading::text::{HOLE, Holes as _};
@@ -41,7 +41,7 @@ impl<'r> Reference<'r> {
     /// True for a repository of the image's vendor, or a mirror with the same name. Its entrypoint is then
     /// known, because people who build their own image give it a different name.
     pub fn is_official(&self) -> bool {
-        Family::NAMED.iter().any(|f| f.facts().official.contains(&(self.space, self.name)))
+        IMAGES.iter().any(|image| image.official.contains(&(self.space, self.name)))
     }
 
     /// True if it is pulled from Docker Hub.

@@ -1,6 +1,6 @@
 //! The images' own scripts, by their paths.
 
-use super::Family;
+use super::{IMAGES, variable};
 use crate::script::{Command, Script};
 use reading::container::Mount;
 use reading::hash::HashSet;
@@ -8,7 +8,7 @@ use reading::source::path;
 
 /// Does a word of a command mention the entrypoint of an image?
 pub fn mentions_entrypoint(word: &str) -> bool {
-    let mut scripts = Family::NAMED.iter().flat_map(|f| f.facts().entrypoint);
+    let mut scripts = IMAGES.iter().flat_map(|image| image.entrypoint);
     word.contains('/') && (scripts.any(|script| word.contains(script)) || word.trim() == "/run.sh")
 }
 
@@ -17,20 +17,19 @@ pub fn uses_entrypoint(script: &Script) -> bool {
     if !script.operands().any(|text| mentions_entrypoint(text.as_str())) {
         return false;
     }
-    let mut entrypoints = Family::NAMED.iter().flat_map(|family| family.facts().entrypoint);
+    let mut entrypoints = IMAGES.iter().flat_map(|image| image.entrypoint);
     entrypoints.any(|path| script.mentions(path)) || script.own_words().any(|word| word.as_str() == "/run.sh")
 }
 
 /// Does a script run the whole entrypoint of an image, after nothing but waiting, printing, and exporting settings?
 pub fn only_leads_to_entrypoint(script: &Script) -> bool {
-    const WHOLE: [&str; 3] =
-        ["/etc/confluent/docker/run", "/etc/kafka/docker/run", "/opt/bitnami/scripts/kafka/run.sh"];
+    let is_whole = |path: &str| IMAGES.iter().any(|image| image.whole_entrypoint == Some(path));
     let commands: Vec<&Command> = script.commands.iter().filter(|c| !c.delegates).collect();
     let is_it = |c: &&Command| {
         c.assignments.is_empty()
             && !c.is_conditional
             && c.words.iter().all(|w| mentions_entrypoint(w.text.as_str()))
-            && c.words.last().is_some_and(|w| WHOLE.contains(&w.text.as_str()))
+            && c.words.last().is_some_and(|w| is_whole(w.text.as_str()))
     };
     let Some((before, after)) = commands.iter().position(is_it).map(|at| commands.split_at(at)) else {
         return false;
@@ -79,7 +78,7 @@ fn changes_nothing(command: &Command, exported: &HashSet<&str>) -> bool {
     const ALSO_FOR_TOOLS: [&str; 4] = ["JMX", "OPT", "DEBUG", "PATH"];
     let is_followed = |name: &str| match command.is_export {
         true => !command.is_conditional && !ALSO_FOR_TOOLS.iter().any(|part| name.contains(part)),
-        false => exported.contains(name) || (!name.starts_with("KAFKA_") && name != "CLUSTER_ID"),
+        false => exported.contains(name) || !variable::is_for_image(name),
     };
     let is_harmless = match command.is_export {
         true => !command.assignments.is_empty(),
@@ -94,23 +93,16 @@ fn changes_nothing(command: &Command, exported: &HashSet<&str>) -> bool {
 
 /// Does a mount at `target` replace the scripts of an entrypoint?
 pub fn replaces_scripts(target: &str) -> bool {
-    const FOLDERS: [&str; 8] = [
-        "/etc/confluent",
-        "/etc/kafka/docker",
-        "/opt/bitnami/scripts",
-        "/opt/bitnami/kafka/bin",
-        "/opt/kafka/bin",
-        "/usr/bin",
-        "/docker-entrypoint-preinitdb.d",
-        "/usr/local/bin",
-    ];
+    const FOLDERS: [&str; 3] = ["/opt/kafka/bin", "/usr/bin", "/usr/local/bin"];
     // No image runs a script with another name by itself, such as `/scripts/topics.sh`.
     const STARTED: [&str; 7] = ["entrypoint", "start", "run", "launch", "kafdrop", "/bin/", ".d/"];
     let is_data = || ["/config", "/certs", "/ssl", "/libs", "/data"].iter().any(|part| target.contains(part));
     if target.ends_with(".sh") && matches!(path::parent(target), "/usr/bin" | "/usr/local/bin") {
         return STARTED.iter().any(|part| path::file_name(target).contains(part));
     }
-    FOLDERS.iter().any(|f| path::is_below(target, f)) && !is_data()
+
+    let mut folders = IMAGES.iter().flat_map(|image| image.script_folders).chain(&FOLDERS);
+    folders.any(|f| path::is_below(target, f)) && !is_data()
         || matches!(target.trim_end_matches('/'), "/opt/kafka" | "/opt/bitnami" | "/opt/bitnami/kafka")
         || target.ends_with(".sh") && STARTED.iter().any(|part| target.contains(part))
 }

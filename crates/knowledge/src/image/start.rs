@@ -1,4 +1,4 @@
-//! What an image's own entrypoint makes of a container: [`start`], and the steps from which each family builds its part of it.
+//! What an image's own entrypoint makes of a container, and the steps from which each image builds its part of it.
 
 use super::Family;
 use super::environment::{Environment, Set};
@@ -72,8 +72,12 @@ pub enum MissingId {
     Empty,
 }
 
-/// What the image's own entrypoint makes of `container`.
-pub fn start(container: Container<'_>) -> Started {
+/// What `entrypoint` makes of `container`.
+pub(super) fn run(
+    entrypoint: fn(&mut Start<'_>),
+    id_variable: &'static str,
+    container: Container<'_>,
+) -> Started {
     let has_file = container.file.is_some();
     let file = container.file.unwrap_or_default();
     let mut start = Start {
@@ -81,6 +85,7 @@ pub fn start(container: Container<'_>) -> Started {
         anchor: container.anchor,
         has_file,
         has_blank_file: file.is_blank,
+        id_variable,
         received: container.environment,
         more_variables: container.more_variables,
         overrides: container.overrides,
@@ -92,7 +97,7 @@ pub fn start(container: Container<'_>) -> Started {
             ..Started::default()
         },
     };
-    (container.family.facts().start)(&mut start);
+    entrypoint(&mut start);
     if start.out.is_server {
         start.out.unused = Vec::with_capacity(start.environment.0.len());
         start.out.unused.extend(start.environment.0.into_iter().map(|s| s.variable.into_owned()));
@@ -107,6 +112,8 @@ pub(super) struct Start<'c> {
     pub(super) has_file: bool,
     pub(super) has_blank_file: bool,
     pub(super) out: Started,
+    /// The image's variable for the cluster id.
+    id_variable: &'static str,
     /// The variables as the container has them.
     received: &'c Environment<'c>,
     /// The variables with the entrypoint's changes, without those that have become settings.
@@ -200,7 +207,7 @@ impl<'c> Start<'c> {
     }
 
     /// Takes the cluster id from the first of these variables that has a value. Returns false if there certainly is none.
-    pub(super) fn cluster_id(&mut self, names: &[&str]) -> bool {
+    pub(super) fn cluster_id_from(&mut self, names: &[&str]) -> bool {
         let set = names.iter().filter_map(|name| self.get(name)).find(|v| !v.as_str().trim().is_empty());
         let Some(id) = set else { return self.more_variables.is_some() };
         let value = if id.slice().has_hole() { IdValue::Unknown } else { IdValue::Known(id.clone()) };
@@ -208,9 +215,14 @@ impl<'c> Start<'c> {
         true
     }
 
-    /// The same with CLUSTER_ID. Without it, the image uses its `own`.
+    /// The same with the image's `cluster_id_variable`.
+    pub(super) fn cluster_id(&mut self) -> bool {
+        self.cluster_id_from(&[self.id_variable])
+    }
+
+    /// The same. Without that variable, the image uses its `own`.
     pub(super) fn cluster_id_or(&mut self, own: &str) {
-        if !self.cluster_id(&["CLUSTER_ID"]) {
+        if !self.cluster_id() {
             let value = IdValue::Known(Text::decoded(own, self.anchor));
             self.out.cluster_id = Some(ClusterId { value, source: IdSource::Image, span: self.anchor });
         }

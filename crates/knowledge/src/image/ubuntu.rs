@@ -2,30 +2,50 @@
 //!
 //! From `rock/local/usr/local/bin/kafka-start.sh` of canonical/kafka-artifacts.
 
+use super::Family;
 use super::apache::property;
+use super::contents::{Contents, USUAL};
+use super::demand::FIRST;
 use super::facts::Facts;
 use super::reference::Reference;
 use super::start::{MissingId, Start, Writer};
+use super::storage::Formatting;
+use super::tools::ToolPaths;
 use super::variable::escaped;
 use crate::kafka::version::Named;
 
 pub(super) const KAFKA: Facts = Facts {
+    family: Family::Ubuntu,
     name: "ubuntu",
     title: "ubuntu/kafka",
+    claims: Some(is_it),
     release: |image| Named::parse(image.version()),
-    config_files: &["/etc/kafka/server.properties"],
-    start,
+    prefix: Some("KAFKA_"),
     property,
     variable: escaped,
+    start,
+    config_files: &["/etc/kafka/server.properties"],
+    formatting: Formatting::AllOrNone,
+    tools: ToolPaths { folder: Some("/opt/kafka/bin/"), ..ToolPaths::UNKNOWN },
+    contents: |_, _| Some(&CONTENTS),
     ..Facts::NONE
 };
 
-pub(super) fn is_it(image: &Reference<'_>) -> bool {
+/// canonical/kafka-artifacts `rock/`, 4.3.
+const CONTENTS: Contents = Contents {
+    user: 584_792,
+    folders: &["/var/lib/kafka/data", "/tmp"],
+    data: Some("/var/lib/kafka/data"),
+    missing: &[(FIRST, &["nc", "curl", "wget", "netstat", "ss"])],
+    ..USUAL
+};
+
+fn is_it(image: &Reference<'_>) -> bool {
     (image.space, image.name) == ("ubuntu", "kafka") && image.numbers().as_slice() >= [4, 3].as_slice()
 }
 
 fn start(s: &mut Start<'_>) {
-    s.cluster_id(&["CLUSTER_ID"]);
+    s.cluster_id();
     s.out.missing_id = MissingId::Random;
     s.write(Writer::Lines, property);
     s.note_more_variables();

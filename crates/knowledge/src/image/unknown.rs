@@ -3,15 +3,15 @@
 use super::facts::Facts;
 use super::reference::Reference;
 use super::start::{Start, Writer};
-use super::{Family, apache, bitnami, variable};
+use super::{Family, apache, bitnami, style};
 use crate::kafka::version::Named;
 
 pub(super) const UNKNOWN: Facts = Facts { release, start, ..Facts::NONE };
 
 fn start(s: &mut Start<'_>) {
-    s.cluster_id(&["CLUSTER_ID"]);
+    s.cluster_id();
     let names = s.received().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
-    if s.has_file || variable::style(Family::Unknown, names).is_none() {
+    if s.has_file || style::of_container(&Facts::NONE, names).is_none() {
         return;
     }
     // The meaning of the prefixes is unclear, so each name is converted on its own.

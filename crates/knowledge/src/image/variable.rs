@@ -1,56 +1,54 @@
-//! Maps environment variables to property names, and back, whatever the image.
+//! The names of the variables that images read, and the parts from which an image builds its mapping to properties.
 
-use super::Family;
+use std::sync::LazyLock;
+
+use super::IMAGES;
 use crate::kafka::version::VersionSet;
 
-/// The family whose variables a container has. For an unknown image, the variables themselves decide. `None` if they do not become
-/// settings.
-pub fn style<'a>(family: Family, mut names: impl Iterator<Item = &'a str>) -> Option<Family> {
-    match family {
-        Family::FileOnly | Family::NotKafka | Family::Tool => None,
-        Family::Unknown => {
-            let mut plain = false;
-            loop {
-                match names.next() {
-                    Some(name) if name.starts_with("KAFKA_CFG_") => return Some(Family::Bitnami),
-                    Some(name) => plain |= MARKS.contains(&name),
-                    None => return plain.then_some(Family::Apache),
-                }
-            }
-        }
-        known => Some(known),
-    }
-}
-
-/// The property that the variable `name` becomes, if any.
-pub fn property(family: Family, name: &str, versions: VersionSet) -> Option<String> {
-    (family.facts().property)(name, versions)
-}
-
-/// The variable that becomes `key`, if there is one.
-pub fn variable(family: Family, key: &str, versions: VersionSet) -> Option<String> {
-    let name = (family.facts().variable)(key);
-    (property(family, &name, versions).as_deref() == Some(key)).then_some(name)
-}
-
-/// Variables that only a Kafka server has.
-const MARKS: [&str; 6] = [
-    "KAFKA_PROCESS_ROLES",
-    "KAFKA_NODE_ID",
-    "KAFKA_CONTROLLER_QUORUM_VOTERS",
-    "KAFKA_CONTROLLER_LISTENER_NAMES",
-    "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
-    "KAFKA_ADVERTISED_LISTENERS",
+/// Variables that only a Kafka server has, without their prefix.
+pub(super) const MARKS: [&str; 6] = [
+    "PROCESS_ROLES",
+    "NODE_ID",
+    "CONTROLLER_QUORUM_VOTERS",
+    "CONTROLLER_LISTENER_NAMES",
+    "LISTENER_SECURITY_PROTOCOL_MAP",
+    "ADVERTISED_LISTENERS",
 ];
 
 /// True for a variable that only a Kafka server uses, whatever its image is called. Includes variables for
 /// ZooKeeper mode.
 pub fn names_server(name: &str) -> bool {
-    const MORE: [&str; 4] =
-        ["KAFKA_BROKER_ID", "KAFKA_LISTENERS", "KAFKA_ZOOKEEPER_CONNECT", "KAFKA_LOG_DIRS"];
-    let plain = name.strip_prefix("KAFKA_CFG_").map(|rest| format!("KAFKA_{rest}"));
-    let name = plain.as_deref().unwrap_or(name);
-    MARKS.contains(&name) || MORE.contains(&name)
+    const MORE: [&str; 4] = ["BROKER_ID", "LISTENERS", "ZOOKEEPER_CONNECT", "LOG_DIRS"];
+    without_prefix(name).is_some_and(|rest| MARKS.contains(&rest) || MORE.contains(&rest))
+}
+
+/// The prefixes of all images: each one once, and the longest first.
+pub fn prefixes() -> &'static [&'static str] {
+    static PREFIXES: LazyLock<Vec<&str>> = LazyLock::new(|| {
+        let mut all: Vec<&str> = Vec::new();
+        for prefix in IMAGES.iter().filter_map(|image| image.prefix) {
+            if !all.contains(&prefix) {
+                all.insert(all.partition_point(|other| other.len() > prefix.len()), prefix);
+            }
+        }
+        all
+    });
+    &PREFIXES
+}
+
+/// `NODE_ID` for `KAFKA_NODE_ID` and for `KAFKA_CFG_NODE_ID`. `None` if no image has such a prefix.
+pub fn without_prefix(name: &str) -> Option<&str> {
+    prefixes().iter().find_map(|prefix| name.strip_prefix(prefix))
+}
+
+/// Does the name start with the prefix of any image?
+pub fn has_prefix(name: &str) -> bool {
+    without_prefix(name).is_some()
+}
+
+/// May any image read a setting or the cluster id from this variable?
+pub fn is_for_image(name: &str) -> bool {
+    has_prefix(name) || IMAGES.iter().any(|image| image.cluster_id_variable(VersionSet::all()) == name)
 }
 
 /// `KAFKA_…` variables for the start scripts, which are in every list of exceptions.
@@ -94,6 +92,7 @@ pub(super) fn escaped(key: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::image::{Family, of_family};
 
     #[test]
     fn maps_as_the_entrypoints_do() {
@@ -137,7 +136,7 @@ mod tests {
             (Family::ConfluentLocal, old, "CONFLUENT_METRICS_ENABLE", Some("confluent.metrics.enable")),
             (Family::ConfluentLocal, old, "KAFKA_REST_LISTENERS", None),
         ] {
-            assert_eq!(property(family, name, versions).as_deref(), key, "{family:?} {name}");
+            assert_eq!(of_family(family).property(name, versions).as_deref(), key, "{family:?} {name}");
         }
     }
 }

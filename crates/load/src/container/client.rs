@@ -5,7 +5,7 @@ use super::view::Container;
 use crate::shared::binding;
 use crate::shared::prelude::*;
 use crate::shared::program::by_kind;
-use knowledge::image::{self, Environment, Family};
+use knowledge::image::{self, Environment};
 use knowledge::kafka::mention::says_kafka;
 use knowledge::neighbour::variables::names_servers;
 use knowledge::neighbour::{Program, clients};
@@ -70,9 +70,9 @@ pub(super) fn only_env_file(container: &Container<'_>, environment: &Environment
             file = file.or(Some(variable.name.span().file));
         }
     }
-    let in_image = container.reference().is_some_and(|image| {
-        says_kafka(image.as_str()) || image::recognise(image, &[]).family != Family::Unknown
-    });
+    let in_image = container
+        .reference()
+        .is_some_and(|image| says_kafka(image.as_str()) || !image::identify(image, &[]).is_unknown());
     let in_command = script::parse_argv(&container.words).operands().any(|word| says_kafka(word.as_str()));
     file.filter(|_| !in_image && !in_command)
 }

@@ -6,7 +6,7 @@ use super::run::Run;
 use super::view::Container;
 use crate::shared::prelude::*;
 use crate::shared::{owner, standalone, template};
-use knowledge::image::{ConfigFile, Environment, Family, variable};
+use knowledge::image::{ConfigFile, Environment, Facts, Family};
 use knowledge::kafka::{pem, placeholder};
 use knowledge::script::Certificate;
 use model::JaasFile;
@@ -67,25 +67,25 @@ pub(super) fn config_file(reader: &mut Reader<'_>, node: &mut Node, mount: &Moun
 
 /// What becomes of a value in a file: an image of the user's own may fill in placeholders before the start.
 pub(super) fn as_received(node: &Node) -> fn(&Text) -> Text {
-    if node.image.family == Family::Unknown { placeholder::unknown } else { Text::clone }
+    if image_facts(node).is_unknown() { placeholder::unknown } else { Text::clone }
 }
 
 /// The complete configuration file for the entrypoint.
 pub(super) fn config_mount<'s>(
     container: &'s Container<'_>,
-    family: Family,
+    image: &Facts,
     environment: &Environment<'_>,
 ) -> Option<(&'s Mount, String)> {
-    let folder = family.config_folder().and_then(|name| environment.get(name));
+    let folder = image.config_folder.and_then(|name| environment.get(name));
     if let Some(folder) = folder.filter(|f| !f.as_str().is_empty()) {
         let path = format!("{}/server.properties", folder.as_str().trim_end_matches('/'));
         return container.mount_at(&path).map(|mount| (mount, path));
     }
-    let is_setting = |v: &Variable| variable::property(family, v.name.as_str(), VersionSet::all()).is_some();
-    let default = family
-        .default_file()
+    let is_setting = |v: &Variable| image.property(v.name.as_str(), VersionSet::all()).is_some();
+    let default = image
+        .default_file
         .filter(|path| container.mount_at(path).is_some() && !environment.iter().any(is_setting));
-    family.config_files().iter().chain(&default).find_map(|path| {
+    image.config_files.iter().chain(&default).find_map(|path| {
         let mount = container.mount_at(path)?;
         // A volume for the whole of /bitnami contains data. It may also contain a configuration, but rarely
         // does.

@@ -4,6 +4,7 @@
 use std::borrow::Cow;
 
 use crate::shared::prelude::*;
+use knowledge::image::variable::is_for_image;
 use model::Invisible;
 use reading::invisible;
 use reading::text::Part;
@@ -19,7 +20,7 @@ pub(super) fn take_out(environment: &[Variable]) -> (Cow<'_, [Variable]>, Vec<In
         }
         let name = invisible::meant(variable.name.as_str());
         let name = name.map_or_else(|| variable.name.as_str().to_owned(), |(meant, _)| meant);
-        if !name.starts_with("KAFKA_") && name != "CLUSTER_ID" {
+        if !is_for_image(&name) {
             continue;
         }
         let before = found.len();

@@ -8,7 +8,7 @@ use crate::shared::commands;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::scripts::uses_entrypoint;
-use knowledge::image::{self, Environment, Family, variable};
+use knowledge::image::{self, Environment, Recognised, style, variable};
 use knowledge::kafka::cluster_id::{ClusterId, IdValue};
 use knowledge::script::PossibleEdits;
 use model::{Entry, Networking, Stack};
@@ -25,15 +25,15 @@ pub(super) fn read(
     name: &str,
 ) -> Option<Node> {
     let process = container.process;
-    let mut image = container.image(reader.options.images);
+    let Recognised { mut image, mut facts } = container.image(reader.options.images);
     image.versions = reader.options.kafka_version.unwrap_or(image.versions);
-    let image_known = image.family != Family::Unknown;
+    let image_known = !facts.is_unknown();
     if !image_known {
         let mounts = container.mounts().map(|m| m.target.as_str());
         let names = environment.iter().filter(|_| process.build.is_none()).map(|v| v.name.as_str());
-        image.family = image::guess(mounts, names).unwrap_or(Family::Unknown);
+        facts = image::guess(mounts, names).map_or(facts, image::of_family);
     }
-    if matches!(image.family, Family::NotKafka | Family::Tool) || run.program < Program::Unknown {
+    if (image_known && !facts.is_kafka()) || run.program < Program::Unknown {
         return None;
     }
     if !image_known && run.program != Program::Server && only_shares_env_file(reader, deployment, process) {
@@ -60,6 +60,8 @@ pub(super) fn read(
         stack: stack(process, at, deployment),
         ..Node::new(&name, process.name.span(), &deployment.folder, image.versions)
     };
+    model::set_image_facts(&mut node, facts);
+
     let found = if run.program == Program::Server {
         by_hand(reader, &mut node, container, run)
     } else if container.is_foreign(run) {
@@ -105,7 +107,7 @@ fn only_shares_env_file(reader: &Reader<'_>, deployment: &Deployment, process: &
     let is_its_server = |other: &Process| {
         let Some(image) = &other.image else { return false };
         other.environment.iter().any(|v| v.name.file() == file)
-            && image::recognise(image, reader.options.images).family.is_kafka()
+            && image::identify(image, reader.options.images).is_kafka()
     };
 
     signs.all(|v| v.name.file() == file) && deployment.processes.iter().any(is_its_server)
@@ -174,9 +176,9 @@ fn by_entrypoint(
     run: &Run,
 ) -> bool {
     let process = container.process;
-    let family = node.image.family;
+    let facts = image_facts(node);
     let first = process.command.as_ref().and_then(|c| c.words.first());
-    let serves = first.and_then(|word| family.serves(word.as_str()));
+    let serves = first.and_then(|word| facts.serves(word.as_str()));
     if serves == Some(false) {
         return false;
     }
@@ -186,11 +188,11 @@ fn by_entrypoint(
     if !is_standard && !speaks() && server_mount(reader, container).is_none() {
         return false;
     }
-    let mut mount = config_mount(container, family, environment)
+    let mut mount = config_mount(container, facts, environment)
         .filter(|(mount, _)| !stays_empty(deployment, container, run, mount));
     let place = mount.as_ref().map(|(mount, _)| mount.target.span());
     let names = environment.iter().filter(|v| v.value.is_some()).map(|v| v.name.as_str());
-    if mount.is_none() && variable::style(family, names).is_none() {
+    if mount.is_none() && style::of_container(facts, names).is_none() {
         mount = server_mount(reader, container);
         if mount.is_none() {
             return false;
@@ -198,8 +200,8 @@ fn by_entrypoint(
     }
     let doubt = mount.as_ref().map(|(_, path)| PossibleEdits::about_path(path, &run.script.edits));
     let file = mount.map(|(mount, path)| config_file(reader, node, mount, &path));
-    let started = image::start(image::Container {
-        family,
+    let started = facts.start(image::Container {
+        family: facts.family,
         versions: node.versions,
         anchor: node.anchor,
         environment,

@@ -8,7 +8,7 @@ use crate::shared::prelude::*;
 use knowledge::image::dockerfile::Built;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::{mentions_entrypoint, replaces_scripts};
-use knowledge::image::{self, Environment, Family, Image};
+use knowledge::image::{self, Environment, Family, Recognised};
 use knowledge::kafka::placeholder;
 use knowledge::secret::is_secret_key;
 use model::storage::mounts::provider;
@@ -84,19 +84,19 @@ impl<'s> Container<'s> {
     }
 
     /// What is known about that image. If the user described an image, its own name counts.
-    pub(super) fn image(&self, told: &[(String, Family)]) -> Image {
+    pub(super) fn image(&self, told: &[(String, Family)]) -> Recognised {
         let named = self.process.image.as_ref();
         let of = |reference: Option<&Text>| {
-            reference.map_or_else(Image::unknown, |reference| image::recognise(reference, told))
+            reference.map_or_else(Recognised::unknown, |reference| Recognised::of(reference, told))
         };
         let is_told =
-            !told.is_empty() && named.is_some_and(|n| image::recognise(n, &[]).family != of(named).family);
+            !told.is_empty() && named.is_some_and(|n| image::identify(n, &[]) != image::identify(n, told));
         if is_told { of(named) } else { of(self.reference()) }
     }
 
     /// True if the user's own image starts something unknown.
     pub(super) fn is_foreign(&self, run: &Run) -> bool {
-        let is_foreign = |b: &Built| !image::recognise(&b.base, &[]).family.is_kafka();
+        let is_foreign = |b: &Built| !image::identify(&b.base, &[]).is_kafka();
         run.program == Program::Unknown && self.built.as_ref().is_some_and(is_foreign)
     }
 
@@ -107,7 +107,8 @@ impl<'s> Container<'s> {
         }
         // Bitnami's entrypoint sets up a node for any command with this name.
         let is_kept = |own: &Words| own.words.iter().any(|word| word.as_str().contains("/entrypoint.sh"));
-        self.image(&[]).family == Family::Bitnami && self.process.entrypoint.as_ref().is_none_or(is_kept)
+        self.image(&[]).facts.family == Family::Bitnami
+            && self.process.entrypoint.as_ref().is_none_or(is_kept)
     }
 
     /// True if the image's own entrypoint runs, and nothing before it.

@@ -25,7 +25,7 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             }
             let build = Build { folder: Some(folder.to_owned()), ..Build::default() };
             let (built, file) = dockerfiles::read(reader, &build)?;
-            let is_ours = image::recognise(&built.base, reader.options.images).family.is_kafka()
+            let is_ours = image::identify(&built.base, reader.options.images).is_kafka()
                 || built.base.as_str().contains("kafka")
                 || file.is_some_and(|file| installs_kafka(reader.code(file).as_str()));
             Some(built).filter(|built| is_ours && copies(built))

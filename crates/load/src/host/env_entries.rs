@@ -4,6 +4,7 @@ use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
 use crate::shared::setups::Setups;
+use knowledge::image::variable::has_prefix;
 use model::EnvEntry;
 use reading::dotenv;
 
@@ -17,7 +18,7 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
                 .actions
                 .operands()
                 .flat_map(|text| text.as_str().split(|c: char| !c.is_ascii_alphanumeric() && c != '_'));
-            for name in names.filter(|name| name.starts_with("KAFKA_")) {
+            for name in names.filter(|name| has_prefix(name)) {
                 users.entry(name).or_default().push(reader.sources.name(script.file));
             }
         }
@@ -35,7 +36,7 @@ pub(super) fn add(reader: &Reader<'_>, model: &mut Model) {
                 || in_scripts.get(name).is_some_and(|reach| reach.covers(&deployment.folder))
         };
         let entries = parsed.flat_map(|file| file.entries).map(|dotenv::Entry { key, value, .. }| EnvEntry {
-            is_unused: value.is_some() && key.as_str().starts_with("KAFKA_") && !is_used(key.as_str()),
+            is_unused: value.is_some() && has_prefix(key.as_str()) && !is_used(key.as_str()),
             name: key,
         });
         deployment.env_entries = entries.collect();

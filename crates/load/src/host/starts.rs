@@ -10,7 +10,7 @@ use crate::shared::starts::{change, reads_variables};
 use crate::shared::{signs, standalone};
 use knowledge::kafka::placeholder;
 use knowledge::script::{Edit, PossibleEdits, ServerStart};
-use model::{JaasFile, Known, Table};
+use model::{JaasFile, Table, forget_answers};
 use reading::text::{HOLE, Holes as _};
 
 /// Applies the commands in `scripts` to the nodes of property files.
@@ -95,7 +95,7 @@ fn edit(
             let Some(node) = nodes.get_mut(at) else { continue };
             node.incomplete
                 .get_or_insert_with(|| gap(edit.file.place(), "its lines are added to another file"));
-            node.known = Known::default();
+            forget_answers(node);
         }
     }
     for at in distinct(by_path.values().copied()) {

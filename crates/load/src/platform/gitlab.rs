@@ -5,6 +5,7 @@ use super::job::{network, variable};
 use crate::shared::prelude::*;
 use crate::shared::references::{with_variables, without_references};
 use crate::shared::yaml_fields::{at, items, words};
+use knowledge::image::variable::is_for_image;
 use knowledge::neighbour::variables::names_servers;
 use reading::compose::Service;
 use reading::container::Gap;
@@ -254,7 +255,7 @@ fn expanded(written: &[Written]) -> Vec<Variable> {
 
 fn is_for_broker(variable: &Variable) -> bool {
     let name = variable.name.as_str();
-    name.starts_with("KAFKA_") && !names_servers(name) || name == "CLUSTER_ID"
+    is_for_image(name) && !names_servers(name)
 }
 
 /// `apache/kafka:4.1.0` is called `apache-kafka` and `apache__kafka`, whatever aliases it has.

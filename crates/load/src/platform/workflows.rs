@@ -156,8 +156,8 @@ impl Workflow<'_, '_> {
     }
 
     fn is_kafka(&self, service: &Service) -> bool {
-        let recognise = |image| image::recognise(image, self.reader.options.images);
-        service.image.as_ref().is_some_and(|image| recognise(image).family.is_kafka())
+        let identify = |image| image::identify(image, self.reader.options.images);
+        service.image.as_ref().is_some_and(|image| identify(image).is_kafka())
     }
 
     /// The job as a project, if Kafka is among its services.

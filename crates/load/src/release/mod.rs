@@ -12,7 +12,6 @@ mod unpacked;
 
 use crate::shared::prelude::*;
 pub(crate) use downloads::downloads;
-use knowledge::image::Family;
 use knowledge::kafka::mention::{self, Mention};
 use knowledge::kafka::version::{Named, with_kraft};
 use model::{Clusters, Evidence, Table, Witness};
@@ -28,7 +27,7 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
     for node in model.nodes.iter_mut().filter(|node| !node.is_release_told()) {
         let process = node.process.and_then(|at| deployments.get(at.deployment)?.processes.get(at.process));
         // These are custom version numbers: KRaft was added in 2.8, which no one runs.
-        if node.image.early && node.image.family == Family::Unknown && is_kraft(node) {
+        if node.image.early && image_facts(node).is_unknown() && is_kraft(node) {
             (node.versions, node.image.early, node.image.tagged) = (VersionSet::all(), false, false);
         }
         let nearby = || unpacked.around(&node.folder).or_else(|| of_scripts(node, &scripts));

@@ -3,7 +3,6 @@
 
 use super::is_kraft;
 use crate::shared::prelude::*;
-use knowledge::image::Family;
 use knowledge::kafka::accepted_values::{Verdict, accepts};
 use knowledge::kafka::catalog::{self, ChangeKind, Scope, Type};
 use knowledge::kafka::mention;
@@ -45,7 +44,7 @@ pub(super) fn narrow(node: &mut Node) {
             && catalog::key_changes(Scope::Server, s.key()).any(gone)
     };
     let may_be_early =
-        !kraft && left.oldest() == VersionSet::all().oldest() && node.image.family == Family::Unknown;
+        !kraft && left.oldest() == VersionSet::all().oldest() && image_facts(node).is_unknown();
     if may_be_early && let Some(setting) = node.settings.iter().find(is_old) {
         found = vec![of_key(setting, Named::early())];
         left = Named::early().versions;
@@ -122,8 +121,7 @@ fn knowing(node: &Node, setting: &Setting, kraft: bool) -> VersionSet {
         return all;
     }
     // Confluent Server has some keys before Kafka does.
-    let ahead = matches!(node.image.family, Family::ConfluentServer | Family::ConfluentLocal)
-        && known.newest() == all.newest();
+    let ahead = image_facts(node).has_own_keys && known.newest() == all.newest();
     let migrates = key == "zookeeper.metadata.migration.enable" && value.eq_ignore_ascii_case("true");
     let is_zookeepers = || catalog::key_changes(Scope::Server, key).any(|f| f.kind == ChangeKind::ZooKeeper);
     if ahead || kraft && !migrates && is_zookeepers() { all } else { known }

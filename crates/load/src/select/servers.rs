@@ -6,6 +6,7 @@ use crate::discover::Found;
 use crate::shared::prelude::*;
 use crate::shared::reader::has_any;
 use crate::shared::{file_names, likeness, owner, signs, standalone};
+use knowledge::image::variable::without_prefix;
 use model::quorum::{self, Address};
 use reading::compose::{self, Service};
 use reading::source::role_of;
@@ -246,8 +247,8 @@ fn of_compose(reader: &mut Reader<'_>, name: &str, file: FileId) -> Vec<Node> {
 fn of_service(service: &Service, folder: &str) -> Node {
     let mut node = Node::new(service.name.as_str(), service.name.span(), folder, VersionSet::all());
     for Variable { name, value, .. } in service.environment.iter() {
-        let Some((rest, value)) = name.as_str().strip_prefix("KAFKA_").zip(value.clone()) else { continue };
-        let key = rest.trim_start_matches("CFG_").to_ascii_lowercase().replace('_', ".");
+        let Some((rest, value)) = without_prefix(name.as_str()).zip(value.clone()) else { continue };
+        let key = rest.to_ascii_lowercase().replace('_', ".");
         node.settings.set(Setting::new(name.clone(), value, Origin::Environment).for_key(key));
     }
     node

@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 use memchr::memmem::{self, Finder};
 
 use super::reader::has_any;
+use knowledge::image::variable::prefixes;
 use knowledge::kafka::mention;
 use reading::source::path;
 
@@ -171,7 +172,7 @@ pub(crate) fn has_id_variable(text: &[u8]) -> bool {
 
 /// A quick look that rules out most YAML.
 pub(crate) fn may_be_compose_with_node(text: &[u8]) -> bool {
-    has_id_variable(text) && has_any(text, &["services"]) && has_any(text, &["KAFKA_"])
+    has_id_variable(text) && has_any(text, &["services"]) && has_any(text, prefixes())
 }
 
 /// Is it only there to be copied, by its name?

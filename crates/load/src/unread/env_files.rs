@@ -4,6 +4,7 @@ use std::ops::Range;
 
 use super::{open_where, signs};
 use crate::shared::prelude::*;
+use knowledge::image::variable::has_prefix;
 use model::{Form, Unread};
 
 /// Those with a variable for a node, or for one of the `others`.
@@ -32,7 +33,7 @@ pub(super) fn find(
     let variable = |file: &str, text: &[u8]| -> Option<Range<usize>> {
         signs::lines(text).find_map(|line| {
             let name = line.pair()?.0.trim_start_matches("export ");
-            let is_setting = name.starts_with("KAFKA_") && line.server_keys().next().is_some();
+            let is_setting = has_prefix(name) && line.server_keys().next().is_some();
             let mut folders = path::folders_above(file).take(3);
             (is_setting || folders.any(|folder| used.contains(&(folder.to_owned(), name.to_owned()))))
                 .then(|| line.place(name))

@@ -1,7 +1,7 @@
 //! The directories in which a node stores its data.
 
-use crate::node::{Lookup, Node};
-use knowledge::image::Family;
+use crate::node::{Lookup, Node, image_facts};
+use knowledge::image::LogDirs;
 use knowledge::kafka::setting::{Origin, Setting};
 use reading::source::Span;
 
@@ -46,12 +46,7 @@ pub fn dirs<'n>(node: &'n Node) -> Option<Vec<Dir<'n>>> {
 
 /// The key or variable with which a user sets `log.dirs`.
 pub fn log_dirs_setting(node: &Node) -> &'static str {
-    match node.image.family {
-        _ if node.entry.is_none() => "log.dirs",
-        Family::Bitnami => "KAFKA_CFG_LOG_DIRS",
-        Family::Debezium => "KAFKA_DATA",
-        _ => "KAFKA_LOG_DIRS",
-    }
+    if node.entry.is_some() { image_facts(node).log_dirs_variable } else { "log.dirs" }
 }
 
 fn clean(path: &str) -> &str {
@@ -60,7 +55,7 @@ fn clean(path: &str) -> &str {
 
 /// True if Kafka uses its own default for what these files do not set.
 fn default_counts(node: &Node) -> bool {
-    let apache = matches!(node.image.family, Family::Apache | Family::ApacheNative);
-    let script = apache && node.entry.as_ref().is_some_and(|e| e.pristine && e.complete);
+    let keeps_default = image_facts(node).log_dirs == LogDirs::KafkasDefault;
+    let script = keeps_default && node.entry.as_ref().is_some_and(|e| e.pristine && e.complete);
     script || node.entry.is_none() && node.settings.iter().any(|s| s.origin == Origin::File)
 }

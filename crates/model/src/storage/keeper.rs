@@ -3,8 +3,8 @@
 use super::dirs::{Dir, dirs};
 use super::mounts::is_at_or_below;
 use crate::deployment::Process;
-use crate::node::Node;
-use knowledge::image::{Family, contents};
+use crate::node::{Node, image_facts};
+use knowledge::image::DataKind;
 use reading::container::{MountKind, MountSource};
 
 /// What keeps a directory of a container.
@@ -58,7 +58,6 @@ pub fn may_keep_data(node: &Node, process: &Process) -> bool {
 
 /// The data volume that the image declares.
 pub fn image_volume(node: &Node) -> Option<&'static str> {
-    let family = node.image.family;
-    let has_volume = !matches!(family, Family::Bitnami | Family::ApacheNative);
-    contents::data(family).filter(|_| has_volume).map(|(folder, _)| folder)
+    let data = image_facts(node).data?;
+    (data.kind == DataKind::Volume).then_some(data.folder)
 }

@@ -31,10 +31,7 @@ fn covers(entry: &[Port], listener: &Listener<'_>) -> bool {
 fn idle(cx: &Context<'_>, node: &Node, process: &Process, entry: &[Port]) -> Option<Finding> {
     let port = entry.first().filter(|p| p.protocol == "tcp")?;
     let target = port.target.start;
-    let plain = matches!(
-        node.image.family,
-        Family::Apache | Family::ApacheNative | Family::Confluent | Family::ConfluentServer | Family::Bitnami
-    );
+    let plain = image_facts(node).opens_only_kafkas_ports;
     if !plain || process.build.is_some() || node.incomplete.is_some() || !cx.model.alone_in_stack(node) {
         return None;
     }

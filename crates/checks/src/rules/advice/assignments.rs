@@ -35,7 +35,7 @@ pub(crate) struct Assignments<'m> {
 impl<'m> Assignments<'m> {
     /// None yet, unless the first variable would cost the node the configuration that it has from its image.
     pub(crate) fn of(node: &'m Node) -> Assignments<'m> {
-        let is_stock = matches!(node.image.family, Family::Apache | Family::ApacheNative)
+        let is_stock = image_facts(node).default_file.is_some()
             && node.settings.iter().all(|setting| setting.origin == Origin::Image);
         let kept = DEFAULTS_OF_IMAGE.iter().filter(|_| is_stock).filter_map(|key| node.settings.get(key));
         let values = kept.map(|s| (s.key().to_owned(), s.value.as_str().to_owned())).collect();

@@ -1,6 +1,7 @@
 //! What to do first if the cluster has data. A help describes the right configuration, but the way there can lose messages.
 
 use crate::rules::prelude::*;
+use knowledge::image::variable::without_prefix;
 use knowledge::kafka::data_keys::{Stake, stake};
 
 pub(crate) const KEEP_VOTERS: &str = "If the cluster has data, keep the voters that it has run with: empty controllers can outvote \
@@ -65,11 +66,12 @@ pub(crate) fn stops_node(precaution: &str) -> bool {
 
 /// What a key decides, which may be misspelt or a variable.
 fn stake_of(written: &str) -> Option<Stake> {
-    let key = written
-        .trim_start_matches("KAFKA_")
-        .trim_start_matches("CFG_")
-        .to_ascii_lowercase()
-        .replace('_', ".");
+    let mut name = written;
+    while let Some(rest) = without_prefix(name) {
+        name = rest;
+    }
+
+    let key = name.to_ascii_lowercase().replace('_', ".");
     let meant = || stake(catalog::nearest(&[Scope::Server], &key, catalog::all_releases())?.key);
     stake(&key).or_else(meant)
 }

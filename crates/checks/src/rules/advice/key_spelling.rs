@@ -1,13 +1,13 @@
 //! How advice spells a key for a node: as a property, or as a variable of its image.
 
-use knowledge::image::variable;
-use model::Node;
+use knowledge::image::style;
+use model::{Node, image_facts};
 
 /// How the user of a node sets `key`: with a variable of its image, or under its own name.
 pub(crate) fn spelled(node: &Node, key: &str) -> String {
     let names = || node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
     let has_variables = node.entry.is_some() && names().next().is_some();
-    let style = variable::style(node.image.family, names()).filter(|_| has_variables);
-    let variable = style.and_then(|style| variable::variable(style, key, node.versions));
+    let style = style::of_container(image_facts(node), names()).filter(|_| has_variables);
+    let variable = style.and_then(|style| style.variable(key, node.versions));
     variable.unwrap_or_else(|| key.to_owned())
 }

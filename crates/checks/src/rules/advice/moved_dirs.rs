@@ -4,6 +4,7 @@ use super::assignments::Assignments;
 use super::new_lines::written;
 use crate::english::capitalized;
 use crate::rules::prelude::*;
+use knowledge::image::LogDirs;
 use model::storage::dirs::{dirs, log_dirs_setting};
 
 /// Moves each directory for which `new_path` has a path, and keeps the others. `lead` starts the advice.
@@ -18,8 +19,7 @@ pub(crate) fn move_dirs(node: &Node, lead: &str, new_path: impl Fn(&str) -> Opti
         let paths = dirs.iter().map(|dir| new_path(dir.path).unwrap_or_else(|| dir.path.to_owned()));
         let list = Vec::from_iter(paths).join(",");
 
-        // This image overwrites log.dirs with a variable of its own.
-        if node.image.family == Family::Debezium && node.entry.is_some() {
+        if image_facts(node).log_dirs == LogDirs::Overwritten && node.entry.is_some() {
             let sentence = format!("{lead} set {} to {list}.", log_dirs_setting(node));
             return capitalized(sentence.trim_start()).into();
         }

@@ -2,7 +2,7 @@
 
 use crate::rules::advice::notation::Notation;
 use crate::rules::prelude::*;
-use knowledge::image::variable;
+use knowledge::image::style;
 use reading::source::File;
 
 const QUOTES: [char; 2] = ['"', '\''];
@@ -137,7 +137,7 @@ pub(crate) fn name_beside(node: &Node, key: &str, sample: Option<&Sample<'_>>) -
         return Some(key.to_owned());
     }
     let names = node.settings.iter().filter(|s| s.mapped.is_some()).map(|s| s.name.as_str());
-    variable::variable(variable::style(node.image.family, names)?, key, node.versions)
+    style::of_container(image_facts(node), names)?.variable(key, node.versions)
 }
 
 /// Gives the container of `node` a variable that it does not have.

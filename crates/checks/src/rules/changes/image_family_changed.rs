@@ -3,7 +3,6 @@
 use super::advice::while_stopped;
 use super::view::Pair;
 use crate::rules::prelude::*;
-use knowledge::image::contents;
 use model::storage::dirs::log_dirs_setting;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::mounts::is_at_or_below;
@@ -16,7 +15,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 
 pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let Pair { old, new } = pair;
-    if old.image.family == new.image.family {
+    if image_facts(old) == image_facts(new) {
         return None;
     }
 
@@ -86,6 +85,6 @@ fn user(model: &Model, node: &Node) -> Option<u32> {
 
     match &process.user {
         Some(user_and_group) => user_and_group.known()?.split(':').next()?.trim().parse().ok(),
-        None => contents::data(node.image.family).map(|(_, user)| user),
+        None => image_facts(node).data.map(|data| data.user),
     }
 }

@@ -3,6 +3,7 @@
 use super::advice::{format_new_dirs, while_stopped};
 use super::view::{ChangedDirs, Pair};
 use crate::rules::prelude::*;
+use knowledge::image::Formatting;
 use knowledge::script::Format;
 
 /// What the format step of a node does if only some of its directories are formatted.
@@ -49,11 +50,10 @@ fn format_step(node: &Node, cluster: &Cluster) -> FormatStep {
         return FormatStep::MayFormatTheRest;
     }
 
-    let entrypoint = if node.entry.is_some() { node.image.family } else { Family::Unknown };
-    match entrypoint {
-        // Its scripts pass --ignore-formatted.
-        Family::Bitnami => FormatStep::MayFormatTheRest,
-        Family::Debezium | Family::Unknown if commands.is_empty() => FormatStep::NotInFiles,
+    let formatting = if node.entry.is_some() { image_facts(node).formatting } else { Formatting::Unknown };
+    match formatting {
+        Formatting::SkipsFormatted => FormatStep::MayFormatTheRest,
+        Formatting::Unknown if commands.is_empty() => FormatStep::NotInFiles,
         _ => FormatStep::Stops,
     }
 }

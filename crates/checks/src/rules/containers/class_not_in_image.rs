@@ -4,7 +4,6 @@
 //! Kafka's own classes only.
 
 use crate::rules::prelude::*;
-use knowledge::image::contents;
 use model::storage::mounts::has_unknown_mount;
 
 /// The settings whose classes a broker loads when it starts.
@@ -24,9 +23,8 @@ const LIBS: [&str; 3] = ["/usr/share/java/kafka/", "/opt/kafka/libs/", "/opt/bit
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let family = node.image.family;
-    let is_stock =
-        matches!(family, Family::Apache | Family::ApacheNative | Family::Confluent | Family::Bitnami);
+    let facts = image_facts(node);
+    let is_stock = facts.has_only_kafkas_classes;
     let Some(entry) = node.entry.as_ref().filter(|e| is_stock && e.complete && e.pristine) else { return };
     let Some(process) = cx.process_of(node) else { return };
     let image = process.image.as_ref().map_or("", Text::as_str);
@@ -47,7 +45,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         || process.build.is_some()
         || process.is_prepared
         || has_unknown_mount(process)
-        || contents::of(image, family, node.versions).is_none()
+        || facts.contents(image, node.versions).is_none()
         || process.mounts.iter().any(may_hold)
         || entry.rest.iter().any(|v| v.name.as_str() == "CLASSPATH")
     {
@@ -67,7 +65,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
         let Some(class) = list::filled(setting.value.slice()).find(|c| is_foreign(*c)) else { continue };
         let name = class.as_str();
         let is_confluent = name.starts_with("io.confluent.");
-        let help = match family {
+        let help = match facts.family {
             Family::Confluent if is_confluent => {
                 "Only confluentinc/cp-server has this class. Use that image, or leave out the setting."
                     .to_owned()
@@ -77,7 +75,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
                 setting.key()
             ),
         };
-        let message = format!("{node} does not start, because {} has no class {name}", family.title());
+        let message = format!("{node} does not start, because {} has no class {name}", facts.title);
         let finding = Finding::at(Code::KL619, class, message)
             .label("not in this image")
             .help(format!("Kafka stops with \"Class {name} cannot be found\". {help}"))

@@ -44,7 +44,7 @@ const REMOVED: [(u32, &[&str]); 2] = [
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    if node.image.family != Family::ApacheNative {
+    if !image_facts(node).is_native {
         let found = jvm::variables(node).find_map(|(name, value)| judge(name, value, java_of(node)));
         out.extend(found.or_else(|| half_heap(node)).or_else(|| jmx_port(|name| node.variable(name))));
     }
@@ -90,23 +90,17 @@ fn java_of_unit(cx: &WholeRun<'_>, script: FileId) -> Option<u32> {
     cx.model.scripts.iter().filter(runs_it).map(java_home).min()?
 }
 
-/// The oldest Java release that the node may run with; 0 if it is unknown. The images have had Java 11 since Kafka 3.0, and Kafka 4.0
-/// needs Java 17.
+/// The oldest Java release that the node may run with; 0 if it is unknown. Kafka 4.0 needs Java 17.
 fn java_of(node: &Node) -> u32 {
-    match node.image.family {
-        _ if node.versions.within(VersionSet::since((4, 0, 0))) && !node.versions.is_empty() => 17,
-        Family::Apache => 17,
-        Family::Confluent
-        | Family::ConfluentServer
-        | Family::ConfluentLocal
-        | Family::Bitnami
-        | Family::Debezium
-            if !node.image.early && node.image_known =>
-        {
-            11
-        }
-        _ => 0,
+    if node.versions.within(VersionSet::since((4, 0, 0))) && !node.versions.is_empty() {
+        return 17;
     }
+
+    let java = image_facts(node).java;
+    if node.image.early || !node.image_known {
+        return java.oldest;
+    }
+    java.oldest.max(java.oldest_since_kafka_3)
 }
 
 /// The Java release that a script or unit chooses.

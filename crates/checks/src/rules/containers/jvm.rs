@@ -61,9 +61,10 @@ pub(crate) fn agent_port(option: &str) -> Option<u16> {
 /// The ports that the JVM opens besides the listeners: place, port, what opens it, and the variable.
 pub(crate) fn ports(node: &Node) -> Vec<(Slice<'_>, u16, &'static str, &str)> {
     let mut out = Vec::new();
-    let names: &[&str] = match node.image.family {
-        Family::Apache | Family::Confluent | Family::ConfluentServer => &["JMX_PORT", "KAFKA_JMX_PORT"],
-        _ => &["JMX_PORT"],
+    let names: &[&str] = if image_facts(node).java.reads_jmx_variables {
+        &["JMX_PORT", "KAFKA_JMX_PORT"]
+    } else {
+        &["JMX_PORT"]
     };
     for (name, value) in names.iter().filter_map(|name| node.variable(name)) {
         let port = value.known().and_then(|v| v.trim().parse().ok());

@@ -130,15 +130,7 @@ fn too_large(who: &str, heap: u64, (limit, most): (&Text, u64)) -> Finding {
 
 /// The maximum heap of the broker, and where it is set.
 pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
-    // `HEAP_OPTS` counts in Debezium's image, and a native program has no such heap.
-    let is_plain = matches!(
-        node.image.family,
-        Family::Apache
-            | Family::Confluent
-            | Family::ConfluentServer
-            | Family::ConfluentLocal
-            | Family::Bitnami
-    );
+    let is_plain = image_facts(node).java.has_usual_heap;
     if node.entry.as_ref().is_some_and(|e| !is_plain || !e.pristine) {
         return None;
     }

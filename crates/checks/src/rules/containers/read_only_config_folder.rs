@@ -3,20 +3,17 @@
 //! Source: confluentinc/kafka-images `configure` ("dub path /etc/kafka/ writable"); apache/kafka `docker/jvm/launch` and `KafkaDockerWrapper`.
 
 use crate::rules::prelude::*;
+use knowledge::image::WrittenFolders;
 use model::storage::volumes::volume_at;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let (folder, logs) = match node.image.family {
-        Family::Apache | Family::ApacheNative => ("/opt/kafka/config", "/opt/kafka/logs"),
-        Family::Confluent | Family::ConfluentServer | Family::ConfluentLocal => {
-            ("/etc/kafka", "/var/log/kafka")
-        }
-        Family::Bitnami if cx.node.entry.as_ref().is_some_and(|entry| entry.file.is_none()) => {
-            ("/opt/bitnami/kafka/config", "/opt/bitnami/kafka/logs")
-        }
-        _ => return,
-    };
+    let image = image_facts(node);
+    let Some(WrittenFolders { config: folder, logs }) = image.written_folders else { return };
+    if image.file_replaces_variables && node.entry.as_ref().is_some_and(|entry| entry.file.is_some()) {
+        return;
+    }
+
     let Some(process) = cx.process_of(node).filter(|_| node.entry.is_some()) else { return };
     let volume = volume_at(cx.model, node, folder);
     if let Some(volume) = volume.filter(|volume| volume.is_read_only && volume.path() == folder) {

@@ -53,8 +53,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let image = image::recognise(image, &cx.settings.images);
-        if !image.family.is_kafka() || image.early || image.versions.is_empty() {
+        let image::Recognised { image, facts } = image::Recognised::of(image, &cx.settings.images);
+        if !facts.is_kafka() || image.early || image.versions.is_empty() {
             continue;
         }
         let found = scripts.find_map(|script| judge(script, image.versions));

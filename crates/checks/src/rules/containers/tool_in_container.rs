@@ -129,7 +129,7 @@ fn not_found(node: &Node, command: &Command) -> Option<Finding> {
     let word = &command.words.first().filter(|_| !command.is_conditional)?.text;
     let program =
         word.known().filter(|program| !program.contains('/') || FOLDERS.contains(&path::parent(program)))?;
-    let Misnamed { label, help, right } = misnamed(node.image.family, tool(command)?, program)?;
+    let Misnamed { label, help, right } = misnamed(image_facts(node), tool(command)?, program)?;
     let message = format!("a script runs {program} in {node}, where it is not found");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .label(label)

@@ -1,11 +1,8 @@
 //! KL626: a container that runs a Kafka tool under a name that its image does not know.
-//!
-//! Source: the build files of the images. apache/kafka and debezium/kafka do not add Kafka's `bin` folder to the PATH; Confluent's packages
-//! install the tools without `.sh`.
 
 use super::mounted_scripts::mounted_script;
 use crate::rules::prelude::*;
-use knowledge::image::{self, contents};
+use knowledge::image;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     let processes = cx.deployment.processes.iter().filter(|s| s.build.is_none() && !s.workload().is_template);
@@ -20,12 +17,8 @@ pub(crate) fn in_dockerfile(cx: &OneNode<'_>, out: &mut Sink) {
 fn install(node: &Node) -> Option<Finding> {
     const MANAGERS: [&str; 7] = ["apk", "apt", "apt-get", "dnf", "install_packages", "microdnf", "yum"];
     let built = node.built.as_deref()?;
-    let (own, user): (&[&str], _) = match node.image.family {
-        Family::Apache | Family::ApacheNative => (&["apk"], "appuser"),
-        Family::Confluent | Family::ConfluentServer => (&["microdnf", "yum", "dnf"], "appuser"),
-        Family::Bitnami => (&["apt-get", "apt", "install_packages"], "1001"),
-        _ => return None,
-    };
+    let facts = image_facts(node);
+    let (own, user) = (facts.package_managers, facts.user_name?);
     let first = own.first()?;
     if !Reference::parse(built.base.as_str()).is_official() {
         return None;
@@ -77,8 +70,8 @@ fn install(node: &Node) -> Option<Finding> {
 
 fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let image = process.image.as_ref().filter(|_| process.has_command())?;
-    let family = image::recognise(image, &cx.settings.images).family;
-    if !family.is_kafka() || process.variable("PATH").is_some() {
+    let facts = image::identify(image, &cx.settings.images);
+    if !facts.is_kafka() || process.variable("PATH").is_some() {
         return None;
     }
     let mounted =
@@ -86,8 +79,8 @@ fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let (command, word, name) = [process.actions()]
         .into_iter()
         .chain(mounted)
-        .find_map(|script| wrong_call(process, script, family))?;
-    let Misnamed { label: what, help, right } = misnamed(family, &name, word.as_str())?;
+        .find_map(|script| wrong_call(process, script, facts))?;
+    let Misnamed { label: what, help, right } = misnamed(facts, &name, word.as_str())?;
     let file = path::file_name(word.as_str());
     let message = format!("{process} runs {file}, which is not found in its image");
     // A copy of the image may have more, and a branch may be there for another image.
@@ -109,11 +102,13 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let mut programs = script.commands.iter().filter(waits).filter_map(|command| command.own_words().next());
     let word = programs.find(|word| word.as_str() == "nc")?;
     let image = process.image.as_ref()?;
-    let known = image::recognise(image, &cx.settings.images);
+    let known = image::Recognised::of(image, &cx.settings.images);
     let installs =
         script.mentions_any(&["install", "PATH"]) || script.may_run(&["apk"]) || is_looked_up(script, "nc");
-    contents::of(image.as_str(), known.family, known.versions)
-        .filter(|has| has.lacks("nc", known.versions) && !installs)?;
+    known
+        .facts
+        .contents(image.as_str(), known.image.versions)
+        .filter(|has| has.lacks("nc", known.image.versions) && !installs)?;
     let message = format!("{process} waits with nc, which is not found in its image");
     let finding = Finding::at(Code::KL626, word.slice(), message)
         .severity(Severity::Warning)
@@ -125,16 +120,15 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
 }
 
 /// The first call of a tool under a wrong name: the command, its first word, and the name of the tool.
-fn wrong_call(process: &Process, script: &Script, family: Family) -> Option<(Command, Text, String)> {
+fn wrong_call(process: &Process, script: &Script, facts: &Facts) -> Option<(Command, Text, String)> {
     let sets_path = |name: &Text| name.as_str() == "PATH";
     if script.commands.iter().flat_map(|c| &c.assignments).any(|(name, _)| sets_path(name)) {
         return None;
     }
-    // Confluent's images have no such script in any folder, unless one is mounted or unpacked.
+    // An image whose tools have no suffix has no such script in any folder, unless one is mounted or unpacked.
     let unpacks = |c: &Command| c.words.first().is_some_and(|w| w.text.as_str() == "tar");
-    let is_nowhere = matches!(family, Family::Confluent | Family::ConfluentServer)
-        && process.mounts.is_empty()
-        && !script.commands.iter().any(unpacks);
+    let is_nowhere =
+        facts.tools.suffix.is_empty() && process.mounts.is_empty() && !script.commands.iter().any(unpacks);
     let mut calls = script.commands.iter().filter(|c| !c.delegates && c.hosts.is_empty());
     calls.find_map(|command| {
         let word = command.words.first()?;
@@ -149,7 +143,7 @@ fn wrong_call(process: &Process, script: &Script, family: Family) -> Option<(Com
             && process.mount_at(program).is_none()
             // A relative path depends on the working directory.
             && (!program.contains('/') || program.starts_with('/') || is_nowhere);
-        (is_tool && misnamed(family, name, program).is_some())
+        (is_tool && misnamed(facts, name, program).is_some())
             .then(|| (command.clone(), word.text.clone(), name.to_owned()))
     })
 }
@@ -166,45 +160,33 @@ fn is_looked_up(script: &Script, program: &str) -> bool {
 
 /// Why an image does not find a tool, and what to do.
 pub(super) struct Misnamed {
-    pub(super) label: &'static str,
+    pub(super) label: String,
     pub(super) help: String,
     /// What to write instead, if the image has the tool.
     pub(super) right: Option<String>,
 }
 
 /// `None` if the image finds the tool `name` as `program`.
-pub(super) fn misnamed(family: Family, name: &str, program: &str) -> Option<Misnamed> {
-    let (bare, shell) = (!program.contains('/'), program.ends_with(".sh"));
-    let (label, advice, right) = match family {
-        Family::ApacheNative => {
-            let help = "This image contains only the server. Use apache/kafka for the tools.".to_owned();
-            return Some(Misnamed {
-                label: "apache/kafka-native has no command-line tools",
-                help,
-                right: None,
-            });
-        }
-        Family::Apache if bare || !shell && program.starts_with("/opt/kafka/") => (
-            "not found in apache/kafka under this name",
-            "Write the full path:",
-            format!("/opt/kafka/bin/{name}.sh"),
-        ),
-        Family::Debezium if bare => (
-            "not found in debezium/kafka under this name",
-            "Write the full path:",
-            format!("/kafka/bin/{name}.sh"),
-        ),
-        Family::Confluent | Family::ConfluentServer if shell => (
-            "has another name in Confluent's images",
-            "In this image the tools do not end in .sh. Write",
-            name.to_owned(),
-        ),
-        Family::Bitnami if !shell => (
-            "has another name in the Bitnami image",
-            "In this image the tools end in .sh. Write",
-            format!("{name}.sh"),
-        ),
-        _ => return None,
+pub(super) fn misnamed(facts: &Facts, name: &str, program: &str) -> Option<Misnamed> {
+    let tools = facts.tools;
+    let title = tools.shared_title.unwrap_or(facts.title);
+    if facts.is_native {
+        let help = "This image contains only the server. Use apache/kafka for the tools.".to_owned();
+        return Some(Misnamed { label: format!("{title} has no command-line tools"), help, right: None });
+    }
+    if !(tools.is_wrong)(program) {
+        return None;
+    }
+
+    let label = match tools.folder {
+        Some(_) => format!("not found in {title} under this name"),
+        None => format!("has another name in {title}"),
     };
+    let advice = match (tools.folder, tools.suffix) {
+        (Some(_), _) => "Write the full path:",
+        (None, "") => "In this image the tools do not end in .sh. Write",
+        (None, _) => "In this image the tools end in .sh. Write",
+    };
+    let right = format!("{}{name}{}", tools.folder.unwrap_or_default(), tools.suffix);
     Some(Misnamed { label, help: format!("{advice} {right}."), right: Some(right) })
 }

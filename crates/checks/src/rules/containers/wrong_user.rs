@@ -3,7 +3,6 @@
 //! Sources: the Dockerfiles of the images (`knowledge::image::contents`); moby `daemon/oci_linux.go`.
 
 use crate::rules::prelude::*;
-use knowledge::image::contents;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
@@ -12,15 +11,12 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.entry.as_ref().is_none_or(|entry| !entry.pristine || entry.file.is_some()) || node.image.early {
         return;
     }
-    let Some(contents) = contents::of(image.as_str(), node.image.family, node.versions) else { return };
+    let Some(contents) = image_facts(node).contents(image.as_str(), node.versions) else { return };
     let Some(config) = contents.config else { return };
     let Some((name, group)) = user.known().map(|u| u.trim().split_once(':').unwrap_or((u.trim(), ""))) else {
         return;
     };
-    let own = match node.image.family {
-        Family::Bitnami => "1001",
-        _ => "appuser",
-    };
+    let Some(own) = image_facts(node).user_name else { return };
     // These are the users of Kafka images.
     if ["kafka", "appuser", "confluent", "bitnami"].contains(&name) && name != own {
         let message = format!("{} runs as {name}, a user that its image does not have", node.title());

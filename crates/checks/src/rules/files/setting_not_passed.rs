@@ -4,7 +4,6 @@
 
 use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
-use knowledge::image::variable;
 use model::EnvEntry;
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
@@ -17,7 +16,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 fn of_file(cx: &WholeRun<'_>, deployment: &Deployment, node: &Node, entries: &[EnvEntry]) -> Option<Finding> {
     let sets_kafka = |name: &str| {
-        let key = variable::property(node.image.family, name, node.versions)?;
+        let key = image_facts(node).property(name, node.versions)?;
         // Applications read these from .env, too.
         let is_of_client = [Scope::Producer, Scope::Consumer, Scope::Admin]
             .iter()

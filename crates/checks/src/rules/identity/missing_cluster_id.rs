@@ -42,17 +42,21 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         finding.fix(Fix { safety: Safety::Unsafe, message, edits })
     };
     for node in lacking(MissingId::Refused) {
-        let message = format!("{node} has no CLUSTER_ID, and its image does not start without one");
+        let name = variable(node);
+        let message = format!("{node} has no {name}, and its image does not start without one");
         let finding = Finding::new(Code::KL131, node.anchor, message)
-            .label("CLUSTER_ID is not set")
+            .label(format!("{name} is not set"))
             .effect(Effect::RefusesStart, Some(RefusedBy::Image))
             .node(node)
             .key("cluster.id");
         let finding = with_misnamed(node, finding);
-        let help = "Set CLUSTER_ID to the same id on every node of the cluster. kafka-storage random-uuid generates one.";
+        let help = format!(
+            "Set {name} to the same id on every node of the cluster. kafka-storage random-uuid generates one."
+        );
         out.push(set(&[node], finding.help(help)));
     }
     for node in lacking(MissingId::Empty) {
+        let name = variable(node);
         let others = cx.nodes(cluster).filter(|other| *other != node);
         let finding =
             match std::iter::once(node).chain(others).find_map(|other| Some((other, effective(other)?))) {
@@ -62,7 +66,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
             };
         out.push(set(
             &[node],
-            with_misnamed(node, finding).label("CLUSTER_ID is not set").node(node).key("cluster.id"),
+            with_misnamed(node, finding).label(format!("{name} is not set")).node(node).key("cluster.id"),
         ));
     }
     let random = lacking(MissingId::Random);
@@ -98,15 +102,16 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// Kafka 4.1.0 and 4.2.0 format their directories with an empty id, and start.
 fn empty(node: &Node) -> Finding {
+    let name = variable(node);
     let (severity, older) = match node.versions.within(VersionSet::since((4, 1, 0))) {
         true => (Severity::Info, ""),
         false => (Severity::Warning, "Up to 8.0, the image does not start without it. "),
     };
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no CLUSTER_ID, so its cluster id is empty"))
+    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, so its cluster id is empty"))
         .severity(severity)
         .effect(Effect::Misbehaves, None)
         .help(format!(
-            "{older}Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set CLUSTER_ID to the same id on every node; \
+            "{older}Kafka cannot tell this cluster apart from another one that has no id. Before the first start, set {name} to the same id on every node; \
              kafka-storage random-uuid generates one."
         ))
 }
@@ -118,16 +123,18 @@ fn skips_format(cx: &OneCluster<'_>, node: &Node) -> bool {
 }
 
 fn formatted_twice(node: &Node, id: &ClusterId) -> Finding {
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no CLUSTER_ID, and its image does not take the id of its own format command"))
+    let name = variable(node);
+    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, and its image does not take the id of its own format command"))
         .related(id.span, "not the id that the image uses")
         .effect(Effect::RefusesStart, Some(RefusedBy::Image))
-        .help("The image formats the directories itself, and the container stops at the second id. Set CLUSTER_ID, and remove your own format command.")
+        .help(format!("The image formats the directories itself, and the container stops at the second id. Set {name}, and remove your own format command."))
 }
 
 fn rejected(node: &Node, other: &Node, id: &ClusterId) -> Finding {
-    Finding::new(Code::KL131, node.anchor, format!("{node} has no CLUSTER_ID, but {} has one", other.name))
+    let name = variable(node);
+    Finding::new(Code::KL131, node.anchor, format!("{node} has no {name}, but {} has one", other.name))
         .related(id.span, format!("the id of {}", other.name))
-        .help("The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). Set CLUSTER_ID to the same id on every node.")
+        .help(format!("The node stops, or gets an empty id that the others reject (INCONSISTENT_CLUSTER_ID). Set {name} to the same id on every node."))
 }
 
 /// Points at an id in the variable of another image.
@@ -163,10 +170,5 @@ fn id_for(cx: &OneCluster<'_>) -> Option<String> {
 
 /// The variable from which its image reads the id.
 pub(super) fn variable(node: &Node) -> &'static str {
-    let late = node.versions.within(VersionSet::since((4, 0, 0)));
-    match node.image.family {
-        Family::Bitnami if late => "KAFKA_CLUSTER_ID",
-        Family::Bitnami => "KAFKA_KRAFT_CLUSTER_ID",
-        _ => "CLUSTER_ID",
-    }
+    image_facts(node).cluster_id_variable(node.versions)
 }

@@ -22,7 +22,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         let Some(text) = cx.image_of(node) else { continue };
         let built = cx.process_of(node).is_some_and(|s| s.build.is_some());
         let reference = Reference::parse(text.as_str());
-        if built || !node.image.family.is_kafka() {
+        if built || !image_facts(node).is_kafka() {
             continue;
         }
         // An image that cannot be pulled needs another name anyway, so its missing version does not matter.

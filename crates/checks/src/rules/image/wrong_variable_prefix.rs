@@ -3,7 +3,8 @@
 use super::node_settings::{has, is_blank, lacking};
 use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
-use knowledge::image::variable;
+use knowledge::image::style;
+use knowledge::image::variable::without_prefix;
 use knowledge::spelling::is_slip;
 use model::Entry;
 
@@ -22,18 +23,15 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if node.image.family == Family::Bitnami && entry.pristine && !node.image.early {
         out.extend(entry.rest.iter().filter_map(|variable| near_own(cx, variable)));
     }
-    let lost = match node.image.family {
-        Family::Bitnami if entry.file.is_none() => plain(node, entry),
-        Family::Apache
-        | Family::ApacheNative
-        | Family::Confluent
-        | Family::ConfluentServer
-        | Family::ConfluentLocal
-        | Family::Wurstmeister
-        | Family::Debezium => configured(node),
-        _ => return,
-    };
-    let lost = if lost.is_empty() { misspelt(node, entry) } else { lost };
+
+    let image = image_facts(node);
+    let Some(prefix) = image.prefix else { return };
+    if image.family == Family::Ubuntu || image.file_replaces_variables && entry.file.is_some() {
+        return;
+    }
+
+    let lost = if prefix == "KAFKA_" { configured(node) } else { plain(node, entry, prefix) };
+    let lost = if lost.is_empty() { misspelt(node, entry, prefix) } else { lost };
     if lost.is_empty() {
         return;
     }
@@ -98,31 +96,32 @@ fn configured(node: &Node) -> Vec<Lost<'_>> {
     .collect()
 }
 
-/// `KAFKA_…` that Bitnami's scripts ignore. Their own image variables are not Kafka keys, so [`lost`] leaves them out.
-fn plain<'m>(node: &'m Node, entry: &'m Entry) -> Vec<Lost<'m>> {
-    // The scripts copy these to KAFKA_CFG_… too; the last one from 4.1 on.
+/// `KAFKA_…` on an image with another prefix. The variables of its scripts are not Kafka keys, so [`lost`] leaves them out.
+fn plain<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
+    // Bitnami's scripts copy these to KAFKA_CFG_… too; the last one from 4.1 on.
     const COPIED: [&str; 2] = ["AUTO_CREATE_TOPICS_ENABLE", "CONTROLLER_QUORUM_BOOTSTRAP_SERVERS"];
-    let plain = entry.rest.iter().filter_map(|v| {
-        let name = v.name.as_str().strip_prefix("KAFKA_").filter(|n| !n.starts_with("CFG_"))?;
-        let value = v.value.as_ref().filter(|_| !COPIED.contains(&name))?;
-        lost(node, &v.name, value, format!("KAFKA_CFG_{name}"))
+    let is_copied = |name: &str| node.image.family == Family::Bitnami && COPIED.contains(&name);
+    let others = entry.rest.iter().filter(|v| !v.name.as_str().starts_with(prefix));
+    let plain = others.filter_map(|v| {
+        let name = without_prefix(v.name.as_str())?;
+        let value = v.value.as_ref().filter(|_| !is_copied(name))?;
+        lost(node, &v.name, value, format!("{prefix}{name}"))
     });
     plain.collect()
 }
 
 /// `kafka_cfg_listeners`, `KAFKA_CFG_NODE.ID`, `node.id`: the images only know names with their prefix, in
 /// capitals and with underscores.
-fn misspelt<'m>(node: &'m Node, entry: &'m Entry) -> Vec<Lost<'m>> {
-    let start = if node.image.family == Family::Bitnami { "KAFKA_CFG_" } else { "KAFKA_" };
+fn misspelt<'m>(node: &'m Node, entry: &'m Entry, prefix: &str) -> Vec<Lost<'m>> {
     let reads_variables = !entry.pristine || has(node, "config.providers");
     let lost = entry.rest.iter().filter_map(|v| {
         if is_property(v.name.as_str()) && !reads_variables {
-            let right = variable::variable(node.image.family, v.name.as_str(), node.versions)?;
+            let right = image_facts(node).variable(v.name.as_str(), node.versions)?;
             return lost(node, &v.name, v.value.as_ref()?, right);
         }
 
         let right = v.name.as_str().to_ascii_uppercase().replace(['.', '-'], "_");
-        let is_other = right != v.name.as_str() && right.starts_with(start);
+        let is_other = right != v.name.as_str() && right.starts_with(prefix);
         lost(node, &v.name, v.value.as_ref().filter(|_| is_other)?, right)
     });
     lost.collect()
@@ -135,8 +134,7 @@ fn is_property(name: &str) -> bool {
 
 /// A variable whose name stands for a Kafka key, unless the right variable has the same value.
 fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Option<Lost<'m>> {
-    let family = if right.starts_with("KAFKA_CFG_") { Family::Bitnami } else { Family::Apache };
-    let key = variable::property(family, &right, node.versions)?;
+    let key = style::of_variable(&right).property(&right, node.versions)?;
     let twin = node.settings.get(&key).is_some_and(|s| s.value.as_str() == value.as_str());
     (is_property(&key) && !twin && !is_blank(value)).then_some(Lost { name, value, key, right })
 }
@@ -144,12 +142,11 @@ fn lost<'m>(node: &Node, name: &'m Text, value: &'m Text, right: String) -> Opti
 /// The keys without which this node certainly does not start.
 fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
     let sure = entry.pristine && entry.complete && !has(node, "zookeeper.connect");
+    if sure && image_facts(node).has_no_kraft_defaults && node.incomplete.is_none() {
+        return lacking(node);
+    }
+
     match node.image.family {
-        Family::Apache | Family::ApacheNative | Family::Confluent | Family::ConfluentServer
-            if sure && node.incomplete.is_none() =>
-        {
-            lacking(node)
-        }
         // Its scripts copy the others that the node needs.
         Family::Bitnami
             if sure && node.versions.within(VersionSet::since((3, 6, 0))) && node.is_controller() =>
@@ -162,7 +159,7 @@ fn fatal(node: &Node, entry: &Entry) -> Vec<&'static str> {
 
 fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
     let (first, more) = lost.split_first()?;
-    let image = node.image.family.title();
+    let image = image_facts(node).title;
     let name = first.name.as_str();
     let is_misspelt = name.contains(|c: char| c.is_ascii_lowercase() || matches!(c, '.' | '-'));
     let what = match more.len() {
@@ -180,11 +177,11 @@ fn finding(node: &Node, lost: &[Lost<'_>], needed: &[&str]) -> Option<Finding> {
     let mut finding = Finding::at(Code::KL601, first.name.slice(), message)
         .label(format!("should be {}", first.right))
         .help(if is_property(name) {
-            "This name only works in a properties file. As a variable, it is silently ignored. Rename it."
+            "This name only works in a properties file. As a variable, it is silently ignored. Rename it.".to_owned()
         } else if is_misspelt {
-            "The image only reads variables in capitals and with underscores, and silently ignores all others. Correct the name."
+            "The image only reads variables in capitals and with underscores, and silently ignores all others. Correct the name.".to_owned()
         } else {
-            help(node.image.family)
+            help(image_facts(node))
         });
     if let Some(key) = needed.first() {
         let confluent = matches!(node.image.family, Family::Confluent | Family::ConfluentServer);
@@ -229,15 +226,17 @@ fn with_fix(finding: Finding, lost: &[Lost<'_>]) -> Finding {
     }
 }
 
-fn help(family: Family) -> &'static str {
-    match family {
-        Family::Bitnami => {
-            "The Bitnami image turns KAFKA_CFG_… into settings. It also knows a fixed list of KAFKA_… variables, and silently ignores \
-             all others. Change the prefix to KAFKA_CFG_."
-        }
-        _ => {
-            "KAFKA_CFG_ is the prefix of the Bitnami image. Other images turn it into a setting cfg.…, which Kafka silently \
-             ignores. Remove CFG_ from the name."
+fn help(image: &Facts) -> String {
+    const OF_BITNAMI: &str = "The Bitnami image turns KAFKA_CFG_… into settings. It also knows a fixed list of KAFKA_… variables, and \
+                              silently ignores all others. Change the prefix to KAFKA_CFG_.";
+    const USUAL: &str = "KAFKA_CFG_ is the prefix of the Bitnami image. Other images turn it into a setting cfg.…, which Kafka \
+                         silently ignores. Remove CFG_ from the name.";
+
+    match image.prefix {
+        Some("KAFKA_") | None => USUAL.to_owned(),
+        Some("KAFKA_CFG_") if image.family == Family::Bitnami => OF_BITNAMI.to_owned(),
+        Some(prefix) => {
+            format!("This image only turns {prefix}… into settings. Change the prefix to {prefix}.")
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::owner::Owner;
 use crate::rules::prelude::*;
-use knowledge::image::variable;
+use knowledge::image::style;
 use reading::text::Edit;
 
 /// A finding about a setting's key.
@@ -34,8 +34,8 @@ pub(super) fn rename(owner: &Owner<'_>, setting: &Setting, key: &str) -> Option<
     match owner.node.filter(|_| setting.mapped.is_some()) {
         Some(node) => {
             let names = std::iter::once(name.as_str());
-            let style = variable::style(node.image.family, names).unwrap_or(Family::Apache);
-            let new = variable::variable(style, key, node.versions)?;
+            let style = style::of_container(image_facts(node), names).unwrap_or(style::usual());
+            let new = style.variable(key, node.versions)?;
             name.edit(0..name.as_str().len(), &new)
         }
         None => name.edit(0..name.as_str().len(), key),

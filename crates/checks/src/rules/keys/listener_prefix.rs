@@ -88,7 +88,7 @@ fn underscores(owner: &Owner<'_>, setting: &Setting) -> Option<Finding> {
     );
     let mut finding = at(Code::KL501, setting, message).severity(cost::severity(cost::matters(own)))
         .label(if listener.is_some() { "read as a setting of another listener" } else { "unknown key" })
-        .help(if has_escapes(node.image.family, setting.name.as_str()) {
+        .help(if has_escapes(image_facts(node), setting.name.as_str()) {
             "Write two underscores for an underscore in the name of a listener or mechanism, and three for a dash."
         } else {
             "No variable of this image can set this key. Set it in a complete server.properties, and mount that file."
@@ -105,9 +105,8 @@ fn behind(key: &str) -> &str {
 }
 
 /// Can a variable of this image stand for a key with underscores and dashes?
-fn has_escapes(family: Family, name: &str) -> bool {
-    let plain = matches!(family, Family::Bitnami | Family::Wurstmeister | Family::Debezium);
-    !plain && !name.starts_with("KAFKA_CFG_")
+fn has_escapes(image: &Facts, name: &str) -> bool {
+    !image.lacks_escapes() && !name.starts_with("KAFKA_CFG_")
 }
 
 /// A misspelt key after the prefix of a listener.

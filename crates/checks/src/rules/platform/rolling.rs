@@ -2,6 +2,7 @@
 
 use super::wording::form::Form;
 use crate::rules::prelude::*;
+use knowledge::image::LogDirs;
 use model::change::NodeChange;
 use model::storage::disks::{DataDir, Disk};
 use model::storage::keeper::{Keeper, keeper};
@@ -33,8 +34,7 @@ pub(crate) fn restart_erases(model: &Model, node: &Node, chosen: fn(&DataDir<'_>
 
 fn goes_with_container(model: &Model, node: &Node, dir: &DataDir<'_>) -> bool {
     let Some(process) = model.process_of(node) else { return false };
-    // The scripts of wurstmeister/kafka choose the directory.
-    if dir.disk != Disk::Temporary || dir.may_last() || node.image.family == Family::Wurstmeister {
+    if dir.disk != Disk::Temporary || dir.may_last() || image_facts(node).log_dirs == LogDirs::ChosenAtStart {
         return false;
     }
 

@@ -8,6 +8,7 @@ use super::format_command::has_open_choice;
 use crate::rules::lookups::formats;
 use crate::rules::lookups::voter_lists::has_static_voters;
 use crate::rules::prelude::*;
+use knowledge::image::Formatting;
 use knowledge::kafka::storage_tool;
 use knowledge::script::Format;
 
@@ -74,7 +75,7 @@ fn careless_releases() -> VersionSet {
 
 /// Does the entrypoint of its image stop a controller that has no voter list, even on a formatted disk?
 pub(crate) fn image_needs_voters(node: &Node) -> bool {
-    if !node.image.family.formats_plainly() || !node.formats.is_empty() {
+    if image_facts(node).formatting != Formatting::Plain || !node.formats.is_empty() {
         return false;
     }
     // Confluent's images then format with --no-initial-controllers (confluentinc/kafka-images#506).

@@ -203,7 +203,7 @@ fn node(sources: &Sources, node: &Node, refused: Refused, wanted: Detail) -> rep
     let unset = |key: &str| node.lookup(key).is_unset().then(Vec::new);
     report::Node {
         releases_from: node.evidence.iter().map(evidence).collect(),
-        image: node.image.family.name().map(str::to_owned),
+        image: image_facts(node).name().map(str::to_owned),
         cluster_id: node.cluster_ids.iter().find_map(|id| match &id.value {
             IdValue::Known(text) => text.known().map(str::to_owned),
             _ => None,

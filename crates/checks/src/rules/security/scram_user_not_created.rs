@@ -5,6 +5,7 @@
 use super::scram_users;
 use crate::rules::lookups::calls::{Call, Side};
 use crate::rules::prelude::*;
+use knowledge::image::Formatting;
 use knowledge::kafka::placeholder;
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
@@ -56,10 +57,9 @@ pub(crate) fn differently(cx: &OneCluster<'_>, out: &mut Sink) {
 }
 
 fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
-    // Bitnami's image creates users itself.
     let (mechanism, _) = call
         .mechanism()
-        .filter(|(m, _)| m.starts_with("SCRAM-") && call.node.image.family != Family::Bitnami)?;
+        .filter(|(m, _)| m.starts_with("SCRAM-") && !image_facts(call.node).creates_scram_users)?;
     let login = call.login().filter(|login| !placeholder::is_in(&login.user))?;
     let formats = || call.node.formats.iter().chain(&cx.cluster.formats);
     let format = formats()
@@ -112,5 +112,5 @@ fn create_user(tools: &Tools, mechanism: &str, user: &str) -> Advice {
 
 /// Does the image format the directory, without any users?
 fn formats_itself(node: &Node) -> bool {
-    node.image.family.formats_plainly() && node.entry.is_some()
+    image_facts(node).formatting == Formatting::Plain && node.entry.is_some()
 }

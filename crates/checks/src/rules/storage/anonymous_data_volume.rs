@@ -2,6 +2,7 @@
 
 use crate::rules::platform::wording::keep_disk::terms;
 use crate::rules::prelude::*;
+use knowledge::image::LogDirs;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper, lost_dirs};
 use model::storage::mounts::has_unknown_mount;
@@ -35,9 +36,9 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
 /// The container of a node, if its mounts show what becomes of the data.
 fn container<'m>(cx: &Context<'m>, node: &Node) -> Option<&'m Process> {
-    // An operator mounts the storage that its resource names, and these images choose their own directories.
-    let is_managed =
-        node.member.is_some() || matches!(node.image.family, Family::Wurstmeister | Family::Debezium);
+    // An operator mounts the storage that its resource names, and some images choose their own directories.
+    let is_managed = node.member.is_some()
+        || matches!(image_facts(node).log_dirs, LogDirs::ChosenAtStart | LogDirs::Overwritten);
     if is_managed || !node.is_kraft() {
         return None;
     }

@@ -3,6 +3,7 @@
 use crate::english::capitalized;
 use crate::rules::platform::wording::keep_disk::terms;
 use crate::rules::prelude::*;
+use knowledge::image::LogDirs;
 use model::storage::dirs::dirs;
 use model::storage::keeper::{image_volume, lost_dirs};
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
@@ -10,8 +11,7 @@ use reading::container::MountKind;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    // The scripts of this image choose the directory.
-    if node.image.family == Family::Wurstmeister {
+    if image_facts(node).log_dirs == LogDirs::ChosenAtStart {
         return;
     }
     let Some(process) = cx.process_of(node).filter(|s| !has_unknown_mount(s)) else { return };

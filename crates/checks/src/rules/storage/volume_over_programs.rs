@@ -2,7 +2,6 @@
 
 use crate::rules::platform::wording::keep_disk::terms;
 use crate::rules::prelude::*;
-use knowledge::image::contents;
 use knowledge::image::scripts::start_scripts;
 use model::storage::volumes::volume_at;
 
@@ -10,7 +9,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
     let Some(process) = cx.process_of(node).filter(|s| s.build.is_none()) else { return };
     let Some(image) = &process.image else { return };
-    let Some(contents) = contents::of(image.as_str(), node.image.family, node.versions) else { return };
+    let Some(contents) = image_facts(node).contents(image.as_str(), node.versions) else { return };
     for mount in &process.mounts {
         let target = mount.path();
         if !process.has_command() {

@@ -6,7 +6,7 @@ use super::{properties, unset_variable};
 use crate::rules::containers::jvm;
 use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
-use knowledge::image::variable;
+use knowledge::image::style;
 use knowledge::neighbour::Parser;
 use model::Table;
 use reading::comments;
@@ -108,8 +108,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
 
 /// Does the variable stand for a setting that only tunes Kafka?
 fn is_tuning(name: &str) -> bool {
-    let family = if name.starts_with("KAFKA_CFG_") { Family::Bitnami } else { Family::Apache };
-    variable::property(family, name, VersionSet::all()).is_some_and(|key| cost::is_tuning(&key))
+    style::of_variable(name).property(name, VersionSet::all()).is_some_and(|key| cost::is_tuning(&key))
 }
 
 /// The parts of a project that belong to Kafka.

@@ -1,6 +1,7 @@
 //! Dialects: the families of images that map their variables alike.
 
-use crate::image::{Family, confluent, variable as mapping};
+use super::family::style;
+use crate::image::{Family, confluent, of_family};
 use crate::kafka::version::VersionSet;
 
 /// How the variables of an image become properties. New programs use [`Family`].
@@ -38,7 +39,7 @@ impl From<Dialect> for Family {
 
 /// The dialect of a family. For an unknown one, the `names` of the variables decide.
 pub fn dialect<'a>(family: Family, names: impl Iterator<Item = &'a str>) -> Dialect {
-    match mapping::style(family, names) {
+    match style(family, names) {
         Some(Family::Apache | Family::ApacheNative | Family::Ubuntu) => Dialect::Apache,
         Some(Family::Confluent) => Dialect::Confluent,
         Some(Family::ConfluentServer) => Dialect::ConfluentServer,
@@ -51,12 +52,12 @@ pub fn dialect<'a>(family: Family, names: impl Iterator<Item = &'a str>) -> Dial
 
 /// The property that the variable `name` becomes in a [`Family`] or a [`Dialect`], if any.
 pub fn property(family: impl Into<Family>, name: &str, versions: VersionSet) -> Option<String> {
-    mapping::property(family.into(), name, versions)
+    of_family(family.into()).property(name, versions)
 }
 
 /// The variable that becomes `key` in a [`Family`] or a [`Dialect`], if there is one.
 pub fn variable(family: impl Into<Family>, key: &str, versions: VersionSet) -> Option<String> {
-    mapping::variable(family.into(), key, versions)
+    of_family(family.into()).variable(key, versions)
 }
 
 /// True if the entrypoint writes a blank line after each property.

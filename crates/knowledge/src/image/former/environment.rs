@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use super::defaults;
-use crate::image::{ConfigFile, Container, Environment, Family, Started, start, variable};
+use super::family::start;
+use crate::image::{ConfigFile, Container, Environment, Family, Started, of_family};
 use crate::kafka::setting::Origin;
 use crate::kafka::version::VersionSet;
 use reading::container::Variable;
@@ -68,8 +69,8 @@ fn change(name: &'static str, family: Family, versions: VersionSet, started: &St
         return Some(Change { name, value: None });
     }
 
-    let key = variable::property(family, name, versions)?;
-    let is_alias = variable::variable(family, &key, versions)? != name;
+    let key = of_family(family).property(name, versions)?;
+    let is_alias = of_family(family).variable(&key, versions)? != name;
     let setting = started.settings.get(&key)?;
     if is_alias || setting.origin != Origin::Image {
         return None;

@@ -5,6 +5,7 @@ mod defaults;
 mod demand;
 mod dialect;
 mod environment;
+mod family;
 
 pub use client::{Part, key};
 pub use defaults::{
@@ -14,3 +15,4 @@ pub use defaults::{
 pub use demand::{DEMANDS, REFUSED_BY_CONFLUENT, refuses_advertised_on_controller};
 pub use dialect::{Dialect, dialect, parts_lines, property, variable};
 pub use environment::{Change, changes};
+pub use family::{contents_of, data, start, style};

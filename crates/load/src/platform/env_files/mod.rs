@@ -12,6 +12,7 @@ use super::machines::Machines;
 use super::{copies, docker};
 use crate::shared::prelude::*;
 use crate::shared::signs;
+use knowledge::image::variable::has_prefix;
 use model::Platform;
 use reading::budget::{Budget, beyond};
 use reading::compose::{self, Problem, Project};
@@ -162,7 +163,7 @@ fn has_own_values(reader: &Reader<'_>, project: &Project) -> bool {
     match project.env_files.first() {
         Some(file) => path::file_name(reader.sources.name(*file)) == ".env",
         None => variables.all(|one| {
-            !one.name.as_str().starts_with("KAFKA_") || one.value.iter().all(|value| value.known().is_some())
+            !has_prefix(one.name.as_str()) || one.value.iter().all(|value| value.known().is_some())
         }),
     }
 }

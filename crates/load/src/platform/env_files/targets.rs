@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::shared::prelude::*;
 use crate::shared::signs::{self, is_stage};
+use knowledge::image::variable::has_prefix;
 use model::Host;
 
 /// Env files with these names have the values that all hosts share.
@@ -48,8 +49,8 @@ impl Template {
             Template { file, name: sources.name(file).to_owned(), of_id, of_server, lacks_env_file };
         for line in files.iter().flat_map(|file| signs::lines(sources.file(*file).bytes())) {
             // `- KAFKA_NODE_ID` passes on the variable with that name.
-            let passed = Some(line.text.trim_matches(['-', ' ', ':']))
-                .filter(|name| name.starts_with("KAFKA_") && is_id(name));
+            let passed =
+                Some(line.text.trim_matches(['-', ' ', ':'])).filter(|name| has_prefix(name) && is_id(name));
             template.of_id.extend(passed.map(str::to_owned));
             for name in line.variables_for_server() {
                 template
@@ -62,9 +63,9 @@ impl Template {
     }
 
     fn gets_id(&self, file: &EnvFile) -> bool {
-        file.names.iter().any(|name| {
-            self.of_id.contains(name) || self.lacks_env_file && name.starts_with("KAFKA_") && is_id(name)
-        })
+        file.names
+            .iter()
+            .any(|name| self.of_id.contains(name) || self.lacks_env_file && has_prefix(name) && is_id(name))
     }
 
     fn uses(&self, file: &EnvFile) -> bool {

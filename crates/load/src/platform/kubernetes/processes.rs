@@ -13,6 +13,7 @@ use crate::shared::value::Value;
 use knowledge::certificate;
 use knowledge::image::reference::Reference;
 use knowledge::image::scripts::only_leads_to_entrypoint;
+use knowledge::image::variable::without_prefix;
 use model::{Endpoint, EndpointKind, Instance, Networking, Phase};
 use reading::budget::beyond;
 use reading::container::Gap;
@@ -239,7 +240,7 @@ fn starts_plainly(process: &Process) -> bool {
 }
 
 fn is_node_id(variable: &Variable) -> bool {
-    matches!(variable.name.as_str(), "KAFKA_NODE_ID" | "KAFKA_CFG_NODE_ID")
+    without_prefix(variable.name.as_str()) == Some("NODE_ID")
 }
 
 fn is_number(variable: &Variable) -> bool {

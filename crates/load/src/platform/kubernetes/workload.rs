@@ -4,7 +4,7 @@ use super::groups::Group;
 use super::objects::Object;
 use crate::shared::signs;
 use crate::shared::value::Value;
-use knowledge::image::{self, Family};
+use knowledge::image::{self, Facts};
 use knowledge::neighbour;
 use knowledge::script::{self, Script};
 use reading::compose::Build;
@@ -36,14 +36,16 @@ impl<'m> Workload<'m> {
 
 /// Does the container have Kafka, in a known image or in one of the user's own?
 pub(super) fn is_kafka(group: &Group<'_>, container: &Value) -> bool {
-    match family(group, container) {
-        Some(Family::Unknown) => build(group, container).is_some() || looks_like_server(group, container),
-        known => known.is_some_and(Family::is_kafka),
+    match image_of(group, container) {
+        Some(image) if image.is_unknown() => {
+            build(group, container).is_some() || looks_like_server(group, container)
+        }
+        known => known.is_some_and(Facts::is_kafka),
     }
 }
 
 pub(super) fn has_kafka_image(group: &Group<'_>, container: &Value) -> bool {
-    family(group, container).is_some_and(Family::is_kafka)
+    image_of(group, container).is_some_and(Facts::is_kafka)
 }
 
 /// Does an image of the user's own start Kafka? Its script may rework the variables first.
@@ -51,8 +53,8 @@ pub(super) fn has_own_entrypoint(group: &Group<'_>, container: &Value) -> bool {
     !container.has("command") && !has_kafka_image(group, container) && is_kafka(group, container)
 }
 
-fn family(group: &Group<'_>, container: &Value) -> Option<Family> {
-    Some(image::recognise(container.get("image").scalar()?, group.all.reader.options.images).family)
+fn image_of(group: &Group<'_>, container: &Value) -> Option<&'static Facts> {
+    Some(image::identify(container.get("image").scalar()?, group.all.reader.options.images))
 }
 
 /// How its image is built, if that has Kafka and its Dockerfile is here.

@@ -5,6 +5,7 @@ use std::ops::Range;
 use super::tags::{STATEMENT, VALUE};
 use crate::shared::prelude::*;
 use crate::shared::signs::Line;
+use knowledge::image::variable::without_prefix;
 use knowledge::kafka::placeholder;
 
 /// The keys that the founding checks compare.
@@ -59,8 +60,7 @@ pub(super) fn mention(line: Line<'_>, next: Option<&Line<'_>>) -> Option<Mention
 }
 
 fn key_of(name: &str) -> Option<&'static str> {
-    let variable =
-        ["KAFKA_CFG_", "KAFKA_KRAFT_", "KAFKA_"].iter().find_map(|prefix| name.strip_prefix(prefix));
+    let variable = name.strip_prefix("KAFKA_KRAFT_").or_else(|| without_prefix(name));
     let key = match variable.or((name == "CLUSTER_ID").then_some(name)) {
         Some(rest) => rest.to_ascii_lowercase().replace('_', "."),
         None => name.replace('\\', ""),

@@ -263,17 +263,16 @@ fn other_address(checked: &Checked<'_>, asked: &Asked<'_>, Answer { listener, ..
         ))
 }
 
-/// Without KAFKA_LISTENERS, debezium/kafka only listens on the container's own address
-/// (`docker-entrypoint.sh`).
+/// By default, some images only listen on the container's own address.
 pub(super) fn not_on_loopback(checked: &Checked<'_>, test: &Words) -> Option<Finding> {
-    const SET: [&str; 3] = ["KAFKA_LISTENERS", "HOST_NAME", "KAFKA_HOST_NAME"];
     const LOOPBACK: [&str; 4] =
         ["localhost:9092", "127.0.0.1:9092", "/dev/tcp/localhost/9092", "/dev/tcp/127.0.0.1/9092"];
 
     let node = checked.node;
-    if node.image.family != Family::Debezium
-        || node.entry.as_ref().is_none_or(|entry| !entry.complete || !entry.pristine)
-        || SET.iter().any(|name| node.variable(name).is_some())
+    let image = image_facts(node);
+    let overriding = image.binds_own_address_without?;
+    if node.entry.as_ref().is_none_or(|entry| !entry.complete || !entry.pristine)
+        || overriding.iter().any(|name| node.variable(name).is_some())
     {
         return None;
     }
@@ -284,7 +283,7 @@ pub(super) fn not_on_loopback(checked: &Checked<'_>, test: &Words) -> Option<Fin
         format!("{checked} connects to localhost, but Kafka only listens on the container's own address");
     let finding = Finding::at(Code::KL609, word.slice(), message)
         .label("refuses the connection")
-        .help("This is the default of debezium/kafka.")
+        .help(format!("This is the default of {}.", image.title))
         .advise(checked.open_port(None));
     Some(finding)
 }

@@ -6,7 +6,7 @@ use super::command::asked;
 use crate::finding::advice::{NewProbe, OldTest, ProbeChange};
 use crate::rules::platform::wording::probe::terms;
 use crate::rules::prelude::*;
-use knowledge::image::contents::{self, Contents};
+use knowledge::image::contents::Contents;
 use model::health::{HealthCheck, Test};
 
 pub(super) struct Checked<'m> {
@@ -30,7 +30,7 @@ impl Checked<'_> {
             None if self.process.build.is_some() => return None,
             None => self.process.image.as_ref()?,
         };
-        contents::of(image.as_str(), self.node.image.family, self.node.versions)
+        image_facts(self.node).contents(image.as_str(), self.node.versions)
     }
 
     /// The sentence that says what happens if the check always fails.

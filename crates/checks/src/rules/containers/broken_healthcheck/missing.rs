@@ -9,14 +9,14 @@ pub(super) fn program(checked: &Checked<'_>, command: &Command) -> Option<Findin
     let Checked { node, process, .. } = checked;
     let word = &command.words.first()?.text;
     let program = word.known().filter(|program| is_from_image(checked, program))?;
-    let finding = |label: &'static str| {
+    let finding = |label: &str| {
         let message = format!("{checked} runs {}, which is not found in its image", path::file_name(program));
-        Finding::at(Code::KL609, word.slice(), message).label(label)
+        Finding::at(Code::KL609, word.slice(), message).label(label.to_owned())
     };
 
     if let Some(tool) = tool(command) {
-        let named = misnamed(node.image.family, tool, program)?;
-        let finding = finding(named.label);
+        let named = misnamed(image_facts(node), tool, program)?;
+        let finding = finding(&named.label);
         return Some(match named.right {
             Some(right) => finding.help(named.help).replacing(word.slice(), right),
             None => finding.help("This image contains only the server.").advise(checked.open_port(None)),

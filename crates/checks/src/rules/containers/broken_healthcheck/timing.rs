@@ -59,7 +59,7 @@ pub(super) fn gives_up(checked: &Checked<'_>) -> Option<Finding> {
     let waits = check.commands().iter().any(|c| tool(c).is_some());
     let each = if waits { seconds(&limits.timeout, check.default_timeout.into())? } else { 0.0 };
     let total = seconds(&limits.start_period, 0.0)? + retries * (between + each);
-    if total >= LEAST || node.image.family == Family::ApacheNative || !node.image.family.is_kafka() {
+    if total >= LEAST || image_facts(node).is_native || !image_facts(node).is_kafka() {
         return None;
     }
     let message = format!("{checked} gives up after {total} seconds, before Kafka can have started");

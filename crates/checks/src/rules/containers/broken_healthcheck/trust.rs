@@ -82,7 +82,7 @@ impl<'m> Trust<'m> {
 
 /// Does the container need a command of its own, as with Strimzi's image, and does that install nothing?
 fn only_starts_kafka(checked: &Checked<'_>) -> bool {
-    if checked.node.image.family != Family::FileOnly {
+    if !image_facts(checked.node).is_file_only() {
         return false;
     }
     let script = checked.process.actions();

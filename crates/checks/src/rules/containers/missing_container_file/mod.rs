@@ -8,7 +8,6 @@ pub(crate) mod script;
 
 use super::jvm;
 use crate::rules::prelude::*;
-use knowledge::image::contents;
 use knowledge::spelling;
 use model::storage::mounts::{has_unknown_mount, is_at_or_below};
 
@@ -41,7 +40,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let is_plain = node.entry.as_ref().is_some_and(|e| e.complete && e.pristine);
     let Some(process) = cx.process_of(node).filter(|s| is_plain && shows_all_files(s)) else { return };
     let image = process.image.as_ref().map_or("", Text::as_str);
-    if contents::of(image, node.image.family, node.versions).is_none() {
+    if image_facts(node).contents(image, node.versions).is_none() {
         return;
     }
     out.extend(path_for_a_name(cx, node, process).or_else(|| password_for_a_name(cx, node, process)));

@@ -25,16 +25,20 @@ fn unread(cx: &OneNode<'_>) -> Option<Finding> {
     } else {
         without_effect(node, mount, how)
     };
-    Some(finding.help(match node.image.family {
-        Family::Apache | Family::ApacheNative => {
-            "The image writes its own file at each start, from its KAFKA_ variables. Mount yours at /mnt/shared/config/server.properties, \
+
+    let image = image_facts(node);
+    let prefix = image.prefix?;
+    let help = match image.config_files.first() {
+        Some(file) => format!(
+            "The image writes its own file at each start, from its {prefix} variables. Mount yours at {file}, \
              where the image looks for one."
-        }
-        _ => {
-            "The image writes the file that Kafka reads, from its KAFKA_ variables, at each start. Set these settings as variables: \
-             log.retention.hours is KAFKA_LOG_RETENTION_HOURS."
-        }
-    }))
+        ),
+        None => format!(
+            "The image writes the file that Kafka reads, from its {prefix} variables, at each start. Set these \
+             settings as variables: log.retention.hours is {prefix}LOG_RETENTION_HOURS."
+        ),
+    };
+    Some(finding.help(help))
 }
 
 fn overwritten(cx: &OneNode<'_>) -> Option<Finding> {

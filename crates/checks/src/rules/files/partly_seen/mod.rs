@@ -173,7 +173,7 @@ fn left_to_script(node: &Node) -> Option<Finding> {
 /// An unknown image, with the nodes that run it.
 fn unknown_image(nodes: &[Place<'_>]) -> Option<Finding> {
     let (_, first, _) = nodes.first()?;
-    let read_as = match first.image.family.name() {
+    let read_as = match image_facts(first).name() {
         Some(style) => format!("as the {style} image does"),
         None => "as settings of the same name".to_owned(),
     };

@@ -165,9 +165,10 @@ fn id_of_quorum<'m>(
 
 /// The cluster id is not a setting of Kafka, so there is no line to paste into its configuration.
 fn advice(id: &str, deviating: &[Occurrence<'_>]) -> String {
-    // Each image that has a default id reads this variable.
-    if deviating.iter().any(|occurrence| occurrence.id.source == IdSource::Image) {
-        return format!("Give every node the id {id}; the image reads it from the variable CLUSTER_ID.");
+    let built_in = deviating.iter().find(|occurrence| occurrence.id.source == IdSource::Image);
+    if let Some(node) = built_in.and_then(|occurrence| occurrence.node) {
+        let variable = image_facts(node).cluster_id_variable(node.versions);
+        return format!("Give every node the id {id}; the image reads it from the variable {variable}.");
     }
     format!("Give every node the id {id}.")
 }

@@ -6,7 +6,7 @@ pub(crate) mod without_variables;
 use super::node_settings::is_blank;
 use crate::rules::lookups::cost;
 use crate::rules::prelude::*;
-use knowledge::image::variable;
+use knowledge::image::{of_family, style, variable};
 use knowledge::kafka::cluster_id::{self, ClusterId, IdSource, IdValue};
 use model::Entry;
 
@@ -16,14 +16,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let Some(entry) = node.entry.as_deref() else { return };
     out.extend(trust_store(node));
     out.extend(node.settings.iter().filter_map(cut_twice));
-    let found = match node.image.family {
-        Family::Bitnami => beside_file(node, entry),
-        Family::FileOnly => beside_file(node, entry),
-        Family::Apache | Family::ConfluentLocal => wrong_id(cx, entry),
-        Family::ApacheNative => wrong_id(cx, entry).or_else(|| heap_of_native(cx, node)),
-        _ => None,
-    };
-    out.extend(found);
+    out.extend(beside_file(node, entry).or_else(|| wrong_id(cx, entry)).or_else(|| heap_of_native(cx, node)));
 }
 
 /// Old releases of Apache's image remove each `KAFKA_` from a name, not only the first (KAFKA-17911).
@@ -63,13 +56,15 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     let script = process.actions();
     let start = script.own_words().find(|word| word.as_str().contains("kafka-server-start"))?;
     // A script may write the variables to the file.
-    let is_plain = !process.has_unknown_word() && !script.mentions_any(&["KAFKA_", "env", "eval"]);
+    let is_plain = !process.has_unknown_word()
+        && !script.mentions_any(variable::prefixes())
+        && !script.mentions_any(&["env", "eval"]);
     let first = script.commands.first()?.program();
     let is_direct = first.contains("kafka-server-start") || first.ends_with("sh") && !first.ends_with(".sh");
-    let family = if node.image.family == Family::FileOnly { Family::Apache } else { node.image.family };
+    let image = image_facts(node);
+    let style = if image.is_file_only() { style::usual() } else { image };
     let is_server = |v: &&Variable| {
-        variable::names_server(v.name.as_str())
-            && variable::property(family, v.name.as_str(), node.versions).is_some()
+        variable::names_server(v.name.as_str()) && style.property(v.name.as_str(), node.versions).is_some()
     };
     let lost: Vec<&Variable> = process.environment.iter().filter(is_server).collect();
     let (first, more) = lost.split_first()?;
@@ -92,15 +87,13 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
     };
     let message = format!("{what}: the command of {node} starts Kafka itself");
 
-    let all = process
-        .environment
-        .iter()
-        .filter_map(|v| Some((v, variable::property(family, v.name.as_str(), node.versions)?)));
+    let all =
+        process.environment.iter().filter_map(|v| Some((v, style.property(v.name.as_str(), node.versions)?)));
     let finding = Finding::at(Code::KL602, first.name.slice(), message)
             .severity(severity(node, &all.collect::<Vec<_>>()))
             .label("ignored")
             .related_text(start, "reads only its file")
-            .help(if node.image.family == Family::FileOnly {
+            .help(if image.is_file_only() {
                 "This image does not turn variables into settings. Pass each setting to kafka-server-start with --override, and remove its variable."
             } else {
                 "The image's own start script turns variables into settings and formats the storage. Remove the command, so that this script \
@@ -112,8 +105,13 @@ fn beside_start(cx: &OneNode<'_>, node: &Node) -> Option<Finding> {
 
 /// The native image starts a program that is not run by Java (`docker/native/launch` in Kafka).
 fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
+    let image = image_facts(node);
+    if !image.is_native {
+        return None;
+    }
+
     let (name, value) = node.variable("KAFKA_HEAP_OPTS").filter(|(_, value)| !is_blank(value))?;
-    let message = format!("{name} has no effect: apache/kafka-native runs without Java");
+    let message = format!("{name} has no effect: {} runs without Java", image.title);
     let finding = Finding::at(Code::KL602, name.slice(), message)
         .label("ignored")
         .related_text(value, "an option for Java")
@@ -129,11 +127,13 @@ fn heap_of_native(cx: &Context<'_>, node: &Node) -> Option<Finding> {
 
 /// Variables next to a mounted file, where the node reads only the file.
 fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
-    let bitnami = node.image.family == Family::Bitnami;
-    let file = entry.file?;
-    let families: &[Family] = if bitnami { &[Family::Bitnami] } else { &[Family::Bitnami, Family::Apache] };
+    let image = image_facts(node);
+    let file = entry.file.filter(|_| image.file_replaces_variables)?;
+    let has_variables = !image.is_file_only();
+    let styles: &[&Facts] =
+        if has_variables { &[image] } else { &[of_family(Family::Bitnami), style::usual()] };
     let key = |v: &Variable| {
-        let keys = families.iter().filter_map(|d| variable::property(*d, v.name.as_str(), node.versions));
+        let keys = styles.iter().filter_map(|style| style.property(v.name.as_str(), node.versions));
         keys.into_iter().find(|k| !catalog::defs(Scope::Server, k).is_empty())
     };
     // A variable that agrees with the file does no harm.
@@ -152,12 +152,12 @@ fn beside_file(node: &Node, entry: &Entry) -> Option<Finding> {
         0 => format!("{name} has no effect"),
         n => format!("{name} and {n} more have no effect"),
     };
-    let message = if bitnami {
-        format!("{what}: the Bitnami image ignores variables when a server.properties is mounted")
+    let message = if has_variables {
+        format!("{what}: {} ignores variables when a server.properties is mounted", image.title)
     } else {
         format!("{what}: this image does not turn variables into settings")
     };
-    let help = if bitnami {
+    let help = if has_variables {
         "A setting in two places misleads whoever changes it. Move the settings into the file, or stop mounting the file and set \
          everything with variables."
     } else {
@@ -208,14 +208,15 @@ fn means_same(key: &str, file: &str, variable: &str) -> bool {
 fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
     let node = cx.node;
     let default = node.cluster_ids.iter().any(|id| id.source == IdSource::Image);
-    if !default || !entry.complete {
+    if !image_facts(node).has_built_in_id || !default || !entry.complete {
         return None;
     }
     let (name, value) = cluster_id::OTHER_VARIABLES.iter().find_map(|n| node.variable(n))?;
     if is_blank(value) {
         return None;
     }
-    let image = node.image.family.title();
+    let image = image_facts(node).title;
+    let right = image_facts(node).cluster_id_variable(node.versions);
     let is_same =
         |id: &ClusterId| matches!(&id.value, IdValue::Known(own) if own.as_str() == value.as_str().trim());
     // Any id will do as long as all nodes have the same one, and KL130 compares those that are here.
@@ -225,12 +226,12 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
     });
     let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings.production;
     let severity = if is_harmless { Severity::Info } else { Severity::Warning };
-    let message = format!("{name} has no effect: {image} reads the cluster id from CLUSTER_ID");
+    let message = format!("{name} has no effect: {image} reads the cluster id from {right}");
     let finding = Finding::at(Code::KL602, name.slice(), message)
         .severity(severity)
         .label("not read as the cluster id")
         .help(format!(
-            "Without CLUSTER_ID, {image} uses a built-in id that other clusters share. Rename the variable to CLUSTER_ID. If the \
+            "Without {right}, {image} uses a built-in id that other clusters share. Rename the variable to {right}. If the \
              storage is already formatted, use the cluster.id from its meta.properties: with a different id the node may not start."
         ))
 .keeps_data()

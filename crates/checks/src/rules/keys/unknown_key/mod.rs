@@ -71,8 +71,8 @@ fn describe(owner: &Owner<'_>, setting: &Setting, near: Option<&Nearest>) -> Opt
     let Some(near) = near else {
         // Confluent Server has its own keys, and the entrypoint of an unknown image may read any variable.
         let others = owner.node.is_some_and(|n| {
-            let unknown_image = n.image.family == Family::Unknown && n.process.is_some();
-            unknown_image || matches!(n.image.family, Family::ConfluentServer | Family::ConfluentLocal)
+            let unknown_image = image_facts(n).is_unknown() && n.process.is_some();
+            unknown_image || image_facts(n).has_own_keys
         });
         // An env file often has the variables of applications, too.
         let is_shared = setting.origin == Origin::EnvFile

@@ -65,9 +65,9 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
     let at = readers.find_map(|client| client.process)?;
     let process = cx.model.process(at)?;
     let name = process.image.as_ref()?;
-    let (reference, family) =
-        (Reference::parse(name.as_str()), image::recognise(name, &cx.settings.images).family);
-    let is_stock = reference.is_official() && matches!(family, Family::Apache | Family::Confluent)
+    let reference = Reference::parse(name.as_str());
+    let facts = image::identify(name, &cx.settings.images);
+    let is_stock = reference.is_official() && facts.has_only_kafkas_connectors
         || (reference.space, reference.name) == ("strimzi", "kafka");
     let is_copied_in = |doubt: &Doubt| doubt.subject.as_ref().is_none_or(|path| path.contains('/'));
     let is_plain = is_stock

@@ -4,7 +4,6 @@
 
 use crate::rules::prelude::*;
 use crate::rules::storage::foreign_folder;
-use knowledge::image::contents;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::{Pod, PodVolume};
@@ -24,7 +23,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 
 fn of_root(cx: &OneNode<'_>, pod: &Pod, dirs: &[Dir]) -> Option<Finding> {
     let (node, process) = (cx.node, cx.process_of(cx.node)?);
-    let (_, user) = contents::data(node.image.family)?;
+    let user = image_facts(node).data?.user;
 
     // A volume of the image inside the disk hides it.
     let visible = dirs.iter().filter(|dir| !matches!(keeper(node, process, dir.path), Keeper::Image));

@@ -31,7 +31,7 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     };
     let found: Option<Span> = in_variable()
         .or_else(in_script)
-        .filter(|_| cx.node.image.family.is_kafka())
+        .filter(|_| image_facts(cx.node).is_kafka())
         .or(known.map(|id| id.value.span()));
     let help = match pod.set {
         Some(_) => {

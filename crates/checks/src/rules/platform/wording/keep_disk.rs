@@ -4,7 +4,7 @@ use super::form::Form;
 use crate::finding::advice::KeepDisk;
 use crate::rules::advice::moved_dirs::move_dirs;
 use crate::rules::prelude::*;
-use knowledge::image::contents;
+use knowledge::image::DataKind;
 use model::storage::dirs::dirs;
 use model::storage::keeper::image_volume;
 use model::storage::mounts::{has_named_mount, is_at_or_below};
@@ -108,8 +108,8 @@ struct Data<'a> {
 impl Data<'_> {
     /// Where to mount a new volume: at the folder in which the image expects data.
     fn home(&self) -> &str {
-        match (contents::data(self.node.image.family), self.dirs) {
-            (Some((folder, _)), _) => folder,
+        match (image_facts(self.node).data, self.dirs) {
+            (Some(data), _) => data.folder,
             // It is unknown how this image takes another path.
             (None, [only]) => only,
             (None, _) => USUAL_FOLDER,
@@ -171,15 +171,16 @@ fn on_host(data: &Data<'_>) -> Advice {
 /// Docker gives a new volume to root unless the image has a folder at its path, and Kafka does not run as
 /// root. So the data goes to the folder that the image provides.
 fn in_container(data: &Data<'_>, process: &Process) -> Vec<Advice> {
-    let user = contents::data(data.node.image.family).map(|(_, user)| user);
+    let user = image_facts(data.node).data.map(|data| data.user);
     let home = data.home();
     let at_home = process.mount_at(home).filter(|mount| !data.is_hidden(mount.path()));
     let is_kept = at_home.is_some() && has_named_mount(process, home);
     let old = if is_kept { at_home } else { data.meant.and_then(|path| process.mount_at(path)) };
 
-    // The native image has no data folder, so only a host folder can have the right owner.
+    // If the image has no data folder, only a host folder can have the right owner.
     let is_host_folder = old.is_some_and(|mount| matches!(mount.source, MountSource::Bind(..)));
-    let needs_host_folder = data.node.image.family == Family::ApacheNative && !is_host_folder;
+    let is_absent = image_facts(data.node).data.is_some_and(|data| data.kind == DataKind::Absent);
+    let needs_host_folder = is_absent && !is_host_folder;
     let instead =
         if at_home.is_some_and(|mount| mount.path() == home) { " in place of the present one" } else { "" };
 
@@ -241,7 +242,7 @@ fn in_pod(cx: &Context<'_>, data: &Data<'_>, pod: &Pod) -> Vec<Advice> {
     steps.extend(mount_claim(data, &name, old));
     if !pod.has_fs_group && (needs_claim || !pod.is_prepared) {
         // Kafka's user joins this group, so any number works.
-        let group = contents::data(data.node.image.family).map_or(1000, |(_, user)| user);
+        let group = image_facts(data.node).data.map_or(1000, |data| data.user);
         steps.push(format!("Add `fsGroup: {group}` to the securityContext of the pod.").into());
     }
     if needs_claim && pod.kind == "StatefulSet" {

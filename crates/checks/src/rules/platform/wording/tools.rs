@@ -69,7 +69,7 @@ impl Tools {
 }
 
 fn shell(model: &Model, node: &Node) -> Shell {
-    if node.image.family == Family::ApacheNative {
+    if image_facts(node).is_native {
         Shell::Beside(node.name.clone())
     } else if model.is_pod(node) {
         Shell::Pod
@@ -81,22 +81,23 @@ fn shell(model: &Model, node: &Node) -> Shell {
 }
 
 fn folder(form: Form, node: &Node) -> &str {
-    match (form, node.image.family) {
-        (Form::Strimzi, _) => "/opt/kafka/bin/",
-        (_, Family::Apache | Family::ApacheNative | Family::Ubuntu | Family::FileOnly) => "/opt/kafka/bin/",
-        (_, Family::Debezium) => "/kafka/bin/",
-        _ => match start_script(node) {
-            Some((folder, _)) if folder.starts_with('/') && !folder.contains([HOLE, ' ']) => folder,
-            _ => "",
-        },
+    if form == Form::Strimzi {
+        return "/opt/kafka/bin/";
+    }
+    if let Some(folder) = image_facts(node).tools.folder {
+        return folder;
+    }
+
+    match start_script(node) {
+        Some((folder, _)) if folder.starts_with('/') && !folder.contains([HOLE, ' ']) => folder,
+        _ => "",
     }
 }
 
 fn suffix(form: Form, node: &Node) -> &'static str {
     let is_confluents = matches!(form, Form::CpAnsible | Form::ConfluentOperator)
-        || matches!(node.image.family, Family::Confluent | Family::ConfluentServer | Family::ConfluentLocal)
         || matches!(start_script(node), Some((_, "")));
-    if is_confluents { "" } else { ".sh" }
+    if is_confluents { "" } else { image_facts(node).tools.suffix }
 }
 
 /// The folder and the suffix of the script that starts Kafka. The tools have the same.

@@ -153,9 +153,9 @@ fn factor<'m>(node: &'m Node, key: &str) -> Option<Number<'m>> {
     if key == SHARE && !node.versions.within(VersionSet::since((4, 2, 0))) {
         return None;
     }
-    // Debezium's scripts start from Kafka's sample file, which sets these factors to 1.
+    // Kafka's sample file sets these factors to 1.
     let found = number(node, key)?;
-    (found.setting.is_some() || node.image.family != Family::Debezium).then_some(found)
+    (found.setting.is_some() || !image_facts(node).starts_from_sample).then_some(found)
 }
 
 fn too_high(

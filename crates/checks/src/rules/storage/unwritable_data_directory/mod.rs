@@ -3,7 +3,7 @@
 pub(crate) mod mount;
 
 use crate::rules::prelude::*;
-use knowledge::image::contents::{self, Contents};
+use knowledge::image::contents::Contents;
 use model::storage::dirs::{Dir, dirs};
 use model::storage::keeper::{Keeper, keeper};
 use model::storage::mounts::has_unknown_mount;
@@ -19,15 +19,6 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         let (same, others): (Vec<_>, Vec<_>) = faults.into_iter().partition(is_same);
         out.extend(finding(&same).map(|f| f.key("log.dirs")));
         faults = others;
-    }
-}
-
-/// Where an image writes the log files of the program.
-fn program_logs(family: Family) -> Option<&'static str> {
-    match family {
-        Family::Apache => Some("/opt/kafka/logs"),
-        Family::Confluent | Family::ConfluentServer => Some("/var/log/kafka"),
-        _ => None,
     }
 }
 
@@ -65,7 +56,7 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     })?;
     let deployment = cx.model.deployment_of(node.process)?;
     let image = node.built.as_ref().map(|built| &built.base).or(process.image.as_ref())?;
-    let contents = contents::of(image.as_str(), node.image.family, node.versions)?;
+    let contents = image_facts(node).contents(image.as_str(), node.versions)?;
     if process.user.as_ref().is_some_and(|u| !is_other_user(u)) {
         return None;
     }
@@ -74,7 +65,9 @@ fn judge<'m>(cx: &OneCluster<'m>, node: &'m Node) -> Option<Fault<'m>> {
     let config =
         contents.config.map(|config| config.folder).filter(|path| node.entry.is_some() && is_mounted(path));
     let config = config.map(|path| Dir { path, set: None, setting: None });
-    let own_logs = program_logs(node.image.family)
+    let own_logs = image_facts(node)
+        .java
+        .log_folder
         .filter(|path| node.variable("LOG_DIR").is_none() && is_mounted(path))
         .map(|path| Dir { path, set: None, setting: None });
     dirs(node).unwrap_or_default().into_iter().chain(own_logs).chain(config).find_map(|dir| {
@@ -110,8 +103,7 @@ fn is_prepared(cx: &OneCluster<'_>, mount: &Mount) -> bool {
 /// A tmpfs at a folder of the image keeps the permissions of that folder, but belongs to root (moby#39466).
 fn tmpfs_of_root(process: &Process, node: &Node, contents: &Contents, mount: &Mount) -> bool {
     let target = mount.path();
-    // Bitnami's user is in the group of root.
-    node.image.family != Family::Bitnami
+    !image_facts(node).is_in_root_group
         && target != "/tmp"
         && contents.gives_volume(target) == Some(true)
         && !process.switches.gives_tmpfs
@@ -260,7 +252,7 @@ fn finding(same: &[Fault<'_>]) -> Option<Finding> {
 
 fn advice(fault: &Fault<'_>, target: &str, source: &str) -> Advice {
     let user = fault.contents.user;
-    let has_data_folder = fault.contents.data.is_some() && contents::data(fault.node.image.family).is_some();
+    let has_data_folder = fault.contents.data.is_some() && image_facts(fault.node).data.is_some();
 
     Advice::from(match fault.kind {
         Kind::Tmpfs => format!("Write {target}:uid={user},gid={user}."),

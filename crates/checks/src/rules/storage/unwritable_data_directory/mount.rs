@@ -4,7 +4,7 @@
 
 use crate::rules::containers::mounted_scripts::mounted_script;
 use crate::rules::prelude::*;
-use knowledge::image::{self, contents};
+use knowledge::image;
 use model::storage::dirs::dirs;
 
 pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
@@ -33,8 +33,8 @@ pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
 /// A script that writes to a host folder that Docker has to create.
 fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let image = process.image.as_ref().filter(|_| process.has_command() && !process.mounts.is_empty())?;
-    let known = image::recognise(image, &cx.settings.images);
-    let contents = contents::of(image.as_str(), known.family, known.versions)?;
+    let known = image::Recognised::of(image, &cx.settings.images);
+    let contents = known.facts.contents(image.as_str(), known.image.versions)?;
     let own = process.actions();
     let called: Vec<Text> = own.commands.iter().filter_map(|c| Some(c.words.first()?.text.clone())).collect();
     let mounted = called.iter().filter_map(|word| Some(&*mounted_script(cx, process, word)?.actions));

@@ -8,7 +8,7 @@ use super::values::{Role, Values, is_empty, joined, made, printed};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::bitnami_chart;
-use knowledge::image::{Family, variable};
+use knowledge::image::{Family, of_family};
 use knowledge::kubernetes::POD_NAME_LABEL;
 
 pub(super) fn objects(values: &Values<'_>) -> Vec<Value> {
@@ -217,7 +217,7 @@ impl Chart<'_> {
         // Those of versions 22 and 23 are in the file.
         let is_in_file = |entry: &Value| {
             !values.has_roles()
-                && variable::property(Family::Bitnami, entry.str("name"), VersionSet::all()).is_some()
+                && of_family(Family::Bitnami).property(entry.str("name"), VersionSet::all()).is_some()
         };
         variables.extend(self.extra(role, "extraEnvVars").into_iter().filter(|entry| !is_in_file(entry)));
         let sources = [("extraEnvVarsCM", "configMapRef.name"), ("extraEnvVarsSecret", "secretRef.name")];

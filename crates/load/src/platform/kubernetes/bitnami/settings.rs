@@ -7,7 +7,7 @@ use super::values::{Role, Values, joined, made, printed};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::bitnami_chart::{SETTINGS_OF_22, Version};
-use knowledge::image::{Family, variable};
+use knowledge::image::{Family, of_family};
 
 pub(super) fn file(values: &Values<'_>, role: Role) -> Text {
     let mut lines = Lines::default();
@@ -138,7 +138,7 @@ fn zookeeper(values: &Values<'_>) -> Option<Text> {
 fn write_variables(values: &Values<'_>, lines: &mut Lines) {
     for entry in values.written("extraEnvVars").list() {
         let Some(name) = entry.text("name") else { continue };
-        if let Some(key) = variable::property(Family::Bitnami, name.as_str(), VersionSet::all()) {
+        if let Some(key) = of_family(Family::Bitnami).property(name.as_str(), VersionSet::all()) {
             lines.set(&key, &entry.text("value").unwrap_or_else(|| Text::hole(name.span())));
         }
     }
