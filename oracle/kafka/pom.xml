@@ -1,6 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The Kafka oracle: a program without compile-time dependencies that is run on the class path of one released Kafka
-     at a time. Set the release with -Dkafka.version=… (see ./regenerate). -->
+<!-- The class path of one released Kafka. Set the release with -Dkafka.version=… (see jars.py). -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -9,12 +8,6 @@
   <artifactId>kafka-oracle</artifactId>
   <version>1</version>
   <packaging>jar</packaging>
-
-  <properties>
-    <maven.compiler.release>17</maven.compiler.release>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <kafka.version>4.4.0</kafka.version>
-  </properties>
 
   <dependencies>
     <dependency>
@@ -35,11 +28,6 @@
   <build>
     <pluginManagement>
       <plugins>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.11.0</version>
-        </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>

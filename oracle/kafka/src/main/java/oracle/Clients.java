@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Permission;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +28,30 @@ import java.util.concurrent.Executors;
 public final class Clients {
     private static final String BYTES = "org.apache.kafka.common.serialization.ByteArray";
 
+    /** A client starts to connect as soon as it exists. The addresses of the cases are made up, so it must not reach them. */
+    @SuppressWarnings("removal")
+    private static void forbidConnections() {
+        System.setSecurityManager(new SecurityManager() {
+            @Override
+            public void checkPermission(Permission permission) {
+            }
+
+            @Override
+            public void checkPermission(Permission permission, Object context) {
+            }
+
+            @Override
+            public void checkConnect(String host, int port) {
+                // The port is -1 if a name is only resolved.
+                if (port != -1) {
+                    throw new SecurityException("the oracle does not connect to " + host);
+                }
+            }
+        });
+    }
+
     public static void main(String[] args) throws Exception {
+        forbidConnections();
         ExecutorService closers = Executors.newFixedThreadPool(8, task -> {
             Thread thread = new Thread(task, "closer");
             thread.setDaemon(true);

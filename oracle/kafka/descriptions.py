@@ -1,18 +1,14 @@
-#!/usr/bin/env python3
-"""Writes crates/knowledge/catalog/descriptions.tsv: the first sentence of Kafka's documentation of each key.
-
-./descriptions        run ./regenerate first, which downloads the jars and compiles the programs
-"""
+"""descriptions.tsv: the first sentence of Kafka's documentation of each key."""
 
 import html
-import pathlib
 import re
-import subprocess
 
-HERE = pathlib.Path(__file__).resolve().parent
-CATALOG = HERE.parents[1] / "crates/knowledge/catalog"
+import jars
+import releases
+
+FILE = releases.CATALOG / "descriptions.tsv"
 HEADER = (
-    "# Made by oracle/kafka/descriptions from the released jars of Apache Kafka. Do not edit. Columns: scope, key, text. "
+    "# Made by oracle/kafka/regenerate from the released jars of Apache Kafka. Do not edit. Columns: scope, key, text. "
     "The texts are copyright The Apache Software Foundation, under the Apache License 2.0.\n"
 )
 # It has the keys that Kafka 4 removed.
@@ -30,17 +26,11 @@ def first_sentence(documentation: str) -> str:
     return sentence and f"{sentence[0].upper()}{sentence[1:]}."
 
 
-def main() -> None:
+def table(newest: str) -> str:
     texts = {}
-    for release in LAST_WITH_ZOOKEEPER, (CATALOG / "releases.txt").read_text().split()[-1]:
-        jars = (HERE / "target" / "dumps" / f"{release}.classpath").read_text().strip()
-        command = ["java", "-cp", f"{HERE / 'target' / 'classes'}:{jars}", "oracle.Documentation"]
-        for line in subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout.splitlines():
+    for release in LAST_WITH_ZOOKEEPER, newest:
+        for line in jars.printed(release, "Documentation"):
             scope, key, documentation = line.split("\t")
             texts[scope, key] = first_sentence(documentation)
     lines = [f"{scope}\t{key}\t{text}\n" for (scope, key), text in sorted(texts.items()) if text]
-    (CATALOG / "descriptions.tsv").write_text(HEADER + "".join(lines), encoding="utf-8")
-
-
-if __name__ == "__main__":
-    main()
+    return HEADER + "".join(lines)
