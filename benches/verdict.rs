@@ -82,7 +82,7 @@ fn main() -> Outcome<()> {
     let wrong = PLAIN.replace("node.id=1", "node.id=2").replace("=168", "=a week");
     for (name, node) in [("plain", PLAIN), ("with logins", &secure), ("plain, two mistakes", &wrong)] {
         let one = microseconds(node, VersionSet::parse("3.9.0"))?;
-        let all = microseconds(node, VersionSet::parse_range("3.0..4.4"))?;
+        let all = microseconds(node, VersionSet::all())?;
         println!("{name:<24} {:>9} {one:>12.1} {all:>12.1}", node.lines().count());
     }
     println!("\nTargets: at most 50 for one release, at most 300 for all.");

@@ -229,7 +229,7 @@ mod tests {
             ("completions z", "values zsh"),
             ("--format js", "values json"),
             ("-qf x", "paths"),
-            ("--kafka-version 4.1", "values 4.1.2 4.1.1 4.1.0"),
+            ("--kafka-version 3.6", "values 3.6.2 3.6.1 3.6.0"),
             ("show vers", "paths"),
         ] {
             assert_eq!(lines(line), expected, "{line}");

@@ -12,6 +12,7 @@ mod paths;
 mod selection;
 mod show;
 mod standard_input;
+mod unknown_patch;
 mod upgrade;
 
 use std::fs;
@@ -36,6 +37,7 @@ pub(super) fn trials() -> Vec<Trial> {
         explain::TESTS,
         first_steps::TESTS,
         upgrade::TESTS,
+        unknown_patch::TESTS,
         packages::TESTS,
         completions::TESTS,
     ];

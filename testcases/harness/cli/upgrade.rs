@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use super::{Test, cluster, empty, refused};
 use crate::harness::view::text;
 use crate::harness::{Complaints, run};
+use engine::kafka::catalog::RELEASES;
 
 pub(super) const TESTS: &[(&str, Test)] = &[
     ("upgrade", upgrade),
@@ -97,7 +98,7 @@ fn no_upgrade(c: &mut Complaints) {
     let folder = old_node("no-upgrade");
     for (to, from, why) in [
         ("9.9", "3.9", "`9.9` names no Kafka release"),
-        ("5.0", "3.9", "`5.0` names no Kafka release"),
+        ("6.2", "3.9", "`6.2` names no Kafka release"),
         ("4.1..3.9", "3.9", "upside down, write 3.9..4.1"),
         ("4.0", "4.1..4.0", "upside down, write 4.0..4.1"),
         ("3.8", "3.9", "older than what runs here (3.9)"),
@@ -113,12 +114,13 @@ fn with_data(c: &mut Complaints) {
                  KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_LISTENERS: 'PLAINTEXT://:9092,C://:9093', CLUSTER_ID: BillingClusterNumber0";
     let (hand_made, stored) = (format!("{kraft}7"), format!("{kraft}w"));
     let zookeeper = "KAFKA_BROKER_ID: 1, KAFKA_ZOOKEEPER_CONNECT: 'zk.example.org:2181'";
+    let to_newest = format!("Upgrade to Kafka {}", RELEASES.last().unwrap());
     for (settings, args, code, part) in [
         (hand_made.as_str(), "--to 3.9", 1, "as `BillingClusterNumber0w`"),
         (&hand_made, "--to 3.9 --kafka-version 3.7", 0, "from 3.7"),
         (&stored, "--to 3.9", 0, "from 3.6"),
         (&stored, "--to 8.0", 0, "Upgrade to Kafka 4.0"),
-        (&stored, "--to latest", 0, "Upgrade to Kafka 4."),
+        (&stored, "--to latest", 0, &to_newest),
         (&stored, "--to 4.1 --kafka-version 3.1", 1, "upgrade to 3.9 first"),
         (zookeeper, "--to 4.1", 1, "has data, migrate it"),
     ] {
@@ -161,4 +163,10 @@ spec: {replicas: 3, roles: [broker, controller], storage: {type: persistent-clai
         c.equal(to, &code, &ran.code);
         c.has(&ran.out, &[words]);
     }
+
+    run::write(&folder, "kafka.yaml", CLUSTER.replace("3.9.0", "3.8.99"));
+    run::write(&folder, "install.sh", "helm install op strimzi/strimzi-kafka-operator --version 0.45.0\n");
+    c.has(&run::run(&folder, &["."]).out, &["does not support Kafka 3.8.99"]);
+    let replaced = run::run(&folder, &["--kafka-version", "3.8.1"]).out;
+    c.check(!replaced.contains("KL676"), || replaced.clone());
 }

@@ -26,7 +26,7 @@ fn start(s: &mut Start<'_>) {
 fn release(image: &Reference<'_>) -> Option<Named> {
     let number = image.version();
     let confluent = || Named::parse_confluent(number).filter(|_| number.starts_with(['5', '6', '7', '8']));
-    image.name.contains("kafka").then(|| Named::parse(number).or_else(confluent))?
+    image.name.contains("kafka").then(|| Named::guess(number).or_else(confluent))?
 }
 
 /// The family of an unknown image, judging by where files are mounted, and by the names of its variables.

@@ -43,7 +43,7 @@ pub fn releases(text: &str) -> Vec<Mention> {
                 };
             let Some(number) = found else { continue };
             let words = lower.get(number.clone()).unwrap_or("");
-            let named = if product == "kafka" { Named::parse(words) } else { Named::parse_confluent(words) };
+            let named = if product == "kafka" { Named::guess(words) } else { Named::parse_confluent(words) };
             out.extend(named.map(|named| Mention { range: at..number.end, named }));
         }
     }

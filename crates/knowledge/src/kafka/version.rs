@@ -64,7 +64,8 @@ impl VersionSet {
     }
 
     /// The releases that a user's version stands for: `3.9.1` is one release, `3.9` all of its patches, `4` all
-    /// of its minor versions. Empty if no supported release matches.
+    /// of its minor versions. An unknown patch counts as the latest known one of its series. Empty if no
+    /// supported release matches.
     pub fn parse(text: &str) -> VersionSet {
         let text = text.trim();
         let mut numbers = text.split('.').map(|part| part.parse().ok().filter(|_| !part.starts_with('+')));
@@ -72,7 +73,9 @@ impl VersionSet {
             [Some(Some(major)), None, ..] => Self::matching(|v| v.0 == major),
             [Some(Some(major)), Some(Some(minor)), None, _] => Self::minor(major, minor),
             [Some(Some(major)), Some(Some(minor)), Some(Some(patch)), None] => {
-                Self::matching(|v| v == (major, minor, patch))
+                let series = Self::minor(major, minor);
+                let exact = series.iter().find(|release| release.parts().2 == patch);
+                exact.or(series.newest()).map_or(VersionSet::NONE, VersionSet::from)
             }
             _ => VersionSet::NONE,
         }
@@ -237,14 +240,25 @@ impl Named {
         Named { versions, early: false }
     }
 
-    /// Parses `3.9.1`, `3.9` or `2.8.1`. `None` for a major version alone, and for versions that Kafka never
-    /// released.
+    /// Parses `3.9.1`, `3.9` or `2.8.1`. `None` for a major version alone, and for a series that is not in the
+    /// catalog.
     pub fn parse(number: &str) -> Option<Named> {
         let mut numbers = number.split('.').map(|n| n.parse::<u32>().ok());
         match (numbers.next()??, numbers.next()??) {
             (0, 7..=11) | (1, 0..=1) | (2, 0..=8) => Some(Named::early()),
             _ => Some(VersionSet::parse(number)).filter(|v| !v.is_empty()).map(Named::of),
         }
+    }
+
+    /// Like [`Named::parse`], for a number that may be the version of something else, such as Spring Kafka 3.3.8.
+    /// The series before 3.9 get no more patches, so an unknown patch of these is not a Kafka release.
+    pub(crate) fn guess(number: &str) -> Option<Named> {
+        let named = Named::parse(number)?;
+        let is_unknown_patch = number.split('.').count() == 3 && Release::named(number).is_none();
+        if is_unknown_patch && !named.early && named.versions.within(VersionSet::before((3, 9, 0))) {
+            return None;
+        }
+        Some(named)
     }
 
     /// Parses the version of a Confluent Platform. 7.x contains Kafka 3.x, and 8.x contains 4.x; the patch
@@ -303,7 +317,8 @@ mod tests {
         assert!(VersionSet::parse("2.8").is_empty());
         assert!(VersionSet::parse("latest").is_empty());
         assert_eq!(VersionSet::parse_range("3.0..3.2").describe(), "3.0–3.2");
-        assert_eq!(VersionSet::parse_range("4.2..4.4").describe(), "4.2 and later");
+        let to_newest = format!("4.2..{}", RELEASES.last().unwrap());
+        assert_eq!(VersionSet::parse_range(&to_newest).describe(), "4.2 and later");
         assert_eq!(VersionSet::since((4, 0, 0)).describe(), "4.0 and later");
         assert_eq!(VersionSet::before((3, 1, 0)).describe(), "3.0");
     }

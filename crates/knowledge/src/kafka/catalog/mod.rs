@@ -276,6 +276,7 @@ pub fn classes() -> impl Iterator<Item = &'static str> {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
+    use crate::kafka::version::VersionSet;
 
     /// What `release` knows about a setting of the server.
     pub(crate) fn server(name: &str, release: &str) -> &'static Def {
@@ -285,9 +286,10 @@ pub(crate) mod tests {
 
     #[test]
     fn tables_are_sorted_and_whole() {
-        assert_eq!(RELEASES.len(), 40);
-        assert_eq!((RELEASES.first(), RELEASES.last()), (Some(&"3.0.0"), Some(&"4.4.0")));
-        assert_eq!(all_releases().count_ones(), 40);
+        assert_eq!(RELEASES, Vec::from_iter(include_str!("../../../catalog/releases.txt").lines()));
+        assert_eq!(RELEASES.first(), Some(&"3.0.0"));
+        assert!(NUMBERS.is_sorted());
+        assert_eq!(all_releases().count_ones() as usize, RELEASES.len());
         for scope in Scope::ALL {
             for pair in scope.table().windows(2) {
                 let [a, b] = pair else { continue };
@@ -329,11 +331,14 @@ pub(crate) mod tests {
         assert!(server("controller.quorum.bootstrap.servers", "3.8.1").internal);
         assert!(!server("broker.id", "4.3.1").deprecated);
         assert!(server("broker.id", "4.4.0").deprecated);
-        assert_eq!(known_in(Scope::Server, "alter.config.policy.kraft.compatibility.enable").count_ones(), 1);
+        assert_eq!(
+            known_in(Scope::Server, "alter.config.policy.kraft.compatibility.enable"),
+            VersionSet::between((3, 9, 2), (4, 0, 0)).bits()
+        );
         assert!(defs(Scope::Server, "max.request.size").is_empty());
         assert_eq!(defs(Scope::Producer, "max.request.size").len(), 1);
         assert!(defs(Scope::Server, "").is_empty());
-        assert_eq!(def_at(Scope::Server, "node.id", 40), None);
+        assert_eq!(def_at(Scope::Server, "node.id", RELEASES.len()), None);
         assert_eq!(def_at(Scope::Server, "node.id", 4000), None);
     }
 }

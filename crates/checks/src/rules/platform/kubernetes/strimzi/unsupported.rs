@@ -17,7 +17,7 @@ struct Wanted<'m> {
 impl<'m> Wanted<'m> {
     fn of(cluster: &'m StrimziCluster, option: Option<VersionSet>) -> Option<Wanted<'m>> {
         let written = cluster.version.as_ref();
-        let own = written.map_or(VersionSet::NONE, |version| VersionSet::parse(version.as_str()));
+        let own = written.map_or(VersionSet::NONE, |version| exactly(version.as_str()));
         if let Some(target) = option.filter(|target| !target.meets(own)) {
             return Some(Wanted {
                 name: target.describe(),
@@ -36,6 +36,11 @@ impl<'m> Wanted<'m> {
             None => release.runs(self.place.as_str()),
         }
     }
+}
+
+/// Strimzi lists each patch that it supports, so an unknown patch does not count as another one here.
+fn exactly(version: &str) -> VersionSet {
+    VersionSet::parse(version).iter().filter(|release| release.name().starts_with(version)).collect()
 }
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
