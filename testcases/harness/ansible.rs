@@ -12,7 +12,7 @@ use reading::source::{FileId, MemoryFiles};
 use reading::text::HOLE;
 use serde_json::Value;
 
-use super::{Complaints, case, run, sample, trial};
+use super::{Complaints, case, run, trial};
 
 const HOSTS: &str = "[kafka]\nfir1 id=1\nfir2 id=1\n";
 const PLAY: &str =
@@ -26,8 +26,12 @@ pub(super) fn trials() -> Vec<Trial> {
         let project: Value = serde_json::from_str(line).unwrap();
         trial(format!("ansible::{}", project["name"].as_str().unwrap()), move |c| replay(c, &project))
     };
-    let own = [trial("ansible::secrets", secrets), trial("ansible::line ends", line_ends)];
-    recording.lines().map(one).chain(own).chain(sample::slow(trial("ansible::limits", limits))).collect()
+    let own = [
+        trial("ansible::secrets", secrets),
+        trial("ansible::limits", limits),
+        trial("ansible::line ends", line_ends),
+    ];
+    recording.lines().map(one).chain(own).collect()
 }
 
 fn replay(c: &mut Complaints, project: &Value) {

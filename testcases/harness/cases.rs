@@ -49,7 +49,13 @@ fn has_library_options(case: &Case) -> bool {
 
 fn in_memory(case: &Case, report: &Report, complaints: &mut Complaints) {
     let json = View::parse(&run::render(report, Format::Json)).expect("JSON");
-    let terminal = || run::render(report, Format::Full) + &output::closing(report, &Options::default(), None);
+    let terminal = || {
+        let findings = run::render(report, Format::Full);
+        if report.nothing_found() {
+            return findings;
+        }
+        findings + &output::closing(report, &Options::default(), None)
+    };
     judge(case, &json, terminal, complaints);
 }
 

@@ -66,7 +66,7 @@ mod writing;
 
 use libtest_mimic::{Failed, Trial};
 
-/// All tests.
+/// The tests of this run.
 pub(crate) fn trials() -> Vec<Trial> {
     let cases = case::all();
     let pages = page::all();
@@ -78,10 +78,10 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(pages::trials(&pages, &cases));
     trials.extend(ansible::trials());
     trials.extend(clients::trials());
-    trials.extend(clusters::trials());
-    trials.extend(recorded_states::trials());
+    trials.extend(sample::of(clusters::trials()));
+    trials.extend(sample::of(recorded_states::trials()));
     trials.extend(rollouts::trials());
-    trials.extend(followed_plans::trials());
+    trials.extend(sample::of(followed_plans::trials()));
     trials.extend(seeded_faults::trials());
     trials.extend(answers::trials());
     trials.extend(servers::trials());
@@ -104,20 +104,20 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(advice::trials(&subjects));
     trials.extend(schemas::trials(&subjects));
     trials.extend(formats::trials());
-    trials.extend(transformations::trials());
+    trials.extend(sample::of(transformations::trials()));
     trials.extend(secrets::trials());
-    trials.extend(markers::trials());
+    trials.extend(sample::of(markers::trials()));
     trials.extend(quoted_markers::trials());
     trials.extend(harmless::trials());
     trials.extend(writing::trials());
     trials.extend(cli::trials());
-    trials.extend(with_state::trials());
+    trials.extend(sample::of(with_state::trials()));
     trials.extend(library::trials());
     #[cfg(target_os = "linux")]
-    trials.extend(pipelines::trials());
+    trials.extend(sample::of(pipelines::trials()));
     trials.extend(policies::trials());
     trials.extend(unread::trials());
-    trials.extend(limits::trials());
+    trials.extend(sample::of(limits::trials()));
     trials.extend(render::trials());
     trials.extend(lsp::trials());
     trials.extend(compose::trials());
@@ -126,7 +126,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(docs::trials());
     trials.extend(corpus::trials());
     trials.extend(hostile::trials(&subjects));
-    trials
+    sample::without_long(trials)
 }
 
 /// A test that fails with all of its complaints, not only the first.

@@ -16,6 +16,20 @@ pub(crate) const ALL: &str = "KRAFTLINT_TEST_ALL";
 
 const ONE_IN: u32 = 50;
 
+/// Tests that take seconds each, by the start of their names. Only a run of all tests has them.
+const LONG: &[&str] = &[
+    "adoption::changes on hosts",
+    "adoption::differences: each line",
+    "ansible::limits",
+    "cli::a closed pipe",
+    "docs::links lead somewhere in the book",
+    "lsp::a large folder",
+    "render::dependencies have an end",
+    "secrets::marker in",
+    "servers::parity page",
+    "shell::generated",
+];
+
 /// True if this run leaves tests out.
 pub(crate) fn is_on() -> bool {
     static IS_ON: LazyLock<bool> = LazyLock::new(|| {
@@ -42,9 +56,12 @@ pub(super) fn rows<T>(all: &[T]) -> impl Iterator<Item = &T> {
     all.iter().skip(seed() as usize % step).step_by(step)
 }
 
-/// For a test that takes many seconds, and cannot be cut down: only a run of all tests has it.
-pub(super) fn slow(trial: Trial) -> Option<Trial> {
-    (!is_on()).then_some(trial)
+/// Drops the long tests, unless this run has all.
+pub(super) fn without_long(mut trials: Vec<Trial>) -> Vec<Trial> {
+    if is_on() {
+        trials.retain(|trial| !LONG.iter().any(|start| trial.name().starts_with(start)));
+    }
+    trials
 }
 
 fn seed() -> u64 {

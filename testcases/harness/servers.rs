@@ -30,7 +30,7 @@ pub(super) fn trials() -> Vec<Trial> {
             trial(format!("servers::config {}", part + 1), move |complaints| replay(part, complaints))
         })
         .collect();
-    trials.extend(sample::slow(trial("servers::parity page", page)));
+    trials.push(trial("servers::parity page", page));
     trials
 }
 

@@ -21,9 +21,7 @@ const GENERATED: usize = 250;
 const FLOOR: usize = 40;
 
 pub(super) fn trials() -> Vec<Trial> {
-    let mut trials = vec![trial("shell::known", known), trial("shell::hard", hard)];
-    trials.extend(sample::slow(trial("shell::generated", generated)));
-    trials
+    vec![trial("shell::known", known), trial("shell::hard", hard), trial("shell::generated", generated)]
 }
 
 fn known(complaints: &mut Complaints) {

@@ -276,7 +276,6 @@ pub fn classes() -> impl Iterator<Item = &'static str> {
 #[cfg(test)]
 pub(crate) mod tests {
     use super::*;
-    use crate::kafka::version::VersionSet;
 
     /// What `release` knows about a setting of the server.
     pub(crate) fn server(name: &str, release: &str) -> &'static Def {
@@ -333,7 +332,7 @@ pub(crate) mod tests {
         assert!(server("broker.id", "4.4.0").deprecated);
         assert_eq!(
             known_in(Scope::Server, "alter.config.policy.kraft.compatibility.enable"),
-            VersionSet::between((3, 9, 2), (4, 0, 0)).bits()
+            (1 << release_index("4.0.0").unwrap()) - (1 << release_index("3.9.2").unwrap())
         );
         assert!(defs(Scope::Server, "max.request.size").is_empty());
         assert_eq!(defs(Scope::Producer, "max.request.size").len(), 1);
