@@ -53,7 +53,7 @@ fn is_obstacle(finding: &Finding) -> bool {
 /// The nodes of one cluster.
 struct Members<'m> {
     model: &'m Model,
-    nodes: HashMap<&'m str, &'m Node>,
+    nodes: BTreeMap<&'m str, &'m Node>,
     /// True if the files show all of them.
     is_whole: bool,
 }
