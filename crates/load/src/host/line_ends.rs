@@ -22,28 +22,31 @@ fn is_template(file: &str) -> bool {
     file.contains("roles/") && file.contains("/templates/")
 }
 
-/// Does a `.gitattributes` set `eol=lf` for the file? The nearest one with a rule for its line ends counts, and
-/// in it the last matching line.
+/// Does a `.gitattributes` set `eol=lf` for the file? That has no effect if the file is declared not to be text.
 fn is_converted(files: &dyn Files, file: &str) -> bool {
-    let mut folder = path::parent(file);
-    loop {
+    let attributes = attributes(files, file);
+    let eol = attributes.iter().find_map(|word| word.strip_prefix("eol="));
+
+    let is_about_text = |word: &&str| ["text", "text=auto", "!text", "-text", "binary"].contains(word);
+    let text = attributes.iter().map(String::as_str).find(is_about_text);
+    eol == Some("lf") && !matches!(text, Some("-text" | "binary"))
+}
+
+/// git's attributes for the file, the strongest first: the nearest `.gitattributes` wins, and in it the last matching line.
+fn attributes(files: &dyn Files, file: &str) -> Vec<String> {
+    let mut found = Vec::new();
+    for folder in path::folders_above(file) {
         let bytes = files.read(&path::child(folder, ".gitattributes")).unwrap_or_default();
         let below = file.get(folder.len()..).unwrap_or_default().trim_start_matches('/');
-        let text = String::from_utf8_lossy(&bytes);
-        let said = text.lines().rev().find_map(|line| {
+
+        for line in String::from_utf8_lossy(&bytes).lines().rev() {
             let mut words = line.split_ascii_whitespace();
-            let glob = Glob::new(words.next()?).ok()?;
-            words
-                .find_map(|word| word.strip_prefix("eol="))
-                .filter(|_| glob.matches(below))
-                .map(|eol| eol == "lf")
-        });
-        let up = path::parent(folder);
-        if said.is_some() || up.len() >= folder.len() {
-            return said == Some(true);
+            if Glob::new(words.next().unwrap_or_default()).is_ok_and(|glob| glob.matches(below)) {
+                found.extend(words.rev().map(str::to_owned));
+            }
         }
-        folder = up;
     }
+    found
 }
 
 #[cfg(test)]
@@ -60,5 +63,15 @@ mod tests {
         let converted = |file| is_converted(&files, file);
         assert!(converted("start.sh") && converted("b/c/start.sh"));
         assert!(!converted("raw/start.sh") && !converted("a/start.sh") && !converted("start.bash"));
+    }
+
+    #[test]
+    fn only_text_is_converted() {
+        let mut files = MemoryFiles::default();
+        files.insert(".gitattributes", "* text=auto eol=lf\n/raw/** -text\nblob.sh binary\n");
+        files.insert("raw/.gitattributes", "own.sh text\n");
+        let converted = |file| is_converted(&files, file);
+        assert!(converted("start.sh") && converted("raw/own.sh"));
+        assert!(!converted("raw/start.sh") && !converted("blob.sh"));
     }
 }
