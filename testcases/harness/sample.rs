@@ -1,4 +1,4 @@
-//! A plain `cargo test` tries each invariant on one in fifty of its inputs, so that people wait for it. They are the same in every run.
+//! A plain `cargo test` tries each invariant on one in a hundred of its inputs, so that people wait for it. They are the same in every run.
 //!
 //! `KRAFTLINT_TEST_ALL=1` or a filter turns that off, and `KRAFTLINT_SEED=N` chooses others.
 
@@ -14,14 +14,14 @@ use super::{Complaints, case, trial};
 /// The variable that asks for all tests.
 pub(crate) const ALL: &str = "KRAFTLINT_TEST_ALL";
 
-const ONE_IN: u32 = 50;
+const ONE_IN: u32 = 100;
 
 /// Tests that take seconds each, by the start of their names. Only a run of all tests has them.
 const LONG: &[&str] = &[
-    "adoption::changes on hosts",
-    "adoption::differences: each line",
+    "advice::fixes are where the pages promise them",
     "ansible::limits",
     "cli::a closed pipe",
+    "docs::fingerprints",
     "docs::links lead somewhere in the book",
     "lsp::a large folder",
     "render::dependencies have an end",
@@ -96,12 +96,12 @@ fn is_seeded(complaints: &mut Complaints) {
         let trials = numbers.iter().map(|number| trial(number.to_string(), |_| ())).collect();
         draw(trials, seed).iter().map(|trial| trial.name().to_owned()).collect()
     };
-    let sample = drawn((0..1000).collect(), 0);
+    let sample = drawn((0..2000).collect(), 0);
 
-    complaints.equal("tests of 1000", &20, &sample.len());
+    complaints.equal("tests of 2000", &20, &sample.len());
     complaints.equal("tests of one", &1, &drawn(vec![7], 0).len());
-    complaints.equal("in another order", &sample, &drawn((0..1000).rev().collect(), 0));
-    complaints.check(sample != drawn((0..1000).collect(), 1), || "the seed changes nothing".to_owned());
+    complaints.equal("in another order", &sample, &drawn((0..2000).rev().collect(), 0));
+    complaints.check(sample != drawn((0..2000).collect(), 1), || "the seed changes nothing".to_owned());
 }
 
 /// Otherwise CI would still pass, with most tests gone.

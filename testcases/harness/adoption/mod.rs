@@ -37,8 +37,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         settings::TESTS,
     ];
     let tests = tests.iter().copied().flatten();
-    let mut trials: Vec<Trial> =
-        tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)).collect();
+    let mut trials = sample::of(tests.map(|(name, test)| trial(format!("adoption::{name}"), *test)));
     let with_errors = cases.iter().filter(|c| !c.errors.is_empty() && c.files().is_some());
     let one = |case: Case| {
         let name = format!("adoption::--add-ignore in {}", case.name);
