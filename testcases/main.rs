@@ -38,7 +38,10 @@ fn main() -> ExitCode {
     }
 
     if sample::is_on() {
-        println!("\nThe invariants were tried on a sample. A filter or {}=1 runs all tests.", sample::ALL);
+        println!(
+            "\nThis was the quick suite: it samples the slower groups and skips the longest tests. A filter or {}=1 runs all tests.",
+            sample::ALL
+        );
     }
     let verdict = if failed == 0 { "ok" } else { "FAILED" };
     println!("\ntest result: {verdict}. {passed} passed; {failed} failed; {ignored} ignored");

@@ -64,7 +64,7 @@ pub(super) fn without_long(mut trials: Vec<Trial>) -> Vec<Trial> {
     trials
 }
 
-fn seed() -> u64 {
+pub(super) fn seed() -> u64 {
     env::var("KRAFTLINT_SEED").map_or(0, |seed| seed.parse().expect("KRAFTLINT_SEED is a number"))
 }
 

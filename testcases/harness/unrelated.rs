@@ -63,7 +63,7 @@ static WORDS: LazyLock<Vec<(u64, String)>> = LazyLock::new(|| {
 
 /// Numbers below a limit, which only depend on the name of the subject.
 pub(super) fn numbers(subject: &Subject) -> impl FnMut(usize) -> usize {
-    let seed = std::env::var("KRAFTLINT_SEED").map_or(0, |seed| seed.parse().unwrap());
+    let seed = sample::seed();
     let mut state =
         subject.name.bytes().fold(seed, |sum: u64, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
     move |limit| {
