@@ -3,6 +3,7 @@
 //! This package has data and lookups. It opens no file and judges nothing.
 
 mod application;
+pub mod applied;
 mod built_from;
 pub mod change;
 mod client;
@@ -10,6 +11,7 @@ pub mod connections;
 mod connector;
 pub mod copies;
 pub mod deletions;
+pub mod deployer;
 mod deployment;
 mod doubt;
 mod dynamic;

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, OnceLock};
 
 use crate::application::ForeignSetting;
+use crate::applied::Applied;
 use crate::built_from::BuiltFrom;
 use crate::client::{Client, ClientKind, Tool, Topic};
 use crate::connector::Connector;
@@ -67,6 +68,8 @@ pub struct Model {
     /// Everything that reaches the nodes. Empty unless it was loaded for a plan.
     #[doc(hidden)]
     pub inputs: crate::inputs::Inputs,
+    /// Who applies what to Kubernetes.
+    applied: Applied,
     /// The releases of Bitnami's chart.
     pub bitnami_releases: Vec<BitnamiRelease>,
     /// What else is known about the charts that were rendered.
@@ -150,7 +153,7 @@ impl Model {
     }
 }
 
-// The library would export a public field or method of the model, so these two have functions of their own.
+// The library would export a public field or method of the model, so these have functions of their own.
 impl Inferred {
     /// That of a model.
     pub fn of(model: &Model) -> &Inferred {
@@ -160,6 +163,18 @@ impl Inferred {
     /// The same, to change it.
     pub fn of_mut(model: &mut Model) -> &mut Inferred {
         &mut model.inferred
+    }
+}
+
+impl Applied {
+    /// That of a model.
+    pub fn of(model: &Model) -> &Applied {
+        &model.applied
+    }
+
+    /// The same, to change it.
+    pub fn of_mut(model: &mut Model) -> &mut Applied {
+        &mut model.applied
     }
 }
 

@@ -66,7 +66,7 @@ fn leading_to_nodes(reader: &Reader<'_>, model: &Model, objects: &Objects) -> BT
     found
 }
 
-fn misspelt(object: &Object) -> Vec<Slip> {
+pub(super) fn misspelt(object: &Object) -> Vec<Slip> {
     let mut mappings = vec![(&object.root, FIELDS)];
     for (list, known) in FIELDS_OF_ITEMS {
         mappings.extend(object.root.items(list).iter().map(|item| (item, known)));

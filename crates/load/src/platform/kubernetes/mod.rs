@@ -2,6 +2,7 @@
 //! Those that are applied together (`groups`) become a
 //! deployment with typed resources (`deployment`), with one file for each kind of them.
 
+mod applied;
 mod bitnami;
 mod builds;
 pub(crate) mod charts;
@@ -39,6 +40,7 @@ use charts::Charts;
 use commands::Commands;
 use groups::Everywhere;
 use kustomize::Overlays;
+use model::applied::Applied;
 use model::{Aspect, Doubt, Operator, Platform};
 use objects::Objects;
 use operators::release::{Installed, STRIMZI};
@@ -61,6 +63,7 @@ pub(crate) fn read(
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
     let (mut objects, charts) = (Objects::decode(reader, candidates), Charts::find(reader, candidates));
+    let ways = applied::ways::find(reader, candidates, &objects, Applied::of_mut(model));
     installs::slips::of_files(reader, &charts.values_files(&reader.sources));
     model.broken_beside_nodes = objects.errors.iter().map(|error| error.span.file).collect();
     model.broken_beside_nodes.retain(|file| !uses::may_be_for_nodes(reader.sources.file(*file).bytes()));
@@ -79,6 +82,7 @@ pub(crate) fn read(
         variant.name.clone_from(&made.folder);
         model.variants.made.insert(made.folder.clone(), variant);
     }
+    applied::targets::add(&reader.sources, &objects, &ways, Applied::of_mut(model));
     let strimzi = Installed::find(&STRIMZI, reader, candidates, &objects);
     let builds = Builds::find(reader, model, candidates, &objects);
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);

@@ -7,6 +7,7 @@ use std::ops::Range;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::bitnami_chart::Version;
+use model::applied::Deployer;
 use reading::parallel;
 use reading::source::{Content, File};
 use reading::text::Encoding;
@@ -61,6 +62,17 @@ impl Object {
         self.root.str("metadata.namespace")
     }
 
+    /// The controller that applies files or a chart as it says.
+    pub(super) fn deployer(&self) -> Option<Deployer> {
+        let is_of = |group: &str| self.root.str("apiVersion").starts_with(group);
+        match self.kind.as_str() {
+            "HelmRelease" => Some(Deployer::Flux),
+            "Kustomization" if is_of("kustomize.toolkit.fluxcd.io/") => Some(Deployer::Flux),
+            "Application" | "ApplicationSet" if is_of("argoproj.io/") => Some(Deployer::Argo),
+            _ => None,
+        }
+    }
+
     /// Takes out a namespace that was only assumed.
     pub(super) fn forget_namespace(&mut self) {
         let Value::Map(entries, _) = &mut self.root else { return };
@@ -102,6 +114,17 @@ pub(crate) struct Made {
     /// The places of the holes whose value is random, and another one each time that the set is applied.
     pub(crate) redrawn: Vec<Span>,
     pub(crate) variant: model::Variant,
+    pub(crate) installers: Vec<Installer>,
+}
+
+/// A resource or a command that installs a chart.
+#[derive(Clone)]
+pub(crate) struct Installer {
+    pub(crate) place: Span,
+    pub(crate) deployer: Option<Deployer>,
+    pub(crate) namespace: Option<String>,
+    /// The release goes to the namespace to which this file is applied.
+    pub(crate) follows_its_file: bool,
 }
 
 /// The version with which a chart is installed, and its merged values.

@@ -184,6 +184,7 @@ fn made(install: &Install, versions: &[Version], objects: &Objects) -> Result<Op
             install.value_files.clone(),
         ),
         folder: install.folder.clone(),
+        installers: Vec::from_iter(install.installer()),
         objects: all.into_iter().filter_map(Object::of).collect(),
         inputs: install.value_files.iter().copied().filter(|file| objects.of(*file).is_empty()).collect(),
         redrawn: chart::random_id(newest)

@@ -1,9 +1,11 @@
 //! One installation of a chart, and the values that it gets.
 
+use super::super::objects::Installer;
 use super::tree;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::bitnami_chart::is_repository;
+use model::applied::Deployer;
 use reading::text::HOLE;
 
 /// Which chart is installed.
@@ -48,6 +50,11 @@ pub(crate) struct Install {
     /// The name of the release and its namespace, if they are known.
     pub(crate) name: Option<String>,
     pub(crate) namespace: Option<String>,
+    /// Where a resource or a command installs it, or the umbrella chart around it.
+    pub(crate) installed_at: Option<Span>,
+    pub(crate) deployer: Option<Deployer>,
+    /// It goes to the namespace to which that resource is applied.
+    pub(crate) follows_its_file: bool,
     /// The key below which an umbrella chart has these values.
     pub(crate) parent_key: Option<String>,
     pub(crate) values: Value,
@@ -86,6 +93,9 @@ impl Install {
             version: None,
             name: None,
             namespace: None,
+            installed_at: None,
+            deployer: None,
+            follows_its_file: false,
             parent_key: None,
             values: Value::Missing,
             written: Value::Missing,
@@ -112,6 +122,16 @@ impl Install {
         self.name = Some(name).filter(is_name).map(str::to_owned);
         self.namespace = Some(namespace).filter(is_name).map(str::to_owned);
         self
+    }
+
+    /// `None` if no file installs it.
+    pub(crate) fn installer(&self) -> Option<Installer> {
+        Some(Installer {
+            place: self.installed_at?,
+            deployer: self.deployer,
+            namespace: self.namespace.clone(),
+            follows_its_file: self.follows_its_file,
+        })
     }
 
     /// The folders in which its chart may be, the nearest first.

@@ -32,5 +32,9 @@ pub(super) fn find(
         }
     }
     found.extend(terraform::find(reader));
+
+    for install in &mut found {
+        install.installed_at = Some(install.place);
+    }
     found
 }

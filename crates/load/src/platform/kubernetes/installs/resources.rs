@@ -39,6 +39,12 @@ pub(super) fn find(reader: &mut Reader<'_>, overlays: &Overlays, objects: &Objec
             "Kustomization" => found.extend(of_kustomize(reader, folder, &object.root)),
             _ => continue,
         }
+        for install in found.iter_mut().skip(first) {
+            install.deployer = object.deployer();
+            install.follows_its_file = object.is("Kustomization")
+                || (object.is("HelmRelease") && !object.root.has("spec.targetNamespace"));
+        }
+
         let patch =
             || overlays.of([object.file()]).into_iter().find(|overlay| overlay.may_edit(object))?.patches;
         for install in found.iter_mut().skip(first).filter(|_| !object.is("Kustomization")) {

@@ -128,6 +128,7 @@ impl Package {
                 .filter(|object| object.namespace() == NAMESPACE)
                 .for_each(|object| object.forget_namespace());
         }
+        made.installers.clone_from(&run.installed_by);
         self.trace(reader, run, &made, by_template);
         Ok(made)
     }

@@ -114,7 +114,7 @@ impl Rendered {
 /// An empty set.
 fn set(variant: Variant) -> Made {
     let (folder, inputs) = (variant.name.clone(), variant.inputs.clone());
-    Made { folder, objects: Vec::new(), inputs, redrawn: Vec::new(), variant }
+    Made { folder, objects: Vec::new(), inputs, redrawn: Vec::new(), variant, installers: Vec::new() }
 }
 
 /// The documents that a tool has printed. Inside of them, every line `---` is indented.

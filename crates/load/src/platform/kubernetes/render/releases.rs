@@ -3,6 +3,7 @@
 
 use super::super::charts::{Chart, Charts};
 use super::super::installs::{Install, tree};
+use super::super::objects::Installer;
 use super::package::open;
 use super::values;
 use crate::shared::prelude::*;
@@ -24,6 +25,8 @@ pub(super) struct Run {
     pub(super) values: Vec<FileId>,
     /// Its installation, if that has values of its own. They go on top of the files.
     pub(super) inline: Option<Install>,
+    /// All that install the chart with these values.
+    pub(super) installed_by: Vec<Installer>,
 }
 
 impl Run {
@@ -34,7 +37,15 @@ impl Run {
             None => path::child(&chart.folder, "values"),
         };
         let is_named = name.is_some();
-        Run { name: name.unwrap_or_else(own), is_named, namespace: None, folder, values, inline: None }
+        Run {
+            name: name.unwrap_or_else(own),
+            is_named,
+            namespace: None,
+            folder,
+            values,
+            inline: None,
+            installed_by: Vec::new(),
+        }
     }
 
     fn of_install(reader: &Reader<'_>, chart: &Chart, install: &Install) -> Run {
@@ -92,12 +103,18 @@ pub(super) fn declared(reader: &mut Reader<'_>, chart: &Chart) -> Result<Vec<Run
 
 /// Its releases if they name none.
 pub(super) fn found(reader: &Reader<'_>, chart: &Chart, installs: &[Install]) -> Vec<Run> {
-    let mut found = Vec::from_iter(installs.iter().map(|install| Run::of_install(reader, chart, install)));
-    let mut seen = HashSet::default();
-    found.retain(|run| {
+    let (mut found, mut places) = (Vec::new(), HashMap::default());
+    for install in installs {
+        let run = Run::of_install(reader, chart, install);
         let inline = run.inline.as_ref().map(|install| values::as_file(&install.written, 0));
-        seen.insert((run.values.clone(), inline))
-    });
+        let at: usize = *places.entry((run.values.clone(), inline)).or_insert(found.len());
+        if at == found.len() {
+            found.push(run);
+        }
+        if let Some(first) = found.get_mut(at) {
+            first.installed_by.extend(install.installer());
+        }
+    }
 
     let name = installs.first().and_then(|install| install.name.clone());
     let own = own_values(reader, chart);

@@ -1,0 +1,177 @@
+//! The resources of Flux and Argo CD, and the calls of kubectl, that apply files.
+
+use super::super::commands::Call;
+use super::super::objects::Object;
+use super::super::substitution::is_plain;
+use super::application_sets::{self, Parameters};
+use super::paths::Paths;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
+use crate::shared::yaml_parts;
+use model::applied::{Applier, Deployer};
+use reading::source::Glob;
+
+/// One of them, with one of its paths as it is written.
+#[derive(Default)]
+pub(super) struct Start {
+    pub(super) by: Applier,
+    /// The namespace of all objects.
+    pub(super) forced: Option<Text>,
+    /// The namespace of those that name none.
+    pub(super) default: Option<Text>,
+    /// More kustomizations, seen from its path.
+    pub(super) components: Vec<Text>,
+    /// It leaves out the folders below its own.
+    is_flat: bool,
+    include: Vec<Glob>,
+    exclude: Vec<Glob>,
+}
+
+impl Start {
+    /// Does it take this file of a folder without a kustomization?
+    pub(super) fn takes(&self, file: &str) -> bool {
+        if self.is_flat && file.contains('/') {
+            return false;
+        }
+        let is_included = self.include.is_empty() || self.include.iter().any(|glob| glob.matches(file));
+        is_included && !self.exclude.iter().any(|glob| glob.matches(file))
+    }
+}
+
+/// A kustomization that somebody applies.
+pub(super) fn by_hand(file: &str) -> Start {
+    let by = Applier { title: file.to_owned(), file: file.to_owned(), ..Applier::default() };
+    Start { by, ..Start::default() }
+}
+
+pub(super) fn of_object(paths: &Paths<'_>, file: &str, object: &Object) -> Vec<Start> {
+    let root = &object.root;
+    match object.deployer() {
+        None => Vec::new(),
+        Some(Deployer::Flux) => Vec::from_iter(of_flux(file, object)),
+        Some(Deployer::Argo) if object.is("Application") => of_argo(file, root, &Parameters::default()),
+        Some(Deployer::Argo) => {
+            let mut all = Vec::new();
+            for parameters in application_sets::parameters(paths, file, root) {
+                all.extend(of_argo(file, root.at("spec.template"), &parameters));
+            }
+            for start in &mut all {
+                start.by.prunes = !root.is_true("spec.syncPolicy.preserveResourcesOnDeletion");
+            }
+            all
+        }
+    }
+}
+
+fn of_flux(file: &str, object: &Object) -> Option<Start> {
+    let spec = object.root.at("spec");
+    let is_release = object.is("HelmRelease");
+    let (source, named) = match is_release {
+        true => (spec.at("chart.spec.sourceRef"), spec.str("chart.spec.chart")),
+        false => (spec.at("sourceRef"), spec.str("path")),
+    };
+    // Every repository has a top folder, so only the name of the source says that it is this one.
+    let is_elsewhere = path::normalise(named).is_empty() && source.str("name") != "flux-system";
+    if is_elsewhere || source.str("kind") == "HelmRepository" {
+        return None;
+    }
+
+    let by = Applier {
+        title: format!("the {} {} in {file}", object.kind, object.name()),
+        file: file.to_owned(),
+        path: named.to_owned(),
+        deployer: Some(Deployer::Flux),
+        release: None,
+        prunes: is_release || (spec.is_true("prune") && spec.str("deletionPolicy") != "Orphan"),
+    };
+    let target = spec.text("targetNamespace");
+    let (forced, default) = if is_release { (None, target) } else { (target, None) };
+    Some(Start { by, forced, default, components: spec.texts("components"), ..Start::default() })
+}
+
+fn of_argo(file: &str, root: &Value, parameters: &Parameters) -> Vec<Start> {
+    let filled = |text: Text| Text::decoded(parameters.fill(text.as_str()), text.span());
+    let name = parameters.fill(root.str("metadata.name"));
+    let has_finalizer = root.at("metadata.finalizers").texts_with("resources-finalizer").next().is_some();
+
+    let mut all = Vec::new();
+    for source in root.items("spec.sources").iter().chain([root.at("spec.source")]) {
+        if !source.has("path") || source.has("chart") {
+            continue;
+        }
+        // A tag without quotes is not a text.
+        let named = parameters.fill(source.at("path").scalar().map_or("{{}}", Text::as_str));
+        let release = source.text("helm.releaseName").map(|own| parameters.fill(own.as_str()));
+        let by = Applier {
+            title: format!("the Application {name} in {file}"),
+            file: file.to_owned(),
+            deployer: Some(Deployer::Argo),
+            release: release.or_else(|| Some(name.clone())).filter(|name| is_plain(name)),
+            prunes: has_finalizer && !path::normalise(&named).is_empty(),
+            path: named,
+        };
+        all.push(Start {
+            by,
+            forced: source.text("kustomize.namespace").map(filled),
+            default: root.text("spec.destination.namespace").map(filled),
+            components: source.texts("kustomize.components"),
+            is_flat: !source.is_true("directory.recurse"),
+            include: globs(source.str("directory.include")),
+            exclude: globs(source.str("directory.exclude")),
+        });
+    }
+    all
+}
+
+/// `{kafka,topics}.yaml`
+fn globs(pattern: &str) -> Vec<Glob> {
+    let (start, rest) = pattern.split_once('{').unwrap_or(("", pattern));
+    let (choices, end) = rest.split_once('}').unwrap_or((rest, ""));
+    choices.split(',').filter_map(|choice| Glob::new(&format!("{start}{choice}{end}")).ok()).collect()
+}
+
+/// Those of a script or a pipeline.
+pub(super) fn of_commands(reader: &Reader<'_>, candidate: &Candidate, file: FileId) -> Vec<Start> {
+    let of_script = |script: &Script| -> Vec<Start> {
+        script.commands.iter().flat_map(|command| of_kubectl(&candidate.path, command)).collect()
+    };
+    match candidate.role {
+        Role::Script if reader.mentions(file, &["kubectl", "oc "]) => of_script(&reader.script(file)),
+        Role::Yaml if reader.mentions(file, &["kubectl"]) => {
+            yaml_parts::scripts_with(&reader.yaml(file), "kubectl").iter().flat_map(of_script).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn of_kubectl(file: &str, command: &Command) -> Vec<Start> {
+    if !Call::of_kubectl(command).is_some_and(|call| matches!(call.verb, "apply" | "create")) {
+        return Vec::new();
+    }
+
+    let start = |named: &Text| Start {
+        by: Applier {
+            title: format!("kubectl in {file}"),
+            file: file.to_owned(),
+            path: named.as_str().to_owned(),
+            ..Applier::default()
+        },
+        default: values_of(command, &["-n", "--namespace"]).pop(),
+        is_flat: !command.has_word("-R") && !command.has_word("--recursive"),
+        ..Start::default()
+    };
+    values_of(command, &["-f", "--filename", "-k", "--kustomize"]).iter().map(start).collect()
+}
+
+fn values_of(command: &Command, options: &[&str]) -> Vec<Text> {
+    let mut values = Vec::new();
+    let mut words = command.words.iter().map(|word| &word.text);
+    while let Some(word) = words.next() {
+        match word.slice().split_once(b'=') {
+            Some((option, value)) if options.contains(&option.as_str()) => values.push(value.to_text()),
+            None if options.contains(&word.as_str()) => values.extend(words.next().cloned()),
+            _ => {}
+        }
+    }
+    values
+}
