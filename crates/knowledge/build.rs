@@ -124,6 +124,7 @@ fn main() {
     }
     let _ = writeln!(out, "];\n");
     write_classes(&folder.join("classes.tsv"), &releases, &mut texts, &mut out);
+    write_dynamic(&folder.join("dynamic.tsv"), &releases, &mut texts, &mut out);
     write_extra(&folder.join("extra.tsv"), &mut out);
     write_key_changes(&folder.join("key-changes.tsv"), &releases, &mut out);
     let _ =
@@ -323,6 +324,15 @@ fn write_classes(path: &Path, releases: &[String], texts: &mut Texts, out: &mut 
     for class in classes.values() {
         let _ = writeln!(out, "    {class},");
     }
+    let _ = writeln!(out, "];\n");
+}
+
+fn write_dynamic(path: &Path, releases: &[String], texts: &mut Texts, out: &mut String) {
+    let _ = writeln!(out, "static DYNAMIC: &[(TableStr, u64)] = &[");
+    read_table(path, 2, |line, columns| {
+        let mask = release_mask(columns[1], releases, line);
+        let _ = writeln!(out, "    ({}, {mask:#x}),", texts.add(columns[0]));
+    });
     let _ = writeln!(out, "];\n");
 }
 

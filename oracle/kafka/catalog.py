@@ -62,6 +62,7 @@ class Catalog:
     def __init__(self) -> None:
         self.configs: dict[tuple[Key, Definition], set[str]] = defaultdict(set)
         self.classes: dict[Plugin, set[str]] = defaultdict(set)
+        self.dynamic: dict[str, set[str]] = defaultdict(set)
         self.stable: dict[Level, set[str]] = defaultdict(set)
         self.unstable: dict[Level, set[str]] = defaultdict(set)
 
@@ -73,6 +74,9 @@ class Catalog:
 
         for name, kinds, ranges in rows("classes.tsv"):
             catalog.classes[Plugin(name, kinds)] = releases.parse(ranges, known)
+
+        for name, ranges in rows("dynamic.tsv"):
+            catalog.dynamic[name] = releases.parse(ranges, known)
 
         for feature, number, name, since, needs, stable, unstable in rows("levels.tsv"):
             level = Level(feature, int(number), name, since, needs)
@@ -89,6 +93,9 @@ class Catalog:
         for line in jars.written(release, "DumpClasses"):
             self.classes[Plugin(*line.split("\t"))].add(release)
 
+        for name in jars.printed(release, "DynamicKeys"):
+            self.dynamic[name].add(release)
+
         for line in jars.printed(release, "Levels"):
             feature, number, name, stability, since, needs = (cell or "-" for cell in line.split("\t"))
             levels = self.stable if stability == "stable" else self.unstable
@@ -104,6 +111,7 @@ class Catalog:
         return {
             CATALOG / "configs.tsv": self.configs_text(every),
             CATALOG / "classes.tsv": self.classes_text(every),
+            CATALOG / "dynamic.tsv": self.dynamic_text(every),
             CATALOG / "levels.tsv": self.levels_text(every),
         }
 
@@ -119,6 +127,10 @@ class Catalog:
     def classes_text(self, every: list[str]) -> str:
         table = [[*plugin, releases.ranges(self.classes[plugin], every)] for plugin in sorted(self.classes)]
         return table_text("class, what it is, releases", table)
+
+    def dynamic_text(self, every: list[str]) -> str:
+        table = [[name, releases.ranges(self.dynamic[name], every)] for name in sorted(self.dynamic)]
+        return table_text("key of a server, releases that can change it while they run", table)
 
     def levels_text(self, every: list[str]) -> str:
         table = []

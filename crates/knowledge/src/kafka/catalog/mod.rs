@@ -1,7 +1,7 @@
 //! What each supported Kafka release knows about configuration: keys, types, defaults and validators, with one
 //! row for each distinct definition.
 //!
-//! Sources: `catalog/configs.tsv` and `classes.tsv`, exported from the released jars by `oracle/kafka`;
+//! Sources: `catalog/configs.tsv`, `classes.tsv` and `dynamic.tsv`, exported from the jars by `oracle/kafka`;
 //! `extra.tsv` and `key-changes.tsv` beside them, maintained by hand. `build/catalog.rs` turns them into static
 //! tables.
 
@@ -260,6 +260,11 @@ impl Class {
     pub fn is(&self, kind: &str) -> bool {
         self.kinds.get().split(',').any(|k| k == kind)
     }
+}
+
+/// The releases that can change this key of a server while they run.
+pub fn dynamic_in(key: &str) -> u64 {
+    DYNAMIC.iter().find(|(name, _)| name.get() == key).map_or(0, |(_, releases)| *releases)
 }
 
 /// Kafka's own class with this name. If there is none, it may still be a plugin's class.
