@@ -3,6 +3,7 @@
 //! A plan holds no secrets. Each cluster goes through three steps:
 //!
 //! 1. `nodes` compares both revisions of each node: its `settings`, its `container`, then all other `inputs`.
+//!    `meaning` tells which of the differences are understood.
 //! 2. `findings` picks out what the rules have found for the cluster.
 //! 3. `rollout` has the steps tried in the model, and gives the verdict with its `notes`.
 
@@ -13,6 +14,7 @@ mod doubts;
 mod findings;
 mod holes;
 mod inputs;
+mod meaning;
 mod nodes;
 mod notes;
 mod pair;
@@ -92,7 +94,7 @@ impl<'r> Plan<'r> {
     /// Does it need manual steps, other than those of a repair?
     pub(crate) fn is_refused(&self) -> bool {
         let mut rollouts = self.clusters.iter().map(|cluster| &cluster.rollout);
-        self.does_harm_outside() || rollouts.any(|one| one.verdict == Verdict::ManualSteps && !one.is_repair)
+        self.does_harm_outside() || rollouts.any(Rollout::is_refused)
     }
 
     /// A topic may be for a cluster that is not in the files.
@@ -143,6 +145,10 @@ impl<'r> Cluster<'r> {
 
         let mut unknown = nodes.unknown();
         unknown.extend(trust::doubt(&nodes));
+        // No further harm could change a refusal.
+        if !rollout.is_refused() {
+            unknown.extend(nodes.unjudged());
+        }
         if summary.lacks_nodes() && nodes.is_any_touched() {
             unknown.push("some of its nodes are not in these files".to_owned());
         }

@@ -1,16 +1,17 @@
 //! Which nodes of a cluster come, go and stay, and what differs for those that stay.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::difference::{Difference, Kind};
 use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::Snapshot;
-use super::{container, doubts, inputs, settings};
+use super::{container, doubts, inputs, meaning, settings};
 use engine::change::ClusterChange;
-use engine::cluster::Node;
-use engine::cluster::inputs::Takes;
+use engine::cluster::{Node, NodeRef};
 use engine::rules::join_names;
+use engine::rules::rollout::Applying;
+use reading::hash::HashMap;
 
 /// The nodes of one cluster in both revisions.
 #[derive(Default)]
@@ -21,13 +22,14 @@ pub(crate) struct Nodes<'r> {
     pub(crate) kept: Vec<&'r Node>,
     /// The kept nodes that must restart.
     pub(crate) restarts: Vec<&'r Node>,
-    /// Those of them that applying the files does not restart: only the content of a mounted file, a
-    /// ConfigMap or a Secret differs.
-    pub(crate) unnoticed: Vec<&'r Node>,
+    /// What applying the files does to each of them.
+    pub(super) applying: HashMap<NodeRef, Applying>,
     /// The kept nodes that get another number of copies.
     pub(super) scaled: Vec<&'r Node>,
     /// Each difference, with the names of the kept nodes that have it.
     pub(crate) differences: BTreeMap<Difference, Vec<&'r str>>,
+    /// The keys of those that are neither harmless nor judged by a rule.
+    not_understood: BTreeSet<String>,
     /// Each reason why there may be more differences, with the names of the nodes that it applies to.
     gaps: BTreeMap<String, Vec<&'r str>>,
     /// The cluster has no other nodes, and no kept node stands for several copies.
@@ -68,9 +70,12 @@ impl<'r> Nodes<'r> {
 
         let node = pair.new.node;
         self.kept.push(node);
-        if pair.differences.iter().any(|difference| difference.needs_restart) {
+        self.not_understood.extend(meaning::not_understood(&pair));
+
+        let applying = pair.apply();
+        if applying != Applying::ChangesLive {
             self.restarts.push(node);
-            self.unnoticed.extend((pair.takes == Takes::ManualRestart).then_some(node));
+            self.applying.insert(node.at, applying);
         }
         if pair.differences.iter().any(|difference| difference.kind == Kind::Count) {
             self.scaled.push(node);
@@ -87,6 +92,15 @@ impl<'r> Nodes<'r> {
     /// Does a node start, stop or restart?
     pub(super) fn is_any_touched(&self) -> bool {
         [&self.added, &self.removed, &self.restarts, &self.scaled].iter().any(|nodes| !nodes.is_empty())
+    }
+
+    /// The doubt about the differences that nothing has judged, if there are any.
+    pub(super) fn unjudged(&self) -> Option<String> {
+        if self.not_understood.is_empty() {
+            return None;
+        }
+        let keys = join_names(&Vec::from_iter(&self.not_understood));
+        Some(format!("no rule checks what this change to {keys} does, so review it yourself"))
     }
 
     /// Why there may be more differences: `kafka-1 and kafka-2: an unknown image may add settings`.

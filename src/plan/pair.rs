@@ -10,6 +10,7 @@ use engine::cluster::inputs::Takes;
 use engine::diagnostic::mask;
 use engine::effective::Value;
 use engine::rules::join_names;
+use engine::rules::rollout::{Applying, Update};
 use reading::source::Span;
 use reading::text::HOLE;
 
@@ -75,6 +76,19 @@ impl<'s, 'r> Pair<'s, 'r> {
     /// Records a difference. Without `values`, the plan only says that `key` has changed.
     pub(super) fn add(&mut self, kind: Kind, key: &str, values: Option<Values>) {
         self.differences.push(Difference::new(kind, self.printable(key), values));
+    }
+
+    /// Asks the platform what it does with each difference, and gives the result for the node.
+    pub(super) fn apply(&mut self) -> Applying {
+        let (model, old, new) = (self.new.model(), self.old.node, self.new.node);
+        let mut most = Applying::ChangesLive;
+        for difference in self.differences.iter_mut().filter(|difference| difference.needs_restart) {
+            let setting = (difference.kind == Kind::Setting).then_some(difference.key.as_str());
+            let applying = Update { model, old, new, setting, takes: self.takes }.applying();
+            difference.needs_restart = applying != Applying::ChangesLive;
+            most = most.max(applying);
+        }
+        most
     }
 
     /// Why the node may have more differences.

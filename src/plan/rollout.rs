@@ -48,6 +48,12 @@ pub(crate) struct Rollout {
     pub(crate) is_repair: bool,
 }
 
+impl Rollout {
+    pub(super) fn is_refused(&self) -> bool {
+        self.verdict == Verdict::ManualSteps && !self.is_repair
+    }
+}
+
 /// All that is known about the change of one cluster.
 pub(super) struct Planner<'p> {
     pub(super) cluster: Transition<'p>,
@@ -200,11 +206,7 @@ impl Planner<'_> {
     }
 
     fn instructions(&self) -> Instructions<'_> {
-        Instructions {
-            before: self.cluster.before,
-            after: self.after,
-            unnoticed: refs(&self.nodes.unnoticed),
-        }
+        Instructions { before: self.cluster.before, after: self.after, applying: &self.nodes.applying }
     }
 }
 

@@ -7,7 +7,7 @@ pub mod fixes;
 
 pub use checks::{diagnostic, path_base, policy, report, rules, settings};
 pub use knowledge::{certificate, image, kafka, neighbour, script};
-pub use model::{change, connections, effective, file_note};
+pub use model::{change, connections, effective, file_note, handling};
 
 use cluster::Model;
 use reading::source::Files;

@@ -40,6 +40,21 @@ const RELEASES: [(&str, &str); 26] = [
     ("1.2.0", "4.2.0 4.2.1 4.3.0 4.3.1"),
 ];
 
+/// The keys that count for a node that is only a controller, by how they begin.
+///
+/// Source: `CONTROLLER_RELEVANT_PROPERTIES` in `KafkaConfigurationDiff.java`.
+const FOR_CONTROLLERS: &str = "\
+    alter.config.policy.class authorizer. auto.create. background. broker. connection controlled. \
+    controller. create. default. delete.topic. early. kafka.metrics. leader. listener log.dir max.connection \
+    metadata. metric min.insync. num.io. num.network. num.partitions offsets.topic.replication. principal. \
+    process. queued. replica.selector. reserved. sasl. security. server. socket. ssl. super. \
+    transaction.state.log.min. transaction.state.log.replication. unclean.leader.election.enable";
+
+/// Does Strimzi update a node that is only a controller when this key of Kafka changes?
+pub fn concerns_controllers(key: &str) -> bool {
+    FOR_CONTROLLERS.split(' ').any(|start| key.starts_with(start))
+}
+
 impl Release {
     /// All that are known, oldest first.
     pub fn all() -> impl Iterator<Item = Release> {

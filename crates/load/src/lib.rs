@@ -28,6 +28,8 @@ mod group;
 
 mod doubts;
 
+mod handling;
+
 mod inputs;
 
 mod state;

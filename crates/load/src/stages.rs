@@ -5,8 +5,8 @@ use crate::platform::{self, Platforms, kubernetes};
 use crate::shared::names::Names;
 use crate::shared::prelude::*;
 use crate::{
-    application, container, discover, doubts, group, host, inputs, paths, release, select, setup_scripts,
-    state, unread,
+    application, container, discover, doubts, group, handling, host, inputs, paths, release, select,
+    setup_scripts, state, unread,
 };
 use model::inferred::Inferred;
 use model::{Loaded, Places};
@@ -70,6 +70,9 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     doubts::give(doubts::find(&reader, &model), &mut model, &reader.sources);
     model.loose_limits = unread::request_limits::find(&mut reader, &model, &clusters);
 
+    if options.is_compared {
+        handling::collect(&reader, &mut model);
+    }
     // No rule reads the inputs, and no file that is only among them becomes a source.
     if options.is_for_plan {
         inputs::collect(&reader, &mut model, &manifests.objects, &found.files);

@@ -21,6 +21,7 @@ pub mod file_note;
 pub mod firewall;
 pub mod folders;
 pub mod former;
+pub mod handling;
 pub mod health;
 mod host;
 mod in_doubt;

@@ -11,6 +11,7 @@ use crate::connector::Connector;
 use crate::deletions::Deletions;
 use crate::deployment::Deployment;
 use crate::file_note::FileNote;
+use crate::handling::Handling;
 use crate::inferred::Inferred;
 use crate::kubernetes::bitnami::BitnamiRelease;
 use crate::kubernetes::resources::Index;
@@ -61,6 +62,8 @@ pub struct Model {
     pub documents: Vec<Document>,
     /// Every node.
     pub nodes: Table<NodeRef, Node>,
+    /// How each is deployed and started.
+    handling: HashMap<NodeRef, Handling>,
     /// What is likely, but not proven.
     inferred: Inferred,
     /// The resources of Kubernetes by their names. Empty until someone asks.
@@ -175,6 +178,19 @@ impl Applied {
     /// The same, to change it.
     pub fn of_mut(model: &mut Model) -> &mut Applied {
         &mut model.applied
+    }
+}
+
+impl Handling {
+    /// That of a node.
+    pub fn of(model: &Model, node: NodeRef) -> &Handling {
+        static USUAL: OnceLock<Handling> = OnceLock::new();
+        model.handling.get(&node).unwrap_or_else(|| USUAL.get_or_init(Handling::default))
+    }
+
+    /// The same, to change it.
+    pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Handling {
+        model.handling.entry(node).or_default()
     }
 }
 

@@ -72,9 +72,12 @@ fn on(nodes: &[&str], cluster: &Cluster<'_>) -> String {
     if nodes.len() == cluster.nodes.kept.len() { String::new() } else { format!(" on {}", join_names(nodes)) }
 }
 
-/// ` (kafka.yaml:12, no restart)`; nothing for a difference without a place.
+/// ` (kafka.yaml:12, no restart)`
 fn remark(difference: &Difference) -> String {
-    let Some(place) = &difference.place else { return String::new() };
+    let Some(place) = &difference.place else {
+        let is_live = difference.kind == Kind::Setting && !difference.needs_restart;
+        return if is_live { " (no restart)" } else { "" }.to_owned();
+    };
     let start = if place.is_earlier { "was at " } else { "" };
     let end = if difference.needs_restart { "" } else { ", no restart" };
     format!(" ({start}{place}{end})")

@@ -16,6 +16,7 @@ pub(super) const TESTS: &[(&str, Test)] = &[
 const NOTHING: &str = "Verdict: nothing to do\n";
 const NO_RESTART: &str = "Verdict: no restart\n";
 const ROLL: &str = "Verdict: rolling restart\n";
+const NOT_UNDERSTOOD: &str = "Verdict: rolling restart, but not everything is known\n";
 
 fn on_disk(c: &mut Complaints) {
     let mut plan = plans_for("hosts-with-logins", c);
@@ -28,6 +29,9 @@ fn on_disk(c: &mut Complaints) {
     plan("kafka2/jaas.conf", "user_app", "user_new=\"hush-new\" user_app", &["kafka2/jaas.conf:5"]);
     plan("jaas.conf", "hush-peer", "hush-next", &["KL961"]);
     plan("kafka.service", "on-failure", "always", &[NO_RESTART]);
+    plan("kafka.service", "ExecStart=", "ExecStartPre=/bin/rm -rf /var/lib/kafka\nExecStart=", &["KL974"]);
+    plan("start.sh", "ulimit", "rm -rf /var/lib/kafka/*\nulimit", &["KL974"]);
+    plan("start.sh", "ulimit", "rm -rf /var/log/kafka\nulimit", &[NOT_UNDERSTOOD]);
 
     plan("kafka.service", "Description=Kafka", "# ours\nDescription=Orders", &[NOTHING]);
     plan("default/kafka", "LOG_DIR", "# ours\nLOG_DIR", &[NOTHING]);
@@ -39,13 +43,18 @@ fn ansible(c: &mut Complaints) {
     let mut plan = plans_for("ansible-with-logins", c);
     plan("main.yml", "heap: 2g", "heap: 4g", &[ROLL, "KAFKA_HEAP_OPTS", "-Xmx4g"]);
     plan("main.yml", "release: 17", "release: 21", &[ROLL, "task apt"]);
-    plan("main.yml", "--fast", "--token hush", &[ROLL, "task shell", "tasks/main.yml:13"]);
+    plan("main.yml", "--fast", "--token hush", &[NOT_UNDERSTOOD, "task shell", "tasks/main.yml:13"]);
     plan("main.yml", "0640", "0600", &[ROLL, "tasks/main.yml:5"]);
     plan("main.yml", "'RACK'", "'ZONE'", &["rolling restart", "all/main.yml:6"]);
     plan("node.pem", "first", "second", &[ROLL, "/etc/pki/node.pem"]);
     plan("vault.yml", "3132", "3536", &["not everything is known", "encrypted variables"]);
     plan("main.yml", "hush-peer", "hush-next", &["KL961"]);
     plan("main.yml", "9092:9093", "9092:9094", &[NO_RESTART, "task ufw"]);
+    plan("main.yml", "- ufw:", "- command: java -version\n- ufw:", &[NO_RESTART]);
+    plan("main.yml", "- ufw:", "- file: path=/var/lib/kafka state=absent\n- ufw:", &["KL974"]);
+    plan("main.yml", "- ufw:", "- file: {path: /tmp/kafka.tgz, state: absent}\n- ufw:", &[NOT_UNDERSTOOD]);
+    plan("main.yml", "tune-disk --fast", "rm -rf /var/lib/kafka/*\n  changed_when: false", &["KL974"]);
+    plan("unit.j2", "ExecStart=", "ExecStartPre=/bin/rm -rf /var/lib/kafka\nExecStart=", &["KL974"]);
 
     plan("main.yml", "time1", "time2", &[NOTHING]);
     plan("main.yml", "Write the settings", "Configure # ours", &[NOTHING]);

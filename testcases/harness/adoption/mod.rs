@@ -6,11 +6,14 @@ mod changes;
 mod deletions;
 mod differences;
 mod hosts;
+mod operators;
 mod outputs;
 mod repositories;
+mod review;
 mod settings;
 mod since;
 mod steps;
+mod understanding;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -28,6 +31,8 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         since::TESTS,
         changes::TESTS,
         hosts::TESTS,
+        operators::TESTS,
+        understanding::TESTS,
         repositories::TESTS,
         differences::TESTS,
         deletions::TESTS,

@@ -16,6 +16,7 @@ mod dynamic;
 mod edit;
 mod effect;
 mod filter;
+pub mod harm;
 mod heredoc;
 mod kafka_tools;
 mod keytool;
@@ -376,20 +377,6 @@ pub fn starts_server(command: &Command) -> bool {
     kafka_tools::server_start(command).is_some()
 }
 
-/// The folders in `rm -rf …`. Behind `xargs` they are unknown.
-fn removed_folders(command: &Command) -> Vec<Text> {
-    let mut words = command.words.iter().map(|word| &word.text);
-    if words.next().is_none_or(|program| program.as_str() != "rm") {
-        return Vec::new();
-    }
-    let (options, folders): (Vec<&Text>, Vec<&Text>) = words.partition(|word| word.as_str().starts_with('-'));
-    match options.iter().any(|option| option.as_str().contains(['r', 'R'])) {
-        true if folders.is_empty() => vec![Text::hole(command.span)],
-        true => folders.into_iter().cloned().collect(),
-        false => Vec::new(),
-    }
-}
-
 /// The options in a text such as `--name kafka --health-cmd "nc -z localhost 9092"`.
 pub fn docker_options(text: &Text) -> Option<DockerRun> {
     let mut command = Text::decoded("docker run ", text.span());
@@ -442,7 +429,7 @@ impl Script {
         let last = self.commands.last().map(|command| command.span);
         let found = self.commands.iter().filter_map(|command| {
             may_have_left |= command.is_conditional && ends_well(command);
-            removed.extend(removed_folders(command).into_iter().take(MOST_REMOVED - removed.len()));
+            removed.extend(harm::removed_folders(command).into_iter().take(MOST_REMOVED - removed.len()));
             let format = kafka_tools::format(command)?;
             let always_runs = !command.is_conditional && !may_have_left;
             let is_final = command.is_needed && always_runs && removed.is_empty();

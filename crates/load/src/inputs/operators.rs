@@ -1,18 +1,23 @@
 //! What the pods of an operator get: its resources for them, and what these refer to.
 
+use std::sync::Arc;
+
 use super::fields::{self, Exceptions, is_among};
 use super::index::{Applied, Index};
 use super::references::{Context, References};
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::inputs::{Part, Parts, Takes};
+use model::inputs::{Content, Part, Parts, Takes};
 
 /// For `spec.kafka` of a Kafka, and for the `spec` of a KafkaNodePool.
 const STRIMZI: Exceptions = Exceptions {
     left_out: &["replicas", "roles"],
     no_restart: &[
+        // It depends on the key, so the plan asks for each setting.
+        "config",
         "listeners*.annotations",
         "listeners*.externalTrafficPolicy",
+        "listeners*.finalizers",
         "listeners*.labels",
         "listeners*.loadBalancerSourceRanges",
         "listeners*.networkPolicyPeers",
@@ -20,9 +25,11 @@ const STRIMZI: Exceptions = Exceptions {
         "metadataVersion",
         "storage*.deleteClaim",
         "storage*.size",
+        "storage*.volumeAttributesClass",
         "template*Ingress",
         "template*Route",
         "template*Service",
+        "template.clusterCaCert",
         "template.clusterRoleBinding",
         "template.persistentVolumeClaim",
         "template.podDisruptionBudget",
@@ -82,7 +89,10 @@ fn add_strimzi<'o>(
         Some(below) if below.split(['.', '[']).next().is_some_and(&is_for_others) => None,
         Some(below) => STRIMZI.takes(below),
         None if is_among(path, &STRIMZI_ANNOTATIONS) => None,
-        // The pods inherit the labels.
+        None if path.contains("labels.app.kubernetes.io/") && !path.ends_with("/part-of") => {
+            Some(Takes::NoRestart)
+        }
+        // The pods inherit the other labels.
         None if is_among(path, &["metadata.labels", "spec.clientsCa", "spec.clusterCa"]) => {
             Some(Takes::Restart)
         }
@@ -93,6 +103,8 @@ fn add_strimzi<'o>(
 
     for (key, value) in resource.root.at(for_pods).entries() {
         if let Some(takes) = takes(&format!("{start}{key}")) {
+            // The exporter reloads its rules.
+            let takes = if key.as_str() == "metricsConfig" { Takes::NoRestart } else { takes };
             add_references(cx, resource, key.as_str(), value, takes, parts);
         }
     }
@@ -103,7 +115,27 @@ pub(super) fn confluent<'o>(cx: &Context<'_, 'o>, resource: &Applied<'o>) -> Par
     for (key, value) in resource.root.at("spec").entries() {
         add_references(cx, resource, key.as_str(), value, Takes::Restart, &mut parts);
     }
+
+    // Source: docs.confluent.io/operator/2.7/co-manage-authentication.html.
+    for (key, value) in resource.root.at("spec.listeners").walk() {
+        match key {
+            "jaasConfig" => reload_users(parts.get_mut(&format!("Secret {}", value.str("secretRef")))),
+            "jaasConfigPassThrough" => {
+                add_references(cx, resource, key, value, Takes::ManualRestart, &mut parts)
+            }
+            _ => {}
+        }
+    }
     parts
+}
+
+/// The brokers read their users again while they run.
+fn reload_users(secret: Option<&mut Part>) {
+    if let Some(Part { content: Content::Object(keys, _), .. }) = secret
+        && let Some(users) = Arc::make_mut(keys).get_mut("plain-users.json")
+    {
+        users.takes = Takes::NoRestart;
+    }
 }
 
 /// An operator watches what it reads itself, but not what it only passes on to the pods.

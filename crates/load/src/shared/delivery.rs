@@ -25,6 +25,10 @@ pub(crate) enum Item {
     Copied { path: String, source: String },
     /// Something that may be shown.
     Value { name: String, value: Text },
+    /// A folder that is deleted in each run, at the place of its task.
+    Removal(Text),
+    /// cp-ansible is told to restart nothing.
+    SkipsRestarts,
     /// Anything else.
     Marks { name: String, marks: Vec<Mark> },
 }
@@ -33,7 +37,10 @@ impl Item {
     /// About the memory that it takes.
     pub(crate) fn bytes(&self) -> usize {
         let own = match self {
-            Item::Rendered { text, .. } | Item::Value { value: text, .. } => 2 * text.as_str().len(),
+            Item::Rendered { text, .. } | Item::Value { value: text, .. } | Item::Removal(text) => {
+                2 * text.as_str().len()
+            }
+            Item::SkipsRestarts => 0,
             Item::Copied { path, source } => path.len() + source.len(),
             Item::Marks { name, marks } => name.len() + size_of_val(marks.as_slice()),
         };

@@ -53,7 +53,7 @@ static FIELDS: Words = LazyLock::new(|| {
 /// The words of languages and tools.
 static SYNTAX: Words = LazyLock::new(|| {
     "true false yes no on off null none all if then else elif fi for in do done while until case esac endif endfor not and or \
-     echo printf export exec set unset local source exit wait sleep cd cat cp mv rm ln mkdir chmod chown touch tee sed grep awk cut tr \
+     echo printf export exec set unset local source exit wait sleep cd cat cp mv rm find ln mkdir chmod chown touch tee sed grep awk cut tr \
      tar curl wget nc sh bash env sudo su runuser nohup timeout mount hostname envsubst java keytool openssl req x509 docker podman \
      docker-compose compose kubectl helm upgrade kustomize systemctl run up start stop install apt-get apk yum dnf kcat kafkacat cub dub format random-uuid \
      from as arg copy add cmd cmd-shell entrypoint expose volume workdir user healthcheck eof unit service container ignore ignore-file \

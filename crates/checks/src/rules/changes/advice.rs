@@ -1,8 +1,6 @@
 //! The advice that several rules about changes share.
 
-use super::view::{Pair, has_partitions};
-use crate::rules::platform::rolling::is_erased_by_restart;
-use crate::rules::platform::wording::old_disks::retain_claims;
+use super::view::has_partitions;
 use crate::rules::prelude::*;
 
 /// The way out if a cluster cannot be changed in place.
@@ -27,32 +25,16 @@ pub(super) fn tools_after(cx: &OneChange<'_>, new: &Node) -> Tools {
 }
 
 /// Stop the node, do the `work` on its disk, and start it with the change.
-pub(super) fn while_stopped(
-    cx: &OneChange<'_>,
-    Pair { old, new }: Pair<'_>,
-    work: impl IntoIterator<Item = Advice>,
-) -> Vec<Advice> {
-    let mut steps = Vec::from_iter(retain_claims(&cx.before.model, [old]).map(Advice::from));
-    steps.push(Advice::Apply(new.at, Apply::StopNode));
+pub(super) fn while_stopped(new: &Node, work: impl IntoIterator<Item = Advice>) -> Vec<Advice> {
+    let mut steps = vec![Advice::Apply(new.at, Apply::StopNode)];
     steps.extend(work);
     steps.push(Advice::Apply(new.at, Apply::StartNode));
     steps
 }
 
-/// Stop all nodes and start them with the change, once that is safe for their data.
-pub(super) fn full_stop(cx: &OneChange<'_>, new: &Node) -> Advice {
-    let before = &cx.before.model;
-    let mut parts = Vec::from_iter(retain_claims(before, cx.earlier()).map(Advice::from));
-
-    let erased = cx.earlier().filter(|old| is_erased_by_restart(before, old));
-    let names = Vec::from_iter(erased.map(|old| old.name.as_str()));
-    if !names.is_empty() {
-        let names = join_names(&names);
-        parts.push(format!("First put the data of {names} on a lasting disk, or it is lost.").into());
-    }
-
-    parts.push(Advice::Apply(new.at, Apply::AllAtOnce));
-    Advice::All(parts)
+/// Stop all nodes, and start them with the change.
+pub(super) fn full_stop(new: &Node) -> Advice {
+    Advice::Apply(new.at, Apply::AllAtOnce)
 }
 
 /// Formats the directories that a node gains, and leaves its others alone.

@@ -79,7 +79,7 @@ fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, to: &Dat
             let keep = format!("{remark}Keep the old volume; `name: {old}` in its declaration does that.");
             let copy =
                 format!("Run `docker run --rm -v {old}:/from:ro -v {new}:/to alpine cp -a /from/. /to`.");
-            Advice::from(keep).then("Or copy it:").then(Advice::Steps(while_stopped(cx, pair, [copy.into()])))
+            Advice::from(keep).then("Or copy it:").then(Advice::Steps(while_stopped(pair.new, [copy.into()])))
         }
         _ => {
             let work = if !from.has_partitions && to.has_partitions {
@@ -87,7 +87,7 @@ fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, from: &DataDir<'_>, to: &Dat
             } else {
                 format!("Move everything from {from} to {to}, with meta.properties and the same owner.")
             };
-            let steps = while_stopped(cx, pair, [work.into()]);
+            let steps = while_stopped(pair.new, [work.into()]);
             let keep = format!("{}Keep the old directory, or move it:", remark_on_folder(from, to));
             Advice::from(keep).then(Advice::Steps(steps))
         }
@@ -172,7 +172,7 @@ fn dropped(
     let mut steps = vec![tools_before(cx, old).run(Task::Reassign { plan })];
     if dir.has_metadata {
         let work = format!("Move the folder __cluster_metadata-0 to {}.", kept.path);
-        steps.extend(while_stopped(cx, Pair { old, new }, [work.into()]));
+        steps.extend(while_stopped(new, [work.into()]));
     } else {
         steps.push(Advice::Apply(new.at, Apply::Rolling));
     }

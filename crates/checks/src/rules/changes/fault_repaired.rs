@@ -81,7 +81,7 @@ fn wrong_disk(cx: &OneChange<'_>, pair: Pair<'_>, values: &[Repaired]) -> Option
     }
 
     let mut steps = vec![when_safe(old).into()];
-    steps.extend(while_stopped(cx, pair, format_again(cx, new)));
+    steps.extend(while_stopped(pair.new, format_again(cx, new)));
     let help = "If its disk was never used with the old settings, just apply the change. Otherwise the node \
                 cannot join until it starts empty:";
     Some(finding.help(help).advise(Advice::Steps(steps)))
@@ -171,7 +171,7 @@ fn joined_quorums(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
         "Only go on if it lists every node with a Lag of 0. If not, they are separate quorums: see \
          `kraftlint explain KL975`.",
     );
-    let steps = Advice::Steps(vec![check, full_stop(cx, new)]);
+    let steps = Advice::Steps(vec![check, full_stop(new)]);
     Some(finding.advise("Otherwise keep its directory, which may have the only metadata:").advise(steps))
 }
 

@@ -57,7 +57,7 @@ pub(super) fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         ));
     }
     let help = "Kafka does not start, or starts without its data. Keep the node id and the cluster id, and:";
-    Some(finding.help(help).advise(Advice::Steps(while_stopped(cx, pair, work))))
+    Some(finding.help(help).advise(Advice::Steps(while_stopped(pair.new, work))))
 }
 
 /// Where the new container sees the `old` directory, if the mount of the `new` one includes it.

@@ -30,7 +30,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let finding = Finding::new(Code::KL953, to.set.unwrap_or(new.anchor), message)
         .label(format!("the log was in {from}"))
         .help(format!("Kafka finds the log in the old directory, and does not start. {undo}, or move it:"))
-        .advise(Advice::Steps(while_stopped(cx, pair, work)))
+        .advise(Advice::Steps(while_stopped(pair.new, work)))
         .node(new)
         .key(if has_own_dir { METADATA_DIR } else { "log.dirs" });
     Some(finding)

@@ -4,6 +4,7 @@
 //! judge one pair of nodes at a time. `together` reports what all nodes have in common only once. `values`,
 //! `quorum` and `advice` have what several rules need. `node_id_changed` is a good one to read first.
 //! `repairs` tells the repair of a fault from a change that breaks a healthy node.
+//! `safeguard` tries the steps of every help, so that no rule has to think of what they may destroy.
 //! What is deleted may have no later cluster, so its rules get both revisions as a `whole`.
 
 pub(super) mod advice;
@@ -12,10 +13,12 @@ mod broker_removed;
 mod clients_locked_out;
 pub(super) mod cluster_id_changed;
 mod cluster_ids;
+mod command_erases_data;
 mod data_directory_changed;
 mod data_left_behind;
 pub(super) mod fault_repaired;
 mod image_family_changed;
+pub(super) mod kept_volumes;
 mod listener_changed;
 mod metadata_log_moved;
 mod new_directory;
@@ -29,6 +32,7 @@ pub(super) mod restart_erases_data;
 mod restart_stops_topics;
 pub(super) mod retention_lowered;
 pub(super) mod rollout;
+pub(super) mod safeguard;
 mod together;
 pub(super) mod unproven;
 pub(super) mod values;
@@ -62,5 +66,6 @@ pub(super) const CHECKS: &[Check] = &[
     change(clients_locked_out::check, &[KL972]),
     change(restart_stops_topics::check, &[KL973]),
     change(restart_erases_data::check, &[KL974]),
+    change(command_erases_data::check, &[KL974]),
     change(fault_repaired::check, &[KL975]),
 ];

@@ -38,7 +38,7 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         .label("has a new directory")
         .severity(severity)
         .help("Kafka does not start until each directory has a meta.properties.")
-        .advise(Advice::Steps(while_stopped(cx, pair, [format_new_dirs(cx, new)])))
+        .advise(Advice::Steps(while_stopped(pair.new, [format_new_dirs(cx, new)])))
         .node(new)
         .key("log.dirs");
     Some(finding)

@@ -25,7 +25,9 @@ pub(super) fn static_voters(node: &Node) -> Option<&Setting> {
 /// The bootstrap servers of a node that certainly has no voter list.
 pub(super) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
     let voters = node.lookup(VOTERS);
-    if !voters.is_unset() && voters.known() != Some("") {
+    // An operator writes only one of the two keys.
+    let is_unset = voters.is_unset() || (node.member.is_some() && node.settings.get(VOTERS).is_none());
+    if !is_unset && voters.known() != Some("") {
         return None;
     }
     node.settings.get(SERVERS)

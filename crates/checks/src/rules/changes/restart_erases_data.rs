@@ -25,7 +25,7 @@ pub fn has_data_at_stake(revision: &Revision) -> bool {
 }
 
 /// A cluster without any volume for its data is made to be thrown away.
-fn is_at_stake(Revision { model, health, .. }: &Revision, cluster: &Cluster) -> bool {
+pub(super) fn is_at_stake(Revision { model, health, .. }: &Revision, cluster: &Cluster) -> bool {
     let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
     let has_volume = |node: &Node| model.keeps_data(node) || health.has_any(node.at, &[Code::KL304]);
     nodes().any(|node| is_erased_by_restart(model, node)) && nodes().any(has_volume)
@@ -37,8 +37,14 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 
     let restarts = Restarts::of(cx);
-    let Some(loss) = lost_metadata(cx, &restarts).or_else(|| lost_partitions(cx, &restarts)) else { return };
+    let Some(loss) = restarts.loss(cx) else { return };
     out.extend(finding(cx, &loss, restarts.is_full_stop));
+}
+
+/// Those of these nodes whose data is gone for good if they restart, all at once or one at a time.
+pub(super) fn erased<'m>(cx: &OneChange<'m>, mut pairs: Vec<Pair<'m>>, is_full_stop: bool) -> Vec<Pair<'m>> {
+    pairs.retain(|pair| !cx.before.health.fails(&pair.old.name));
+    Restarts { pairs, is_full_stop }.loss(cx).map(|loss| loss.pairs).unwrap_or_default()
 }
 
 impl<'m> Restarts<'m> {
@@ -49,6 +55,10 @@ impl<'m> Restarts<'m> {
         let running = cx.pairs().filter(|pair| !cx.before.health.fails(&pair.old.name));
         let pairs = running.filter(|pair| is_full_stop || must_restart(pair.new)).collect();
         Restarts { pairs, is_full_stop }
+    }
+
+    fn loss(&self, cx: &OneChange<'m>) -> Option<Loss<'m>> {
+        lost_metadata(cx, self).or_else(|| lost_partitions(cx, self))
     }
 
     /// How many of the `erased` nodes are empty at the same time.

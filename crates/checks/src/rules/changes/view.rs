@@ -100,7 +100,13 @@ impl<'m> OneChange<'m> {
     /// A directory that the node has in both revisions, as it is in the later one.
     pub(crate) fn kept_dir(&self, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
         let old_dirs = self.before.model.data_dirs(old);
-        let is_kept = |dir: &DataDir<'_>| old_dirs.iter().any(|old_dir| old_dir.is_same(dir) == Some(true));
+        // An operator gives a pod the claims that it had.
+        let keeps_claims =
+            [old, new].iter().all(|node| node.member.as_ref().is_some_and(|own| own.keeps_data));
+        let is_same = |was: &DataDir<'_>, is: &DataDir<'_>| {
+            was.is_same(is) == Some(true) || (keeps_claims && was.path == is.path)
+        };
+        let is_kept = |dir: &DataDir<'_>| old_dirs.iter().any(|old_dir| is_same(old_dir, dir));
         self.model.data_dirs(new).into_iter().find(is_kept)
     }
 }

@@ -3,12 +3,12 @@
 use super::advice::{NEW_CLUSTER, full_stop, tools_before};
 use super::quorum::{NEEDS_OWN_COMMAND, SERVERS, can_be_dynamic, make_dynamic, tools_for_dynamic};
 use super::repairs::{Repairs, stores_voters};
-use crate::rules::platform::wording::generated::{Part, input_of};
+use crate::rules::platform::wording::generated::{Part, fixed_quorum, input_of};
 use crate::rules::prelude::*;
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     let Some(old) = cx.earlier().find(|old| old.is_controller() && cx.has_data(old)) else { return };
-    out.extend(static_quorum(cx, old).or_else(|| dynamic_quorum(cx, old)));
+    out.extend(static_quorum(cx, old).or_else(|| dynamic_quorum(cx, old)).or_else(|| replaced_voter(cx)));
 }
 
 /// The ids in a static voter list, before and after.
@@ -113,6 +113,10 @@ fn with_outcome(finding: Finding, cx: &OneChange<'_>, voters: &Voters, controlle
         );
     }
 
+    if let Some(why) = fixed_quorum(cx, controller, voters.gains_some()) {
+        return finding.severity(Severity::Warning).effect(Effect::CannotJoin, None).help(why);
+    }
+
     finding.severity(Severity::Info).effect(Effect::Misbehaves, None).help(
         "Kafka does not support this, but it works from 3.8 on: new voters start first and catch up, and then \
          the other nodes restart one at a time.",
@@ -137,9 +141,30 @@ fn empty_majority(voters: &Voters) -> String {
     )
 }
 
+/// The advice if the platform writes the voters.
+fn keep_input(cx: &OneChange<'_>, new: &Node) -> Option<String> {
+    let input = input_of(cx, new, Part::Voters)?;
+    Some(format!("Leave {input} unchanged. If the cluster needs another quorum, {NEW_CLUSTER}"))
+}
+
+/// The ids stay the same, but another machine gets one of them.
+fn replaced_voter(cx: &OneChange<'_>) -> Option<Finding> {
+    let added = cx.nodes.iter().filter(|node| node.before.is_none());
+    let new = added.filter_map(|node| node.after).find(|new| new.is_controller() && new.member.is_none())?;
+    let (why, (setting, _)) = (fixed_quorum(cx, new, true)?, new.voters()?);
+
+    let finding = Finding::at(Code::KL956, setting.place(), format!("{} is a new voter", new.title()))
+        .label("has a new host")
+        .severity(Severity::Warning)
+        .effect(Effect::CannotJoin, None)
+        .help(why)
+        .advise(keep_input(cx, new)?);
+    Some(finding.node(new).key(setting.key()))
+}
+
 fn change_voters(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) -> Advice {
-    if let Some(input) = input_of(cx, new, Part::Voters) {
-        return format!("Leave {input} unchanged. If the cluster needs another quorum, {NEW_CLUSTER}").into();
+    if let Some(advice) = keep_input(cx, new) {
+        return advice.into();
     }
 
     let is_repair = cx.earlier().any(|old| was_unlisted(cx, old));
@@ -181,7 +206,7 @@ fn promote_brokers(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) 
 
     let describe = tools_before(cx, old).run(Task::command("metadata-quorum", "describe --replication"));
     steps.push(describe.then("Only go on when it lists each new voter with a Lag of 0."));
-    steps.push(Advice::from("Switch to the new files.").then(full_stop(cx, new)));
+    steps.push(Advice::from("Switch to the new files.").then(full_stop(new)));
     Advice::from("Let the new voters copy the metadata first:").then(Advice::Steps(steps))
 }
 
@@ -202,11 +227,15 @@ fn dynamic_quorum(cx: &OneChange<'_>, old: &Node) -> Option<Finding> {
         .label("does not decide who votes")
         .severity(Severity::Warning)
         .effect(Effect::CannotJoin, None)
-        .help("A voter that is gone counts as one that has failed, and without a majority the cluster stops.")
-        .advise(Advice::Steps(vec![remove_controllers(&tools_before(cx, old)), stop]))
         .node(new)
         .key(servers.key());
-    Some(finding)
+    if let Some(why) = fixed_quorum(cx, new, false) {
+        return Some(finding.help(why).advise(keep_input(cx, new)?));
+    }
+
+    let help =
+        "A voter that is gone counts as one that has failed, and without a majority the cluster stops.";
+    Some(finding.help(help).advise(Advice::Steps(vec![remove_controllers(&tools_before(cx, old)), stop])))
 }
 
 /// The titles of the dynamic voters that are removed, or lose their role.

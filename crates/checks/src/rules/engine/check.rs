@@ -6,9 +6,9 @@ use crate::diagnostic::code::Code;
 pub(crate) use crate::diagnostic::code::Code::*;
 use crate::finding::Finding;
 use crate::finding::Sink;
-use crate::rules::changes::unproven;
 use crate::rules::changes::view::OneChange;
 use crate::rules::changes::whole::WholeChange;
+use crate::rules::changes::{safeguard, unproven};
 use crate::rules::engine::consequences;
 use crate::rules::engine::context::{Context, OneCluster, OneDeployment, OneFile, OneNode, WholeRun};
 use crate::rules::engine::health::Health;
@@ -161,6 +161,7 @@ fn in_change(checks: &[&[Check]], one: &OneChange<'_>, cluster: Option<ClusterRe
     }
     unproven::weigh(one, &mut found);
     catching_up::weigh(one, &mut found);
+    safeguard::try_steps(one, &mut found);
     found
 }
 

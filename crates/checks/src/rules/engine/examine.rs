@@ -15,6 +15,7 @@ use crate::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::finding::Sink;
 use crate::report::{Report, Suppressed};
 use crate::rules::changes::cluster_id_changed::advise_earlier_id;
+use crate::rules::changes::kept_volumes;
 use crate::rules::founding::answers::{self, Faults};
 use crate::rules::platform;
 use crate::rules::report::print::repeats::{self, Printed};
@@ -52,6 +53,9 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 
     refusal::settle(&mut found, &loaded.model);
     found.retain(|finding| !finding.quiet);
+    if let Some(before) = before {
+        kept_volumes::forget_owners(&mut found, before, &loaded.model);
+    }
 
     let cx = Context::new(&loaded, settings);
     let suspected = Faults::among(&cx, &found);

@@ -1,9 +1,10 @@
 //! Checks that are about one platform, and not about Kafka.
 
 pub(super) mod ansible;
+pub(crate) mod applying;
 pub(super) mod barriers;
 pub(super) mod docker;
 pub(super) mod kubernetes;
-pub(super) mod rolling;
+pub(crate) mod rolling;
 pub(super) mod variants;
 pub(super) mod wording;

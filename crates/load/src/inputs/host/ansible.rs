@@ -50,6 +50,7 @@ pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Del
                     add_marks(parts, &format!("{name} on the host"), marks, *takes);
                 }
                 Item::Marks { name, marks } => add_marks(parts, name, marks, *takes),
+                Item::Removal(_) | Item::SkipsRestarts => {}
             }
         }
     }
@@ -61,6 +62,6 @@ pub(in crate::inputs) fn add(opener: &Opener<'_>, node: &Node, deliveries: &[Del
 fn path_of(item: &Item) -> Option<&str> {
     match item {
         Item::Rendered { path, .. } | Item::Copied { path, .. } => Some(path),
-        Item::Value { .. } | Item::Marks { .. } => None,
+        _ => None,
     }
 }

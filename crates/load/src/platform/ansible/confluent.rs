@@ -139,8 +139,10 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             if !run.budget.keep(copies::bytes_of_node(&node.settings)) {
                 return found;
             }
-            if run.repository.reader.options.is_for_plan {
+            if run.repository.reader.options.is_compared {
                 let mut items = confluent_variables::items(run, number, &context, kind);
+                let skips = run.evaluate(number, &context, |evaluator| skips_restarts(kind, evaluator));
+                items.extend(skips.then_some(Item::SkipsRestarts));
                 items.extend(required.as_ref().and_then(collection));
                 run.budget.keep(items.iter().map(Item::bytes).sum());
                 let (role, source) = (kind.to_owned(), node.anchor.file);
@@ -171,6 +173,13 @@ fn takes_node_id(
         return Some(false);
     }
     (!is_controller).then_some(true)
+}
+
+/// The variable of a role wins over the general one.
+fn skips_restarts(kind: &str, evaluator: &mut Evaluator<'_>) -> bool {
+    let own = evaluator.variable(&format!("kafka_{kind}_skip_restarts"));
+    let value = if own.is_defined() == Some(true) { own } else { evaluator.variable("skip_restarts") };
+    value.truth() == Some(true)
 }
 
 /// What `resolve_hostname` calls a host, unless the user writes the voters.

@@ -8,6 +8,7 @@ use super::{followed, nodes};
 use crate::shared::delivery::{Delivery, Item};
 use crate::shared::prelude::*;
 use crate::shared::signs;
+use knowledge::script::harm;
 use model::inputs::Takes;
 use reading::jinja::{Filled, Value};
 use reading::text::HOLE;
@@ -95,6 +96,31 @@ impl<'t> AnyTask<'t> {
         let scalars = items.into_iter().chain([self.options]).flat_map(|value| leaves("", value));
         Vec::from_iter(scalars.map(|(_, scalar)| scalar.source())).join(" ").to_lowercase()
     }
+
+    /// Is it a command that leaves the host as it is?
+    fn only_reads(&self) -> bool {
+        let line = self.options.get("").or(self.options.get("cmd")).unwrap_or(self.options);
+        if !matches!(self.module, "command" | "shell") || line.source().is_empty() {
+            return false;
+        }
+        let script = script::parse_words(Text::decoded(line.source(), self.place).slice());
+        script.commands.iter().all(harm::only_reads)
+    }
+
+    /// `task file that removes`. A plan tells from this whether it understands a difference.
+    fn title(&self) -> String {
+        let words = self.words();
+        let remark = if self.only_reads() {
+            " that reads"
+        } else if ["absent", "stopped", "unmounted"].iter().any(|state| words.contains(state)) {
+            " that removes"
+        } else if self.known == Some(Module::Edit) && words.contains("server.properties") {
+            " for settings"
+        } else {
+            ""
+        };
+        format!("task {}{remark}", self.module)
+    }
 }
 
 /// What a task puts at its `dest`.
@@ -115,6 +141,9 @@ impl Run<'_, '_, '_> {
         hosts: &Hosts,
         context: &Context,
     ) {
+        if !self.repository.reader.options.is_for_plan {
+            return;
+        }
         let Some(task) = AnyTask::of(written, known).filter(|task| !IDLE.contains(&task.module)) else {
             return;
         };
@@ -136,7 +165,9 @@ impl Run<'_, '_, '_> {
 
         let is_at_once =
             AT_ONCE.contains(&task.module) || (says(&WORDS_AT_ONCE) && task.options.get("content").is_none());
-        let takes = if is_at_once { Takes::NoRestart } else { Takes::Restart };
+        let never_changes = written.get("changed_when").and_then(Value::truth) == Some(false);
+        let takes =
+            if is_at_once || never_changes || task.only_reads() { Takes::NoRestart } else { Takes::Restart };
         for (host, chance) in hosts.iter().copied() {
             self.each_round(written, (host, chance), context, |run, context, chance| {
                 let payload = run.payload(&task, host, context).unwrap_or(Payload::Nothing);
@@ -218,7 +249,7 @@ impl Run<'_, '_, '_> {
             let conditions = task.written.get("when").into_iter().flat_map(Value::listed);
             conditions.filter_map(Value::place).for_each(|place| marker.expression(place));
         }
-        marker.name(if is_file { format!("task for {path}") } else { format!("task {}", task.module) });
+        marker.name(if is_file { format!("task for {path}") } else { task.title() });
 
         let mut items = Vec::new();
         let sources = &self.repository.reader.sources;

@@ -42,6 +42,7 @@ pub(crate) mod containers;
 mod first_ids;
 mod nodes;
 mod programs;
+mod removals;
 mod rendered;
 mod slips;
 mod units;

@@ -76,7 +76,8 @@ impl Run<'_, '_, '_> {
         let mut results = HashMap::default();
         if self.world.rehearsal.is_some() {
             results = self.rehearse(written, acting, context);
-        } else if self.repository.reader.options.is_for_plan {
+        } else if self.repository.reader.options.is_compared {
+            self.record_removals(written, acting, context);
             self.record(written, task, acting, context);
         }
 

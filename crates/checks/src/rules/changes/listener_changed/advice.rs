@@ -14,7 +14,7 @@ const ADD_TO_CONTROLLERS: &str = "In the old files, add the new listener to the 
 
 /// A full stop, or else a way on which old and new nodes accept each other.
 pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
-    let full_stop = full_stop(cx, refusal.new);
+    let full_stop = full_stop(refusal.new);
     let first = match refusal.obstacle {
         Obstacle::ScramPassword => {
             return "The cluster stores one SCRAM password for each user, and no restart changes it. Create a \
@@ -33,6 +33,9 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
              in a third restart"
         }
         Obstacle::Rights => "a super.users with both users, and keep both until all nodes have switched",
+        Obstacle::Network => {
+            "the new network beside the old one, each with a fixed `name:`, and drop the old one afterwards"
+        }
         Obstacle::Certificate => "a key store for every node",
         Obstacle::Host(_) => {
             "the new names as network aliases, and keep the old ones until all nodes have switched"
@@ -44,7 +47,7 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
 
 /// A full stop, or else three rolling restarts.
 pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Advice {
-    let full_stop = full_stop(cx, new);
+    let full_stop = full_stop(new);
     let part = match side {
         Side::Brokers => Part::InterBrokerListener,
         Side::Controllers => Part::ControllerListener,

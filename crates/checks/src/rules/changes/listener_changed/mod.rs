@@ -31,8 +31,9 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
         out.extend(moved);
     }
 
-    // With one login for both sides, one finding is enough.
-    refusals.dedup_by(|one, other| one.obstacle.is_about_login() && one.obstacle == other.obstacle);
+    // With one login or network for both sides, one finding is enough.
+    let is_shared = |obstacle: &Obstacle| obstacle.is_about_login() || *obstacle == Obstacle::Network;
+    refusals.dedup_by(|one, other| is_shared(&one.obstacle) && one.obstacle == other.obstacle);
     for refusal in &refusals {
         let switched = once_per_value(lasting.iter().copied(), |pair| switched_listener(cx, refusal, pair));
         if switched.is_empty() {
@@ -55,7 +56,7 @@ fn switched_listener<'m>(
     let side = refusal.side;
     let [old, new] = peers(cx, side, pair)?;
     let (was, is) = (Handshake::of(&old)?, Handshake::of(&new)?);
-    if was == is || refusal.obstacle.is_about_login() {
+    if was == is || refusal.obstacle.is_about_login() || refusal.obstacle == Obstacle::Network {
         return None;
     }
 
@@ -78,6 +79,9 @@ fn refused(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Option<Finding> {
     let message = format!("a rolling restart fails: {refusal}");
 
     let finding = match (&refusal.obstacle, new.login, refusal.new.voters()) {
+        (Obstacle::Network, ..) => {
+            Finding::new(Code::KL961, refusal.new.anchor, message).label("gets another network")
+        }
         (Obstacle::Host(_) | Obstacle::Port(_), _, Some((voters, _))) => {
             Finding::at(Code::KL961, voters.place(), message).label("the new addresses")
         }

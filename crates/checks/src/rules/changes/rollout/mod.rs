@@ -4,6 +4,7 @@
 //! (`peer`), and `outages` counts the voters and replicas that are left. KL961 and `kraftlint changes` both
 //! ask here, so they cannot disagree.
 
+mod networks;
 mod order;
 mod outages;
 pub(crate) mod partitions;

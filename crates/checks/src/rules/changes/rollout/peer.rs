@@ -1,5 +1,6 @@
 //! Whether one node can connect to another and log in there. The two may be of different revisions.
 
+use super::networks::Networks;
 use crate::rules::changes::quorum::SERVERS;
 use crate::rules::lookups::calls::{Call, Side};
 use crate::rules::prelude::*;
@@ -18,6 +19,8 @@ pub(crate) struct Peer<'m> {
 /// Why a call fails.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Obstacle {
+    /// Their containers share none.
+    Network,
     Host(String),
     Port(u16),
     Listener(String),
@@ -63,6 +66,7 @@ impl<'m> Peer<'m> {
 
         let mut all = vec![self.call.listener.as_str()];
         all.extend(node.advertised_listeners().iter().map(|advertised| advertised.opened.name));
+        all.extend(Networks::of(self.model, node).into_iter().flat_map(|own| own.keys).map(String::as_str));
         all.extend(node.jaas.as_ref().map(|file| file.text().as_str()));
         for setting in node.settings.iter() {
             if PARTS.iter().any(|part| setting.key().contains(part)) {
@@ -79,9 +83,40 @@ impl<'m> Peer<'m> {
             Side::Controllers => self.arrival_at_controller(server)?,
         };
         match arrival {
+            _ if self.is_cut_off_from(server) => Some(Obstacle::Network),
             Ok(listener) => self.obstacle_at(server, &listener).or_else(|| self.refused_as_voter(server)),
             Err(obstacle) => Some(obstacle),
         }
+    }
+
+    /// Within one revision, the rules about addresses see to that.
+    fn is_cut_off_from(&self, server: &Peer<'_>) -> bool {
+        let networks =
+            Networks::of(self.model, self.call.node).zip(Networks::of(server.model, server.call.node));
+        if std::ptr::eq(self.model, server.model)
+            || networks.is_none_or(|(own, theirs)| own.may_meet(&theirs))
+        {
+            return false;
+        }
+        let is_container =
+            |host: &&str| matches!(self.model.resolve(self.call.node, host), Resolved::Node(_));
+        self.hosts_for(server.call.node).iter().any(is_container)
+    }
+
+    /// The hosts at which it may look for `server`.
+    fn hosts_for<'h>(&'h self, server: &'h Node) -> Vec<&'h str> {
+        let node = self.call.node;
+        if self.call.side == Side::Brokers {
+            let listeners = server.advertised_listeners().into_iter();
+            let called = listeners.filter(|one| one.opened.name == self.call.listener);
+            return called.filter_map(|one| one.listener.host()).collect();
+        }
+
+        if let Some((_, voters)) = node.voters() {
+            return voters.iter().filter_map(|voter| voter.host()).collect();
+        }
+        let servers = node.settings.get(SERVERS).map_or("", |servers| servers.value.as_str());
+        servers.split(',').map(|server| address::host_of(server.trim())).collect()
     }
 
     /// Brokers find each other's listener by its name.

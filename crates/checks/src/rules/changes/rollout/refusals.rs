@@ -150,6 +150,7 @@ impl fmt::Display for Refusal<'_> {
         write!(f, "once {} has the change, {caller} cannot connect to {server}, because ", self.new.name)?;
 
         match &self.obstacle {
+            Obstacle::Network => f.write_str("their containers share no network"),
             Obstacle::Host(host) => write!(f, "nothing answers to the name {host}"),
             Obstacle::Port(port) => write!(f, "no controller listens on port {port} there"),
             Obstacle::Listener(name) => write!(f, "the listener {name} does not exist there"),

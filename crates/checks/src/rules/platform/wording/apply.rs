@@ -1,17 +1,27 @@
 //! How each platform brings changed files into effect.
 //!
 //! Commands name no files: people add their own options, and paths would depend on the working directory.
+//!
+//! A command is only printed if a real program has followed it, or if its vendor's manual gives it:
+//!
+//! - Kubernetes: `oracle/kubernetes` follows these steps.
+//! - Docker, Compose and Swarm: the pages of the commands below docs.docker.com/reference/cli/docker, and
+//!   docs.docker.com/compose/how-tos/production for `up -d --no-deps`.
+//! - Ansible: "Controlling playbook execution" and "Patterns: targeting hosts and groups" in its manual.
+//! - cp-ansible and the operators: the pages in `manuals`.
 
+use super::applier::Applier;
 use super::form::Form;
+use super::manuals::{CONFLUENT_RESTART, CP_ANSIBLE_UPDATE, STRIMZI_PAUSE};
+use crate::english::capitalized;
 use crate::rules::prelude::*;
-use model::VariantKind;
+use model::handling::Handling;
 use reading::source::Sources;
 
 const STOP_CONTAINER: &str = "Stop the node's container with `docker stop`.";
 const STOP_ON_HOST: &str = "Stop Kafka on the node's host.";
 const REMOVE_CONTAINER: &str =
     "Remove the container of the node that leaves with `docker stop` and `docker rm`.";
-const HELM: &str = "an upgrade of the release (`helm upgrade`)";
 
 pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
     let Some(node) = cx.model.node(node) else { return String::new() };
@@ -20,22 +30,23 @@ pub(super) fn word(cx: &Context<'_>, node: NodeRef, step: Apply) -> String {
 
 /// The same for a node of any revision.
 pub(super) fn in_revision(model: &Model, sources: &Sources, node: &Node, step: Apply) -> String {
+    let applier = Applier::of(model, sources, node);
     match Form::in_revision(model, node) {
         Form::Compose if is_in_swarm(model, node) => with_swarm(step).to_owned(),
         Form::Compose => with_compose(step, node),
         Form::DockerRun | Form::Workflow => with_docker(step).to_owned(),
         Form::Host => on_hosts(step).to_owned(),
-        Form::Ansible => with_ansible(step, "for one host at a time, with `serial: 1` or `--limit HOST`"),
-        // By default, it restarts all hosts of a group at once.
-        Form::CpAnsible => with_ansible(step, "with `-e deployment_strategy=rolling`"),
+        Form::CpAnsible if !matches!(step, Apply::AllAtOnce | Apply::StopNode | Apply::RemoveNode) => {
+            with_cp_ansible(&["controller", "broker"], Handling::of(model, node.at).is_on_hold)
+        }
+        Form::Ansible | Form::CpAnsible => with_ansible(step).to_owned(),
         // The chart gives the pods a checksum of their settings, so they restart by themselves.
         Form::BitnamiValues if step == Apply::Rolling => {
-            format!("Apply this change with {HELM}, and wait until the pods have restarted.")
+            format!("{}, and wait until the pods have restarted.", capitalized(&applier.apply()))
         }
-        Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => {
-            on_kubernetes(step, applier(model, sources, node))
-        }
-        Form::Strimzi | Form::ConfluentOperator => with_operator(step, applier(model, sources, node)),
+        Form::BitnamiValues | Form::Manifests | Form::Overlay | Form::Chart => on_kubernetes(step, applier),
+        Form::Strimzi => with_operator(step, applier, STRIMZI_PAUSE),
+        Form::ConfluentOperator => with_operator(step, applier, CONFLUENT_RESTART),
     }
 }
 
@@ -52,7 +63,8 @@ fn with_compose(step: Apply, node: &Node) -> String {
     match step {
         Apply::Rolling => format!("Apply this change with {up}, one node at a time."),
         Apply::AllAtOnce => {
-            "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`."
+            "Stop all nodes with `docker compose stop` and the old files, and then start them with `docker \
+             compose up -d`."
                 .to_owned()
         }
         Apply::WithoutRestart => format!("Apply this change with {up}."),
@@ -100,70 +112,86 @@ fn on_hosts(step: Apply) -> &'static str {
     }
 }
 
-fn with_ansible(step: Apply, one_at_a_time: &str) -> String {
+fn with_ansible(step: Apply) -> &'static str {
     match step {
-        Apply::Rolling => format!("Run the playbook {one_at_a_time}, and check that each node restarts."),
-        Apply::AllAtOnce => {
-            "Stop Kafka on all hosts, and then run the playbook for all of them at once.".to_owned()
+        Apply::Rolling => {
+            "Run the playbook for one host at a time, with `serial: 1` or `--limit HOST`, and check that each \
+             node restarts."
         }
-        Apply::WithoutRestart => "Run the playbook.".to_owned(),
-        Apply::StopNode => STOP_ON_HOST.to_owned(),
-        Apply::StartNode => {
-            "Run the playbook with `--limit HOST`, and check that the node starts.".to_owned()
-        }
+        Apply::AllAtOnce => "Stop Kafka on all hosts, and then run the playbook for all of them at once.",
+        Apply::WithoutRestart => "Run the playbook.",
+        Apply::StopNode => STOP_ON_HOST,
+        Apply::StartNode => "Run the playbook with `--limit HOST`, and check that the node starts.",
         Apply::RemoveNode => {
-            "Stop and disable Kafka on the host that leaves: the playbook no longer manages it.".to_owned()
+            "Stop and disable Kafka on the host that leaves: the playbook no longer manages it."
         }
     }
 }
 
-/// What brings the objects of a node to Kubernetes. An operator's resources may come from a chart, too.
-pub(super) fn applier(model: &Model, sources: &Sources, node: &Node) -> &'static str {
-    let is_template = sources.name(node.anchor.file).split('/').any(|folder| folder == "templates");
-    match model.variant_of(node).map(|variant| variant.kind) {
-        Some(VariantKind::Overlay) => "`kubectl apply -k`",
-        Some(VariantKind::Chart | VariantKind::BitnamiValues) => HELM,
-        _ if is_template => HELM,
-        _ => "`kubectl apply`",
+/// By default, it restarts all hosts at once. The strategy of a role in the inventory would win over
+/// `-e deployment_strategy`.
+pub(super) fn with_cp_ansible(roles: &[&str], skips_restarts: bool) -> String {
+    let mut options = Vec::new();
+    if let [only] = roles {
+        options.push(format!("--tags kafka_{only}"));
     }
+    options.extend(roles.iter().map(|role| format!("-e kafka_{role}_deployment_strategy=rolling")));
+
+    let run = format!("Run the playbook with `{}` (see {CP_ANSIBLE_UPDATE}).", options.join(" "));
+    if skips_restarts {
+        return format!(
+            "{run} With skip_restarts it restarts nothing, so restart one node at a time yourself."
+        );
+    }
+    run
 }
 
-fn on_kubernetes(step: Apply, applier: &str) -> String {
-    match step {
+fn on_kubernetes(step: Apply, applier: Applier<'_>) -> String {
+    let apply = applier.apply();
+    let (stop, apply_stopped) = match applier {
+        Applier::Deployer(name) => (
+            format!("pause {name} for this cluster, or it may start the pods again. Stop"),
+            format!("merge this change, resume {name}"),
+        ),
+        _ => ("stop".to_owned(), apply.clone()),
+    };
+
+    capitalized(&match step {
         Apply::Rolling => format!(
-            "Apply this change with {applier}, and wait until the pods have restarted. If only a ConfigMap \
-             or a Secret changes, that takes a `kubectl rollout restart`."
+            "{apply}, and wait until the pods have restarted. If only a ConfigMap or a Secret changes, that \
+             takes a `kubectl rollout restart`."
         ),
         Apply::AllAtOnce => format!(
-            "Stop all pods with `kubectl scale --replicas=0`, apply this change with {applier}, and scale \
+            "{stop} all pods with `kubectl scale --replicas=0`. When they are gone, {apply_stopped}, and scale \
              them back up."
         ),
         // Kubernetes replaces a single pod that is stopped.
-        Apply::StopNode => {
-            "Stop all pods of the workload with `kubectl scale --replicas=0`. Reach the volumes of \
-                            each from a temporary pod."
-                .to_owned()
-        }
-        Apply::StartNode => format!("Apply this change with {applier}, and scale the workload back up."),
-        Apply::RemoveNode if applier != HELM => {
-            format!("Delete the removed workload with `kubectl delete`: {applier} leaves it running.")
-        }
-        Apply::RemoveNode | Apply::WithoutRestart => format!("Apply this change with {applier}."),
-    }
+        Apply::StopNode => format!(
+            "{stop} all pods of the workload with `kubectl scale --replicas=0`. Reach the volumes of each from \
+             a temporary pod."
+        ),
+        Apply::StartNode => format!("{apply_stopped}, and scale the workload back up."),
+        Apply::RemoveNode => match applier {
+            Applier::Helm => format!("{apply}."),
+            Applier::Deployer(_) => format!("{apply}. Unless it prunes the removed workload, delete that."),
+            _ => "delete the removed workload with `kubectl delete`: `kubectl apply` leaves it running."
+                .to_owned(),
+        },
+        Apply::WithoutRestart => format!("{apply}."),
+    })
 }
 
-fn with_operator(step: Apply, applier: &str) -> String {
-    match step {
-        Apply::Rolling => {
-            format!("Apply this change with {applier}, and wait until the operator has rolled it out.")
+/// No operator was run, so this only says what must happen.
+fn with_operator(step: Apply, applier: Applier<'_>, manual: &str) -> String {
+    let apply = applier.apply();
+    capitalized(&match step {
+        Apply::Rolling | Apply::StartNode => {
+            format!("{apply}, and wait until the operator has rolled it out.")
         }
-        Apply::AllAtOnce => format!("Apply this change with {applier}, and then delete all pods at once."),
-        Apply::WithoutRestart | Apply::RemoveNode => format!("Apply this change with {applier}."),
-        Apply::StopNode => {
-            "Pause the operator's reconciliation of the cluster, and stop its pods. Reach the \
-                            volumes of each from a temporary pod."
-                .to_owned()
-        }
-        Apply::StartNode => format!("Apply this change with {applier}, and let the operator resume."),
-    }
+        Apply::WithoutRestart | Apply::RemoveNode => format!("{apply}."),
+        Apply::AllAtOnce | Apply::StopNode => format!(
+            "all pods must stop before any starts with this change. The operator does not do that by itself, \
+             and kraftlint has no tested way (see {manual})."
+        ),
+    })
 }

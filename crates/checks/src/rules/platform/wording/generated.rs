@@ -1,6 +1,7 @@
 //! What a chart, a collection or an operator writes for the user. Advice must name the input, not the result.
 
 use super::form::Form;
+use super::manuals::CONFLUENT_QUORUM;
 use crate::rules::platform::kubernetes::bitnami::words::release_of;
 use crate::rules::prelude::*;
 use knowledge::bitnami_chart::{self, Version};
@@ -26,6 +27,7 @@ pub(crate) fn input_of(cx: &Context<'_>, node: &Node, part: Part) -> Option<Stri
         (Form::CpAnsible, Part::Voters) => "the hosts of the group kafka_controller",
         (Form::CpAnsible, Part::ControllerListener) => "the controllers' port and protocol in the inventory",
         (Form::ConfluentOperator, Part::NodeId) => "the annotation platform.confluent.io/broker-id-offset",
+        (Form::ConfluentOperator, Part::ClusterId) => "spec.clusterID",
         (Form::ConfluentOperator, Part::Voters) => "spec.replicas of the KRaftController",
         (Form::ConfluentOperator, Part::ControllerListener | Part::InterBrokerListener) => "spec.listeners",
         // These only differ if the cluster has run without Strimzi so far.
@@ -71,11 +73,36 @@ fn values(release: &BitnamiRelease) -> String {
 
 /// How to choose a static (0) or a dynamic (1) quorum, if the user does not write its keys.
 pub(crate) fn choose_quorum(cx: &Context<'_>, node: &Node, kraft_version: u8) -> Option<String> {
+    if Form::of(cx, node) == Form::ConfluentOperator {
+        return Some(format!(
+            "Leave dynamicQuorumConfig unchanged, or migrate as Confluent describes (see {CONFLUENT_QUORUM})."
+        ));
+    }
+
     let values = values(release_of(cx.model, node)?);
     let since = bitnami_chart::first_with("kraftVersion");
     Some(format!(
         "Set `kraftVersion: {kraft_version}` in {values}, with version {since} of the chart or later."
     ))
+}
+
+/// Why the platform cannot give a quorum other controllers, if it cannot.
+///
+/// Sources: `roles/kafka_controller/tasks/get_meta_properties.yml` of cp-ansible; `CONFLUENT_QUORUM`.
+pub(crate) fn fixed_quorum(cx: &Context<'_>, node: &Node, grows: bool) -> Option<&'static str> {
+    match Form::of(cx, node) {
+        Form::CpAnsible if grows => Some(
+            "cp-ansible formats a new controller with a new random cluster id, so it cannot join, but the \
+             others count on its vote.",
+        ),
+        Form::ConfluentOperator if node.voters().is_some() => {
+            Some("Confluent's operator cannot add or remove the controllers of a static quorum.")
+        }
+        Form::ConfluentOperator if !grows => {
+            Some("Confluent's operator rejects fewer replicas of a KRaftController.")
+        }
+        _ => None,
+    }
 }
 
 /// How to leave ZooKeeper, if the platform has a way of its own.

@@ -148,6 +148,17 @@ impl Data<'_> {
         })
     }
 
+    fn is_on(&self, mount: &Mount) -> bool {
+        self.is_below(mount.path()) && !self.is_hidden(mount.path())
+    }
+
+    /// Keeps each directory at its place on a volume that is now mounted at `target`.
+    fn follow(&self, old: &Mount, target: &str) -> Option<Advice> {
+        let new_path =
+            |dir: &str| is_at_or_below(dir, old.path()).then(|| path::join(target, old.below(dir)));
+        (old.path() != target).then(|| move_dirs(self.node, "", new_path))
+    }
+
     /// A name that tells `dir` apart from the others on its new disk. Nodes on a host share that disk.
     fn short_name(&self, dir: &str) -> String {
         let is_only = self.node.process.is_some() && dirs(self.node).is_some_and(|all| all.len() == 1);
@@ -199,7 +210,10 @@ fn in_container(data: &Data<'_>, process: &Process) -> Vec<Advice> {
     };
 
     let mut steps = Vec::from_iter(mount.map(Advice::from));
-    steps.extend(data.move_to(home));
+    steps.extend(match old {
+        Some(old) if !is_kept && !needs_host_folder && data.is_on(old) => data.follow(old, home),
+        _ => data.move_to(home),
+    });
     if let Some(owner) = owner
         && let Some(last) = steps.pop()
     {

@@ -1,5 +1,6 @@
 //! How each platform does what a rule advises. There is one file for each action.
 
+mod applier;
 mod apply;
 pub(crate) mod bitnami;
 pub(crate) mod bitnami_keys;
@@ -9,6 +10,7 @@ pub(crate) mod form;
 pub(crate) mod generated;
 pub(crate) mod instructions;
 pub(crate) mod keep_disk;
+mod manuals;
 pub(crate) mod old_disks;
 mod open_port;
 pub(crate) mod probe;

@@ -1,6 +1,7 @@
 //! The options that lead `docker compose` and `kubectl` to a node.
 
 use crate::rules::prelude::*;
+use model::deployer;
 use reading::compose;
 use reading::source::Sources;
 
@@ -32,7 +33,15 @@ pub(super) fn compose_options(
 }
 
 /// The namespace of a pod, if the files decide it.
-pub(super) fn namespace<'m>(model: &'m Model, node: &Node) -> Option<&'m str> {
+pub(super) fn namespace<'m>(model: &'m Model, node: &'m Node) -> Option<&'m str> {
+    if let Some([only]) = deployer::placed(model, node).map(|placed| placed.targets.as_slice())
+        && let Some(namespace) = &only.namespace
+    {
+        return namespace.known();
+    }
+    if let Some(namespace) = node.member.as_ref().and_then(|member| member.object.namespace.as_ref()) {
+        return namespace.known();
+    }
     let of_object = || model.pod(node)?.fixed.as_ref()?.object.namespace.as_ref()?.known();
     of_object().or_else(|| model.deployment_of(node.process)?.namespace.as_deref())
 }

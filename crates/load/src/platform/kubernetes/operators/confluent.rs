@@ -156,6 +156,8 @@ impl<'r, 'm> Set<'r, 'm> {
             memory: spec.text("podTemplate.resources.limits.memory").filter(|_| self.found.is_final()),
             heap: heap.as_ref().map(|option| option.slice().range(4..option.as_str().len()).to_text()),
             keeps_data: true,
+            cluster_id: spec.text("clusterID"),
+            is_paused: self.found.annotation("platform.confluent.io/block-reconcile").as_str() == "true",
             settings: self.settings(ordinal, quorum),
             incomplete: Some(gap(name.span(), "Confluent's operator has defaults of its own")),
             release,

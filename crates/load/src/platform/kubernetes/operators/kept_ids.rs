@@ -48,4 +48,11 @@ impl KeptIds<'_> {
         }
         ids
     }
+
+    /// The positions of the nodes that leave a pool of this new `size` because their ids are `chosen`.
+    pub(super) fn leaving(&self, pool: &str, size: Option<u32>, chosen: Vec<u32>) -> Vec<u32> {
+        let Some((ids, size)) = self.of_pools.get(pool).zip(size) else { return Vec::new() };
+        let position = |id| u32::try_from(ids.iter().position(|own| *own == Some(id))?).ok();
+        chosen.into_iter().filter_map(position).take(ids.len().saturating_sub(size as usize)).collect()
+    }
 }

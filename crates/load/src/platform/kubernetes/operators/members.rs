@@ -6,7 +6,9 @@ use super::super::substitution;
 use super::resource::Found;
 use crate::platform::copies;
 use crate::shared::prelude::*;
+use knowledge::kafka::cluster_id::{ClusterId, IdSource, IdValue};
 use knowledge::kafka::version::Named;
+use model::handling::Handling;
 use model::{
     Endpoint, EndpointKind, Evidence, Instance, Member, Networking, ObjectName, Operator, Phase, Witness,
     Workload,
@@ -37,6 +39,9 @@ pub(super) struct Pod {
     /// The value of `-Xmx`.
     pub(super) heap: Option<Text>,
     pub(super) keeps_data: bool,
+    pub(super) cluster_id: Option<Text>,
+    /// An annotation keeps the operator from applying changes.
+    pub(super) is_paused: bool,
     pub(super) settings: Settings,
     pub(super) incomplete: Option<Gap>,
     /// The releases that it may run, and the value that names them.
@@ -162,6 +167,14 @@ impl<'m> Members<'m> {
                 let (words, span) = (version.as_str().to_owned(), Some(version.span()));
                 node.conclude(Evidence { witness: Witness::Tag, words, span, named: Named::of(versions) });
             }
+            if group.all.reader.options.is_compared {
+                node.cluster_ids.extend(pod.cluster_id.map(given_id));
+                let at = self.model.nodes.next();
+                let handling = Handling::of_mut(self.model, at);
+                handling.is_on_hold = pod.is_paused;
+                handling.operator_release =
+                    cluster.spec.str("image.init").rsplit_once(':').map(|(_, tag)| tag.to_owned());
+            }
             self.model.add(node);
         }
         first
@@ -174,6 +187,10 @@ impl<'m> Members<'m> {
         let mut names = names.iter().map(|name| cluster.group.node_name(cluster.object, name));
         names.find(|name| self.taken.insert(name.clone())).unwrap_or_default()
     }
+}
+
+fn given_id(id: Text) -> ClusterId {
+    ClusterId { span: id.span(), source: IdSource::Format, value: IdValue::Known(id) }
 }
 
 fn process(cluster: &Found<'_>, pod: &Pod) -> Process {

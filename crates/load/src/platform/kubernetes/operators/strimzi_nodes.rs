@@ -91,7 +91,9 @@ impl<'c> Maker<'c> {
             members.note_size(pool.replicas.as_ref());
             let size = strimzi_pools::size(pool);
             let ids = if size.is_some() { kept.of_pool(pool.name.as_str(), ids) } else { Vec::new() };
-            for ordinal in 0..size.unwrap_or(1) {
+            let leaving = kept.leaving(pool.name.as_str(), size, strimzi_pools::to_remove(found));
+            let ordinals = (0..=u32::MAX).filter(|ordinal| !leaving.contains(ordinal));
+            for ordinal in ordinals.take(size.unwrap_or(1) as usize) {
                 let id = ids.get(ordinal as usize).and_then(Option::as_ref);
                 let id = id.map_or_else(|| HOLE.to_string(), u32::to_string);
                 places.push(Place { pool, spec: found.spec, ordinal, id });
@@ -154,6 +156,8 @@ impl<'c> Maker<'c> {
             memory: None,
             heap: None,
             keeps_data: cluster.pools.iter().any(|pool| pool.keeps_data()),
+            cluster_id: None,
+            is_paused: self.found.annotation("strimzi.io/pause-reconciliation").as_str() == "true",
             settings,
             incomplete: why.map(|why| gap(cluster.name.span(), why)),
             release: self.release.clone(),

@@ -85,11 +85,22 @@ pub(super) fn ids(pools: &Pools<'_, '_>) -> Vec<Option<Vec<u32>>> {
     wishes.into_iter().map(|ids| ids.filter(is_free)).collect()
 }
 
-/// The ids in `[0, 10-20]`.
+/// The ids that a pool gives up first when it shrinks.
+pub(super) fn to_remove(pool: &Found<'_>) -> Vec<u32> {
+    const MOST: usize = 10_000;
+    let ids = listed(pool.annotation("strimzi.io/remove-node-ids").as_str());
+    ids.into_iter().flatten().take(MOST).collect()
+}
+
+/// The ids in `[0, 10-20]`. A range may also count down.
 fn listed(ranges: &str) -> Option<impl Iterator<Item = u32>> {
     let range = |item: &str| {
         let (first, last) = item.split_once('-').unwrap_or((item, item));
-        Some(first.trim().parse::<u32>().ok()?..=last.trim().parse().ok()?)
+        let (first, last): (u32, u32) = (first.trim().parse().ok()?, last.trim().parse().ok()?);
+        Some(
+            (0..=first.abs_diff(last))
+                .map(move |step| if first < last { first + step } else { first - step }),
+        )
     };
     let items = ranges.trim().strip_prefix('[')?.strip_suffix(']')?.split(',');
     Some(items.map(range).collect::<Option<Vec<_>>>()?.into_iter().flatten())

@@ -3,7 +3,8 @@
 use super::{Instructions, argument};
 use crate::rules::changes::rollout::{Action, Step};
 use crate::rules::engine::revision::Revision;
-use crate::rules::platform::wording::apply::is_in_swarm;
+use crate::rules::platform::applying::Because;
+use crate::rules::platform::wording::apply::{is_in_swarm, with_cp_ansible};
 use crate::rules::platform::wording::form::Form;
 use crate::rules::platform::wording::target::compose_options;
 use crate::rules::prelude::*;
@@ -26,7 +27,7 @@ impl Instructions<'_> {
             [Form::Compose, Form::Compose] => {
                 one.process.map(|at| at.deployment) == other.process.map(|at| at.deployment)
             }
-            [Form::Ansible, Form::Ansible] | [Form::CpAnsible, Form::CpAnsible] => true,
+            [Form::Ansible, Form::Ansible] => true,
             [Form::Host, Form::Host] => self.unit(one) == self.unit(other),
             _ => false,
         }
@@ -37,8 +38,11 @@ impl Instructions<'_> {
         let (model, new) = (&self.after.model, first.after?);
         let nodes: Vec<&Node> = group.iter().filter_map(|node| node.after).collect();
         let how = match Form::in_revision(model, new) {
-            Form::CpAnsible if action == Action::Restart => return Some(roll_with_cp_ansible(new)),
-            Form::Ansible | Form::CpAnsible => with_ansible(action, &nodes),
+            Form::CpAnsible => {
+                let role = if new.is_controller() { "controller" } else { "broker" };
+                return Some(with_cp_ansible(&[role], self.ignores(new, Because::SkipsRestarts)));
+            }
+            Form::Ansible => with_ansible(action, &nodes),
             Form::Compose if is_in_swarm(model, new) => {
                 "run `docker stack deploy` with the changes of no other service".to_owned()
             }
@@ -66,15 +70,41 @@ impl Instructions<'_> {
             }
         }
 
-        let Some(first) = kept.first() else { return lines };
-        let how = match first.process {
-            Some(_) if is_in_swarm(&self.before.model, first) => " with `docker service scale SERVICE=0`",
-            // Compose no longer finds a container if the change renames the project or the service.
-            Some(_) => " with `docker stop`",
-            None => "",
-        };
-        lines.push(format!("Stop {}{how}.", titles(&kept)));
+        let project = |node: &Node| node.process.map(|at| at.deployment);
+        for group in kept.chunk_by(|one, other| project(one) == project(other)) {
+            lines.push(format!(
+                "Stop {}{}.",
+                titles(group),
+                self.how_to_stop(step, group).unwrap_or_default()
+            ));
+        }
         lines
+    }
+
+    /// For earlier nodes of one project; `None` on a host.
+    fn how_to_stop(&self, step: &Step<'_>, nodes: &[&Node]) -> Option<String> {
+        let (model, first) = (&self.before.model, *nodes.first()?);
+        if is_in_swarm(model, first) {
+            return Some(" with `docker service scale SERVICE=0`".to_owned());
+        }
+        if Form::in_revision(model, first) != Form::Compose {
+            return first.process.map(|_| " with `docker stop`".to_owned());
+        }
+
+        let mut words = compose_command(self.before, first)?;
+        words.push("stop".to_owned());
+        for node in nodes {
+            words.push(argument(model.process_of(node)?.name.as_str()).to_owned());
+        }
+        let files =
+            if step.nodes.iter().any(|node| self.is_renamed(node)) { " with the old files" } else { "" };
+        Some(format!(": run `{}`{files}", words.join(" ")))
+    }
+
+    /// Then Compose does not find its old container with the new files.
+    fn is_renamed(&self, node: &NodeChange<'_>) -> bool {
+        let Some((old, new)) = node.before.zip(node.after) else { return false };
+        container(&self.before.model, old) != container(&self.after.model, new)
     }
 
     /// `docker compose restart` would keep the old variables.
@@ -85,19 +115,19 @@ impl Instructions<'_> {
         if nodes.iter().any(|node| node.built.is_some()) {
             words.push("--build".to_owned());
         }
-        if self.unnoticed.contains(&new.at) {
+        if self.ignores(new, Because::Unnoticed) {
             words.push("--force-recreate".to_owned());
         }
         for node in nodes {
             words.push(argument(model.process_of(node)?.name.as_str()).to_owned());
         }
 
-        let is_renamed =
-            first.before.is_some_and(|old| container(&self.before.model, old) != container(model, new));
-        let before = if is_renamed && action != Action::Scale {
-            "remove its old container with `docker stop` and `docker rm`, then "
-        } else {
-            ""
+        let before = match action {
+            Action::Restart if self.is_renamed(first) => {
+                "remove its old container with `docker stop` and `docker rm`, then "
+            }
+            Action::Start if self.is_renamed(first) => "remove the old containers with `docker rm`, then ",
+            _ => "",
         };
         Some(format!("{before}run `{}`", words.join(" ")))
     }
@@ -149,14 +179,5 @@ fn with_ansible(action: Action, nodes: &[&Node]) -> String {
     format!(
         "run the playbook with `--limit {}`, and check that Kafka {verb}",
         Vec::from_iter(hosts).join(",")
-    )
-}
-
-/// By default, it restarts all hosts of a group at once.
-fn roll_with_cp_ansible(node: &Node) -> String {
-    let role = if node.is_controller() { "controller" } else { "broker" };
-    format!(
-        "Update the {role}s one host at a time: run the playbook with `--tags kafka_{role} -e \
-         deployment_strategy=rolling`."
     )
 }

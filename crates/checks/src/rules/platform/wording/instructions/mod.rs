@@ -1,12 +1,16 @@
-//! The steps of a plan, as what one types on its platform.
+//! The steps of a plan, as what one types on its platform. `apply` names the sources of the commands.
 
 mod machines;
+mod operators;
 mod pods;
 
+use super::applier::Applier;
 use super::apply;
 use super::form::Form;
+use super::target::namespace;
 use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::engine::revision::Revision;
+use crate::rules::platform::applying::{Applying, Because};
 use crate::rules::platform::rolling::{roll_together, workload};
 use crate::rules::prelude::*;
 
@@ -17,16 +21,16 @@ pub struct Instructions<'m> {
     pub before: &'m Revision,
     /// The later one.
     pub after: &'m Revision,
-    /// The later nodes whose change is only inside a file that they mount. Their platform does not see it.
-    pub unnoticed: HashSet<NodeRef>,
+    /// What applying the files does to each later node that must restart.
+    pub applying: &'m HashMap<NodeRef, Applying>,
 }
 
 impl Instructions<'_> {
     /// One sentence or two for each thing to do. One command may cover many steps.
     pub fn of(&self, cluster: Transition<'_>, steps: &[Step<'_>]) -> Vec<String> {
         match cluster.later().next() {
-            Some(first) if steps.is_empty() => vec![general(self.after, first, Apply::WithoutRestart)],
             Some(first) if owner(&self.after.model, first).is_some() => self.for_pods(cluster, first, steps),
+            Some(first) if steps.is_empty() => vec![general(self.after, first, Apply::WithoutRestart)],
             _ => once_each(steps.iter().flat_map(|step| self.for_machines(step))),
         }
     }
@@ -37,6 +41,32 @@ impl Instructions<'_> {
         match owner(model, old) {
             Some(owner) => format!("Delete {owner}, unless Helm or your deployment tool prunes it."),
             None => format!("Retire {}. {}", old.title(), general(self.before, old, Apply::RemoveNode)),
+        }
+    }
+
+    fn ignores(&self, node: &Node, because: Because) -> bool {
+        self.applying.get(&node.at) == Some(&Applying::Ignores(because))
+    }
+
+    /// The command that applies the objects of a pod.
+    fn apply(&self, node: &Node) -> String {
+        match self.applier(node) {
+            Applier::Kustomize(Some("")) => "Apply this change with `kubectl apply -k .`.".to_owned(),
+            Applier::Kustomize(Some(folder)) => {
+                format!("Apply this change with `kubectl apply -k .` in the folder {folder}.")
+            }
+            _ => general(self.after, node, Apply::WithoutRestart),
+        }
+    }
+
+    fn applier(&self, node: &Node) -> Applier<'_> {
+        Applier::of(&self.after.model, &self.after.report.sources, node)
+    }
+
+    fn kubectl(&self, node: &Node) -> String {
+        match namespace(&self.after.model, node) {
+            Some(namespace) => format!("kubectl -n {}", argument(namespace)),
+            None => "kubectl".to_owned(),
         }
     }
 

@@ -2,12 +2,11 @@
 
 use super::{Instructions, argument, general, nodes_for, once_each, owner};
 use crate::rules::changes::rollout::{Action, Step, Transition};
+use crate::rules::platform::applying::Because;
 use crate::rules::platform::rolling::{roll_together, workload};
-use crate::rules::platform::wording::apply::applier;
+use crate::rules::platform::wording::applier::Applier;
 use crate::rules::platform::wording::old_disks::retain_claims;
-use crate::rules::platform::wording::target::namespace;
 use crate::rules::prelude::*;
-use model::Operator;
 
 impl Instructions<'_> {
     pub(super) fn for_pods(&self, cluster: Transition<'_>, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
@@ -19,13 +18,7 @@ impl Instructions<'_> {
                 let retain = retain_claims(&self.before.model, cluster.earlier());
                 retain.into_iter().chain([general(self.after, first, Apply::AllAtOnce)]).collect()
             }
-            Some(member) => {
-                let trigger = (!self.unnoticed.is_empty()).then(|| ask_for_restart(member.operator));
-                [Some(self.apply(first)), trigger, Some(wait_for_operator(member.operator, steps))]
-                    .into_iter()
-                    .flatten()
-                    .collect()
-            }
+            Some(_) => self.for_operator(cluster, first, steps),
             None => self.roll(first, steps),
         };
 
@@ -38,25 +31,27 @@ impl Instructions<'_> {
         once_each(lines.into_iter())
     }
 
-    fn apply(&self, node: &Node) -> String {
-        format!("Apply this change with {}.", applier(&self.after.model, &self.after.report.sources, node))
-    }
-
     fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {
         let model = &self.after.model;
         let restarts = nodes_for(Action::Restart, steps);
-        let waits = |node: &&Node| model.pod(node).is_some_and(|pod| pod.waits_for_deletion);
+        let waits = |node: &&Node| self.ignores(node, Because::OnDelete);
         let is_one_command = roll_together(model, &restarts) || restarts.iter().any(waits);
+
+        let (verb, how) = match self.applier(first) {
+            Applier::Deployer(_) => ("Merge", ""),
+            Applier::Kubectl => ("Apply", " with `kubectl apply`"),
+            Applier::Kustomize(_) | Applier::Helm => ("Apply", ""),
+        };
 
         let mut lines = vec![match is_one_command {
             true => self.apply(first),
-            false => "Apply all but the workloads of Kafka, which would restart at the same time.".to_owned(),
+            false => format!("{verb} all but the workloads of Kafka, which would restart at the same time."),
         }];
         for step in steps.iter().filter(|step| step.action != Action::Stop) {
             for node in step.latest() {
                 let Some(workload) = workload(model, node) else { continue };
                 if !is_one_command {
-                    lines.push(format!("Apply only {workload} with `kubectl apply`."));
+                    lines.push(format!("{verb} only {workload}{how}."));
                 }
                 lines.extend(self.replace(step.action, node, argument(&workload)));
             }
@@ -67,7 +62,7 @@ impl Instructions<'_> {
     /// What is left to do for a pod once its workload is applied.
     fn replace(&self, action: Action, node: &Node, workload: &str) -> Option<String> {
         let model = &self.after.model;
-        let (pod, kubectl) = (model.pod(node)?, kubectl(model, node));
+        let (pod, kubectl) = (model.pod(node)?, self.kubectl(node));
         let is_restart = action == Action::Restart;
 
         if pod.kind == "Pod" {
@@ -79,8 +74,15 @@ impl Instructions<'_> {
             return is_restart.then(|| format!("Run `{delete}`, and wait until it is ready again."));
         }
 
+        if self.ignores(node, Because::Partition) {
+            return Some(format!(
+                "The pods of {workload} below its rollingUpdate.partition keep running as they were, although \
+                 the rollout counts as done. To update them, lower the partition in another change."
+            ));
+        }
+
         let status = format!("`{kubectl} rollout status {workload}`");
-        if self.unnoticed.contains(&node.at) {
+        if self.ignores(node, Because::Unnoticed) {
             return Some(format!(
                 "Only a ConfigMap or a Secret changes, so run `{kubectl} rollout restart {workload}`, and wait \
                  with {status}."
@@ -88,37 +90,4 @@ impl Instructions<'_> {
         }
         Some(format!("Wait for the new pods with {status}."))
     }
-}
-
-fn kubectl(model: &Model, node: &Node) -> String {
-    match namespace(model, node) {
-        Some(namespace) => format!("kubectl -n {}", argument(namespace)),
-        None => "kubectl".to_owned(),
-    }
-}
-
-fn ask_for_restart(operator: Operator) -> String {
-    let how = match operator {
-        Operator::Strimzi => {
-            "run `kubectl annotate strimzipodset NAME strimzi.io/manual-rolling-update=true` for the pods \
-             that use it"
-        }
-        // `kubectl rollout restart` may lose data: docs.confluent.io/operator/3.0/co-roll-cluster.html.
-        Operator::Confluent => {
-            "give spec.podTemplate.annotations.kafkacluster-manual-roll a new value in each resource that \
-             uses it, and apply that"
-        }
-    };
-    format!("The operator does not watch this ConfigMap or Secret, so {how}.")
-}
-
-fn wait_for_operator(operator: Operator, steps: &[Step<'_>]) -> String {
-    let name = match operator {
-        Operator::Strimzi => "Strimzi",
-        Operator::Confluent => "the operator",
-    };
-    let restarts = steps.iter().any(|step| step.action == Action::Restart);
-    let work =
-        if restarts { "restarts the pods that need it, one at a time" } else { "adds or removes pods" };
-    format!("Wait while {name} {work}: `kubectl get pods --watch` shows it.")
 }

@@ -1,0 +1,30 @@
+//! A volume that the earlier files have used is not new. KL955 says who can write to it.
+
+use crate::rules::engine::revision::Revision;
+use crate::rules::prelude::*;
+use model::storage::disks::Disk;
+
+/// Drops what KL306 says about the owner that Docker gives a new volume.
+pub(crate) fn forget_owners(found: &mut Sink, before: &Revision, model: &Model) {
+    if !found.iter().any(|finding| finding.code == Code::KL306) {
+        return;
+    }
+
+    let mut used = HashSet::default();
+    for old in before.model.nodes.iter().filter(|old| !before.health.has_any(old.at, &[Code::KL306])) {
+        used.extend(before.model.data_dirs(old).into_iter().map(|dir| dir.disk));
+    }
+    used.retain(|disk| matches!(disk, Disk::Volume(_)));
+
+    let is_kept = |finding: &Finding, at: &NodeRef| {
+        let is_labelled =
+            |mount: &Mount| finding.labels().any(|(label, _)| label.span == mount.target.span());
+        let dirs = model.node(*at).map(|node| model.data_dirs(node)).unwrap_or_default();
+        dirs.iter().any(|dir| used.contains(&dir.disk) && dir.mount.is_some_and(is_labelled))
+    };
+    found.retain(|finding| {
+        finding.code != Code::KL306
+            || finding.nodes.is_empty()
+            || !finding.nodes.iter().all(|at| is_kept(finding, at))
+    });
+}

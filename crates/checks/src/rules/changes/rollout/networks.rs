@@ -1,0 +1,43 @@
+//! Whether two containers of different revisions share a network. Docker only resolves names inside one.
+
+use crate::rules::prelude::*;
+use model::Networking;
+
+/// The networks of one container.
+pub(super) struct Networks<'m> {
+    project: &'m Deployment,
+    pub(super) keys: &'m [String],
+}
+
+impl<'m> Networks<'m> {
+    /// `None` unless the node has addresses of its own, on networks that are known.
+    pub(super) fn of(model: &'m Model, node: &Node) -> Option<Networks<'m>> {
+        let process = model.process_of(node)?;
+        let keys = process.instance.networks.as_slice();
+        if !matches!(process.networking(), Networking::Own) || keys.is_empty() {
+            return None;
+        }
+        Some(Networks { project: model.deployment_of(node.process)?, keys })
+    }
+
+    pub(super) fn may_meet(&self, other: &Networks<'_>) -> bool {
+        self.keys.iter().any(|own| other.keys.iter().any(|theirs| self.may_be_same(own, other, theirs)))
+    }
+
+    fn may_be_same(&self, own: &str, other: &Networks<'_>, theirs: &str) -> bool {
+        // A folder that has moved says nothing about the name of the project where it runs.
+        let has_moved = self.project.folder != other.project.folder;
+        if (has_moved && own == theirs) || own.contains(HOLE) || theirs.contains(HOLE) {
+            return true;
+        }
+
+        match (self.project.network_name(own), other.project.network_name(theirs)) {
+            (Some(own), Some(theirs)) => own == theirs,
+            _ => own == theirs || self.has_fixed_name(own) || other.has_fixed_name(theirs),
+        }
+    }
+
+    fn has_fixed_name(&self, key: &str) -> bool {
+        self.project.networks.iter().any(|one| one.name.as_str() == key && one.fixed_name.is_some())
+    }
+}

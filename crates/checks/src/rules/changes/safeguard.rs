@@ -1,0 +1,121 @@
+//! Tries the steps of each help in the model before they are printed.
+//!
+//! A step that stops nodes gets what must come first. If one loses data all the same, or applies files with
+//! which a node does not start, none of its procedure is printed: an earlier step may be final.
+
+use super::restart_erases_data::{erased, is_at_stake};
+use super::view::Pair;
+use crate::rules::platform::wording::old_disks::retain_claims;
+use crate::rules::prelude::*;
+
+/// What the user must do before a procedure is safe.
+struct Blocker(String);
+
+struct Safeguard<'s, 'm> {
+    cx: &'s OneChange<'m>,
+    has_data_at_stake: bool,
+    /// The nodes that run, but do not start with the later files.
+    broken: Vec<&'m str>,
+    pairs: HashMap<NodeRef, Pair<'m>>,
+}
+
+pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
+    if found.is_empty() {
+        return;
+    }
+    let breaks = |pair: &Pair<'_>| cx.health.fails(&pair.new.name) && !cx.before.health.fails(&pair.old.name);
+    let safeguard = Safeguard {
+        cx,
+        has_data_at_stake: is_at_stake(cx.before, cx.old_cluster),
+        broken: cx.pairs().filter(breaks).map(|pair| pair.new.name.as_str()).collect(),
+        pairs: cx.pairs().map(|pair| (pair.new.at, pair)).collect(),
+    };
+
+    for finding in found {
+        finding.advice = safeguard.help(&finding.advice);
+    }
+}
+
+impl<'m> Safeguard<'_, 'm> {
+    /// The help ends at the first procedure that is not safe.
+    fn help(&self, parts: &[Advice]) -> Vec<Advice> {
+        let mut help = Vec::new();
+        for part in parts {
+            match self.tried(part) {
+                Ok(safe) => help.extend(safe),
+                Err(Blocker(first)) => {
+                    let steps = vec![first.into(), "Then run kraftlint again for the other steps.".into()];
+                    help.extend(if matches!(part, Advice::Steps(_)) {
+                        vec![Advice::Steps(steps)]
+                    } else {
+                        steps
+                    });
+                    break;
+                }
+            }
+        }
+        help
+    }
+
+    /// The same advice, after all that it needs.
+    fn tried(&self, advice: &Advice) -> Result<Vec<Advice>, Blocker> {
+        match advice {
+            Advice::Steps(steps) => Ok(vec![Advice::Steps(self.each_tried(steps)?)]),
+            Advice::All(parts) => Ok(vec![Advice::All(self.each_tried(parts)?)]),
+            Advice::Apply(node, step) => {
+                let first = self.precondition(*node, *step)?;
+                Ok(first.map(Advice::from).into_iter().chain([advice.clone()]).collect())
+            }
+            _ => Ok(vec![advice.clone()]),
+        }
+    }
+
+    fn each_tried(&self, parts: &[Advice]) -> Result<Vec<Advice>, Blocker> {
+        let mut all = Vec::new();
+        for part in parts {
+            all.extend(self.tried(part)?);
+        }
+        Ok(all)
+    }
+
+    fn precondition(&self, node: NodeRef, step: Apply) -> Result<Option<String>, Blocker> {
+        if !self.broken.is_empty() {
+            let names = join_names(&self.broken);
+            return Err(Blocker(format!("First fix the errors in the new files, which break {names}.")));
+        }
+
+        let (down, is_at_once) = match step {
+            Apply::Rolling if self.has_data_at_stake => (Vec::from_iter(self.cx.pairs()), false),
+            Apply::AllAtOnce => (Vec::from_iter(self.cx.pairs()), true),
+            Apply::StopNode => (self.stopped_with(node), true),
+            Apply::Rolling | Apply::WithoutRestart | Apply::StartNode | Apply::RemoveNode => return Ok(None),
+        };
+
+        let lost =
+            if self.has_data_at_stake { erased(self.cx, down.clone(), is_at_once) } else { Vec::new() };
+        if !lost.is_empty() {
+            let names = join_names(&Vec::from_iter(lost.iter().map(|pair| pair.old.name.as_str())));
+            return Err(Blocker(format!(
+                "First put the data of {names} on a lasting disk, in a change of its own, or it is lost."
+            )));
+        }
+
+        let before = &self.cx.before.model;
+        Ok(match step {
+            Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
+            Apply::StopNode => retain_claims(before, down.iter().map(|pair| pair.old)),
+            _ => None,
+        })
+    }
+
+    /// A pod only stays down if its whole workload does.
+    fn stopped_with(&self, at: NodeRef) -> Vec<Pair<'m>> {
+        let Some(pair) = self.pairs.get(&at) else { return Vec::new() };
+        if !self.has_data_at_stake || !self.cx.model.is_pod(pair.new) {
+            return vec![*pair];
+        }
+        let pods = self.cx.model.siblings(pair.new);
+        let others = pods.iter().filter(|pod| pod.at != at).filter_map(|pod| self.pairs.get(&pod.at));
+        others.chain([pair]).copied().collect()
+    }
+}

@@ -1,0 +1,82 @@
+//! What a command can do to the data of a node.
+
+use super::{Command, kafka_tools};
+use reading::text::Text;
+
+/// These only read, wait or steer the shell.
+const READING: &str = "\
+    : [ [[ basename break cat cd continue cut date declare df dirname du echo env exit export expr false \
+    free getent grep head hostname id local ls nc netstat nslookup pgrep printenv printf ps pwd read \
+    readonly return seq set shift sleep ss stat tail test tr true ulimit umask uname unset uptime wait wc \
+    which whoami";
+
+/// The folders in `rm -rf …` and `find … -delete`. Behind `xargs` they are unknown.
+pub fn removed_folders(command: &Command) -> Vec<Text> {
+    let (options, operands): (Vec<&Text>, Vec<&Text>) =
+        command.arguments().into_iter().partition(|word| word.as_str().starts_with('-'));
+    let options = Vec::from_iter(options.into_iter().map(Text::as_str));
+
+    match command.program() {
+        "rm" if !options.iter().any(|option| is_recursive(option)) => Vec::new(),
+        "rm" if operands.is_empty() => vec![Text::hole(command.span)],
+        "rm" => operands.into_iter().cloned().collect(),
+        "find" if matches!(options.as_slice(), ["-delete"] | ["-mindepth", "-delete"]) => {
+            operands.into_iter().take(1).cloned().collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+fn is_recursive(option: &str) -> bool {
+    option == "--recursive" || (!option.starts_with("--") && option.contains(['r', 'R']))
+}
+
+/// Does it leave its machine as it is?
+pub fn only_reads(command: &Command) -> bool {
+    is_reader(command) && command.writes.iter().all(is_stream)
+}
+
+/// Is it harmless, or does the model have its effect, as for an edit of the settings?
+pub fn is_understood(command: &Command) -> bool {
+    if kafka_tools::server_start(command).is_some() || kafka_tools::format(command).is_some() {
+        return true;
+    }
+    if !command.writes.iter().all(|file| is_stream(file) || is_settings(file.as_str())) {
+        return false;
+    }
+
+    let mut operands = command.texts().skip(1).filter(|word| !word.starts_with('-'));
+    match command.program() {
+        "mkdir" => true,
+        "rm" | "rmdir" => operands.clone().next().is_some() && operands.all(is_lost_and_found),
+        "cp" | "tee" => operands.last().is_some_and(is_settings),
+        "sed" => !command.has_word_with("-i") || operands.last().is_some_and(is_settings),
+        _ => is_reader(command),
+    }
+}
+
+fn is_reader(command: &Command) -> bool {
+    let asks_version =
+        command.words.len() == 2 && (command.has_word("-version") || command.has_word("--version"));
+    let program = command.program();
+    let asks_kafka = program.starts_with("kafka-")
+        && ["--describe", "--list", "describe", "random-uuid"].iter().any(|word| command.has_word(word));
+
+    command.words.is_empty()
+        || command.delegates
+        || asks_version
+        || asks_kafka
+        || READING.split(' ').any(|reader| reader == program)
+}
+
+fn is_stream(file: &Text) -> bool {
+    matches!(file.as_str(), "/dev/null" | "/dev/stderr" | "/dev/stdout")
+}
+
+fn is_settings(file: &str) -> bool {
+    file.ends_with(".properties") && !file.ends_with("meta.properties")
+}
+
+fn is_lost_and_found(folder: &str) -> bool {
+    folder.trim_end_matches('/').ends_with("/lost+found")
+}

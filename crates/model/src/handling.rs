@@ -1,0 +1,29 @@
+//! What happens to a node when its files are applied, apart from getting its settings.
+
+use std::collections::BTreeSet;
+
+use reading::source::Span;
+
+/// How a node is deployed and started. It is only collected when two revisions are compared.
+#[derive(Debug, Default)]
+pub struct Handling {
+    /// Its operator is paused, or its playbook is told to restart nothing.
+    pub is_on_hold: bool,
+    /// The tag of the init image of Confluent's operator, which is the release of the operator.
+    pub operator_release: Option<String>,
+    /// A command or a task that deletes one of its data directories each time that it runs.
+    pub erasure: Option<Erasure>,
+    /// The scripts and units that start it, by the names of their files.
+    pub scripts: BTreeSet<String>,
+    /// A digest of each command at its start whose effect is unknown.
+    pub unknown_commands: BTreeSet<u64>,
+}
+
+/// The removal of a data directory.
+#[derive(Debug)]
+pub struct Erasure {
+    /// The command or the task.
+    pub place: Span,
+    /// The directory, as Kafka sees it.
+    pub dir: String,
+}

@@ -1,0 +1,13 @@
+all:
+  vars:
+    confluent_package_version: 8.1.0
+kafka_controller:
+  hosts:
+    c1:
+    c2:
+    c3:
+    c4:
+    c5:
+kafka_broker:
+  hosts:
+    b[1:3]:

@@ -1,0 +1,69 @@
+//! A difference that is neither harmless nor judged by a rule makes the verdict uncertain.
+
+use super::Test;
+use super::review::{Files, NO_RESTART, ROLL};
+use crate::harness::Complaints;
+
+pub(super) const TESTS: &[(&str, Test)] = &[
+    ("understanding: settings", settings),
+    ("understanding: commands and options", commands),
+    ("understanding: objects of Kubernetes", objects),
+    ("understanding: another project has another network", project),
+];
+
+const UNCERTAIN: [&str; 2] = ["no rule checks what this change to", "but not everything is known"];
+
+fn compose(test: &'static str) -> Files {
+    Files::of_case(test, "KL961-listener-breaks-rolling-restart/other-network", "compose.yml")
+}
+
+fn settings(c: &mut Complaints) {
+    let authorizer =
+        "  KAFKA_AUTHORIZER_CLASS_NAME: org.apache.kafka.metadata.authorizer.StandardAuthorizer\n";
+    let more =
+        format!("{authorizer}  KAFKA_SUPER_USERS: User:ANONYMOUS\n  KAFKA_MAX_CONNECTIONS: 500\nservices:");
+    let files = compose("settings").with("services:", &more);
+
+    c.has(&files.plan(authorizer, ""), &UNCERTAIN);
+    c.has(&files.plan("services:", "  KAFKA_ALLOW_EVERYONE_IF_NO_ACL_FOUND: 'true'\nservices:"), &UNCERTAIN);
+    c.has(&files.plan("500", "50"), &UNCERTAIN);
+
+    c.has(&files.plan("500", "900"), &[ROLL]);
+    c.has(&files.plan("services:", "  KAFKA_NUM_IO_THREADS: 12\n  TZ: UTC\nservices:"), &[ROLL]);
+}
+
+fn commands(c: &mut Complaints) {
+    let files = compose("commands")
+        .with("  k1:\n", "  k1:\n    command: [sh, -c, 'sleep 5; exec /etc/kafka/docker/run']\n");
+    c.has(&files.plan("sleep 5", "shred /var/lib/kafka/data/*"), &UNCERTAIN);
+    c.has(&files.plan("sleep 5", "test -e /reset && rm -rf /var/lib/kafka/data"), &UNCERTAIN);
+    c.has(&files.plan("  k2:\n", "  k2:\n    dns: 10.0.0.9\n"), &UNCERTAIN);
+
+    c.has(&files.plan("sleep 5", "echo waiting; sleep 9"), &[ROLL]);
+    c.has(&files.plan("  k2:\n", "  k2:\n    restart: always\n    cpus: 2\n"), &[ROLL]);
+}
+
+fn objects(c: &mut Complaints) {
+    let service = "apiVersion: v1
+kind: Service
+metadata: {name: entry, labels: {team: a}}
+spec: {selector: {app: kafka}, ports: [{port: 9092}]}
+";
+    let files = Files::of_case("objects", "KL966-statefulset-update-refused/added", "kafka.yaml")
+        .and("service.yaml", service);
+    c.has(&files.plan("entry", "door"), &UNCERTAIN);
+    c.has(&files.plan("      containers:", "      dnsPolicy: Default\n      containers:"), &UNCERTAIN);
+
+    c.has(&files.plan("team: a", "team: b"), &[NO_RESTART]);
+    c.has(&files.plan("      containers:", "      nodeSelector: {disk: fast}\n      containers:"), &[ROLL]);
+}
+
+fn project(c: &mut Complaints) {
+    let files = compose("project").with(
+        "  data1:\n  data2:\n  data3:",
+        "  data1: {name: one}\n  data2: {name: two}\n  data3: {name: three}",
+    );
+    let stop = "`docker compose stop k1 k2 k3` with the old files";
+    c.has(&files.plan("name: shop", "name: store"), &["Verdict: stop all nodes", stop]);
+    c.has(&files.with("  front:", "  front: {name: front}").plan("name: shop", "name: store"), &[ROLL]);
+}
