@@ -12,6 +12,7 @@ mod difference;
 mod document;
 mod doubts;
 mod findings;
+mod follow_ups;
 mod holes;
 mod inputs;
 mod meaning;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::findings::{Findings, has_errors};
+use super::follow_ups;
 use super::nodes::Nodes;
 use super::notes;
 use engine::cluster::{Cluster, Node, NodeRef};
@@ -198,6 +199,7 @@ impl Planner<'_> {
             });
         }
         rollout.instructions = self.instructions().of(self.cluster, steps);
+        rollout.instructions.extend(follow_ups::last_step(&self.findings.reported));
         rollout
     }
 
@@ -217,6 +219,7 @@ fn does_harm(finding: &Diagnostic, running: &HashSet<&str>) -> bool {
         Effect::Hygiene => false,
         // The steps stay the same, and say what stops.
         _ if finding.code == Code::KL973 => false,
+        _ if follow_ups::can_wait(finding) => false,
         _ if finding.nodes.is_empty() && is_about_neighbour(finding.code) => false,
         Effect::RefusesStart | Effect::CannotJoin => true,
         _ if finding.code.is_about_change() => true,

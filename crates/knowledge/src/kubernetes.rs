@@ -19,11 +19,13 @@ pub fn decoded(value: &str) -> Option<String> {
 
 /// Does Strimzi leave this setting out, because it makes it itself?
 pub fn is_dropped(key: &str, versions: VersionSet) -> bool {
-    const PREFIXES: [&str; 21] = [
+    const PREFIXES: [&str; 24] = [
         "advertised.",
         "authorizer.",
         "broker.",
         "controller.",
+        "cruise.control.metrics.reporter.bootstrap.servers",
+        "cruise.control.metrics.topic",
         "host.name",
         "inter.broker.listener.name",
         "listener.",
@@ -38,14 +40,21 @@ pub fn is_dropped(key: &str, versions: VersionSet) -> bool {
         "security.",
         "ssl.",
         "super.user",
+        "zookeeper.clientCnxnSocket",
         "zookeeper.connect",
         "zookeeper.set.acl",
         "zookeeper.ssl",
     ];
-    const KEPT: [&str; 9] = [
+    const KEPT: [&str; 15] = [
         "controller.quorum.election.backoff.max.ms",
         "controller.quorum.election.timeout.ms",
         "controller.quorum.fetch.timeout.ms",
+        "cruise.control.metrics.topic.auto.create.retries",
+        "cruise.control.metrics.topic.auto.create.timeout.ms",
+        "cruise.control.metrics.topic.min.insync.replicas",
+        "cruise.control.metrics.topic.num.partitions",
+        "cruise.control.metrics.topic.replication.factor",
+        "cruise.control.metrics.topic.retention.ms",
         "sasl.server.max.receive.size",
         "ssl.cipher.suites",
         "ssl.enabled.protocols",

@@ -20,6 +20,8 @@ pub struct Inferred {
     pub topic_files: HashMap<Option<ClusterRef>, Vec<TopicFile>>,
     /// The literal settings of templates and scripts, file by file.
     pub excerpts: Vec<Excerpt>,
+    /// Where an installer puts Kafka's tools, if that is not in `PATH`. The key is the folder of a host.
+    pub tool_folders: HashMap<String, String>,
     pub(crate) scripted: HashMap<NodeRef, Scripted>,
 }
 

@@ -50,6 +50,7 @@ pub mod slip;
 mod stack;
 pub mod state;
 pub mod storage;
+pub mod strimzi_details;
 mod table;
 mod tables;
 mod unread;

@@ -22,6 +22,7 @@ use crate::paths::Paths;
 use crate::place::index::Places;
 use crate::scripted::Scripted;
 use crate::scripts::Scripts;
+use crate::strimzi_details::StrimziDetails;
 use crate::table::{BootstrapRef, ClusterRef, DeploymentRef, NodeRef, Table};
 use crate::unread::Unread;
 use knowledge::kafka::cluster_id::ClusterId;
@@ -66,6 +67,8 @@ pub struct Model {
     handling: HashMap<NodeRef, Handling>,
     /// What is likely, but not proven.
     inferred: Inferred,
+    /// By the first node of the cluster.
+    strimzi_details: HashMap<NodeRef, StrimziDetails>,
     /// The resources of Kubernetes by their names. Empty until someone asks.
     pub(crate) kubernetes: OnceLock<Index>,
     /// Everything that reaches the nodes. Empty unless it was loaded for a plan.
@@ -191,6 +194,18 @@ impl Handling {
     /// The same, to change it.
     pub fn of_mut(model: &mut Model, node: NodeRef) -> &mut Handling {
         model.handling.entry(node).or_default()
+    }
+}
+
+impl StrimziDetails {
+    /// Those of the cluster with this first node.
+    pub fn of(model: &Model, first: NodeRef) -> Option<&StrimziDetails> {
+        model.strimzi_details.get(&first)
+    }
+
+    /// Records them for that cluster.
+    pub fn add_to(self, model: &mut Model, first: NodeRef) {
+        model.strimzi_details.insert(first, self);
     }
 }
 

@@ -9,7 +9,7 @@ spec:
   kafka:
     version: 4.1.0
     listeners:
-      - {name: outside, port: 9094, type: loadbalancer, tls: true, configuration: {bootstrap: {nodePort: 32100}}}
+      - {name: outside, port: 9094, type: cluster-ip, tls: true, configuration: {bootstrap: {nodePort: 32100}}}
       - {name: web, port: 9095, type: ingress, tls: true}
 ---
 apiVersion: kafka.strimzi.io/v1beta2

@@ -1,6 +1,7 @@
 //! `--state`. Each test edits the files or the state of one healthy cluster.
 
 mod cluster;
+mod commands;
 mod outputs;
 #[cfg(unix)]
 mod saving;
@@ -12,6 +13,7 @@ use super::trial;
 
 pub(super) fn trials() -> Vec<Trial> {
     let tests = [
+        commands::TESTS,
         outputs::TESTS,
         #[cfg(unix)]
         saving::TESTS,

@@ -35,6 +35,41 @@ const CHECKS: &[Situation] = &[
         |c| c.runs_with("STATIC_BROKER", "super.users=null"),
         &["warning[KL940] a value for super.users"],
     ),
+    (
+        "dynamic value over the files",
+        |c| c.set("files", "log.retention.hours=72").dynamic("log.retention.ms=5000"),
+        &["warning[KL940] the dynamic setting log.retention.ms=5000"],
+    ),
+    (
+        "dynamic value over one file",
+        |c| c.set("files", "num.io.threads=16").runs_with("DYNAMIC_BROKER", "num.io.threads=4"),
+        &["warning[KL940] --entity-name 2"],
+    ),
+    (
+        "dynamic value in place of a restart",
+        |c| {
+            c.set("files", "log.retention.hours=1")
+                .runs_with("STATIC_BROKER", "log.retention.hours=9")
+                .dynamic("log.retention.ms=3600000")
+        },
+        &[],
+    ),
+    ("dynamic retention alone", |c| c.dynamic("log.retention.ms=5000"), &["warning[KL940] do not set it"]),
+    ("dynamic tuning alone", |c| c.dynamic("num.io.threads=4"), &[]),
+    (
+        "files from before an upgrade",
+        |c| c.replace("state", "3.9-IV0", "4.2-IV1"),
+        &["warning[KL940] 4.2-IV1"],
+    ),
+    (
+        "id that a later node holds",
+        |c| {
+            c.replace("files", "node.id=3", "node.id=4")
+                .replace("state", "broker 3", "user 3")
+                .remove("state/topics")
+        },
+        &["error[KL101] k4/server holds the id", "info[KL903] of k3/server were not compared"],
+    ),
     ("default written by hand", |c| c.runs_with("STATIC_BROKER", "num.io.threads=08 "), &[]),
     (
         "other unit",
@@ -196,7 +231,42 @@ const CHANGES: &[Situation] = &[
     (
         "rollback with a newer feature",
         |c| c.replace("after", "4.1.0", "3.9.1").replace("state", "Level: 0", "Level: 1"),
-        &[],
+        &["warning[KL960] does not know the group.version 1"],
+    ),
+    (
+        "restart with files from before an upgrade",
+        |c| c.set("after", "num.io.threads=16").replace("state", "3.9-IV0", "4.2-IV1"),
+        &["warning[KL960] 4.2-IV1"],
+    ),
+    (
+        "rollback that keeps share groups",
+        |c| {
+            c.replace("before", "4.1.0", "4.2.0")
+                .replace("state", "group.version", "share.version")
+                .replace("state", "Level: 0", "Level: 1")
+        },
+        &["info[KL960] older 4.1.0"],
+    ),
+    (
+        "rollback that fits Confluent Server",
+        |c| confluent(c, "CP-7.9-IV0").replace("after", "4.1.0", "3.9.1"),
+        &["info[KL960] older 3.9.1"],
+    ),
+    (
+        "rollback after an upgrade of Confluent Server",
+        |c| confluent(c, "CP-8.0-IV3A").replace("after", "4.1.0", "3.9.1"),
+        &["warning[KL960] Use Kafka 4.0"],
+    ),
+    (
+        "quorum that is dynamic by now",
+        |c| without_voters(c).replace("state", "Level: 0", "Level: 1"),
+        &["info[KL957] already dynamic"],
+    ),
+    ("quorum that is still static", without_voters, &[]),
+    (
+        "files catch up with a dynamic value",
+        |c| c.set("after", "log.retention.hours=1").dynamic("log.retention.ms=3600000"),
+        &["info[KL962] only catch up"],
     ),
     (
         "dynamic default in another unit",
@@ -223,6 +293,20 @@ const CHANGES: &[Situation] = &[
         &["info[KL965] no other value is stored"],
     ),
 ];
+
+fn confluent(cluster: Cluster, version: &str) -> Cluster {
+    let line = format!(
+        "Feature: confluent.metadata.version  FinalizedVersionLevel: {version}  Epoch: 7\nFeature: group"
+    );
+    cluster.replace("state", "3.9-IV0", "UNKNOWN 0").replace("state", "Feature: group", &line)
+}
+
+fn without_voters(cluster: Cluster) -> Cluster {
+    cluster
+        .replace("after", VOTERS, SERVERS)
+        .replace("after", " -g ", " -g --no-initial-controllers ")
+        .replace("state", "group.version", "kraft.version")
+}
 
 pub(super) fn trials() -> Vec<Trial> {
     let mut trials = Vec::new();

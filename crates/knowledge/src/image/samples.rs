@@ -54,18 +54,25 @@ const SHARED: Lines = &[
         "listener.security.protocol.map",
         "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL",
     ),
-    ("num.recovery.threads.per.data.dir", "1"),
-    ("num.recovery.threads.per.data.dir", "2"),
 ];
+
+/// The sample of 4.0.0 still has 1, although Kafka's default is 2 by then.
+const RECOVERY: Lines =
+    &[("num.recovery.threads.per.data.dir", "1"), ("num.recovery.threads.per.data.dir", "2")];
 
 /// Is each setting as in one of these files? `log.dirs` must be among them, because anybody may write `node.id=1`.
 pub fn is_sample(settings: &KafkaSettings) -> bool {
     settings.get("log.dirs").is_some() && FILES.iter().any(|file| has_all(file, settings))
 }
 
+/// Is it a line of these files, in any release, that says nothing about one particular node?
+pub fn is_general_line(key: &str, value: &str) -> bool {
+    [RECOVERY, &SAMPLE, &SAMPLE_OF_4].iter().any(|lines| lines.contains(&(key, value)))
+}
+
 fn has_all(file: Lines, settings: &KafkaSettings) -> bool {
     settings.iter().all(|setting| {
         let line = (setting.key(), setting.value.as_str().trim());
-        [file, SHARED, &SAMPLE, &SAMPLE_OF_4].iter().any(|lines| lines.contains(&line))
+        [file, SHARED, RECOVERY, &SAMPLE, &SAMPLE_OF_4].iter().any(|lines| lines.contains(&line))
     })
 }

@@ -10,7 +10,14 @@ use model::inputs::{Content, Part, Parts, Takes};
 /// Those without a restart only reach other objects, or a StatefulSet outside its template. What they do to
 /// the settings, as the addresses of `externalAccess` do, is compared there.
 const VALUES: Exceptions = Exceptions {
-    left_out: &["broker.replicaCount", "controller.replicaCount", "replicaCount", "global.security"],
+    // If `heapOpts` at the top reaches a pod, it is compared as its variable.
+    left_out: &[
+        "broker.replicaCount",
+        "controller.replicaCount",
+        "replicaCount",
+        "global.security",
+        "heapOpts",
+    ],
     no_restart: &[
         "*autoscaling",
         "*pdb",

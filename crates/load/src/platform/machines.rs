@@ -9,6 +9,7 @@ use crate::shared::rendered::Rendered;
 use knowledge::kafka::jaas;
 use model::Document;
 use model::firewall::Firewall;
+use model::inferred::Inferred;
 
 #[derive(Default)]
 pub(crate) struct Machines {
@@ -23,6 +24,8 @@ pub(crate) struct Machines {
     pub(crate) used_up: Vec<FileId>,
     /// By machine.
     pub(crate) firewalls: HashMap<String, Vec<Firewall>>,
+    /// By the folder of the host.
+    pub(crate) tool_folders: HashMap<String, String>,
     /// All that a host gets, with its folder.
     pub(crate) deliveries: Vec<(String, Vec<Delivery>)>,
 }
@@ -37,6 +40,7 @@ impl Machines {
         self.rendered.scripts.append(&mut other.rendered.scripts);
         self.used_up.append(&mut other.used_up);
         self.firewalls.extend(other.firewalls);
+        self.tool_folders.extend(other.tool_folders);
         self.deliveries.append(&mut other.deliveries);
     }
 
@@ -93,6 +97,7 @@ impl Machines {
         reader.rendered = self.rendered;
         model.clients.extend(self.clients);
         model.firewalls = self.firewalls;
+        Inferred::of_mut(model).tool_folders.extend(self.tool_folders);
         for (host, deliveries) in self.deliveries {
             reader.deliveries.entry(host).or_default().extend(deliveries);
         }

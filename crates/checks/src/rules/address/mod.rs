@@ -2,6 +2,7 @@
 
 mod advertised;
 pub(super) mod controller_port_not_exposed;
+mod controller_without_host;
 mod duplicate_advertised_endpoint;
 mod for_others;
 mod host_port_clash;
@@ -26,6 +27,7 @@ pub(super) const CHECKS: &[Check] = &[
     node(jmx_port_taken::check, &[KL208]),
     cluster(advertised::check, &[KL221, KL226, KL227, KL228, KL241]),
     cluster(duplicate_advertised_endpoint::check, &[KL225]),
+    run(controller_without_host::check, &[KL228]),
     cluster(loopback_advertised_controller::check, &[KL229]),
     cluster(controller_port_not_exposed::check, &[KL240]),
     deployment(host_port_clash::check, &[KL242]),

@@ -28,6 +28,10 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
         return None;
     }
 
+    if let Some(finding) = already_dynamic(cx, servers) {
+        return Some(finding);
+    }
+
     // Since 4.1, a command that no file shows can have made the quorum dynamic.
     let is_certain =
         old.versions.within(VersionSet::before((4, 1, 0))) && old.settings.get(SERVERS).is_none();
@@ -49,6 +53,19 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
         .advise(advice)
         .key(SERVERS);
     Some(finding)
+}
+
+/// A quorum never becomes static again, so the age of the state does not matter.
+fn already_dynamic(cx: &OneChange<'_>, servers: &Setting) -> Option<Finding> {
+    let level = cx.state()?.features.get("kraft.version")?.number().filter(|level| level.value > 0)?;
+
+    let message = "bootstrap servers replace the static voter list, and the quorum is already dynamic";
+    let finding = Finding::at(Code::KL957, servers.place(), message)
+        .label(format!("was {VOTERS}"))
+        .severity(Severity::Info)
+        .related(level.span, "kraft.version in the running cluster")
+        .help("If the saved state is from this cluster, the nodes no longer need the list.");
+    Some(finding.key(SERVERS))
 }
 
 fn is_for_dynamic_quorum(format: &Format) -> bool {

@@ -80,5 +80,9 @@ fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
         Some(dirs) => dirs.iter().any(|dir| has_named_mount(process, dir.path)),
         None => process.mounts.iter().any(|mount| matches!(mount.source, MountSource::Volume(_))),
     };
-    Some(if is_kept { Severity::Warning } else { Severity::Info })
+    // Docker starts the same container again. Kubernetes and Swarm make a new one.
+    let policy = process.restart.as_ref().and_then(Text::known).unwrap_or("no");
+    let restarts = matches!(policy, "always" | "unless-stopped") || policy.starts_with("on-failure");
+    let is_reused = restarts && !cx.model.is_pod(node) && process.workload().swarm.is_none();
+    Some(if is_kept || is_reused { Severity::Warning } else { Severity::Info })
 }

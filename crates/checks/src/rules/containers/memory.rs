@@ -149,7 +149,7 @@ pub(crate) fn heap_of(node: &Node) -> Option<(u64, Option<&Text>)> {
 }
 
 /// The size in `-Xmx…`; the last one counts.
-pub(super) fn heap(options: &str) -> Option<u64> {
+pub(crate) fn heap(options: &str) -> Option<u64> {
     let mut sizes =
         options.split_whitespace().filter_map(|o| o.trim_matches(['"', '\'']).strip_prefix("-Xmx"));
     Units::Docker.bytes(sizes.next_back()?)

@@ -3,6 +3,7 @@
 pub(crate) mod calls;
 pub(crate) mod cost;
 pub(crate) mod formats;
+pub(crate) mod inherited_ports;
 pub(crate) mod links;
 pub(crate) mod numbers;
 pub(crate) mod quorum_addresses;

@@ -10,6 +10,7 @@ use crate::rules::lookups::voter_lists::is_own_address;
 use crate::rules::prelude::*;
 use model::inferred::{Assumption, Inferred};
 use model::quorum::is_meant_as_controller;
+use model::state::{address_in_files, address_of};
 
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (id, nodes) in nodes_by_id(cx) {
@@ -49,12 +50,26 @@ fn running_together<'m>(cx: &Context<'_>, nodes: &[&'m Node]) -> Vec<&'m Node> {
     together
 }
 
-/// The node at the address of the voter `id` keeps that id, or else the first node that is not a copy does.
-fn node_to_change<'m>(cx: &Context<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
+/// The node that runs with `id` keeps it, or else the one at the address of that voter, or else the first
+/// node that is not a copy.
+fn node_to_change<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<&'m Node> {
     let is_copy =
         |node: &Node| Inferred::of(cx.model).assumptions.get(&node.at) == Some(&Assumption::CopyRuns);
-    let keeper = duplicates.iter().min_by_key(|node| (!is_voter(cx, node, id), is_copy(node)))?;
+    let holder = holder(cx, id, duplicates).map(|(node, _)| node.at);
+    let keeper = duplicates
+        .iter()
+        .min_by_key(|node| (holder != Some(node.at), !is_voter(cx, node, id), is_copy(node)))?;
     duplicates.iter().copied().find(|node| node != keeper)
+}
+
+/// The only node with the listeners that the saved state has for `id`, and the place that shows it.
+fn holder<'m>(cx: &OneCluster<'_>, id: i32, duplicates: &[&'m Node]) -> Option<(&'m Node, Span)> {
+    let broker = cx.state()?.brokers.get(&id)?;
+    let address = address_of(broker.advertised()?)?;
+
+    let mut there = duplicates.iter().filter(|node| address_in_files(node).as_ref() == Some(&address));
+    let node = *there.next()?;
+    there.next().is_none().then_some((node, broker.span))
 }
 
 fn is_voter(cx: &Context<'_>, node: &Node, id: i32) -> bool {
@@ -82,6 +97,12 @@ fn finding(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> F
             Some(setting) => finding.related_value(setting.place(), format!("{other} has id {id} too")),
             None => finding.related(other.anchor, format!("{other} has id {id} by default")),
         };
+    }
+
+    if let Some((holder, place)) = holder(cx, id, duplicates) {
+        finding = finding
+            .related(place, format!("has the listeners of {holder}"))
+            .advise(format!("In the running cluster, {holder} holds the id."));
     }
 
     match id_in_voter_list(cx, node) {

@@ -2,6 +2,7 @@
 //!
 //! Source: KIP-900; `kafka-storage format --add-scram` and `ScramImage` exist since 3.5.
 
+use crate::rules::platform::kubernetes::bitnami::scram_users::source_of_mechanisms;
 use crate::rules::prelude::*;
 
 const HELP: &str = "Before 3.5, a cluster in KRaft mode knows no SCRAM users, so every such login fails. Upgrade Kafka, or use PLAIN with TLS.";
@@ -19,7 +20,9 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     if !node.is_kraft() || has_own_users {
         return;
     }
-    let Some(setting) = between.into_iter().find_map(uses) else { return out.extend(for_clients(node)) };
+    let Some(setting) = between.into_iter().find_map(uses) else {
+        return out.extend(for_clients(node).or_else(|| in_format(cx)));
+    };
     let mechanism = setting.value.as_str().trim();
     let message = format!(
         "{} logs in with {mechanism}, which needs Kafka 3.5 or later without ZooKeeper",
@@ -51,4 +54,21 @@ fn for_clients(node: &Node) -> Option<Finding> {
     let finding =
         Finding::at(Code::KL731, setting.place(), message).label("no users can be stored").help(HELP);
     Some(finding.key(setting.key()).effect(Effect::Misbehaves, None))
+}
+
+/// The image creates SCRAM users even if nobody logs in as one. Its earlier revisions do not.
+fn in_format(cx: &OneNode<'_>) -> Option<Finding> {
+    let setting = cx.node.settings.get("sasl.enabled.mechanisms")?;
+    if !setting.value.as_str().contains("SCRAM-") {
+        return None;
+    }
+    let source = source_of_mechanisms(cx, cx.node)?;
+
+    let message = "the image is set to create SCRAM users, which needs Kafka 3.5 or later without ZooKeeper";
+    let finding = Finding::at(Code::KL731, cx.image_of(cx.node)?.slice(), message)
+        .severity(Severity::Warning)
+        .effect(Effect::RefusesStart, Some(RefusedBy::Format))
+        .label(format!("Kafka {}", cx.node.versions.describe()))
+        .help(format!("This release has no --add-scram, so formatting the storage fails. Upgrade Kafka, or set {source} to PLAIN."));
+    Some(finding.key("image"))
 }

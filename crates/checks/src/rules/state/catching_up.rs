@@ -1,6 +1,6 @@
 //! Weighs the findings about a change that only writes down what the cluster already runs with.
 
-use super::values::{in_files, in_state, real_setting};
+use super::values::{canonical, dynamic_setting, in_files, in_state, real_setting};
 use crate::rules::changes::view::Pair;
 use crate::rules::identity::cluster_ids::{comparable, effective};
 use crate::rules::prelude::*;
@@ -40,8 +40,13 @@ fn already_runs(state: &State, rule: Code, key: &str, Pair { old, new }: Pair<'_
         // In a container, the same path may be on another volume.
         KL952 | KL953 | KL954 if new.process.is_some() => None,
         KL952 | KL953 | KL954 | KL956 | KL962 | KL963 | KL964 => {
-            let real = in_state(broker, new, key)?;
-            let place = real_setting(broker, key).map_or(broker.span, |(_, value)| value.span);
+            let (real, place) = match dynamic_setting(state, new.id(), key) {
+                Some((key, stored)) => (canonical(key, stored.known()?), stored.span),
+                None => (
+                    in_state(broker, new, key)?,
+                    real_setting(broker, key).map_or(broker.span, |(_, value)| value.span),
+                ),
+            };
             (in_files(new, key)? == real && in_files(old, key)? != real).then_some(place)
         }
         _ => None,

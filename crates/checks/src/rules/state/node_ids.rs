@@ -65,7 +65,7 @@ fn not_in_files(cx: &OneState<'_>) -> Option<Finding> {
         others.remove(&cx.real_id(*member).or(member.new.id()).filter(|id| *id >= 0)?);
     }
     for node in cx.members.iter().map(|member| member.new).chain(cx.removed.iter().copied()) {
-        if let Some(id) = node.id() {
+        if let Some(id) = cx.id_of(node) {
             others.remove(&id);
         }
     }

@@ -2,11 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use super::values::{family, in_files, in_state, quotable, real_setting, setting};
+use super::values::{dynamic_setting, family, in_files, in_state, quotable, real_setting, setting};
 use super::view::{Member, OneState};
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::platform::wording::generated::is_only_modelled;
 use crate::rules::prelude::*;
+use knowledge::image::samples::is_general_line;
 use knowledge::kafka::data_keys::{Stake, stake};
 use reading::state::{Broker, Value};
 
@@ -27,12 +28,16 @@ pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
     for member in &cx.members {
         let Some(broker) = cx.broker(*member) else { continue };
         for key in keys(*member, broker) {
+            // The value from the file is not in effect.
+            if dynamic_setting(cx.state, cx.real_id(*member), key).is_some() {
+                continue;
+            }
             if member.revisions().all(|node| differs(broker, node, key))
                 && !is_only_modelled(cx, member.new, setting(member.new, key))
             {
                 let one = Difference::new(member.new, broker, key);
                 let values = (one.real.map(Value::known), one.written.map(|written| written.value.as_str()));
-                alike.add((one.key, values, severity(cx, &one)), one);
+                alike.add((one.key, values, severity(cx, one.node, one.key)), one);
             }
         }
     }
@@ -47,6 +52,9 @@ fn keys<'m>(member: Member<'m>, broker: &'m Broker) -> BTreeSet<&'m str> {
 }
 
 fn differs(broker: &Broker, node: &Node, key: &str) -> bool {
+    if is_from_sample(broker, node, key) {
+        return false;
+    }
     if setting(node, key).is_none() {
         if !node.is_complete() {
             return false;
@@ -57,6 +65,16 @@ fn differs(broker: &Broker, node: &Node, key: &str) -> bool {
         }
     }
     in_files(node, key).zip(in_state(broker, node, key)).is_some_and(|(written, real)| written != real)
+}
+
+/// An image may start from Kafka's sample file, whose lines differ between releases.
+fn is_from_sample(broker: &Broker, node: &Node, key: &str) -> bool {
+    let Some((real_key, real)) = real_setting(broker, key) else { return false };
+    let is_sampled =
+        |one: &Setting| one.origin == Origin::Image && is_general_line(one.key(), one.value.as_str());
+
+    real.known().is_some_and(|real| is_general_line(real_key, real))
+        && setting(node, key).map_or_else(|| node.settings.iter().any(is_sampled), is_sampled)
 }
 
 impl<'m> Difference<'m> {
@@ -74,10 +92,9 @@ impl<'m> Difference<'m> {
 }
 
 /// Something that was not read may set the value on purpose.
-fn severity(cx: &Context<'_>, Difference { node, key, .. }: &Difference<'_>) -> Severity {
-    let is_certain = node.image_known
-        && node.owners_gap().is_none()
-        && !cx.model.is_in_doubt(*node, Aspect::Settings, *key);
+pub(super) fn severity(cx: &Context<'_>, node: &Node, key: &str) -> Severity {
+    let is_certain =
+        node.image_known && node.owners_gap().is_none() && !cx.model.is_in_doubt(node, Aspect::Settings, key);
     if is_certain { Severity::Warning } else { Severity::Info }
 }
 
@@ -101,7 +118,7 @@ fn finding(cx: &Context<'_>, all: &[Difference<'_>]) -> Option<Finding> {
     let finding = finding.related(first.evidence, format!("{} runs with this", first.node));
     Some(
         finding
-            .severity(severity(cx, first))
+            .severity(severity(cx, first.node, first.key))
             .key(first.key)
             .help(danger(first.key))
             .advise(advice(cx, first)),

@@ -4,7 +4,7 @@ use crate::diagnostic::mask;
 use crate::rules::prelude::*;
 use knowledge::kafka::spelling::normalise;
 use knowledge::kafka::synonyms;
-use reading::state::{Broker, Value};
+use reading::state::{Broker, State, Value};
 
 /// A longer value is only shown in its line.
 const LONGEST_QUOTE: usize = 160;
@@ -34,6 +34,15 @@ pub(crate) fn setting<'n>(node: &'n Node, key: &str) -> Option<&'n Setting> {
 /// The same in the file that a broker was started with.
 pub(super) fn real_setting<'b>(broker: &'b Broker, key: &str) -> Option<(&'b String, &'b Value)> {
     family(key).into_iter().find_map(|key| broker.from_file.get_key_value(key))
+}
+
+/// The dynamic value that wins over that file, and its key.
+pub(super) fn dynamic_setting<'s, 'k>(
+    state: &'s State,
+    id: Option<i32>,
+    key: &'k str,
+) -> Option<(&'k str, &'s Value)> {
+    family(key).into_iter().find_map(|key| Some((key, state.dynamic(id, key)?)))
 }
 
 /// `None` if it is unknown.

@@ -3,10 +3,11 @@
 use std::ops::Deref;
 
 use crate::rules::engine::context::Context;
+use crate::rules::platform::kubernetes::strimzi::running::id_in_pool;
 use model::change::ClusterChange;
 use model::state::{address_in_files, address_of};
-use model::{Cluster, Node};
-use reading::hash::HashMap;
+use model::{Cluster, Node, NodeRef};
+use reading::hash::{HashMap, HashSet};
 use reading::state::{Broker, State};
 
 pub(crate) struct OneState<'m> {
@@ -18,6 +19,8 @@ pub(crate) struct OneState<'m> {
     pub(crate) removed: Vec<&'m Node>,
     /// The id of the broker with each address; `None` if several have it.
     addresses: HashMap<String, Option<i32>>,
+    /// The id with which each member runs, by its later node.
+    real_ids: HashMap<NodeRef, i32>,
 }
 
 /// A node that may run with its earlier files or, if the roll-out has begun, with its later ones.
@@ -26,6 +29,14 @@ pub(crate) struct Member<'m> {
     /// `None` if a change adds it. Without a change, this is the same node.
     pub(crate) old: Option<&'m Node>,
     pub(crate) new: &'m Node,
+}
+
+/// What a member has in common with a broker that runs.
+#[derive(Clone, Copy, PartialEq)]
+enum Claim {
+    AddressAndId,
+    Address,
+    Id,
 }
 
 impl<'m> OneState<'m> {
@@ -42,19 +53,54 @@ impl<'m> OneState<'m> {
             addresses.entry(address).and_modify(|shared| *shared = None).or_insert(Some(*id));
         }
 
-        let mut one =
-            OneState { context, cluster, state, members: Vec::new(), removed: Vec::new(), addresses };
-        let Some(change) = change else {
-            one.members.extend(context.nodes(cluster).map(|node| Member { old: Some(node), new: node }));
-            return Some(one);
-        };
-        for node in &change.nodes {
+        let (mut members, mut removed) = (Vec::new(), Vec::new());
+        if change.is_none() {
+            members.extend(context.nodes(cluster).map(|node| Member { old: Some(node), new: node }));
+        }
+        for node in change.iter().flat_map(|change| &change.nodes) {
             match node.after {
-                Some(new) => one.members.push(Member { old: node.before, new }),
-                None => one.removed.extend(node.before),
+                Some(new) => members.push(Member { old: node.before, new }),
+                None => removed.extend(node.before),
             }
         }
+
+        let mut one =
+            OneState { context, cluster, state, members, removed, addresses, real_ids: HashMap::default() };
+        one.real_ids = one.match_members();
         Some(one)
+    }
+
+    /// Files may repeat an id or an address, so each broker goes to the member with the best claim to it.
+    fn match_members(&self) -> HashMap<NodeRef, i32> {
+        let (mut matched, mut taken) = (HashMap::default(), HashSet::default());
+        for claim in [Claim::AddressAndId, Claim::Address, Claim::Id] {
+            let mut claimants: HashMap<i32, Vec<NodeRef>> = HashMap::default();
+            for member in self.members.iter().filter(|member| !matched.contains_key(&member.new.at)) {
+                if let Some(id) = self.claimed_id(*member, claim) {
+                    claimants.entry(id).or_default().push(member.new.at);
+                }
+            }
+
+            for (id, nodes) in claimants {
+                if (nodes.len() == 1 || claim == Claim::AddressAndId) && taken.insert(id) {
+                    matched.extend(nodes.into_iter().map(|node| (node, id)));
+                }
+            }
+        }
+        matched
+    }
+
+    fn claimed_id(&self, member: Member<'_>, claim: Claim) -> Option<i32> {
+        if claim == Claim::Id {
+            return self.id_of(member.old?);
+        }
+        let id = member.revisions().find_map(|node| self.id_at_address_of(node))?;
+        (claim == Claim::Address || member.revisions().any(|node| node.id() == Some(id))).then_some(id)
+    }
+
+    /// The id in the files, or else the one that an operator has chosen.
+    pub(crate) fn id_of(&self, node: &Node) -> Option<i32> {
+        node.id().or_else(|| id_in_pool(self.state, node))
     }
 
     /// The id of the broker that advertises the same listeners.
@@ -64,7 +110,7 @@ impl<'m> OneState<'m> {
 
     /// The id with which a node runs.
     pub(crate) fn real_id(&self, member: Member<'_>) -> Option<i32> {
-        member.revisions().find_map(|node| self.id_at_address_of(node)).or_else(|| member.old?.id())
+        self.real_ids.get(&member.new.at).copied()
     }
 
     pub(crate) fn broker(&self, member: Member<'_>) -> Option<&'m Broker> {

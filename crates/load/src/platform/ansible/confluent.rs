@@ -6,7 +6,7 @@ use super::inventory::Inventory;
 use super::repository::Repository;
 use super::run::{Context, Run};
 use super::variables::Layer;
-use super::{confluent_clients, confluent_variables, nodes, rendered};
+use super::{confluent_archive, confluent_clients, confluent_variables, nodes, rendered};
 use crate::platform::copies;
 use crate::platform::machines::Machines;
 use crate::shared::delivery::{Delivery, Item};
@@ -121,6 +121,11 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
                 continue;
             };
             let alias = run.evaluate(number, &context, alias);
+            let by_default = required.as_ref().map(|required| required.words.as_str());
+            let tools =
+                run.evaluate(number, &context, |evaluator| confluent_archive::tools(evaluator, by_default));
+            found.tool_folders.extend(tools.map(|folder| (host.folder.clone(), folder)));
+
             let reader = &mut *run.repository.reader;
             let text = rendered::as_file(reader, &text);
             let (mut node, _) = nodes::node(reader, host, has_both.then_some(kind), &text);

@@ -36,6 +36,7 @@ mod written;
 // What that means for Kafka.
 mod beside;
 mod confluent;
+mod confluent_archive;
 mod confluent_clients;
 mod confluent_variables;
 pub(crate) mod containers;

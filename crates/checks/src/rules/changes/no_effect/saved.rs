@@ -3,8 +3,10 @@
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::{Found, once_per_value};
 use crate::rules::changes::view::Pair;
+use crate::rules::platform::kubernetes::strimzi::running::operator_updates;
 use crate::rules::prelude::*;
-use crate::rules::state::values::{canonical, in_files, quotable, setting};
+use crate::rules::state::dynamic_values::{describe, let_files_win};
+use crate::rules::state::values::{canonical, in_files, setting};
 use reading::state::{State, Value};
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -16,8 +18,12 @@ pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     }
 }
 
-/// What the state makes of a `finding` that only supposes a dynamic value. `None` if [`check`] reports it.
+/// What the state makes of a `finding` that only supposes a dynamic value. `None` if [`check`] reports it,
+/// or if an operator changes that value.
 pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: Pair<'_>, key: &str) -> Option<Finding> {
+    if is_left_to_operator(pair, key) {
+        return None;
+    }
     let Some(state) = cx.state() else { return Some(finding) };
     if overriding(state, pair, key).is_some() {
         return None;
@@ -26,6 +32,10 @@ pub(super) fn weigh(finding: Finding, cx: &OneChange<'_>, pair: Pair<'_>, key: &
         return Some(finding);
     }
     Some(finding.severity(Severity::Info).advise("If the saved state is current, no other value is stored."))
+}
+
+fn is_left_to_operator(Pair { old, new }: Pair<'_>, key: &str) -> bool {
+    operator_updates(old, key) || operator_updates(new, key)
 }
 
 /// The dynamic value that keeps the new one from taking effect.
@@ -41,14 +51,14 @@ fn overriding<'s>(state: &'s State, Pair { old, new }: Pair<'_>, key: &str) -> O
 }
 
 fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Option<Found<Span>> {
+    if is_left_to_operator(pair, key) {
+        return None;
+    }
     let stored = overriding(state, pair, key)?;
     let written = setting(pair.new, key);
     let changed = written.map_or(key, Setting::key);
 
-    let winner = match quotable(cx, key, stored.known(), stored.span) {
-        Some(value) => format!("the dynamic setting {key}={value}"),
-        None => format!("a dynamic {key}"),
-    };
+    let winner = describe(cx, key, stored);
     let message = format!("{changed} changes in the files, but {winner} wins");
     let finding = match written {
         Some(written) => Finding::at(Code::KL965, written.place(), message).label("has no effect"),
@@ -59,19 +69,9 @@ fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Optio
         .related(stored.span, "stored in the cluster")
         .key(changed)
         .help("A restart does not change that.")
-        .advise(tools_after(cx, pair.new).run_after("After this change,", cure(state, pair, key)?));
+        .advise(
+            tools_after(cx, pair.new)
+                .run_after("After this change,", let_files_win(state, pair.old.id(), pair.new, key)?),
+        );
     Some(Found { was: stored.span, finding })
-}
-
-fn cure(state: &State, Pair { old, new }: Pair<'_>, key: &str) -> Option<Task> {
-    let has_own = |id: &i32| state.brokers.get(id).is_some_and(|broker| broker.dynamic.contains_key(key));
-    let action = match old.id().filter(has_own) {
-        Some(id) => format!("--entity-name {id} --delete-config {key}"),
-        // With eligible leader replicas, Kafka refuses to delete this one.
-        None if key == "min.insync.replicas" => {
-            format!("--entity-default --add-config {key}={}", in_files(new, key)?.parse::<u16>().ok()?)
-        }
-        None => format!("--entity-default --delete-config {key}"),
-    };
-    Some(Task::command("configs", format!("--alter --entity-type brokers {action}")))
 }

@@ -6,6 +6,7 @@ use super::checked::Checked;
 use super::command::tool;
 use crate::finding::advice::ProbeChange;
 use crate::rules::containers::memory;
+use crate::rules::lookups::inherited_ports::{Opener, VARIABLES, opener};
 use crate::rules::prelude::*;
 
 /// A port that Kafka has opened because of a variable, and that each tool with the same variable tries to open again.
@@ -21,33 +22,25 @@ pub(in crate::rules::containers) struct Taken {
 /// Each Kafka tool starts another JVM, which tries to open the same port for JMX or for a Java agent. `keeps` says whether it gets a
 /// variable as Kafka has it.
 pub(in crate::rules::containers) fn taken(node: &Node, keeps: impl Fn(&str) -> bool) -> Option<Taken> {
-    let filled = |(name, value): (&'_ Text, &'_ Text)| {
-        let is_set = value.known().is_some_and(|v| !v.trim().is_empty());
-        is_set.then(|| (name.clone(), value.clone()))
-    };
-    let options = || node.variable("KAFKA_JMX_OPTS").filter(|(_, v)| v.as_str().contains("jmxremote.port="));
-    let jmx = || node.variable("JMX_PORT").and_then(filled).or_else(|| options().and_then(filled));
-    let agent = || {
-        let named = ["KAFKA_OPTS", "JAVA_TOOL_OPTIONS"].into_iter().filter(|name| keeps(name));
-        let mut set = named.filter_map(|name| node.variable(name));
-        set.find_map(|(name, value)| Some((name.clone(), value.clone(), agent_port(value.as_str())?)))
-    };
-    Some(match jmx().filter(|_| keeps("JMX")) {
-        Some((name, value)) => {
-            Taken { name, value, what: "the JMX port".to_owned(), stops: "`Port already in use`" }
-        }
-        None => {
-            if let Some((name, value, port)) = agent() {
-                let what = format!("port {port} of the Java agent");
-                return Some(Taken { name, value, what, stops: "`BindException: Address already in use`" });
+    for variable in VARIABLES.into_iter().filter(|variable| keeps(variable)) {
+        let Some((name, value)) = node.variable(variable) else { continue };
+        let (what, stops) = match opener(variable, value.as_str()) {
+            Some(Opener::Agent(Some(port))) => {
+                (format!("port {port} of the Java agent"), "`BindException: Address already in use`")
             }
-            // Its value does not matter.
-            let (name, value) =
-                node.variable("KAFKA_DEBUG").and_then(filled).filter(|_| keeps("KAFKA_DEBUG"))?;
-            let what = "port 5005 of the debugger".to_owned();
-            Taken { name, value, what, stops: "`bind failed: Address already in use`" }
-        }
-    })
+            _ if value.known().is_none() => continue,
+            // A command that sets any variable for JMX may give the tool another port.
+            Some(Opener::Jmx) if keeps("JMX") || !variable.contains("JMX") => {
+                ("the JMX port".to_owned(), "`Port already in use`")
+            }
+            Some(Opener::Debugger) => {
+                ("port 5005 of the debugger".to_owned(), "`bind failed: Address already in use`")
+            }
+            _ => continue,
+        };
+        return Some(Taken { name: name.clone(), value: value.clone(), what, stops });
+    }
+    None
 }
 
 pub(super) fn port(checked: &Checked<'_>, test: &Words, command: &Command) -> Option<Finding> {
@@ -62,17 +55,6 @@ pub(super) fn port(checked: &Checked<'_>, test: &Words, command: &Command) -> Op
         .help(format!("The tool stops with {stops}. {}", checked.consequence()))
         .advise(with_variable(checked, format!("{name}="), word));
     Some(finding)
-}
-
-/// The port in `-javaagent:exporter.jar=7071:rules.yml` or `…=0.0.0.0:7071:rules.yml`.
-fn agent_port(options: &str) -> Option<u16> {
-    let agents = options.split_whitespace().filter_map(|o| o.strip_prefix("-javaagent:")?.split_once('='));
-    let mut ports = agents.filter_map(|(_, settings)| {
-        let mut parts = settings.split(':');
-        let first = parts.next()?;
-        first.parse().ok().or_else(|| parts.next()?.parse().ok())
-    });
-    ports.next()
 }
 
 /// The tool takes the heap of the broker, and the memory limit has no room for both.

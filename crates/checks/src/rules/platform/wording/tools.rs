@@ -4,19 +4,13 @@
 
 use super::form::Form;
 use crate::finding::task::{Shell, ToolRun};
+use crate::rules::lookups::inherited_ports::{VARIABLES, opener};
 use crate::rules::platform::kubernetes::bitnami::words::release_of;
 use crate::rules::prelude::*;
 use model::Operator;
+use model::inferred::Inferred;
 
-/// With one of these variables, a tool tries to open a port that Kafka already uses, if the value has
-/// this part.
-const OPEN_A_PORT: [(&str, &str); 5] = [
-    ("JMX_PORT", ""),
-    ("KAFKA_DEBUG", ""),
-    ("KAFKA_JMX_OPTS", "jmxremote.port="),
-    ("KAFKA_OPTS", "-javaagent:"),
-    ("JAVA_TOOL_OPTIONS", "-javaagent:"),
-];
+const HEAP: &str = "KAFKA_HEAP_OPTS";
 
 impl Tools {
     /// The tools of `node`. It must be a broker, or they have no listener to ask.
@@ -34,7 +28,7 @@ impl Tools {
         let form = Form::in_revision(model, node);
         let mut tools = Tools {
             shell: shell(model, node),
-            folder: folder(form, node).to_owned(),
+            folder: folder(model, form, node).to_owned(),
             suffix: suffix(form, node),
             cleared: cleared(model, node),
             address: "HOST:PORT".to_owned(),
@@ -80,11 +74,16 @@ fn shell(model: &Model, node: &Node) -> Shell {
     }
 }
 
-fn folder(form: Form, node: &Node) -> &str {
+fn folder<'m>(model: &'m Model, form: Form, node: &'m Node) -> &'m str {
     if form == Form::Strimzi {
         return "/opt/kafka/bin/";
     }
     if let Some(folder) = image_facts(node).tools.folder {
+        return folder;
+    }
+    if let Some(folder) =
+        node.host.as_ref().and_then(|host| Inferred::of(model).tool_folders.get(&host.folder))
+    {
         return folder;
     }
 
@@ -108,23 +107,24 @@ fn start_script(node: &Node) -> Option<(&str, &str)> {
 /// A shell in a container has Kafka's variables. One on a host does not.
 fn cleared(model: &Model, node: &Node) -> Vec<&'static str> {
     let Some(process) = model.process_of(node) else { return Vec::new() };
-    let has = |name: &str, part: &str| {
+    let value = |name: &str| {
         let value = process.variable(name).and_then(|variable| variable.value.as_ref());
-        value.is_some_and(|value| !value.as_str().is_empty() && value.as_str().contains(part))
+        value.map_or("", Text::as_str)
     };
 
-    let mut names = Vec::new();
-    for (name, part) in OPEN_A_PORT {
-        if has(name, part) {
-            names.push(name);
-        }
-    }
+    let mut names = Vec::from(VARIABLES);
+    names.retain(|name| opener(name, value(name)).is_some());
     if has_jmx_from_values(model, node) && !names.contains(&"JMX_PORT") {
         names.push("JMX_PORT");
     }
-    // The limit may have no room for a second heap of that size.
-    if process.memory.is_some() && has("KAFKA_HEAP_OPTS", "") {
-        names.push("KAFKA_HEAP_OPTS");
+
+    // The limit may have no room for a second heap of that size. Strimzi makes the variable of `jvmOptions`.
+    let shares_heap = match Form::in_revision(model, node) {
+        Form::Strimzi => process.memory.is_some() || node.variable(HEAP).is_some(),
+        _ => process.memory.is_some() && !value(HEAP).is_empty(),
+    };
+    if shares_heap && !names.contains(&HEAP) {
+        names.push(HEAP);
     }
     names
 }

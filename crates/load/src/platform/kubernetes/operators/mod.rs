@@ -9,6 +9,7 @@ pub(crate) mod release;
 mod resource;
 pub(super) mod strimzi;
 pub(super) mod strimzi_clients;
+mod strimzi_details;
 mod strimzi_nodes;
 mod strimzi_pools;
 mod topics;

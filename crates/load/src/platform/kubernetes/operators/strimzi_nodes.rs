@@ -8,6 +8,7 @@ use super::kept_ids::{KeptIds, Running};
 use super::members::{Members, Pod, Settings, protocol};
 use super::resource::{Found, Named};
 use super::strimzi::Resource;
+use super::strimzi_details;
 use super::strimzi_pools::{self, Pools, label};
 use super::topics;
 use crate::shared::prelude::*;
@@ -36,6 +37,7 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
         let pods = Maker::new(found, &cluster).pods(&pools, &running.ids(found), members);
         cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
         firsts.push(cluster.node);
+        strimzi_details::read(found, &pools).add_to(members.model, cluster.node);
         if let Some(Platform::Kubernetes(own)) =
             members.model.deployments.get_mut(found.at).map(|own| &mut own.platform)
         {

@@ -3,7 +3,9 @@
 mod external_access;
 mod ignored_value;
 mod lost_value;
+mod overruled_value;
 mod refused_values;
+pub(crate) mod scram_users;
 mod unread;
 pub(crate) mod words;
 
@@ -11,6 +13,7 @@ use crate::rules::engine::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     run(ignored_value::check, &[KL670]),
+    run(overruled_value::check, &[KL670]),
     run(refused_values::check, &[KL671]),
     run(unread::check, &[KL903]),
 ];

@@ -58,6 +58,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             .chain(acls_without_authorization(cluster, &created))
             .chain(several_disks(cluster, pools, versions).filter(|_| !is_patched))
             .chain(without_role(cluster, pools))
+            .chain(role_without_replicas(cluster, pools).filter(|_| !has_unknown_size))
             .chain(stray_pool(cx, cluster, pools))
             .chain(unknown_mode(cluster))
             .chain(without_annotations(cluster, pools, versions))
@@ -262,6 +263,23 @@ fn without_role(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
         ))
         .key("roles");
     Some(finding)
+}
+
+/// A pool without replicas does not count for its roles (`NodePoolUtils.java`).
+fn role_without_replicas(cluster: &StrimziCluster, pools: &[&Pool]) -> Option<Finding> {
+    if cluster.has_zookeeper || !cluster.owns_pools {
+        return None;
+    }
+    let is_unfilled = |role: &&str| pools.iter().all(|pool| pool.nodes_with(role) == Some(0));
+    let role = ["controller", "broker"].into_iter().find(is_unfilled)?;
+    let replicas = pools.iter().find(|pool| pool.role(role).is_some())?.replicas.as_ref()?;
+
+    let message = format!("{} has no {role}, because no node pool with that role has replicas", cluster.name);
+    let finding = Finding::at(Code::KL632, replicas.slice(), message)
+        .label("an empty pool does not count")
+        .help("Strimzi neither creates nor changes the cluster. Give the pool at least one replica.")
+        .precaution("If the cluster has data, use the number that it runs with.");
+    Some(finding.key("replicas"))
 }
 
 /// A pool in the same folder belongs to a cluster that does not exist, and this one has none.

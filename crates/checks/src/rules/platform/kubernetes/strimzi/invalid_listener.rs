@@ -2,10 +2,11 @@
 //!
 //! Source: strimzi-kafka-operator `ListenersValidator.java`.
 
+use super::broker_entries::{brokers, describe, hosts_of, needs_hosts};
 use super::resources::clusters;
 use crate::rules::prelude::*;
 use knowledge::neighbour::variables::bare;
-use model::StrimziListener;
+use model::{StrimziCluster, StrimziListener};
 
 const WITH_HOST: &[&str] = &["route", "ingress", "tlsroute"];
 
@@ -14,7 +15,7 @@ const OPTIONS: [(&str, &[&str]); 8] = [
     ("parentRefs", &["tlsroute"]),
     ("host", WITH_HOST),
     ("hostTemplate", WITH_HOST),
-    ("nodePort", &["nodeport"]),
+    ("nodePort", &["nodeport", "loadbalancer"]),
     ("preferredNodePortAddressType", &["nodeport"]),
     ("loadBalancerIP", &["loadbalancer"]),
     ("class", &["ingress", "loadbalancer"]),
@@ -35,14 +36,15 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             let before = listeners.get(..i).unwrap_or_default();
             let found =
                 in_name(name, before).or_else(|| in_port(listener, before)).or_else(|| in_type(listener));
-            let Some((place, what, advice)) = found else { continue };
+            let found = found.map(|fault| (fault, true)).or_else(|| in_hosts(cx, cluster, listener));
+            let Some(((place, what, advice), is_certain)) = found else { continue };
             let message = format!("the listener {name} of {} {what}", cluster.name);
             let mut finding = Finding::at(Code::KL643, place.slice(), message)
                 .label("refused by Strimzi")
                 .help(format!("Strimzi neither creates nor changes the cluster. {advice}"))
                 .stopping_cluster()
                 .key("listeners");
-            if cluster.is_patched {
+            if cluster.is_patched || !is_certain {
                 finding = finding.severity(Severity::Warning);
             }
             out.push(cx.about(cx.model.node(cluster.node), finding));
@@ -80,6 +82,36 @@ fn in_port<'m>(listener: &'m StrimziListener, before: &[StrimziListener]) -> Opt
     })
 }
 
+/// Also says whether the fault is certain. A cluster that runs may have other ids than a new one would get.
+fn in_hosts<'m>(
+    cx: &Context<'_>,
+    cluster: &StrimziCluster,
+    listener: &'m StrimziListener,
+) -> Option<(Fault<'m>, bool)> {
+    let hosts = hosts_of(cx, cluster, listener).filter(|_| needs_hosts(listener))?;
+    if !hosts.has_bootstrap {
+        let advice = "Set configuration.bootstrap.host.";
+        return Some(((&listener.kind, "has no host for the first connection".into(), advice.into()), true));
+    }
+    if hosts.has_template {
+        return None;
+    }
+
+    let served = HashSet::from_iter(hosts.brokers.iter().filter(|one| one.has_host).map(|one| one.id));
+    let brokers = brokers(cx, cluster);
+    let lacking =
+        Vec::from_iter(brokers.iter().filter_map(|node| node.id()).filter(|id| !served.contains(id)));
+    let has_too_few = served.len() < brokers.len();
+
+    let what = match lacking.as_slice() {
+        [] if has_too_few => format!("has hosts for only {} of its {} brokers", served.len(), brokers.len()),
+        [] => return None,
+        ids => format!("has no host for {}", describe(ids)),
+    };
+    let advice = "Under configuration.brokers, add a host for the node id of each broker.";
+    Some(((&listener.kind, what, advice.into()), has_too_few))
+}
+
 fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
     const KINDS: [&str; 7] =
         ["cluster-ip", "ingress", "internal", "loadbalancer", "nodeport", "route", "tlsroute"];
@@ -101,7 +133,7 @@ fn in_type(listener: &StrimziListener) -> Option<Fault<'_>> {
     }
     // One for the first connection, and at least one for the brokers.
     let hosts = listener.options.iter().filter(|key| matches!(key.as_str(), "host" | "hostTemplate"));
-    if matches!(kind, "ingress" | "tlsroute") && hosts.count() < 2 {
+    if needs_hosts(listener) && hosts.count() < 2 {
         let advice =
             "Set configuration.bootstrap.host, and configuration.hostTemplate or a host for each broker.";
         return Some((

@@ -1,10 +1,13 @@
 //! The resources of the operator Strimzi.
 
+mod broker_entries;
 mod clients;
 mod clusters;
 mod connector_without_worker;
 mod invalid_listener;
+mod pool_storage;
 mod resources;
+pub(crate) mod running;
 mod shared_group;
 mod stray_resource;
 mod unknown_alias;
@@ -17,6 +20,8 @@ pub(crate) const CHECKS: &[Check] = &[
     operator(users::check, &[KL705, KL719]),
     operator(connector_without_worker::check, &[KL633]),
     operator(clusters::check, &[KL303, KL310, KL311, KL631, KL632, KL721, KL812]),
+    operator(pool_storage::check, &[KL632]),
+    operator(broker_entries::check, &[KL631]),
     operator(stray_resource::check, &[KL631]),
     operator(unsupported::check, &[KL676]),
     operator(invalid_listener::check, &[KL643]),

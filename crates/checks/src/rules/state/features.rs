@@ -1,0 +1,109 @@
+//! Which releases can run with the features that a cluster has finalized.
+//!
+//! Sources: `Feature.latestProduction` in each release; for Confluent Server, `kraft/dynamic-quorum/README.md`
+//! in confluentinc/confluent-kubernetes-examples.
+
+use crate::rules::prelude::*;
+use reading::state::{State, Value};
+
+const METADATA: &str = "metadata.version";
+/// Confluent Server finalizes this one instead.
+const CONFLUENT_METADATA: &str = "confluent.metadata.version";
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct MinorRelease {
+    pub(crate) major: u32,
+    pub(crate) minor: u32,
+}
+
+impl MinorRelease {
+    /// Reads `3.9`, `3.9-IV0` or `CP-7.9-IV0`. Confluent Platform 7 has Kafka 3.
+    pub(crate) fn parse(version: &str) -> Option<MinorRelease> {
+        let (number, ahead) = version.strip_prefix("CP-").map_or((version, 0), |number| (number, 4));
+        let mut parts = number.split(['.', '-']);
+        let major = parts.next()?.parse::<u32>().ok()?.checked_sub(ahead)?;
+        Some(MinorRelease { major, minor: parts.next()?.parse().ok()? })
+    }
+
+    /// `None` for a tag such as `latest`, which does not say what the cluster has run.
+    pub(crate) fn of(node: &Node) -> Option<MinorRelease> {
+        let (major, minor, _) = node.versions.oldest()?.parts();
+        node.versions.within(VersionSet::minor(major, minor)).then_some(MinorRelease { major, minor })
+    }
+}
+
+/// A feature that is switched on.
+struct Feature<'s> {
+    name: &'s str,
+    level: &'s Value,
+    /// The first release with this level; `None` if that is unknown.
+    since: Option<MinorRelease>,
+}
+
+fn finalized(state: &State) -> Vec<Feature<'_>> {
+    let mut features = Vec::new();
+    for (name, level) in &state.features {
+        let since = match (name.as_str(), level.known().unwrap_or_default()) {
+            (_, "0") => continue,
+            (METADATA, "UNKNOWN") if state.features.contains_key(CONFLUENT_METADATA) => continue,
+            (METADATA | CONFLUENT_METADATA, version) => version,
+            ("kraft.version", "1") => "3.9",
+            ("group.version" | "eligible.leader.replicas.version", "1")
+            | ("transaction.version", "1" | "2") => "4.0",
+            ("share.version", "1") => "4.1",
+            ("streams.version", "1") => "4.2",
+            ("share.version", "2") => "4.4",
+            _ => "",
+        };
+        features.push(Feature { name, level, since: MinorRelease::parse(since) });
+    }
+    features
+}
+
+/// The saved `metadata.version`, if the release has it, and also all other features that are switched on.
+pub(crate) fn fitting_version(state: &State, release: MinorRelease) -> Option<&Value> {
+    let features = finalized(state);
+    if !features.iter().all(|feature| feature.since.is_some_and(|since| since <= release)) {
+        return None;
+    }
+    Some(features.iter().find(|feature| feature.name.ends_with(METADATA))?.level)
+}
+
+/// The finding for a node whose release lacks a feature of its cluster.
+pub(crate) fn too_old(rule: Code, state: &State, node: &Node) -> Option<Finding> {
+    // The newest known release also stands for later ones.
+    if !node.is_kraft() || node.versions.newest()?.parts() == VersionSet::all().newest()?.parts() {
+        return None;
+    }
+
+    let mut features = finalized(state);
+    if node.settings.get("unstable.feature.versions.enable").is_some() {
+        features.retain(|feature| feature.name.ends_with(METADATA));
+    }
+    let newest = features.iter().max_by_key(|feature| (feature.since, feature.name.ends_with(METADATA)))?;
+    let needed = newest.since?;
+    if needed <= MinorRelease::of(node)? {
+        return None;
+    }
+
+    let (release, level) = (node.versions.describe(), newest.level.known()?);
+    let message = format!("Kafka {release} does not know the {} {level} of this cluster", newest.name);
+    let finding = Finding::new(rule, place_of_release(node), message)
+        .label("too old")
+        .related(newest.level.span, "in the running cluster")
+        .help("A node cannot run with that release.")
+        .advise(format!(
+            "Use Kafka {}.{} or later: that version can rarely be lowered.",
+            needed.major, needed.minor
+        ));
+    Some(finding.key(METADATA))
+}
+
+pub(crate) fn place_of_release(node: &Node) -> Span {
+    node.evidence.iter().find_map(|evidence| evidence.span).unwrap_or(node.anchor)
+}
+
+/// Does the change start this node anew?
+pub(crate) fn restarts(cx: &Context<'_>, old: &Node, new: &Node) -> bool {
+    old.versions != new.versions || cx.settings.restarts.contains(&new.name)
+}

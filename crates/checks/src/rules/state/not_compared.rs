@@ -1,0 +1,66 @@
+//! KL903: the state has the settings of some nodes, but not of all.
+
+use super::view::{Member, OneState};
+use crate::english::join_all;
+use crate::rules::prelude::*;
+
+#[derive(Clone, Copy, PartialEq)]
+enum Reason {
+    Missing,
+    /// Brokers do not list a dedicated controller.
+    Controller,
+    NotRecognised,
+}
+
+pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+    // Each output is optional.
+    let Some(output) = cx.state.brokers.values().find(|broker| broker.lists_all) else { return };
+
+    for reason in [Reason::Missing, Reason::Controller, Reason::NotRecognised] {
+        let members = cx.members.iter().filter(|member| why_not(cx, **member) == Some(reason));
+        let nodes = Vec::from_iter(members.map(|member| member.new));
+        if !nodes.is_empty() {
+            out.push(finding(reason, &nodes, output.span));
+        }
+    }
+}
+
+fn why_not(cx: &OneState<'_>, member: Member<'_>) -> Option<Reason> {
+    let old = member.old?;
+    if cx.broker(member).is_some_and(|broker| broker.lists_all) || cx.model.copies(member.new) == Some(0) {
+        return None;
+    }
+    if old.is_controller() && !old.is_broker() {
+        return Some(Reason::Controller);
+    }
+    Some(if cx.real_id(member).is_some() { Reason::Missing } else { Reason::NotRecognised })
+}
+
+fn finding(reason: Reason, nodes: &[&Node], output: Span) -> Finding {
+    let (why, help) = match reason {
+        Reason::Missing => (
+            "the saved state does not have them",
+            "kafka-configs leaves out a broker that is down. Save its output again while all brokers run, with --all and without --entity-name.",
+        ),
+        Reason::Controller => (
+            "brokers do not list those of a controller",
+            "From Kafka 3.7 on, kafka-configs shows them with --bootstrap-controller and --entity-name.",
+        ),
+        Reason::NotRecognised => (
+            "no broker in the saved state clearly matches",
+            "A node is recognised by its advertised listeners, or by an id that no other node has. Supply these values, and save the state while all brokers run.",
+        ),
+    };
+
+    let names = join_all(&Vec::from_iter(nodes.iter().map(|node| node.name.clone())));
+    let message = format!("the settings of {names} were not compared: {why}");
+    let finding = Finding::new(Code::KL903, output, message).label("only other nodes are here").help(help);
+    let finding = finding.key("state");
+
+    // Without nodes, it is a gap in the whole run, which makes a plan uncertain.
+    if reason != Reason::Controller {
+        return finding;
+    }
+    // Older releases and operators leave no way to ask a controller.
+    nodes.iter().copied().fold(finding.tolerated(), Finding::node)
+}

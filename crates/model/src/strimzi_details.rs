@@ -1,0 +1,59 @@
+//! What the listeners and the node pools of a cluster of Strimzi say about single brokers and volumes.
+
+use reading::source::Span;
+use reading::text::Text;
+
+/// Those of one cluster. What a template or a patch may change is left out.
+#[derive(Debug, Default)]
+pub struct StrimziDetails {
+    /// One for each listener.
+    pub listeners: Vec<ListenerHosts>,
+    /// The first of each pool.
+    pub storage_gaps: Vec<StorageGap>,
+}
+
+/// The `configuration` of a listener.
+#[derive(Debug)]
+pub struct ListenerHosts {
+    /// The port of the listener.
+    pub port: u16,
+    /// It has `bootstrap.host`.
+    pub has_bootstrap: bool,
+    /// It has `hostTemplate`.
+    pub has_template: bool,
+    /// The items of `brokers`.
+    pub brokers: Vec<BrokerEntry>,
+}
+
+/// What a listener has for one broker.
+#[derive(Debug)]
+pub struct BrokerEntry {
+    /// The node id.
+    pub id: i32,
+    /// The same, as written.
+    pub written: Text,
+    /// It has `host`.
+    pub has_host: bool,
+}
+
+/// A field that the storage of a pool needs, and does not have.
+#[derive(Debug)]
+pub struct StorageGap {
+    /// The name of the pool.
+    pub pool: Text,
+    /// The `type` of the storage or the volume.
+    pub place: Span,
+    /// What it lacks.
+    pub field: StorageField,
+}
+
+/// The fields that Strimzi needs, although its schema does not.
+#[derive(Debug, Clone, Copy)]
+pub enum StorageField {
+    /// `volumes`, for the type `jbod`.
+    Volumes,
+    /// The `id` of one of these.
+    Id,
+    /// The `size` of a claim.
+    Size,
+}

@@ -1,0 +1,23 @@
+//! What is left to do in the running cluster, once its nodes have the new files.
+
+use engine::diagnostic::{Code, Diagnostic, Severity};
+use engine::rules::join_names;
+use reading::sort::distinct;
+
+/// Does its help come after the roll-out? A setting without effect does no harm meanwhile. A login does:
+/// nodes and clients may need it at once.
+pub(super) fn can_wait(finding: &Diagnostic) -> bool {
+    let is_plain_setting =
+        |key: &String| key.contains('.') && !key.contains("sasl.") && !key.contains("listener");
+    finding.code == Code::KL965 && finding.keys.first().is_some_and(is_plain_setting)
+}
+
+/// The step for all such findings.
+pub(super) fn last_step(findings: &[&Diagnostic]) -> Option<String> {
+    let waiting = findings.iter().filter(|finding| finding.severity > Severity::Info && can_wait(finding));
+    let keys = distinct(waiting.filter_map(|finding| finding.keys.first().cloned()));
+    if keys.is_empty() {
+        return None;
+    }
+    Some(format!("Follow the help of KL965, so that the change of {} takes effect.", join_names(&keys)))
+}

@@ -1,0 +1,44 @@
+apiVersion: kafka.strimzi.io/v1
+kind: Kafka
+metadata:
+  name: orders
+spec:
+  kafka:
+    version: 4.1.1
+    listeners:
+      - {name: plain, port: 9092, type: internal, tls: false}
+      - name: outside
+        port: 9094
+        type: ingress
+        tls: true
+        configuration:
+          bootstrap: {host: b99.example.com}
+          brokers:
+            - {broker: 3, host: b3.example.com}
+            - {broker: 4, host: b4.example.com}
+            - {broker: 5, host: b5.example.com}
+    config:
+      default.replication.factor: 3
+      min.insync.replicas: 2
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata:
+  name: voters
+  labels:
+    strimzi.io/cluster: orders
+spec:
+  replicas: 3
+  roles: [controller]
+  storage: {type: persistent-claim, size: 20Gi}
+---
+apiVersion: kafka.strimzi.io/v1
+kind: KafkaNodePool
+metadata:
+  name: data
+  labels:
+    strimzi.io/cluster: orders
+spec:
+  replicas: 3
+  roles: [broker]
+  storage: {type: persistent-claim, size: 20Gi}

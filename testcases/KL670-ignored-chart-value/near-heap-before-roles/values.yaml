@@ -1,0 +1,3 @@
+image:
+  repository: bitnamilegacy/kafka
+heapOpts: -Xmx2g

@@ -1,0 +1,5 @@
+image:
+  repository: bitnamilegacy/kafka
+heapOpts: -Xmx2g
+controller:
+  heapOpts: ""

@@ -1,0 +1,2 @@
+#!/bin/sh
+helm install orders bitnami/kafka --version 25.1.0 -f values.yaml

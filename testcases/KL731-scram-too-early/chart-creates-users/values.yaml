@@ -1,0 +1,3 @@
+image:
+  repository: bitnamilegacy/kafka
+  tag: 3.4.1
