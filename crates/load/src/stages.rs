@@ -71,7 +71,7 @@ pub fn load(files: &dyn Files, roots: &[String], options: &Options<'_>) -> Loade
     model.loose_limits = unread::request_limits::find(&mut reader, &model, &clusters);
 
     if options.is_compared {
-        handling::collect(&reader, &mut model);
+        handling::collect(&reader, &mut model, &manifests.objects);
     }
     // No rule reads the inputs, and no file that is only among them becomes a source.
     if options.is_for_plan {

@@ -21,7 +21,7 @@ const HARMLESS: &str = "\
     log4j log4j2 logging logrotate maintenancetimewindows mem memorymax metrics metricsconfig minreadyseconds \
     nodeselector pdb podannotations podantiaffinitypreset poddisruptionbudget podlabels priorityclassname \
     prometheus pull pullpolicy pullsecrets rack reservations resources resourcespreset restart restartsec \
-    revisionhistorylimit terminationgraceperiodseconds tolerations topologyspreadconstraints tz ulimits";
+    revisionhistorylimit strategy terminationgraceperiodseconds tolerations topologyspreadconstraints tz ulimits";
 
 /// What the model has, so that the rules see it.
 const JUDGED: &str = "\

@@ -1,5 +1,6 @@
 //! The commands that run when a node starts: its own, and those of the containers that have its disk.
 
+use super::pod_commands::Workloads;
 use crate::shared::delivery::Mark;
 use crate::shared::prelude::*;
 use knowledge::image::scripts::mentions_entrypoint;
@@ -12,6 +13,7 @@ use model::storage::mounts::is_at_or_below;
 pub(super) struct Commands<'c> {
     pub(super) reader: &'c Reader<'c>,
     pub(super) model: &'c Model,
+    pub(super) workloads: &'c Workloads<'c>,
     pub(super) node: &'c Node,
     pub(super) found: &'c mut Handling,
 }
@@ -29,13 +31,14 @@ impl Commands<'_> {
 
         let all = model.data_dirs(node);
         self.in_container(own, &seen(&all, |dir| Some(dir.path.to_owned())));
+        // Unlike the other containers of a pod, these have their variables and mounted scripts.
         for init in &own.preparations {
             self.in_container(init, &seen(&all, |dir| in_init_container(own, init, dir)));
         }
-        // A patch may change the mounts of these.
-        for command in model.pod(node).into_iter().flat_map(|pod| &pod.commands) {
-            if own.is_prepared && own.preparations.is_empty() {
-                self.add(&command.actions, &[]);
+        if let Some((pod, deployment)) = model.pod(node).zip(model.deployment_of(node.process)) {
+            for command in self.workloads.commands(&deployment.folder, &own.workload().name) {
+                let dirs = seen(&all, |dir| command.path_of(pod.volume_at(dir.path)?, dir.below_mount()));
+                self.add(&command.script, &dirs);
             }
         }
 

@@ -1,18 +1,22 @@
 //! Collects how each node is deployed and started, for the review of a change.
 
 mod commands;
+mod pod_commands;
 
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::delivery::Item;
 use crate::shared::prelude::*;
 use commands::{Commands, erased_by};
 use model::handling::Handling;
+use pod_commands::Workloads;
 
-pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model) {
+pub(crate) fn collect(reader: &Reader<'_>, model: &mut Model, objects: &Objects) {
+    let workloads = &Workloads::new(&reader.sources, objects);
     for at in Vec::from_iter(model.nodes.iter().map(|node| node.at)) {
         let mut handling = std::mem::take(Handling::of_mut(model, at));
         let Some(node) = model.node(at) else { continue };
 
-        Commands { reader, model, node, found: &mut handling }.read();
+        Commands { reader, model, workloads, node, found: &mut handling }.read();
         add_tasks(reader, model, node, &mut handling);
         *Handling::of_mut(model, at) = handling;
     }

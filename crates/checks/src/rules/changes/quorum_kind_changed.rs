@@ -32,9 +32,10 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
         return Some(finding);
     }
 
-    // Since 4.1, a command that no file shows can have made the quorum dynamic.
-    let is_certain =
-        old.versions.within(VersionSet::before((4, 1, 0))) && old.settings.get(SERVERS).is_none();
+    // Since 4.1, and earlier in Confluent Server, a command that no file shows can have made the quorum dynamic.
+    let is_certain = old.versions.within(VersionSet::before((4, 1, 0)))
+        && old.settings.get(SERVERS).is_none()
+        && old.member.is_none();
     let advice = match choose_quorum(cx, new, 0) {
         Some(stay_static) => Advice::from(stay_static),
         None if !can_be_dynamic(cx) => Advice::from("Keep the list.").then(NEEDS_OWN_COMMAND),

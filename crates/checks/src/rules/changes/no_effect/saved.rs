@@ -1,5 +1,6 @@
 //! A setting that changes in the files, while the saved state has a dynamic value for it.
 
+use crate::rules::advice::existing_data::CHECK_RETENTION;
 use crate::rules::changes::advice::tools_after;
 use crate::rules::changes::together::{Found, once_per_value};
 use crate::rules::changes::view::Pair;
@@ -7,6 +8,7 @@ use crate::rules::platform::kubernetes::strimzi::running::operator_updates;
 use crate::rules::prelude::*;
 use crate::rules::state::dynamic_values::{describe, let_files_win};
 use crate::rules::state::values::{canonical, in_files, setting};
+use knowledge::kafka::data_keys::{Stake, stake};
 use reading::state::{State, Value};
 
 pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
@@ -73,5 +75,8 @@ fn hidden(cx: &OneChange<'_>, state: &State, pair: Pair<'_>, key: &str) -> Optio
             tools_after(cx, pair.new)
                 .run_after("After this change,", let_files_win(state, pair.old.id(), pair.new, key)?),
         );
+    // The files may keep less than the stored value does.
+    let finding =
+        if stake(key) == Some(Stake::Retention) { finding.advise(CHECK_RETENTION) } else { finding };
     Some(Found { was: stored.span, finding })
 }
