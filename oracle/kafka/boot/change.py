@@ -17,7 +17,7 @@ class Step:
     restart: Literal["rolling", "all", "none"]
     # Shell commands. They run before any node starts: with `all` while the nodes are stopped, otherwise while they run.
     by_hand: tuple[str, ...] = ()
-    # The machine that runs `by_hand` and `show`.
+    # The machine that runs `by_hand`, `then` and `show`.
     on: str = "kafka-a"
     # Empty if the release stays the same.
     release: str = ""
@@ -25,6 +25,8 @@ class Step:
     late: tuple[str, ...] = ()
     # A command that runs at the end. Its output is a part of the outcome.
     show: str = ""
+    # Shell commands that run when the nodes have started; in a rolling restart, after each node.
+    then: tuple[str, ...] = ()
 
 
 @dataclasses.dataclass(frozen=True)

@@ -12,12 +12,14 @@ PASSWORD = "store-pass"
 # One certificate per name. The trust store has all of them but the one of `stranger`.
 CERTIFICATES = ["kafka-a", "kafka-b", "kafka-c", "kafka-d", "kafka-e", "kafka-f", "app", "stranger"]
 PROGRAMS = {
+    "connect-mirror-maker.sh": "org.apache.kafka.connect.mirror.MirrorMaker",
     "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
     "kafka-configs.sh": "kafka.admin.ConfigCommand",
     "kafka-console-consumer.sh": "org.apache.kafka.tools.consumer.ConsoleConsumer",
     "kafka-console-producer.sh": "org.apache.kafka.tools.ConsoleProducer",
     "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
     "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
+    "kafka-get-offsets.sh": "org.apache.kafka.tools.GetOffsetShell",
     "kafka-metadata-quorum.sh": "org.apache.kafka.tools.MetadataQuorumCommand",
     "kafka-reassign-partitions.sh": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
     "kafka-storage.sh": "kafka.tools.StorageTool",

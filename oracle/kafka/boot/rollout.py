@@ -14,8 +14,9 @@ from logs import last_line, loss, shorten, telling
 from machines import SERVER, SMALL, Machines
 
 PROGRAMS = {"zookeeper.properties": "org.apache.zookeeper.server.ZooKeeperServerMain", "server.properties": SERVER}
-# Limits in seconds, long enough for a busy machine: for a start or a command, a clean shutdown, and each step of the client.
+# Limits in seconds, long enough for a busy machine: for a start, a command, a clean shutdown, and each step of the client.
 START = 90
+COMMAND = 400
 STOP = 30
 STEP = 25
 WORKS = Result(True, "all messages read")
@@ -82,28 +83,28 @@ class Rollout(Machines):
                 self.command(step.on, command)
             if step.restart == "rolling":
                 result = self.roll(
-                    [p for p in servers(step.files) if upgrade or folder(old, p) != folder(step.files, p)]
+                    step, [p for p in servers(step.files) if upgrade or folder(old, p) != folder(step.files, p)]
                 )
             else:
                 down = [path for path in servers(step.files) if step.restart == "all" or path not in old]
                 self.bring_up([path for path in down if "zookeeper" in path])
                 self.bring_up([path for path in down if "zookeeper" not in path and machine_of(path) not in step.late])
                 self.bring_up([path for path in down if machine_of(path) in step.late])
-                result = self.check()
+                result = self.check(step)
             if step.show and result.works:
                 return dataclasses.replace(result, shown=shorten(self.command(step.on, step.show), self.root))
             return result
         except Failed as failure:
             return Result(False, *failure.args)
 
-    def roll(self, paths: list[str]) -> Result:
+    def roll(self, step: Step, paths: list[str]) -> Result:
         """Goes on while clients work, to see whether they fail later. Otherwise, the result is the first that is bad."""
         result = WORKS
         for path in paths:
             self.shut_down([path] if path in self.running else [])
             self.bring_up([path])
             written = self.written
-            now = dataclasses.replace(self.check(), after=machine_of(path))
+            now = dataclasses.replace(self.check(step), after=machine_of(path))
             if self.written == written:
                 return now
             if result.works and not now.works:
@@ -136,15 +137,17 @@ class Rollout(Machines):
 
     def command(self, machine: str, text: str, failure: str = "command failed") -> str:
         """Runs shell commands on a machine, and returns their output."""
-        status, output = self.execute(self.write(f"{machine}/command.sh", text + "\n"), START)
+        status, output = self.execute(self.write(f"{machine}/command.sh", text + "\n"), COMMAND)
         with open(self.home(machine) / "commands.log", "a") as log:
             log.write(f"$ {text}\n{output}")
         if status != 0:
             raise Failed(failure, shorten(telling(output) or last_line(output), self.root))
         return output
 
-    def check(self) -> Result:
-        """Writes one more message to each partition, and reads all of them."""
+    def check(self, step: Step) -> Result:
+        """Runs the commands that follow a start, writes one more message to each partition, and reads all of them."""
+        for command in step.then:
+            self.command(step.on, command)
         started = [path for path in servers(self.files) if path in self.running]
         brokers = [p for p in started if self.state(p) == "runs" and "PLAINTEXT://" in self.files[p]]
         what, error = self.client(brokers) if brokers else ("", "")

@@ -10,6 +10,9 @@ IN_FORCE = f"{CONFIGS} --describe --all --topic orders | grep '^ *min.insync.rep
 RAISE = f"{CONFIGS} --alter --entity-type brokers --entity-default --add-config min.insync.replicas=2"
 # Without the usual delays of 30 seconds and 5 minutes before old segments are looked for.
 EAGER = {"log.initial.task.delay.ms": 0, "log.retention.check.interval.ms": 200}
+HOLDERS = f"kafka-topics.sh {BOOTSTRAP} --describe --topic orders | grep -o 'Replicas: [0-9,]*' | sort -u"
+OLD_AND_NEW = cluster(both=(1,), brokers=(2, 3))
+UNREGISTER = f"touch admin && kafka-cluster.sh unregister {BOOTSTRAP} --config admin --id 2"
 
 CASES = [
     Change("broker-added", "A second broker is added.", NEW, single(), [Step(TWO, "none")]),
@@ -50,5 +53,30 @@ CASES = [
         NEW,
         single(EAGER),
         [Step(single(EAGER, {"log.retention.ms": 1000}), "all")],
+    ),
+    Change(
+        "broker-replaced",
+        "A broker with another id is added and stays empty; it gets the partitions, and the old one is removed.",
+        NEW,
+        TWO,
+        [
+            Step(OLD_AND_NEW, "none", show=HOLDERS),
+            Step(OLD_AND_NEW, "none", reassign([3]), show=HOLDERS),
+            Step(cluster(both=(1,), brokers=(3,)), "none", (UNREGISTER,)),
+        ],
+    ),
+    Change(
+        "broker-emptied-and-role-removed",
+        "A combined node hands its partitions over, restarts as a controller, and is unregistered as a broker.",
+        NEW,
+        TWO,
+        [
+            Step(
+                cluster(controllers=(1,), brokers=(2,)),
+                "rolling",
+                reassign([2]),
+                then=("kafka-cluster.sh unregister --bootstrap-server kafka-b:9092 --id 1",),
+            )
+        ],
     ),
 ]

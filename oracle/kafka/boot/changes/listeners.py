@@ -8,6 +8,7 @@ from login import INITIAL, NODE, login
 from shapes import Settings
 
 from changes.states import NEW, OLD, cluster, dynamic, formats, single, triple, voters
+from changes.voters import QUORUM
 
 
 class Listener(NamedTuple):
@@ -71,8 +72,11 @@ def of_separate_controllers(*listeners: Listener) -> Files:
     return controllers | cluster(settings, {"listeners": addresses([CLIENTS, BROKERS])}, brokers=(4,))
 
 
-def second_controller_listener(name: str, release: str, who: str, state: Callable[..., Files]) -> Change:
-    rolls = [Step(state(*each), "rolling") for each in ([CONTROLLER, SECURE], [SECURE, CONTROLLER], [SECURE])]
+def second_controller_listener(
+    name: str, release: str, who: str, state: Callable[..., Files], show: str = ""
+) -> Change:
+    rolls = [Step(state(CONTROLLER, SECURE), "rolling", show=show)]
+    rolls += [Step(state(*each), "rolling") for each in ([SECURE, CONTROLLER], [SECURE])]
     return Change(
         name,
         f"{who} get another port and protocol in three rolls (add a listener, switch, remove), and survive a full stop.",
@@ -84,6 +88,7 @@ def second_controller_listener(name: str, release: str, who: str, state: Callabl
 
 START = between_brokers(BROKERS)
 MOVED = CONTROLLER._replace(port=9095)
+RECORDED = f"{QUORUM} describe --status | grep '^CurrentVoters' | grep -o 'SECURE://[a-z-]*' | sort"
 
 CASES = [
     Change(
@@ -172,7 +177,9 @@ CASES = [
     ),
     second_controller_listener("controller-in-three-rolls", OLD, "Static voters", of_controllers),
     second_controller_listener("controller-in-three-rolls-on-4", NEW, "Static voters", of_controllers),
-    second_controller_listener("controller-in-three-rolls-dynamic", NEW, "Dynamic voters", of_dynamic_controllers),
+    second_controller_listener(
+        "controller-in-three-rolls-dynamic", NEW, "Dynamic voters", of_dynamic_controllers, RECORDED
+    ),
     second_controller_listener("controller-in-three-rolls-dynamic-on-3", OLD, "Dynamic voters", of_dynamic_controllers),
     second_controller_listener(
         "controller-in-three-rolls-separate", NEW, "Three controllers and a broker", of_separate_controllers

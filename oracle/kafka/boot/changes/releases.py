@@ -4,7 +4,8 @@ from case import properties
 from change import Change, Step
 from shapes import factors
 
-from changes.states import DATA, NEW, OLD, formats, single
+from changes.states import BOOTSTRAP, DATA, NEW, OLD, cluster, formats, single
+from changes.voters import CAUGHT_UP, FINALIZE
 
 ZOOKEEPER = {
     "zookeeper/zookeeper.properties": properties(
@@ -30,6 +31,14 @@ FORMAT_WITH_STORED_ID = f"""#!/bin/sh
 id="$(sed -n 's/^cluster.id=//p' {DATA}/meta.properties)"
 kafka-storage.sh format --cluster-id="$id" -c server.properties --ignore-formatted
 """
+FEATURES = f"kafka-features.sh {BOOTSTRAP}"
+LEVELS = f"{FEATURES} describe | awk '/^Feature: (kraft|metadata|eligible)/ {{print $2, $8}}'"
+IN_SYNC = (
+    f"until kafka-topics.sh {BOOTSTRAP} --describe --under-replicated-partitions > behind"
+    " && ! grep Partition: behind; do sleep 1; done"
+)
+DOWNGRADE = f"{FEATURES} downgrade --release-version 3.9 > refusal 2>&1 || echo refused; {LEVELS}"
+THREE = formats(cluster(both=(1, 2), controllers=(3,), copies=2))
 
 CASES = [
     Change(
@@ -66,5 +75,16 @@ CASES = [
         OLD,
         ZOOKEEPER,
         [Step(formats(single()), "all", (f"rm {DATA}/meta.properties",))],
+    ),
+    Change(
+        "release-raised-and-finalized",
+        "Three static voters go from 3.9 to 4.3 one by one; the upgrade is finalized, and all restart.",
+        OLD,
+        THREE,
+        [
+            Step(THREE, "rolling", release=NEW, then=(IN_SYNC, CAUGHT_UP), show=LEVELS),
+            Step(THREE, "none", (FINALIZE,), show=LEVELS),
+            Step(THREE, "all", show=DOWNGRADE),
+        ],
     ),
 ]

@@ -7,12 +7,14 @@ from changes.states import BOOTSTRAP, DATA, NEW, OLD, cluster, dynamic, formats,
 
 QUORUM = f"kafka-metadata-quorum.sh {BOOTSTRAP}"
 UPGRADE = f"kafka-features.sh {BOOTSTRAP} upgrade --feature kraft.version=1"
+FINALIZE = f"kafka-features.sh {BOOTSTRAP} upgrade --release-version 4.3"
 ADD = f"{QUORUM} --command-config server.properties add-controller"
 DIRECTORY = f"\"$(sed -n 's/^directory.id=//p' {DATA}/meta.properties)\""
 VOTERS = f"{QUORUM} describe --status | grep '^CurrentVoters' | grep -o '\"id\": [0-9]*' | cut -d' ' -f2 | sort"
 KRAFT_VERSION = (
     f"kafka-features.sh {BOOTSTRAP} describe | grep '^Feature: kraft.version' | grep -o 'FinalizedVersionLevel: [0-9]*'"
 )
+CAUGHT_UP = f"until {QUORUM} describe --replication > lags && ! awk '$4 != 0' lags | grep '^[0-9]'; do sleep 1; done"
 STANDALONE = "--ignore-formatted --standalone"
 JOINING = "--ignore-formatted --no-initial-controllers"
 
@@ -26,6 +28,18 @@ def remove(number: int) -> str:
     return f"{QUORUM} remove-controller --controller-id {number} --controller-directory-id {DIRECTORY}"
 
 
+def remove_as_described(number: int) -> str:
+    """The same on any machine, with the directory that the quorum has recorded."""
+    pattern = f's/^CurrentVoters.*"id": {number}, "directoryId": "\\([^"]*\\)".*/\\1/p'
+    directory = f"\"$({QUORUM} describe --status | sed -n '{pattern}')\""
+    return f"{QUORUM} remove-controller --controller-id {number} --controller-directory-id {directory}"
+
+
+def refusal(command: str) -> str:
+    """A command that prints the kind of error of this one."""
+    return f"{command} 2>&1 | grep -o 'errors.[A-Za-z]*Exception' | tail -1"
+
+
 def joined(both: tuple[int, ...] = (), controllers: tuple[int, ...] = (), brokers: tuple[int, ...] = ()) -> Files:
     """Nodes of a dynamic quorum that exists already."""
     return formats(cluster(dynamic(1, 2, 3), both=both, controllers=controllers, brokers=brokers), JOINING)
@@ -35,6 +49,9 @@ THREE_DYNAMIC = formats(triple(dynamic(1, 2, 3)), f"--ignore-formatted {INITIAL.
 ONE_LEFT = only("kafka-a", THREE_DYNAMIC)
 TWO_LEFT = ONE_LEFT | only("kafka-b", THREE_DYNAMIC)
 GROWN = joined(both=(1, 2, 3)) | formats(single(dynamic(1)), STANDALONE)
+FIRST = formats(single(dynamic(1)), STANDALONE)
+WITH_SECOND = FIRST | formats(cluster(dynamic(1), controllers=(2,)), "--no-initial-controllers")
+ADD_WITHOUT_HOST = f"sed 's|//kafka-b:|//:|' server.properties > bare; {QUORUM} --command-config bare add-controller"
 SLOW = {"controller.quorum.election.timeout.ms": 10000}
 
 
@@ -166,5 +183,28 @@ CASES = [
         OLD,
         single(),
         [Step(single(), "none", (UPGRADE,), show=KRAFT_VERSION), Step(single(dynamic(1)), "all")],
+    ),
+    Change(
+        "controller-added-and-removed",
+        "A controller joins a dynamic quorum, first with a file that does not name its host; then it leaves.",
+        NEW,
+        FIRST,
+        [
+            Step(WITH_SECOND, "none", on="kafka-b", then=(CAUGHT_UP,), show=f"{refusal(ADD_WITHOUT_HOST)}; {VOTERS}"),
+            Step(WITH_SECOND, "none", (ADD,), on="kafka-b", show=VOTERS),
+            Step(WITH_SECOND, "none", (remove_as_described(2),)),
+            Step(FIRST, "none", show=VOTERS),
+        ],
+    ),
+    Change(
+        "voters-promoted-after-upgrade",
+        "Finalizing makes a quorum dynamic, so a broker that joins its voter list only votes once it is added.",
+        NEW,
+        cluster(both=(1,), brokers=(2,)),
+        [
+            Step(cluster(both=(1,), brokers=(2,)), "none", (FINALIZE, CAUGHT_UP)),
+            Step(cluster(both=(1, 2)), "all", show=VOTERS),
+            Step(cluster(both=(1, 2)), "none", (ADD,), on="kafka-b", show=VOTERS),
+        ],
     ),
 ]
