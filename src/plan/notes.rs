@@ -12,8 +12,8 @@ use reading::sort::distinct;
 /// For a user who restarts the nodes by hand.
 pub(super) fn on_order(nodes: &Nodes<'_>, steps: &[Step<'_>]) -> Vec<String> {
     let mut notes = Vec::new();
-    if !is_alone(nodes) {
-        notes.push("Take one node at a time. Go on when it is back and no partition is under-replicated.");
+    if nodes.restarts.len() > 1 {
+        notes.push("Take one node at a time.");
     }
     if steps.first().is_some_and(|step| step.action == Action::Start) {
         notes.push("New controllers start first, so that the others find a majority when they restart.");
@@ -109,11 +109,6 @@ pub(super) fn on_real_topics(cluster: Transition<'_>, nodes: &Nodes<'_>, steps: 
 /// The files do not show who votes in a dynamic quorum.
 pub(super) fn on_voters(cluster: Transition<'_>, nodes: &Nodes<'_>) -> Vec<String> {
     let began_alone = |node: &&Node| node.formats.iter().any(|format| format.standalone.is_some());
-    let is_dynamic = |node: &&Node| {
-        node.is_controller()
-            && node.voters().is_none()
-            && node.settings.get("controller.quorum.bootstrap.servers").is_some()
-    };
 
     let mut notes = Vec::new();
     let knows_voters = cluster.state.is_some_and(|state| state.quorum.is_some());
@@ -122,9 +117,6 @@ pub(super) fn on_voters(cluster: Transition<'_>, nodes: &Nodes<'_>) -> Vec<Strin
             "This quorum began with one voter: check with `kafka-metadata-quorum describe --status` that the \
              other controllers vote too.",
         );
-    }
-    if !nodes.kept.is_empty() && nodes.added.iter().any(is_dynamic) {
-        notes.push("A new controller only votes once it is added to the quorum, as with `add-controller`.");
     }
     notes.into_iter().map(str::to_owned).collect()
 }

@@ -21,6 +21,7 @@ mod harmless;
 mod hostile;
 mod images;
 mod invariants;
+mod kafka_steps;
 mod layouts;
 mod library;
 mod limits;
@@ -34,6 +35,7 @@ mod pages;
 #[cfg(target_os = "linux")]
 mod pipelines;
 mod policies;
+mod procedures;
 pub(crate) mod progress;
 mod projects;
 mod quoted_markers;
@@ -81,6 +83,8 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(sample::of(clusters::trials()));
     trials.extend(sample::of(recorded_states::trials()));
     trials.extend(rollouts::trials());
+    trials.extend(procedures::trials());
+    trials.extend(kafka_steps::trials());
     trials.extend(sample::of(followed_plans::trials()));
     trials.extend(seeded_faults::trials());
     trials.extend(answers::trials());

@@ -107,7 +107,7 @@ fn rolling(c: &mut Complaints) {
     c.equal("change", &json!(["log.retention.hours", "48", "72"]), &values);
     c.has(
         &run::run(&folder, &["changes", "--format", "markdown"]).out,
-        &["`48` → `72`", "4. Update prod/k1 (id 1): install", "Topics with one replica"],
+        &["`48` → `72`", "6. Update prod/k1 (id 1): install", "Topics with one replica"],
     );
 }
 

@@ -54,7 +54,7 @@ pub use possible_edits::{PossibleEdits, PossibleEdits as Doubt};
 pub use prose::{without_preamble, without_prose};
 pub use requests::{Envelope, Request};
 pub use run_options::DockerRun;
-pub use scram::ScramUser;
+pub use scram::{ScramUser, formatted_users};
 pub use unit::{script as unit_script, settings as unit_lines};
 pub use writes::Created;
 

@@ -1,7 +1,7 @@
 //! The users for SCRAM that `kafka-storage format --add-scram` and `kafka-configs --add-config` create.
 
 use super::kafka_tools::{self, behind_any};
-use super::{Command, Script};
+use super::{Command, Format, Script};
 use reading::source::Span;
 use reading::text::{HOLE, Slice};
 
@@ -25,9 +25,14 @@ impl Script {
     }
 }
 
+/// The users that a format command creates.
+pub fn formatted_users(format: &Format) -> Vec<ScramUser> {
+    format.add_scram.iter().flat_map(|value| users(value.slice(), None)).collect()
+}
+
 fn created(command: &Command) -> Option<Vec<ScramUser>> {
     if let Some(format) = kafka_tools::format(command) {
-        return Some(format.add_scram.iter().flat_map(|value| users(value.slice(), None)).collect());
+        return Some(formatted_users(&format));
     }
     behind_any(command, |tool| (tool == "kafka-configs").then_some(()))?;
     let name = command.value("--user").or_else(|| command.value("--entity-name"))?;

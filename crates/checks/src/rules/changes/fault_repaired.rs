@@ -1,6 +1,6 @@
 //! KL975: the change repairs the ids or the voters of a node, but its disk may still have the wrong ones.
 
-use super::advice::{LEAVE_SHARED_DIR, format_new_dirs, full_stop, tools_before, while_stopped};
+use super::advice::{LEAVE_SHARED_DIR, format_new_dirs, full_stop, tools_after, tools_before, while_stopped};
 use super::cluster_ids::format_id;
 use super::quorum::{VOTERS, bootstrap_servers};
 use super::repairs::{Repairs, stores_voters};
@@ -10,7 +10,8 @@ use crate::rules::platform::wording::old_disks::retain_claims;
 use crate::rules::prelude::*;
 use model::storage::volumes;
 
-const COPY_TOPICS: &str = "first copy the topics that you need to another cluster, with MirrorMaker 2.";
+const COPY_TOPICS: &str = "first copy the topics that you need to another cluster, with MirrorMaker 2 and its \
+    IdentityReplicationPolicy, which keeps their names.";
 
 /// One value that was wrong.
 struct Repaired {
@@ -81,7 +82,11 @@ fn wrong_disk(cx: &OneChange<'_>, pair: Pair<'_>, values: &[Repaired]) -> Option
     }
 
     let mut steps = vec![when_safe(old).into()];
-    steps.extend(while_stopped(pair.new, format_again(cx, new)));
+    steps.extend(while_stopped(new, format_again(cx, new)));
+    if is_dynamic_voter(new) {
+        steps.extend(vote_again(&tools_after(cx, new)));
+    }
+
     let help = "If its disk was never used with the old settings, just apply the change. Otherwise the node \
                 cannot join until it starts empty:";
     Some(finding.help(help).advise(Advice::Steps(steps)))
@@ -129,15 +134,29 @@ fn format_again(cx: &OneChange<'_>, new: &Node) -> Vec<Advice> {
     ))];
 
     let formats_itself = new.entry.is_some() || (new.process.is_some() && !new.formats.is_empty());
-    if new.is_controller() && bootstrap_servers(new).is_some() {
-        steps.push(Advice::from(
-            "Format it again. If the quorum has a leader, use --no-initial-controllers, and later add the node \
-             as a voter (`kraftlint explain KL956`).",
-        ));
+    if is_dynamic_voter(new) {
+        let format = Task::Format { option: "--no-initial-controllers" };
+        let format = Tools::of(cx, new).run_after("If the quorum has a leader,", format);
+        steps.push(format.then("If it never had one, format the node like the other voters."));
     } else if !formats_itself {
         steps.push(format_new_dirs(cx, new));
     }
     steps
+}
+
+fn is_dynamic_voter(node: &Node) -> bool {
+    node.is_controller() && bootstrap_servers(node).is_some()
+}
+
+/// Formatting gives the directory another id, and the quorum refuses a second voter with the same node id.
+fn vote_again(tools: &Tools) -> [Advice; 2] {
+    let arguments = "remove-controller --controller-id ID --controller-directory-id DIRECTORY_ID";
+    let lead = "If the quorum still has its old directory as a voter,";
+    let remove = tools.run_after(lead, Task::command("metadata-quorum", arguments));
+    [
+        remove.then("`describe --status` shows both ids."),
+        tools.run_after("When the node has caught up, and unless it votes already,", Task::AddController),
+    ]
 }
 
 /// The node with the wrong list may have the only metadata, so it must not simply be emptied.
@@ -183,5 +202,6 @@ fn start_afresh(cx: &OneChange<'_>) -> Advice {
     );
     steps
         .push("Format each node again, unless it does that itself, and start all with the new files.".into());
+    steps.push("Copy the topics back.".into());
     Advice::Steps(steps)
 }

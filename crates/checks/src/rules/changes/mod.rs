@@ -24,7 +24,7 @@ mod metadata_log_moved;
 mod new_directory;
 mod no_effect;
 mod node_id_changed;
-mod quorum;
+pub(super) mod quorum;
 mod quorum_kind_changed;
 mod release_lowered;
 mod repairs;
@@ -64,6 +64,7 @@ pub(super) const CHECKS: &[Check] = &[
     change(no_effect::check, &[KL965]),
     revisions(data_left_behind::check, &[KL970]),
     change(clients_locked_out::check, &[KL972]),
+    change(clients_locked_out::passwords_shifted::check, &[KL972]),
     change(restart_stops_topics::check, &[KL973]),
     change(restart_erases_data::check, &[KL974]),
     change(command_erases_data::check, &[KL974]),

@@ -1,8 +1,9 @@
 //! KL950: a node that keeps its disk gets another id.
 
-use super::advice::{NEW_CLUSTER, tools_before};
+use super::advice::{NEW_CLUSTER, tools_before, unregister};
 use super::repairs::Repairs;
 use super::view::Pair;
+use crate::finding::task::Shell;
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
 use model::storage::disks::DataDir;
@@ -90,9 +91,28 @@ fn keep_or_replace(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>, was: i32, is
         );
     }
 
-    keep.then("To get another one:").then(Advice::Steps(vec![
+    let tools = tools_before(cx, old);
+    let mut steps = vec![
         format!("Add a broker with the id {is} and an empty disk.").into(),
-        tools_before(cx, old).run(Task::Reassign { plan: format!("with {is} in place of {was}") }),
+        tools.run(Task::Reassign { plan: format!("with {is} in place of {was}") }),
         "Remove the old broker.".into(),
-    ]))
+    ];
+    if old.is_kraft() {
+        steps.push(unregister(&tools_without(cx, old), &[old]));
+    }
+    keep.then("To get another one:").then(Advice::Steps(steps))
+}
+
+/// The tools for a step after `old` is gone.
+fn tools_without(cx: &OneChange<'_>, old: &Node) -> Tools {
+    if let Some(other) = cx.earlier().find(|other| other.is_broker() && *other != old) {
+        return Tools::in_revision(&cx.before.model, other);
+    }
+
+    let mut tools = tools_before(cx, old);
+    "NEW_BROKER:PORT".clone_into(&mut tools.address);
+    if let Shell::Container(name) | Shell::Beside(name) = &mut tools.shell {
+        "the new broker".clone_into(name);
+    }
+    tools
 }

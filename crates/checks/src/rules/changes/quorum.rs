@@ -1,6 +1,6 @@
 //! Whether a quorum is static or dynamic, and how it gets from one to the other.
 
-use super::advice::tools_before;
+use super::advice::{tools_after, tools_before};
 use crate::finding::task::Shell;
 use crate::rules::prelude::*;
 use crate::rules::quorum::separate_quorums::image_needs_voters;
@@ -10,6 +10,9 @@ pub(super) const SERVERS: &str = "controller.quorum.bootstrap.servers";
 
 pub(super) const NEEDS_OWN_COMMAND: &str = "A dynamic quorum needs your own command in place of the image's \
     entrypoint, which stops without a voter list (`kraftlint explain KL126`).";
+
+pub(crate) const IF_NOT_A_VOTER: &str =
+    "If a new voter is not among the CurrentVoters, an upgrade has made the quorum dynamic:";
 
 /// Would all of the later controllers start without their voter list?
 pub(super) fn can_be_dynamic(cx: &OneChange<'_>) -> bool {
@@ -23,7 +26,7 @@ pub(super) fn static_voters(node: &Node) -> Option<&Setting> {
 }
 
 /// The bootstrap servers of a node that certainly has no voter list.
-pub(super) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
+pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
     let voters = node.lookup(VOTERS);
     // An operator writes only one of the two keys.
     let is_unset = voters.is_unset() || (node.member.is_some() && node.settings.get(VOTERS).is_none());
@@ -64,6 +67,17 @@ pub(super) fn tools_for_dynamic(cx: &OneChange<'_>, old: &Node) -> Tools {
         tools.folder.clear();
     }
     tools
+}
+
+/// The step after a longer voter list, which a quorum ignores if finalizing an upgrade has made it dynamic.
+pub(super) fn check_voters(cx: &OneChange<'_>, new: &Node) -> Option<Advice> {
+    if new.versions.within(VersionSet::before((4, 1, 0))) {
+        return None;
+    }
+
+    let tools = tools_after(cx, new);
+    let describe = tools.run(Task::command("metadata-quorum", "describe --status"));
+    Some(describe.then(tools.run_after(IF_NOT_A_VOTER, Task::AddController)))
 }
 
 fn needs_upgrade(old: &Node) -> bool {

@@ -1,7 +1,9 @@
 //! KL956: the voters of a quorum that has data change.
 
 use super::advice::{NEW_CLUSTER, full_stop, tools_before};
-use super::quorum::{NEEDS_OWN_COMMAND, SERVERS, can_be_dynamic, make_dynamic, tools_for_dynamic};
+use super::quorum::{
+    NEEDS_OWN_COMMAND, SERVERS, can_be_dynamic, check_voters, make_dynamic, tools_for_dynamic,
+};
 use super::repairs::{Repairs, stores_voters};
 use crate::rules::platform::wording::generated::{Part, fixed_quorum, input_of};
 use crate::rules::prelude::*;
@@ -207,6 +209,7 @@ fn promote_brokers(cx: &OneChange<'_>, voters: &Voters, old: &Node, new: &Node) 
     let describe = tools_before(cx, old).run(Task::command("metadata-quorum", "describe --replication"));
     steps.push(describe.then("Only go on when it lists each new voter with a Lag of 0."));
     steps.push(Advice::from("Switch to the new files.").then(full_stop(new)));
+    steps.extend(check_voters(cx, new));
     Advice::from("Let the new voters copy the metadata first:").then(Advice::Steps(steps))
 }
 

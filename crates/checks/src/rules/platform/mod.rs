@@ -3,6 +3,7 @@
 pub(super) mod ansible;
 pub(crate) mod applying;
 pub(super) mod barriers;
+pub(super) mod bitnami_logins;
 pub(super) mod docker;
 pub(super) mod kubernetes;
 pub(crate) mod rolling;

@@ -26,21 +26,20 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         if !cx.cluster.scram_users.is_empty() || cx.is_in_doubt(Aspect::Settings, mechanism) {
             continue;
         }
-        let user = call.login().map(|l| format!(" {}", l.user));
+        let user = call.login().map(|login| login.user);
         let message = format!(
             "{} logs in at other nodes with {mechanism}, but nothing creates its user{}",
             call.node.title(),
-            user.as_deref().unwrap_or_default()
+            user.as_ref().map(|user| format!(" {user}")).unwrap_or_default()
         );
         let finding = Finding::at(Code::KL710, by.place(), message)
-                .label("the users are in the cluster's metadata")
-                .related(place, "formats the directory without --add-scram")
-                .help(format!(
-                    "The nodes cannot log in to each other at the first start. Format all of them with --add-scram \
-                     '{mechanism}=[name=USER,password=PASSWORD]', or use PLAIN with TLS between the nodes."
-                ))
-                .node(call.node)
-                .key(by.key());
+            .label("the users are in the cluster's metadata")
+            .related(place, "formats the directory without --add-scram")
+            .help("The nodes cannot log in to each other.")
+            .advise(create_user(&Tools::of_cluster(cx, call.node), mechanism, user.as_deref()))
+            .advise("Or use PLAIN with TLS between the nodes.")
+            .node(call.node)
+            .key(by.key());
         out.push(finding);
         return;
     }
@@ -89,7 +88,7 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
                 ),
                 format.span,
                 "only creates other users",
-                create_user(&Tools::of_cluster(cx, call.node), mechanism, user),
+                create_user(&Tools::of_cluster(cx, call.node), mechanism, Some(user)),
             ),
         };
     let finding = Finding::at(Code::KL710, login.place, message)
@@ -100,14 +99,13 @@ fn refused(cx: &OneCluster<'_>, call: &Call<'_>) -> Option<Finding> {
     Some(finding.node(call.node).key(login.key.unwrap_or("sasl.jaas.config")))
 }
 
-fn create_user(tools: &Tools, mechanism: &str, user: &str) -> Advice {
-    let at_format = format!(
-        "Add --add-scram '{mechanism}=[name={user},password=…]' with its password to the format commands."
-    );
-    let alter =
-        format!("--alter --entity-type users --entity-name {user} --add-config '{mechanism}=[password=…]'");
-    let later = tools.run_after("Formatted storage ignores it: there,", Task::command("configs", alter));
-    Advice::from(at_format).then(later)
+fn create_user(tools: &Tools, mechanism: &str, user: Option<&str>) -> Advice {
+    let lead =
+        "If the cluster has data, first create the user: while the nodes still have their earlier login,";
+    let name = user.unwrap_or("USER");
+    tools.run_after(lead, scram_users::create(Some(mechanism), user)).then(format!(
+        "For a new cluster, add --add-scram '{mechanism}=[name={name},password=…]' to the format commands."
+    ))
 }
 
 /// Does the image format the directory, without any users?

@@ -49,6 +49,17 @@ pub(crate) fn difference(
     }
 }
 
+/// Stores a password in a cluster that runs. The user fills in what is unknown, or not safe to paste.
+pub(crate) fn create(mechanism: Option<&str>, user: Option<&str>) -> Task {
+    let is_plain = |word: &&str| word.chars().all(|c| c.is_alphanumeric() || "-_.@".contains(c));
+    let mechanism = mechanism.filter(is_plain).unwrap_or("MECHANISM");
+    let user = user.filter(is_plain).unwrap_or("USER");
+
+    let alter =
+        format!("--alter --entity-type users --entity-name {user} --add-config '{mechanism}=[password=…]'");
+    Task::command("configs", alter)
+}
+
 fn may_be(part: &Option<String>, value: &str) -> bool {
     part.as_ref().is_none_or(|part| part == value)
 }

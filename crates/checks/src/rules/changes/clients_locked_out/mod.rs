@@ -1,6 +1,7 @@
 //! KL972: clients with the earlier settings lose each broker that restarts.
 
 mod loss;
+pub(super) mod passwords_shifted;
 mod words;
 
 use super::together::{Found, once_per_value};

@@ -5,7 +5,7 @@ use crate::rules::changes::quorum::SERVERS;
 use crate::rules::changes::rollout::peer::Obstacle;
 use crate::rules::changes::rollout::refusals::Refusal;
 use crate::rules::changes::view::Pair;
-use crate::rules::lookups::calls::Side;
+use crate::rules::lookups::calls::{Call, Side};
 use crate::rules::platform::wording::generated::{ListenerKeys, Part, input_of, listener_keys};
 use crate::rules::prelude::*;
 
@@ -47,7 +47,13 @@ pub(super) fn get_past(cx: &OneChange<'_>, refusal: &Refusal<'_>) -> Advice {
 
 /// A full stop, or else three rolling restarts.
 pub(super) fn switch_listener(cx: &OneChange<'_>, side: Side, new: &Node) -> Advice {
-    let full_stop = full_stop(new);
+    let mut full_stop = full_stop(new);
+    let mechanism = Call::of(side, new).and_then(|call| call.mechanism());
+    if mechanism.is_some_and(|(name, _)| name.starts_with("SCRAM-")) {
+        full_stop =
+            Advice::from("First make sure that the cluster has the SCRAM user of the nodes.").then(full_stop);
+    }
+
     let part = match side {
         Side::Brokers => Part::InterBrokerListener,
         Side::Controllers => Part::ControllerListener,

@@ -6,7 +6,7 @@ mod saved;
 mod scram;
 
 use super::advice::tools_after;
-use super::together::{Found, once, once_per_value};
+use super::together::{Found, once_per_value};
 use super::values::{ChangedNumber, OldNumber};
 use super::view::Pair;
 use crate::rules::prelude::*;
@@ -56,8 +56,7 @@ const TOPIC_DEFAULTS: [TopicDefault; 5] = [
 
 pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
     out.extend(once_per_value(cx.brokers_with_data(), |pair| min_insync_replicas(cx, pair)));
-    out.extend(once(cx.pairs_with_data(), |pair| scram::in_format(cx, pair)));
-    out.extend(once(cx.pairs_with_data(), |pair| scram::of_bitnami(cx, pair)));
+    scram::check(cx, out);
     dynamic::check(cx, out);
     saved::check(cx, out);
     for default in &TOPIC_DEFAULTS {

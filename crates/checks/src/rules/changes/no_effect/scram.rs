@@ -1,98 +1,240 @@
-//! Users for SCRAM that are only created when the storage is formatted.
+//! Users for SCRAM that a cluster with data does not get, because only formatting creates them.
 
-use crate::rules::changes::advice::tools_after;
+use crate::rules::changes::advice::{tools_after, tools_before};
+use crate::rules::changes::together::once;
 use crate::rules::changes::view::Pair;
+use crate::rules::lookups::calls::{Call, Side};
+use crate::rules::platform::bitnami_logins::{self, Logins, OF_BROKERS, OF_CLIENTS, OF_CONTROLLERS};
 use crate::rules::prelude::*;
+use crate::rules::security::scram_users;
+use knowledge::script::{Format, ScramUser, formatted_users};
 
-/// Variables that Bitnami's scripts pass to `--add-scram` (`kafka_kraft_storage_initialize`).
-struct Users {
-    names: &'static str,
-    passwords: &'static str,
-    /// They do so if this setting has SCRAM.
-    mechanisms: &'static str,
+const SIDES: [Side; 2] = [Side::Brokers, Side::Controllers];
+const OF_BITNAMI: [&Logins; 3] = [&OF_BROKERS, &OF_CLIENTS, &OF_CONTROLLERS];
+
+/// What the cluster stores for one user and mechanism. `None` is unknown.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Credential {
+    mechanism: Option<String>,
+    name: Option<String>,
+    password: Option<String>,
 }
 
-const OF_BITNAMI: [Users; 2] = [
-    Users {
-        names: "KAFKA_INTER_BROKER_USER",
-        passwords: "KAFKA_INTER_BROKER_PASSWORD",
-        mechanisms: "sasl.mechanism.inter.broker.protocol",
-    },
-    Users {
-        names: "KAFKA_CLIENT_USERS",
-        passwords: "KAFKA_CLIENT_PASSWORDS",
-        mechanisms: "sasl.enabled.mechanisms",
-    },
-];
+impl Credential {
+    fn new(mechanism: Option<&str>, name: Option<&str>, password: Option<&str>) -> Credential {
+        let [mechanism, name, password] = [mechanism, name, password].map(|part| part.map(str::to_owned));
+        Credential { mechanism, name, password }
+    }
 
-pub(super) fn in_format(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let old_users: Vec<&str> =
-        pair.old.formats.iter().flat_map(|format| &format.add_scram).map(Text::as_str).collect();
-    let is_new = |user: &Text| !old_users.contains(&user.as_str());
-    let format = pair.new.formats.iter().find(|format| format.add_scram.iter().any(is_new))?;
-    let user = format.add_scram.iter().find(|user| is_new(user))?;
+    fn of(user: &ScramUser) -> Credential {
+        Credential::new(user.mechanism.as_deref(), user.name.as_deref(), user.password.as_deref())
+    }
 
-    // A value that comes from a variable may be the same as before.
-    let is_unknown = user.known().is_none() || old_users.iter().any(|old| old.contains(HOLE));
-    if is_unknown || cx.kept_dir(pair).is_none() {
+    fn may_be(&self, other: &Credential) -> bool {
+        let parts = [
+            (&self.mechanism, &other.mechanism),
+            (&self.name, &other.name),
+            (&self.password, &other.password),
+        ];
+        parts.iter().all(|(one, other)| one.is_none() || other.is_none() || one == other)
+    }
+
+    fn create(&self) -> Task {
+        scram_users::create(self.mechanism.as_deref(), self.name.as_deref())
+    }
+}
+
+pub(super) fn check(cx: &OneChange<'_>, out: &mut Sink) {
+    let pairs =
+        Vec::from_iter(cx.pairs_with_data().filter(|pair| pair.is_kraft() && cx.kept_dir(*pair).is_some()));
+    let stored = stored(cx);
+
+    let mut missing = Vec::new();
+    for side in SIDES {
+        out.extend(once(pairs.iter().copied(), |pair| of_node(cx, pair, side, &stored)));
+        missing.extend(pairs.iter().filter_map(|pair| missing_login(cx, *pair, side, &stored)));
+    }
+
+    let reported = distinct(missing);
+    out.extend(once(pairs.iter().copied(), |pair| in_format(cx, pair, &reported)));
+    out.extend(once(pairs.iter().copied(), |pair| {
+        OF_BITNAMI.iter().find_map(|logins| of_bitnami(cx, pair, logins, &reported))
+    }));
+}
+
+/// All that the earlier files create, or log in with.
+fn stored(cx: &OneChange<'_>) -> Vec<Credential> {
+    let before = &cx.before.model;
+    let mut all = Vec::from_iter(cx.old_cluster.scram_users.iter().map(Credential::of));
+    for old in cx.earlier() {
+        all.extend(old.formats.iter().flat_map(formatted_users).map(|user| Credential::of(&user)));
+        all.extend(OF_BITNAMI.iter().flat_map(|logins| created_by_bitnami(before, old, logins)));
+
+        // KL961 reports another password for the same login.
+        let logins = SIDES.into_iter().filter_map(|side| login(before, old, side));
+        all.extend(logins.map(|own| Credential { password: None, ..own }));
+    }
+    distinct(all)
+}
+
+/// With what a node logs in to the others, if it uses SCRAM.
+fn login(model: &Model, node: &Node, side: Side) -> Option<Credential> {
+    let call = Call::of(side, node)?;
+    let (mechanism, _) = call.mechanism().filter(|(mechanism, _)| mechanism.starts_with("SCRAM-"))?;
+    if let Some(own) = call.login() {
+        let password = own.password.as_deref().filter(|password| !password.contains([HOLE, '$']));
+        return Some(Credential::new(Some(mechanism), Some(&own.user), password));
+    }
+
+    let logins = if side == Side::Brokers { &OF_BROKERS } else { &OF_CONTROLLERS };
+    created_by_bitnami(model, node, logins).pop().or(Some(Credential::new(Some(mechanism), None, None)))
+}
+
+fn missing_login(
+    cx: &OneChange<'_>,
+    pair: Pair<'_>,
+    side: Side,
+    stored: &[Credential],
+) -> Option<Credential> {
+    let login = login(cx.model, pair.new, side)?;
+    if stored.iter().any(|user| user.may_be(&login)) {
         return None;
     }
 
-    // The value has a password, so neither side is shown.
-    let message = "--add-scram has changed, but it has no effect on storage that is formatted";
-    Some(advised(cx, pair, Finding::new(Code::KL965, format.tool, message)).key("--add-scram"))
+    let earlier = Call::of(side, pair.old)?;
+    let was_unknown = earlier.protocol.starts_with("SASL_") && earlier.mechanism().is_none();
+    let has_peers = cx.later().any(|other| other.is_broker() && other != pair.new)
+        || cx.model.copies(pair.new) != Some(1);
+    let calls = side == Side::Controllers || (pair.new.is_broker() && has_peers);
+    (calls && !was_unknown).then_some(login)
 }
 
-pub(super) fn of_bitnami(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-    let Pair { old, new } = pair;
-    let is_bitnami = old.image.family == Family::Bitnami && new.image.family == Family::Bitnami;
-    if !is_bitnami || !pair.is_kraft() || new.is_plaintext() || cx.kept_dir(pair).is_none() {
-        return None;
-    }
-    OF_BITNAMI.iter().find_map(|users| users.changed(cx, pair))
-}
+fn of_node(cx: &OneChange<'_>, pair: Pair<'_>, side: Side, stored: &[Credential]) -> Option<Finding> {
+    let login = missing_login(cx, pair, side, stored)?;
+    let (mechanism, setting) = Call::of(side, pair.new)?.mechanism()?;
+    let setting = setting?;
 
-impl Users {
-    fn changed(&self, cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
-        let mechanisms = pair.new.lookup(self.mechanisms).known()?;
-        if !mechanisms.contains("SCRAM") {
-            return None;
-        }
-        let (old, new) = (self.logins(pair.old)?, self.logins(pair.new)?);
-        let (user, _) = new.iter().find(|login| !old.contains(login))?;
-        let variable = if old.iter().any(|(known, _)| known == user) { self.passwords } else { self.names };
-        let place = pair.new.variable(variable).map_or(pair.new.anchor, |(_, value)| value.span());
-
-        // With PLAIN, which the scripts enable by default, the new login works after the restart.
-        let severity = if mechanisms.contains("PLAIN") { Severity::Info } else { Severity::Warning };
-        let message = format!("{variable} has changed, but storage that is formatted keeps its SCRAM users");
-        Some(advised(cx, pair, Finding::new(Code::KL965, place, message)).severity(severity).key(variable))
-    }
-
-    /// Each name with its password; `None` if one is unknown.
-    fn logins<'n>(&self, node: &'n Node) -> Option<Vec<(&'n str, &'n str)>> {
-        Some(
-            words(node, self.names, "user")?
-                .into_iter()
-                .zip(words(node, self.passwords, "bitnami")?)
-                .collect(),
+    let user = login.name.as_ref().map_or("their user".to_owned(), |name| format!("the user `{name}`"));
+    let message =
+        format!("the nodes now need {user} for {mechanism}, but the earlier files do not create it");
+    let finding = Finding::at(Code::KL965, setting.place(), message)
+        .label("the users are in the cluster's metadata")
+        .effect(Effect::CannotJoin, None)
+        .help(
+            "Storage that is already formatted gets no new users, so the other nodes refuse a restarted one.",
         )
-    }
+        .advise(
+            tools_before(cx, pair.old)
+                .run_after("First create the user: before this change,", login.create()),
+        )
+        .key(setting.key());
+    Some(finding)
 }
 
-fn words<'n>(node: &'n Node, variable: &str, default: &'n str) -> Option<Vec<&'n str>> {
-    if node.variable(&format!("{variable}_FILE")).is_some() {
+/// The `later` ones that are certainly new, and not `reported` yet.
+fn added(earlier: &[Credential], later: &[Credential], reported: &[Credential]) -> Vec<Credential> {
+    // An unknown user that is still there cannot be one of the others too.
+    let candidates = Vec::from_iter(earlier.iter().filter(|old| old.name.is_some() || !later.contains(old)));
+
+    let mut added = later.to_vec();
+    added.retain(|new| !earlier.contains(new) && !candidates.iter().any(|old| old.may_be(new)));
+    added.retain(|new| !reported.iter().any(|known| known.may_be(new)));
+    added
+}
+
+fn in_format(cx: &OneChange<'_>, pair: Pair<'_>, reported: &[Credential]) -> Option<Finding> {
+    let earlier = Vec::from_iter(formats(pair.old, cx.old_cluster).iter().flat_map(created_by_format));
+    for format in formats(pair.new, cx.cluster) {
+        let users = added(&earlier, &created_by_format(format), reported);
+        if users.is_empty() {
+            continue;
+        }
+
+        // The value has a password, so neither side is shown.
+        let message = "--add-scram has changed, but it has no effect on storage that is formatted";
+        return Some(
+            advised(cx, pair, Finding::new(Code::KL965, format.tool, message), &users).key("--add-scram"),
+        );
+    }
+    None
+}
+
+/// Its own format commands, or else those that all nodes share.
+fn formats<'m>(node: &'m Node, cluster: &'m Cluster) -> &'m [Format] {
+    if node.formats.is_empty() { &cluster.formats } else { &node.formats }
+}
+
+fn created_by_format(format: &Format) -> Vec<Credential> {
+    let mut all = Vec::new();
+    for user in formatted_users(format) {
+        // A salted password can only be compared as it is written.
+        let value = format.add_scram.iter().find(|value| value.span().contains(user.span));
+        let password = user.password.as_deref().or(value.and_then(Text::known));
+        all.push(Credential::new(user.mechanism.as_deref(), user.name.as_deref(), password));
+    }
+    all
+}
+
+fn of_bitnami(
+    cx: &OneChange<'_>,
+    pair: Pair<'_>,
+    logins: &Logins,
+    reported: &[Credential],
+) -> Option<Finding> {
+    let Pair { old, new } = pair;
+    if old.image.family != Family::Bitnami {
         return None;
     }
-    let list = node.variable(variable).map_or(Some(default), |(_, value)| value.known())?;
-    Some(list.split([',', ';', ' ']).filter(|word| !word.is_empty()).collect())
+
+    let mechanisms = new.lookup(logins.mechanisms).known()?;
+    let earlier =
+        Vec::from_iter(OF_BITNAMI.iter().flat_map(|any| created_by_bitnami(&cx.before.model, old, any)));
+    let users = added(&earlier, &created_by_bitnami(cx.model, new, logins), reported);
+    let user = users.first()?;
+
+    let (names, passwords) = (logins.names(cx.model, new), logins.passwords(new));
+    let (key, place, what) = if !earlier.iter().any(|known| known.mechanism == user.mechanism) {
+        (names.key, names.place, "is now used for another mechanism")
+    } else if earlier.iter().any(|known| known.name == user.name) {
+        (passwords.key, passwords.place, "has changed")
+    } else {
+        (names.key, names.place, "has changed")
+    };
+
+    // With PLAIN, which the scripts enable by default, the new login works after the restart.
+    let severity = if mechanisms.contains("PLAIN") { Severity::Info } else { Severity::Warning };
+    let message = format!("{key} {what}, but storage that is formatted keeps its SCRAM users");
+    Some(advised(cx, pair, Finding::new(Code::KL965, place, message), &users).severity(severity).key(key))
 }
 
-fn advised(cx: &OneChange<'_>, pair: Pair<'_>, finding: Finding) -> Finding {
-    let alter = "--alter --entity-type users --entity-name USER --add-config 'SCRAM-SHA-512=[password=…]'";
+fn created_by_bitnami(model: &Model, node: &Node, logins: &Logins) -> Vec<Credential> {
+    if !bitnami_logins::are_used(node) {
+        return Vec::new();
+    }
+    let mechanisms = match node.lookup(logins.mechanisms).known() {
+        Some(list) => {
+            list.split(',').map(str::trim).filter(|one| one.starts_with("SCRAM-")).map(Some).collect()
+        }
+        None => vec![None],
+    };
+
+    let (names, passwords) = (logins.names(model, node), logins.passwords(node));
+    let mut all = Vec::new();
+    for mechanism in mechanisms {
+        for (position, name) in names.words.iter().enumerate() {
+            all.push(Credential::new(mechanism, *name, passwords.at(position)));
+        }
+    }
+    all
+}
+
+fn advised(cx: &OneChange<'_>, pair: Pair<'_>, finding: Finding, users: &[Credential]) -> Finding {
+    let (lead, create) = match users {
+        [only] => ("Also", only.create()),
+        _ => ("For each such user and SCRAM mechanism, also", Credential::default().create()),
+    };
     finding
         .label("only creates users at the first start")
         .help("A new user or password is refused, and an old password still works.")
-        .advise(tools_after(cx, pair.new).run_after("Also", Task::command("configs", alter)))
-        .advise("Use the mechanism of that user.")
+        .advise(tools_after(cx, pair.new).run_after(lead, create))
 }

@@ -9,6 +9,7 @@ pub(crate) mod downgrade;
 pub(crate) mod form;
 pub(crate) mod generated;
 pub(crate) mod instructions;
+mod kafka_steps;
 pub(crate) mod keep_disk;
 mod manuals;
 pub(crate) mod old_disks;

@@ -2,6 +2,10 @@
 //!
 //! An operator reverts what a tool does to a topic or a user that has a resource, so there the resource
 //! changes.
+//!
+//! Real clusters have followed the commands that reassign, unregister, format and add a controller; see
+//! `testcases/harness/procedures.rs`. The others are from Kafka's manual: "Modifying topics" in
+//! `operations/basic-kafka-operations`, and the examples in `security/authorization-and-acls`.
 
 use crate::english::capitalized;
 use crate::finding::task::{Shell, Task, ToolRun, Tools};
@@ -82,6 +86,7 @@ fn reassign(tools: &Tools, plan: &str) -> String {
 }
 
 /// The tool reads the id and the directory of the controller from the file that also has the login.
+/// It times out if the listener there has no host.
 fn add_controller(tools: &Tools) -> String {
     // A broker is not at the controller's localhost.
     let address = match tools.address.strip_prefix("localhost:") {
@@ -96,7 +101,7 @@ fn add_controller(tools: &Tools) -> String {
     let program = program(tools, "metadata-quorum");
     format!(
         "run `{program} --bootstrap-server {address} --command-config FILE add-controller` on that \
-         controller, with {file} in FILE."
+         controller, with {file} in FILE. The controller listener in FILE must have its host name."
     )
 }
 

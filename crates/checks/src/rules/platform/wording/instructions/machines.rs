@@ -6,6 +6,7 @@ use crate::rules::engine::revision::Revision;
 use crate::rules::platform::applying::Because;
 use crate::rules::platform::wording::apply::{is_in_swarm, with_cp_ansible};
 use crate::rules::platform::wording::form::Form;
+use crate::rules::platform::wording::kafka_steps::has_format_step;
 use crate::rules::platform::wording::target::compose_options;
 use crate::rules::prelude::*;
 use model::change::NodeChange;
@@ -139,7 +140,7 @@ impl Instructions<'_> {
             None => format!("{verb} Kafka"),
         };
 
-        if is_added && new.is_kraft() && new.formats.is_empty() {
+        if is_added && new.is_kraft() && new.formats.is_empty() && !has_format_step(new) {
             return format!("install the files, format the storage with the cluster's id, and {start}");
         }
         format!("install the new files, and {start}")

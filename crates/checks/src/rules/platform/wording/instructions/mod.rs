@@ -7,6 +7,7 @@ mod pods;
 use super::applier::Applier;
 use super::apply;
 use super::form::Form;
+use super::kafka_steps::KafkaSteps;
 use super::target::namespace;
 use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::engine::revision::Revision;
@@ -27,12 +28,27 @@ pub struct Instructions<'m> {
 
 impl Instructions<'_> {
     /// One sentence or two for each thing to do. One command may cover many steps.
-    pub fn of(&self, cluster: Transition<'_>, steps: &[Step<'_>]) -> Vec<String> {
-        match cluster.later().next() {
-            Some(first) if owner(&self.after.model, first).is_some() => self.for_pods(cluster, first, steps),
-            Some(first) if steps.is_empty() => vec![general(self.after, first, Apply::WithoutRestart)],
-            _ => once_each(steps.iter().flat_map(|step| self.for_machines(step))),
+    pub fn of<'m>(&self, cluster: Transition<'m>, steps: &[Step<'m>]) -> Vec<String> {
+        let kafka = KafkaSteps::new(cluster, steps, self.are_by_hand(steps));
+        let first_pod = cluster.later().next().filter(|first| owner(&self.after.model, first).is_some());
+
+        let mut lines = kafka.at_start();
+        for step in steps {
+            lines.extend(kafka.before(step));
+            if first_pod.is_none() {
+                lines.extend(self.for_machines(step));
+            }
+            lines.extend(kafka.after(step));
         }
+
+        if let Some(first) = first_pod {
+            lines.extend(self.for_pods(cluster, first, steps));
+        } else if steps.is_empty() {
+            lines.extend(
+                cluster.later().next().map(|first| general(self.after, first, Apply::WithoutRestart)),
+            );
+        }
+        once_each(lines.into_iter().chain(kafka.at_end()))
     }
 
     /// For a node whose service, host or workload is no longer in the files.

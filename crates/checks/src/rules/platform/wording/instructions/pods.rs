@@ -1,6 +1,6 @@
 //! Steps for Kubernetes, where the user applies the files and waits.
 
-use super::{Instructions, argument, general, nodes_for, once_each, owner};
+use super::{Instructions, argument, general, nodes_for, owner};
 use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::platform::applying::Because;
 use crate::rules::platform::rolling::{roll_together, workload};
@@ -28,7 +28,7 @@ impl Instructions<'_> {
                 lines.push(self.retire(old));
             }
         }
-        once_each(lines.into_iter())
+        lines
     }
 
     fn roll(&self, first: &Node, steps: &[Step<'_>]) -> Vec<String> {

@@ -1,0 +1,155 @@
+//! Real clusters have followed what the helps and plans say about voters, ids and logins. For a new or changed
+//! procedure, add a case to `oracle/kafka/boot/changes`, record it, and name it here.
+
+use std::collections::BTreeSet;
+
+use libtest_mimic::Trial;
+use serde_json::Value;
+
+use super::case::{self, Case};
+use super::view::text;
+use super::{Complaints, recorded, run, trial};
+
+/// A rule, the `MARKS` in one of its helps, and the recordings that follow that help.
+const PROCEDURES: &[(&str, &str, &[&str])] = &[
+    ("KL710", "users", &["scram-user-created-before-full-stop"]),
+    ("KL950", "new-broker reassign unregister", &["broker-replaced"]),
+    (
+        "KL956",
+        "as-brokers lag status add",
+        &["voters-one-to-three-by-promotion", "voters-promoted-after-upgrade"],
+    ),
+    ("KL956", "upgrade dynamic servers format add", MADE_DYNAMIC),
+    ("KL956", "upgrade dynamic servers format add remove status", MADE_DYNAMIC),
+    ("KL956", "upgrade dynamic servers remove status", MADE_DYNAMIC),
+    ("KL956", "remove status", &["controller-added-and-removed"]),
+    ("KL957", "dynamic servers", &["voters-to-dynamic-and-moved"]),
+    ("KL957", "upgrade dynamic servers", &["voters-to-dynamic-after-upgrade"]),
+    ("KL958", "reassign unregister", &["broker-replaced", "broker-emptied-and-role-removed"]),
+    (
+        "KL961",
+        "listener switch drop",
+        &["inter-broker-all-stopped", "inter-broker-in-three-rolls", "scram-in-three-rolls"],
+    ),
+    ("KL961", "listener first drop", &["controller-all-stopped", "controller-in-three-rolls-on-4"]),
+    ("KL961", "listener status first drop", &["controller-in-three-rolls-dynamic"]),
+    ("KL961", "second-user", &["plain-second-user", "scram-second-user"]),
+    ("KL965", "users", &["scram-clients-after-format", "scram-user-created-before-full-stop"]),
+    ("KL975", "mirror empty", &["repair-of-both-ids", "repair-of-a-broker-id"]),
+    ("KL975", "mirror empty format remove status add", &["repair-of-a-dynamic-voter"]),
+    ("KL975", "mirror empty copy-back", &["repair-of-separate-quorums"]),
+    ("KL975", "lag", &["repair-of-a-voter-list"]),
+];
+
+const MADE_DYNAMIC: &[&str] = &["voters-to-dynamic-after-upgrade", "voters-to-dynamic-and-moved"];
+
+/// What a help tells Kafka to do, and the words that show it. What the platform does is left out.
+const MARKS: &[(&str, &str)] = &[
+    ("add", "add-controller"),
+    ("as-brokers", "as brokers only"),
+    ("copy-back", "copy the topics back"),
+    ("drop", "remove the old one"),
+    ("dynamic", "kraft.version=1"),
+    ("empty", "to a backup"),
+    ("first", "make it the first name"),
+    ("format", " format --"),
+    ("lag", "describe --replication"),
+    ("listener", "add the new listener"),
+    ("mirror", "to another cluster"),
+    ("new-broker", "add a broker"),
+    ("reassign", "--execute"),
+    ("remove", "remove-controller"),
+    ("second-user", "second user"),
+    ("servers", "only replace controller.quorum.voters"),
+    ("status", "describe --status"),
+    ("switch", "or the mechanism to it"),
+    ("unregister", " unregister "),
+    ("upgrade", "upgrade to kafka"),
+    ("users", "--entity-type users"),
+];
+
+pub(super) fn trials() -> Vec<Trial> {
+    vec![trial("procedures::helps", helps)]
+}
+
+fn helps(c: &mut Complaints) {
+    let recordings = recorded::cases("changes");
+    let has_procedures = |code: &str| PROCEDURES.iter().any(|(own, ..)| *own == code);
+    let cases = case::all();
+    let cases =
+        cases.iter().filter(|case| !case.clean && case.rule.is_some_and(|rule| has_procedures(rule.id())));
+
+    let mut printed = BTreeSet::new();
+    for (code, help) in cases.flat_map(findings).filter(|(code, _)| has_procedures(code)) {
+        let marks = marks(&help);
+        match PROCEDURES.iter().find(|(own, steps, _)| *own == code && *steps == marks) {
+            Some((.., names)) => check_followed(c, &help, &recordings, names),
+            None => c.check(!is_numbered(&help), || format!("no recording for {code} {marks:?}: {help}")),
+        }
+        printed.insert(format!("{code} {marks}"));
+    }
+
+    for (code, marks, _) in PROCEDURES {
+        c.check(printed.contains(&format!("{code} {marks}")), || format!("no case prints {code} {marks:?}"));
+    }
+}
+
+/// The code and the help of each.
+fn findings(case: &Case) -> Vec<(String, String)> {
+    let report: Value = serde_json::from_str(&run::case(case, "json").out).unwrap();
+    let all = report["diagnostics"].as_array().unwrap().iter();
+    all.map(|found| (text(&found["code"]).to_owned(), text(&found["help"]).to_owned())).collect()
+}
+
+fn is_numbered(help: &str) -> bool {
+    help.contains(" 1. ") && help.contains(" 2. ")
+}
+
+fn marks(help: &str) -> String {
+    let help = help.to_lowercase();
+    let found =
+        BTreeSet::from_iter(MARKS.iter().filter_map(|(name, words)| Some((help.find(words)?, *name))));
+    Vec::from_iter(found.into_iter().map(|(_, name)| name)).join(" ")
+}
+
+/// The recordings with these `names` lost no message, and ran each command of Kafka that the `advice` has.
+pub(super) fn check_followed(c: &mut Complaints, advice: &str, recordings: &[Value], names: &[&str]) {
+    let mut scripts = Vec::new();
+    for name in names {
+        let Some(recording) = recordings.iter().find(|recording| recording["name"] == *name) else {
+            c.add(format!("{name} is not recorded"));
+            continue;
+        };
+        for step in recording["steps"].as_array().unwrap() {
+            c.check(step["outcome"]["works"] == true, || format!("{name} fails: {}", step["outcome"]));
+            scripts.extend(["by_hand", "then"].iter().filter_map(|key| step[key].as_array()).flatten());
+            scripts.extend(step["files"].as_object().unwrap().values().chain([&step["show"]]));
+        }
+    }
+
+    let lines = Vec::from_iter(scripts.into_iter().filter_map(Value::as_str).flat_map(str::lines));
+    let quoted = advice.split('`').skip(1).step_by(2);
+    for command in
+        quoted.filter(|words| words.contains("--bootstrap-server") || words.contains("kafka-storage"))
+    {
+        let words = fixed_words(command);
+        let has_run = lines.iter().any(|line| words.iter().all(|word| line.contains(word)));
+        c.check(has_run, || format!("none of {names:?} has run {words:?}"));
+    }
+}
+
+/// The tool, its actions and its options, without their values and the file for a login.
+fn fixed_words(command: &str) -> Vec<&str> {
+    let mut words = command.split(' ').skip_while(|word| word.ends_with('='));
+    let tool = words.next().unwrap().rsplit('/').next().unwrap();
+
+    let (mut fixed, mut follows_option) = (vec![tool], false);
+    for word in words {
+        let is_option = word.starts_with('-');
+        if (is_option || !follows_option) && word != "--command-config" {
+            fixed.push(word);
+        }
+        follows_option = is_option;
+    }
+    fixed
+}
