@@ -28,7 +28,7 @@ const JUDGED: &str = "\
     containerports datavolumecapacity dynamicquorumconfig enableservicelinks extraconfig healthcheck heap \
     heapopts hostname image jaas keystore listeners livenessprobe memory metadataversion networks opts \
     overrideconfiguration persistence persistentvolumeclaimretentionpolicy podmanagementpolicy ports \
-    provisioning readinessprobe release startupprobe storage updatestrategy version volumeclaimtemplates";
+    probe provisioning readinessprobe release startupprobe storage updatestrategy version volumeclaimtemplates";
 
 /// A renewed key. `trust` has the case in which that fails.
 const KEYS: &str = "crt jks key p12 pem";

@@ -5,6 +5,7 @@
 
 use super::restart_erases_data::{erased, is_at_stake};
 use super::view::Pair;
+use crate::rules::platform::rolling::compose_name;
 use crate::rules::platform::wording::old_disks::retain_claims;
 use crate::rules::prelude::*;
 
@@ -101,7 +102,14 @@ impl<'m> Safeguard<'_, 'm> {
         }
 
         let before = &self.cx.before.model;
+        let is_renamed = |pair: &Pair<'_>| {
+            compose_name(before, pair.old)
+                .is_some_and(|old| Some(old) != compose_name(self.cx.model, pair.new))
+        };
         Ok(match step {
+            Apply::AllAtOnce if down.iter().any(is_renamed) => {
+                Some("The containers get other names, so use the old files to stop them.".to_owned())
+            }
             Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
             Apply::StopNode => retain_claims(before, down.iter().map(|pair| pair.old)),
             _ => None,

@@ -5,6 +5,7 @@ pub(crate) mod cost;
 pub(crate) mod formats;
 pub(crate) mod inherited_ports;
 pub(crate) mod links;
+pub(crate) mod minor_release;
 pub(crate) mod numbers;
 pub(crate) mod quorum_addresses;
 pub(crate) mod voter_lists;

@@ -4,6 +4,7 @@
 //! A platform may also refuse a change. That has a place and a remedy, so it is a finding, such as KL966.
 
 use super::wording::form::Form;
+use crate::rules::lookups::minor_release::MinorRelease;
 use crate::rules::prelude::*;
 use knowledge::kafka::synonyms;
 use knowledge::strimzi;
@@ -116,7 +117,9 @@ impl Update<'_> {
         let Some(cluster) = self.model.strimzi_cluster(self.new) else { return false };
         self.new.versions.within(VersionSet::since((4, 1, 1)))
             || cluster.api.as_ref().is_some_and(|api| api.as_str() == "v1")
-            || cluster.operator.as_ref().is_some_and(|release| series(release.as_str()) >= Some((0, 49)))
+            || cluster.operator.as_ref().is_some_and(|release| {
+                MinorRelease::parse(release.as_str()) >= Some(MinorRelease::new(0, 49))
+            })
     }
 
     /// Source: `kraft/dynamic-quorum/README.md` in confluentinc/confluent-kubernetes-examples.
@@ -126,7 +129,10 @@ impl Update<'_> {
         let lists = self.old.settings.get(SERVERS).zip(self.new.settings.get(SERVERS));
         let grows = lists.is_some_and(|(old, new)| new.value.as_str().starts_with(old.value.as_str()));
 
-        if self.setting == Some(SERVERS) && grows && release.and_then(series) >= Some((3, 3)) {
+        if self.setting == Some(SERVERS)
+            && grows
+            && release.and_then(MinorRelease::parse) >= Some(MinorRelease::new(3, 3))
+        {
             return Applying::ChangesLive;
         }
         self.by_inputs()
@@ -137,10 +143,4 @@ impl Update<'_> {
 fn written<'n>(node: &'n Node, key: &str) -> Option<&'n str> {
     let setting = node.settings.get(key).filter(|setting| setting.origin != Origin::Image)?;
     Some(setting.value.as_str())
-}
-
-/// `(3, 3)` for `3.3.1`.
-fn series(release: &str) -> Option<(u32, u32)> {
-    let mut numbers = release.split('.');
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
 }

@@ -94,3 +94,11 @@ pub(crate) fn workload(model: &Model, node: &Node) -> Option<String> {
     let kind = model.pod(node)?.kind.to_lowercase();
     Some(format!("{kind}/{}", model.process_of(node)?.workload().name))
 }
+
+/// What Compose finds a container by: its project and its service.
+pub(crate) fn compose_name<'m>(model: &'m Model, node: &Node) -> Option<(Option<&'m str>, &'m str)> {
+    if Form::in_revision(model, node) != Form::Compose {
+        return None;
+    }
+    Some((model.deployment_of(node.process)?.name.as_deref(), model.process_of(node)?.name.as_str()))
+}

@@ -63,8 +63,7 @@ fn with_compose(step: Apply, node: &Node) -> String {
     match step {
         Apply::Rolling => format!("Apply this change with {up}, one node at a time."),
         Apply::AllAtOnce => {
-            "Stop all nodes with `docker compose stop` and the old files, and then start them with `docker \
-             compose up -d`."
+            "Stop all nodes with `docker compose stop`, and then start them with `docker compose up -d`."
                 .to_owned()
         }
         Apply::WithoutRestart => format!("Apply this change with {up}."),

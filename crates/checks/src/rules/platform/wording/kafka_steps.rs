@@ -8,6 +8,7 @@ use super::run_tool;
 use crate::finding::task::ToolRun;
 use crate::rules::changes::quorum::{IF_NOT_A_VOTER, bootstrap_servers};
 use crate::rules::changes::rollout::{Action, Step, Transition};
+use crate::rules::lookups::minor_release::MinorRelease;
 use crate::rules::prelude::*;
 use crate::rules::quorum::separate_quorums::image_needs_voters;
 use knowledge::script::Format;
@@ -15,9 +16,6 @@ use model::change::NodeChange;
 
 const WITHOUT_VOTERS: &str = "--no-initial-controllers";
 const NO_WAY_BACK: &str = "After that, there is no way back to an older release.";
-
-/// `(4, 1)` for Kafka 4.1.
-type Minor = (u32, u32);
 
 /// Gives the lines that go around those of the platform.
 pub(super) struct KafkaSteps<'s, 'm> {
@@ -225,11 +223,11 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
 
     fn finalize(&self) -> Option<String> {
         let release = common_release(self.cluster.later())?;
-        if release <= common_release(self.cluster.earlier())? || release < (3, 4) {
+        if release <= common_release(self.cluster.earlier())? || release < MinorRelease::new(3, 4) {
             return None;
         }
 
-        let (model, new, (major, minor)) = (self.cluster.model, self.cluster.later().next()?, release);
+        let (model, new) = (self.cluster.model, self.cluster.later().next()?);
         let how = if Form::in_revision(model, new) == Form::Strimzi {
             if strimzis_metadata_version(model, new)? >= release {
                 return None;
@@ -241,18 +239,18 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
             self.upgrade_features(release)?
         };
         Some(format!(
-            "When all nodes work well with Kafka {major}.{minor}, finalize the upgrade. {how} {NO_WAY_BACK}"
+            "When all nodes work well with Kafka {release}, finalize the upgrade. {how} {NO_WAY_BACK}"
         ))
     }
 
     /// The commands are those of "Upgrading" in Kafka's manual (`getting-started/upgrade`), for 3.x and 4.x.
-    fn upgrade_features(&self, (major, minor): Minor) -> Option<String> {
-        let option = if major < 4 { "--metadata" } else { "--release-version" };
-        let upgrade = Task::command("features", format!("upgrade {option} {major}.{minor}"));
+    fn upgrade_features(&self, release: MinorRelease) -> Option<String> {
+        let option = if release.major < 4 { "--metadata" } else { "--release-version" };
+        let upgrade = Task::command("features", format!("upgrade {option} {release}"));
         let upgrade = sentence(&self.tools(None)?, "", upgrade);
 
         // The command raises all features, including kraft.version.
-        if (major, minor) >= (4, 1) && self.cluster.later().any(|new| new.voters().is_some()) {
+        if release >= MinorRelease::new(4, 1) && self.cluster.later().any(|new| new.voters().is_some()) {
             return Some(format!(
                 "{upgrade} This can also make the quorum dynamic, so that the voter list no longer decides who votes."
             ));
@@ -263,16 +261,15 @@ impl<'s, 'm> KafkaSteps<'s, 'm> {
     fn finalized_by_strimzi(&self) -> Option<String> {
         let (model, new) = (self.cluster.model, self.cluster.later().next()?);
         let was = strimzis_metadata_version(&self.cluster.before.model, self.cluster.earlier().next()?)?;
-        let (major, minor) = strimzis_metadata_version(model, new)?;
-        if (major, minor) <= was || !self.has_data() {
+        let release = strimzis_metadata_version(model, new)?;
+        if release <= was || !self.has_data() {
             return None;
         }
 
-        let (old_major, old_minor) = was;
         Some(format!(
-            "Make sure that you will stay on Kafka {major}.{minor} or later: with this change, Strimzi raises the \
+            "Make sure that you will stay on Kafka {release} or later: with this change, Strimzi raises the \
              metadata.version. {NO_WAY_BACK} To decide later, set spec.kafka.metadataVersion to \
-             \"{old_major}.{old_minor}\"."
+             \"{was}\"."
         ))
     }
 
@@ -312,21 +309,19 @@ fn tools_among<'m>(model: &Model, nodes: impl Iterator<Item = &'m Node>) -> Opti
 }
 
 /// The oldest release among the nodes, if all are in KRaft mode and their releases are known.
-fn common_release<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<Minor> {
-    let releases: Option<Vec<Minor>> = nodes.map(kraft_release).collect();
+fn common_release<'m>(nodes: impl Iterator<Item = &'m Node>) -> Option<MinorRelease> {
+    let releases: Option<Vec<MinorRelease>> = nodes.map(kraft_release).collect();
     releases?.into_iter().min()
 }
 
-fn kraft_release(node: &Node) -> Option<Minor> {
-    let (major, minor, _) = node.versions.oldest()?.parts();
-    (node.is_kraft() && node.versions.within(VersionSet::minor(major, minor))).then_some((major, minor))
+fn kraft_release(node: &Node) -> Option<MinorRelease> {
+    MinorRelease::of(node).filter(|_| node.is_kraft())
 }
 
 /// Without `metadataVersion`, Strimzi takes that of the release.
-fn strimzis_metadata_version(model: &Model, node: &Node) -> Option<Minor> {
+fn strimzis_metadata_version(model: &Model, node: &Node) -> Option<MinorRelease> {
     if model.strimzi_cluster(node)?.metadata_version.is_none() {
         return kraft_release(node);
     }
-    let mut numbers = pinned_metadata_version(model, node)?.split(['.', '-']);
-    Some((numbers.next()?.parse().ok()?, numbers.next()?.parse().ok()?))
+    MinorRelease::parse(pinned_metadata_version(model, node)?)
 }

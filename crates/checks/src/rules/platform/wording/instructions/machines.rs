@@ -4,6 +4,7 @@ use super::{Instructions, argument};
 use crate::rules::changes::rollout::{Action, Step};
 use crate::rules::engine::revision::Revision;
 use crate::rules::platform::applying::Because;
+use crate::rules::platform::rolling::compose_name;
 use crate::rules::platform::wording::apply::{is_in_swarm, with_cp_ansible};
 use crate::rules::platform::wording::form::Form;
 use crate::rules::platform::wording::kafka_steps::has_format_step;
@@ -105,7 +106,7 @@ impl Instructions<'_> {
     /// Then Compose does not find its old container with the new files.
     fn is_renamed(&self, node: &NodeChange<'_>) -> bool {
         let Some((old, new)) = node.before.zip(node.after) else { return false };
-        container(&self.before.model, old) != container(&self.after.model, new)
+        compose_name(&self.before.model, old) != compose_name(&self.after.model, new)
     }
 
     /// `docker compose restart` would keep the old variables.
@@ -157,11 +158,6 @@ impl Instructions<'_> {
 
 fn titles(nodes: &[&Node]) -> String {
     Vec::from_iter(nodes.iter().map(|node| node.title())).join(", ")
-}
-
-/// What Compose finds a container by: its project and its service.
-fn container<'m>(model: &'m Model, node: &Node) -> Option<(Option<&'m str>, &'m str)> {
-    Some((model.deployment_of(node.process)?.name.as_deref(), model.process_of(node)?.name.as_str()))
 }
 
 /// `docker compose`, with the files that it does not find by itself in the folder of the project.

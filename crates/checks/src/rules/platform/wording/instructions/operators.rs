@@ -3,7 +3,7 @@
 use super::{Instructions, argument};
 use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::platform::applying::Because;
-use crate::rules::platform::wording::manuals::CONFLUENT_RESTART;
+use crate::rules::platform::wording::manuals::{CONFLUENT_QUORUM, CONFLUENT_RESTART};
 use crate::rules::prelude::*;
 use model::handling::Handling;
 use model::{Member, Operator};
@@ -37,6 +37,11 @@ impl Instructions<'_> {
         let work =
             if restarts { "restarts the pods that need it, one at a time" } else { "adds or removes pods" };
         lines.push(format!("Wait while {name} {work}: `{} get pods --watch` shows it.", self.kubectl(first)));
+        if adds_voter_with_confluent(cluster) {
+            lines.push(format!(
+                "Before Confluent Platform 8.2, a new controller only votes once you add it (see {CONFLUENT_QUORUM})."
+            ));
+        }
         lines
     }
 
@@ -59,4 +64,13 @@ impl Instructions<'_> {
         };
         format!("The operator does not watch this ConfigMap or Secret, so {how}.")
     }
+}
+
+fn adds_voter_with_confluent(cluster: Transition<'_>) -> bool {
+    let is_voter = |new: &Node| {
+        new.is_controller()
+            && new.member.as_ref().is_some_and(|member| member.operator == Operator::Confluent)
+    };
+    let mut added = cluster.nodes.iter().filter(|node| node.before.is_none()).filter_map(|node| node.after);
+    cluster.earlier().any(Node::is_controller) && added.any(is_voter)
 }
