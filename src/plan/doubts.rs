@@ -7,8 +7,9 @@ use super::document::Document;
 use super::pair::Pair;
 use super::parts::Comparison;
 use super::side::{Side, Snapshot};
-use engine::cluster::Origin;
+use engine::cluster::applied::Applied;
 use engine::cluster::inputs::File;
+use engine::cluster::{Origin, deployer};
 use engine::diagnostic::mask;
 use reading::hash::{HashMap, HashSet};
 use reading::source::{FileId, Role, role_of};
@@ -30,6 +31,8 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
     if !pair.differences.is_empty() {
         return;
     }
+    pair.doubts.extend(other_namespace(pair.old, pair.new));
+
     let (before, after) = (pair.old.sources(), pair.new.sources());
     for file in programs_with_gaps(pair.new) {
         let Some(earlier) = before.find(after.name(file)) else { continue };
@@ -38,6 +41,12 @@ pub(super) fn about_node(pair: &mut Pair<'_, '_>, comparison: &Comparison<'_, '_
             pair.doubts.insert(format!("{place} has changed, and not all settings from that file are known"));
         }
     }
+}
+
+fn other_namespace(old: Side<'_, '_>, new: Side<'_, '_>) -> Option<String> {
+    let moved =
+        deployer::moved(deployer::placed(old.model(), old.node)?, deployer::placed(new.model(), new.node)?)?;
+    Some(format!("the steps leave out the move from the namespace {} to {}", moved.from, moved.to))
 }
 
 /// Why the node may have settings that the files do not show.
@@ -83,6 +92,7 @@ pub(super) fn about_files<'r>(before: &Snapshot<'r>, after: &Snapshot<'r>) -> Ve
         let end = place.map(|place| format!("; {place} has changed")).unwrap_or_default();
         lines.push(format!("{start}{}: {}{end}", what.file, what.message));
     }
+    lines.extend(Applied::of(after.model).doubts.iter().cloned());
     lines
 }
 
@@ -122,7 +132,12 @@ impl<'s, 'r> Unread<'s, 'r> {
         let moved: HashSet<&[u8]> = moved.map(|file| file.content.bytes()).collect();
         let messages: HashSet<&str> = other.things.keys().map(|thing| thing.message).collect();
 
-        let difference = |file: &File| match named.get(file.name.as_str()) {
+        // Two things may count different parts of one file.
+        let counterpart = |thing: &Thing<'r>, file: &File| {
+            let same = other.things.get(thing).and_then(|all| all.iter().find(|one| one.name == file.name));
+            same.or(named.get(file.name.as_str()).copied())
+        };
+        let difference = |thing: &Thing<'r>, file: &File| match counterpart(thing, file) {
             Some(theirs) => self.document(file).difference_from(other.document(theirs)),
             None if moved.contains(file.content.bytes()) => None,
             None => Some(Place { file: file.name.clone(), line: None, is_earlier: false }),
@@ -130,7 +145,7 @@ impl<'s, 'r> Unread<'s, 'r> {
 
         let mut changed = BTreeMap::new();
         for (thing, files) in &self.things {
-            let place = files.iter().find_map(difference);
+            let place = files.iter().find_map(|file| difference(thing, file));
             if other.things.contains_key(thing) {
                 changed.extend(place.map(|place| (thing, Some(place))));
             } else if place.is_some() || !messages.contains(thing.message) {

@@ -31,6 +31,8 @@ pub struct Applied {
     pub not_rendered: HashSet<String>,
     /// The releases of charts, by their chart and values files.
     pub releases: HashMap<Vec<String>, Vec<Release>>,
+    /// The installations of each `Chart.yaml` that was not given to Helm.
+    pub unread_releases: HashMap<String, Vec<ReleaseName>>,
     /// The names of the resources `Kafka` that are patched, but not in their version.
     pub settled_versions: HashSet<Span>,
     /// The objects that make a Secret, by its name.
@@ -88,7 +90,7 @@ pub struct Release {
 }
 
 /// What Helm knows a release by. A placeholder stands in for a part that is `None`.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReleaseName {
     /// Its name.
     pub name: Option<String>,
@@ -124,7 +126,7 @@ pub struct SecretUse {
     /// Where it is.
     pub location: Location,
     /// Its name.
-    pub program: String,
+    pub program: Text,
     /// The name of the Secret.
-    pub secret: Text,
+    pub secret: String,
 }

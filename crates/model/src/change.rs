@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::applied::Applied;
+use crate::deployer;
 use crate::node::Node;
 use crate::pairing::pair;
 use crate::table::{ClusterRef, NodeRef, Table};
@@ -75,5 +77,23 @@ pub fn compare<'m>(before: Side<'m>, after: Side<'m>) -> Vec<ClusterChange<'m>> 
             None => all.push(ClusterChange { before: Some(at), after: None, nodes: gone.collect() }),
         }
     }
+    all.retain(|change| !is_half_rendered(before.model, after.model, change));
     all
+}
+
+/// Could its chart or overlay only be rendered in one revision? What is left in the other is not what runs.
+fn is_half_rendered(before: &Model, after: &Model, change: &ClusterChange<'_>) -> bool {
+    let (then, now) = (&Applied::of(before).not_rendered, &Applied::of(after).not_rendered);
+    let is_half = |model, node: Option<&Node>| {
+        let placed = node.and_then(|node| deployer::placed(model, node));
+        placed.is_some_and(|placed| then.contains(&placed.file) != now.contains(&placed.file))
+    };
+    // Another overlay of the same base may have worked both times.
+    let is_alike = |old: &Node, new: &Node| {
+        old.folder == new.folder && before.variant_of(old).is_some() == after.variant_of(new).is_some()
+    };
+
+    let mut pairs = change.nodes.iter().filter_map(|node| node.before.zip(node.after));
+    change.nodes.iter().any(|node| is_half(before, node.before) || is_half(after, node.after))
+        && !pairs.any(|(old, new)| is_alike(old, new))
 }

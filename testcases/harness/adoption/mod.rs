@@ -4,6 +4,7 @@ mod add_ignore;
 mod baseline;
 mod changes;
 mod deletions;
+mod deployed;
 mod differences;
 mod hosts;
 mod operators;
@@ -36,6 +37,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         repositories::TESTS,
         differences::TESTS,
         deletions::TESTS,
+        deployed::TESTS,
         steps::TESTS,
         add_ignore::TESTS,
         outputs::TESTS,

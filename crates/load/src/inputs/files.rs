@@ -130,9 +130,11 @@ impl<'r> Opener<'r> {
 }
 
 /// Prose, logs, and the files of git and kraftlint.
-fn is_never_read(name: &str) -> bool {
+pub(super) fn is_never_read(name: &str) -> bool {
     let name = path::file_name(name);
-    [".git", "LICENSE", "README", "kraftlint"].iter().any(|start| name.starts_with(start))
+    [".git", "CHANGELOG", "LICENSE", "NOTES.txt", "README", "kraftlint"]
+        .iter()
+        .any(|start| name.starts_with(start))
         || [".md", ".log"].iter().any(|end| name.ends_with(end))
         || name.contains(".log.")
 }

@@ -12,6 +12,7 @@ mod kubernetes;
 mod operators;
 mod references;
 mod unread;
+mod unrelated;
 mod workload;
 
 use std::cell::LazyCell;
@@ -49,7 +50,7 @@ pub(crate) fn collect(
         }
     }
 
-    inputs.unread = unread::files(&opener, model);
+    inputs.unread = unread::files(&opener, model, objects);
     drop((kubernetes, disk));
     model.inputs = inputs;
 }

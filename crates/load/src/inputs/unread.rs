@@ -1,12 +1,16 @@
 //! The files that count with one that was not read. While they stay the same, it is no doubt about a change.
 
-use super::files::Opener;
+use std::cell::LazyCell;
+
+use super::files::{Opener, is_never_read};
+use super::unrelated::{self, Unrelated};
+use crate::platform::kubernetes::kustomize::components;
+use crate::platform::kubernetes::objects::Objects;
 use crate::shared::prelude::*;
-use crate::shared::value::Value;
 use model::Form;
 use model::inputs::File;
 
-pub(super) fn files(opener: &Opener<'_>, model: &Model) -> HashMap<FileId, Vec<File>> {
+pub(super) fn files(opener: &Opener<'_>, model: &Model, objects: &Objects) -> HashMap<FileId, Vec<File>> {
     let sources = &opener.reader.sources;
 
     // What these say about nodes is compared, even if they refer to something that is not here.
@@ -24,18 +28,59 @@ pub(super) fn files(opener: &Opener<'_>, model: &Model) -> HashMap<FileId, Vec<F
             found.entry(*file).or_default().extend(release.files.iter().map(|one| File::of(sources, *one)));
         }
     }
+
+    let unrelated = LazyCell::new(|| Unrelated::new(opener.reader, model, objects));
     for unread in &model.unread {
         let file = sources.origin(unread.span).file;
-        let mut others = Vec::from_iter(
-            names(opener, file, &unread.form).iter().filter_map(|name| opener.file(name).ok()),
-        );
-        if matches!(unread.form, Form::Overlay | Form::Release) {
-            others.retain(|other| other.id.is_none_or(|id| !compared.contains(&id)));
+        let own = File::of(sources, file);
+        let mut all = match unread.form {
+            Form::Overlay => of_overlay(opener, objects, &unrelated, file),
+            Form::Pod => vec![unrelated::manifest(own, objects, unread.span)],
+            _ => [open(opener, &names(opener, file, &unread.form)), vec![own]].concat(),
+        };
+
+        match unread.form {
+            Form::Overlay | Form::Release => {
+                all.retain(|one| one.id.is_none_or(|id| id == file || !compared.contains(&id)))
+            }
+            Form::Chart(_) => all = unrelated::chart(opener.reader, all),
+            _ => {}
         }
-        others.push(File::of(sources, file));
-        found.insert(file, others);
+        found.insert(file, all);
     }
     found
+}
+
+fn open(opener: &Opener<'_>, names: &[String]) -> Vec<File> {
+    names.iter().filter(|name| !is_never_read(name)).filter_map(|name| opener.file(name).ok()).collect()
+}
+
+/// A kustomization and its components, with the files that they name for the nodes.
+fn of_overlay(opener: &Opener<'_>, objects: &Objects, unrelated: &Unrelated<'_>, file: FileId) -> Vec<File> {
+    let (reader, sources) = (opener.reader, &opener.reader.sources);
+    let mut layers = Vec::new();
+    for object in objects.of(file) {
+        let found = components(reader, objects, &object.root, Some(path::parent(sources.name(file))));
+        layers.extend(found.here.iter().filter_map(|(_, root)| root.place()).map(|place| place.file));
+    }
+    layers.push(file);
+
+    let mut all = Vec::new();
+    for layer in layers {
+        let kept = unrelated.kustomization(File::of(sources, layer));
+        let text = String::from_utf8_lossy(kept.content.bytes()).into_owned();
+        let mut names = named_in(&kept.name, &reading::comments::blank(&kept.name, &text));
+
+        // Its resources are read without it.
+        let resources = objects.of(layer).iter().flat_map(|object| object.root.items("resources"));
+        let resources: HashSet<String> =
+            resources.map(|one| path::join(path::parent(&kept.name), one.as_str())).collect();
+        names.retain(|name| !resources.contains(name));
+
+        all.extend(open(opener, &names));
+        all.push(kept);
+    }
+    all
 }
 
 fn names(opener: &Opener<'_>, file: FileId, form: &Form) -> Vec<String> {
@@ -53,14 +98,7 @@ fn names(opener: &Opener<'_>, file: FileId, form: &Form) -> Vec<String> {
         Form::Inventory => below(opener, folder, &["group_vars", "host_vars"]),
         // These have the variables of a role.
         Form::Template => below(opener, path::parent(folder), &["defaults", "vars"]),
-        Form::Release => named_in(opener, file),
-        Form::Overlay => {
-            // Its resources are read without it.
-            let documents = Value::documents(&opener.reader.yaml(file));
-            let resources = documents.iter().flat_map(|root| root.items("resources"));
-            let resources: HashSet<String> = resources.map(|one| path::join(folder, one.as_str())).collect();
-            named_in(opener, file).into_iter().filter(|name| !resources.contains(name)).collect()
-        }
+        Form::Release => named_in(sources.name(file), opener.reader.code(file).as_str()),
         _ => Vec::new(),
     }
 }
@@ -70,21 +108,10 @@ fn below(opener: &Opener<'_>, parent: &str, folders: &[&str]) -> Vec<String> {
     folders.flat_map(|folder| opener.names_below(&folder)).collect()
 }
 
-/// The words of a file that may be the paths of its values, patches or components.
-fn named_in(opener: &Opener<'_>, file: FileId) -> Vec<String> {
-    let folder = path::parent(opener.reader.sources.name(file));
-    let code = opener.reader.code(file);
-    let words = code.as_str().split(|c: char| !c.is_alphanumeric() && !"./-_".contains(c));
-
-    let mut names = Vec::new();
-    for word in words.filter(|word| word.contains(['.', '/']) && word.contains(char::is_alphabetic)) {
-        // What precedes the slash is mostly a variable with the folder of the script.
-        let name = path::join(folder, word.trim_start_matches('/'));
-        let kustomization = opener.reader.sources.find(&path::child(&name, "kustomization.yaml"));
-        match kustomization {
-            Some(file) if opener.reader.says(file, &["Component"]) => names.extend(opener.names_below(&name)),
-            _ => names.push(name),
-        }
-    }
-    names
+/// The words in the `code` of a file that may be the paths of its values or patches.
+fn named_in(file: &str, code: &str) -> Vec<String> {
+    let words = code.split(|c: char| !c.is_alphanumeric() && !"./-_".contains(c));
+    let paths = words.filter(|word| word.contains(['.', '/']) && word.contains(char::is_alphabetic));
+    // What precedes the slash is mostly a variable with the folder of the script.
+    paths.map(|word| path::join(path::parent(file), word.trim_start_matches('/'))).collect()
 }

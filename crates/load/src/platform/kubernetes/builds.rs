@@ -27,6 +27,8 @@ struct Recipe {
 pub(super) struct Builds {
     /// By the last part of the image's name.
     named: HashMap<String, Vec<Recipe>>,
+    /// The images without Kafka, in the same way.
+    others: HashMap<String, Vec<Recipe>>,
 }
 
 impl Builds {
@@ -54,8 +56,10 @@ impl Builds {
 
         for recipe in recipes {
             let name = Reference::parse(&recipe.image).name;
-            if wanted.contains(name) && has_kafka(reader, &recipe.build) {
-                builds.named.entry(name.to_owned()).or_default().push(recipe);
+            if wanted.contains(name) {
+                let all =
+                    if has_kafka(reader, &recipe.build) { &mut builds.named } else { &mut builds.others };
+                all.entry(name.to_owned()).or_default().push(recipe);
             }
         }
         builds
@@ -65,7 +69,7 @@ impl Builds {
     pub(super) fn of(&self, image: &str, folder: &str) -> Option<&Build> {
         let wanted = Reference::parse(image);
         let recipes = self.named.get(wanted.name)?;
-        if wanted.is_official() {
+        if wanted.is_official() || self.is_other_program(&wanted, recipes) {
             return None;
         }
 
@@ -81,6 +85,26 @@ impl Builds {
             recipes.iter().filter(|recipe| rank(recipe) == Some(best)).map(|recipe| &recipe.build);
         let first = builds.next()?;
         builds.all(|other| other.file() == first.file()).then_some(first)
+    }
+
+    /// Some keep all of their programs in one repository, and tell them apart by the tag: `shop:1.0-web`.
+    fn is_other_program(&self, wanted: &Reference<'_>, recipes: &[Recipe]) -> bool {
+        let tag = wanted.tag.unwrap_or("latest");
+        let likeness = |recipe: &Recipe| {
+            let own = Reference::parse(&recipe.image).tag.unwrap_or("latest");
+            let words = tag.split(['-', '_', '.']).filter(|word| word.chars().all(char::is_alphabetic));
+            (own == tag, words.filter(|word| own.split(['-', '_', '.']).any(|own| own == *word)).count())
+        };
+        let others = self.others.get(wanted.name).into_iter().flatten();
+        if others.map(likeness).max() > recipes.iter().map(likeness).max() {
+            return true;
+        }
+
+        let is_named_by_tag =
+            |recipe: &Recipe| Reference::parse(&recipe.image).tag.is_some_and(mention::says_kafka);
+        let may_be_kafka =
+            mention::says_kafka(wanted.name) || mention::says_kafka(tag) || tag.contains([HOLE, '$', '{']);
+        !may_be_kafka && recipes.iter().all(is_named_by_tag)
     }
 }
 

@@ -146,7 +146,7 @@ fn in_braces(reader: &Reader<'_>, chart: &Chart) -> Option<Span> {
 }
 
 /// Do these templates or manifests have a server of Kafka, or a resource from which an operator makes some?
-pub(super) fn deploy_kafka(reader: &Reader<'_>, files: &[FileId]) -> bool {
+pub(crate) fn deploy_kafka(reader: &Reader<'_>, files: &[FileId]) -> bool {
     // Jobs use the same image for its tools.
     let has_set = files.iter().any(|file| reader.says(*file, &["StatefulSet"]));
     files.iter().any(|file| {

@@ -3,9 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::objects::{Object, Objects, is_kustomization};
+use super::operators::kinds;
+use super::patch_reach::{self, OTHER_KINDS};
 use super::replaced::{self, Replaced};
 use crate::shared::prelude::*;
+use crate::shared::signs::names_server;
 use crate::shared::value::Value;
+use knowledge::neighbour;
 use reading::source::Content;
 use reading::yaml;
 
@@ -26,7 +30,9 @@ pub(super) const HARMLESS: [&str; 9] = [
 const GENERATING: [&str; 3] = ["configMapGenerator", "generatorOptions", "images"];
 
 /// The other keys that name what they change.
-const AIMED: [&str; 4] = ["replicas", "patches", "patchesStrategicMerge", "secretGenerator"];
+const AIMED: [&str; 3] = ["replicas", "secretGenerator", "components"];
+
+pub(crate) const PATCHES: [&str; 3] = ["patches", "patchesStrategicMerge", "patchesJson6902"];
 
 /// The keys with which Flux changes what it applies.
 const OF_FLUX: [&str; 9] = [
@@ -68,9 +74,13 @@ pub(crate) struct Overlay {
 }
 
 /// The objects that a patch or a generator is for. An empty kind or name stands for any.
-struct Target {
-    kind: String,
-    name: String,
+pub(crate) struct Target {
+    pub(crate) kind: String,
+    pub(crate) name: String,
+    /// Its kind or its fields show that it changes no node.
+    pub(crate) spares_nodes: bool,
+    /// The settings, ids and disks in an operator's resource stay as they are.
+    leaves_settings: bool,
     sets_replicas: bool,
     /// The keys that it names; `None` if it may set any.
     keys: Option<HashSet<String>>,
@@ -85,10 +95,39 @@ impl Target {
         Target {
             kind: plain(kind),
             name: plain(name),
+            spares_nodes: false,
+            leaves_settings: false,
             sets_replicas,
             keys: None,
             replaced: Replaced::default(),
         }
+    }
+
+    /// That of one document of an entry in `patches`.
+    pub(crate) fn of_patch(patch: &Value, body: &Value) -> Target {
+        let sets_replicas =
+            body.has("spec.replicas") || body.list().iter().any(|step| step.str("path") == "/spec/replicas");
+        let mut target = match patch.at("target") {
+            Value::Missing => Target::new(body.str("kind"), body.str("metadata.name"), sets_replicas),
+            target => Target::new(target.str("kind"), target.str("name"), sets_replicas),
+        };
+
+        target.spares_nodes =
+            OTHER_KINDS.contains(&target.kind.as_str()) || patch_reach::is_for_other_pods(body);
+        target.leaves_settings = patch_reach::leaves_settings(body);
+        target.limited_to(body)
+    }
+
+    /// A client's settings speak of Kafka, too. So only the name of such a workload says if it is a node.
+    fn may_be_client(&self) -> bool {
+        self.kind == "Deployment" && !self.name.is_empty() && !names_server(&self.name)
+    }
+
+    /// Another overlay may have given the node a prefix or a suffix.
+    fn may_be_for(&self, node: &str) -> bool {
+        let is_other_program =
+            self.name != node && self.may_be_client() && neighbour::of_image(&self.name).is_some();
+        !self.spares_nodes && !is_other_program && self.name.contains(node)
     }
 
     /// The same, if it only sets what `body` names: as a key, or in the path of a JSON patch.
@@ -108,14 +147,39 @@ impl Target {
 impl Overlay {
     /// `keys` are those of a kustomization, which Flux has, too.
     fn new(reader: &Reader<'_>, objects: &Objects, keys: &Value, folder: Option<&str>) -> Overlay {
+        let mut overlay = Overlay::without_components(reader, objects, keys, folder);
+        let components = components(reader, objects, keys, folder);
+        if components.has_others {
+            overlay.targets.push(Target::new("", "", false));
+            overlay.is_open = true;
+        }
+
+        for (folder, keys) in components.here {
+            let part = Overlay::without_components(reader, objects, keys, Some(&folder));
+            overlay.targets.extend(part.targets);
+            overlay.patch_files.extend(part.patch_files);
+            overlay.renames = overlay.renames.or(part.renames);
+            overlay.adds_labels |= part.adds_labels;
+            overlay.adds_annotations |= part.adds_annotations;
+            overlay.is_open |= part.is_open || part.namespace.is_some();
+            overlay.may_change_kafka |= part.may_change_kafka;
+        }
+        overlay
+    }
+
+    fn without_components(
+        reader: &Reader<'_>,
+        objects: &Objects,
+        keys: &Value,
+        folder: Option<&str>,
+    ) -> Overlay {
         let is_change =
             |key: &str| if folder.is_some() { !HARMLESS.contains(&key) } else { OF_FLUX.contains(&key) };
         let changes = || keys.entries().iter().filter(|(key, _)| is_change(key.as_str()));
         let are_all = |lists: &[&[&str]]| {
             changes().all(|(key, _)| lists.iter().any(|list| list.contains(&key.as_str())))
         };
-        let mut may_change_kafka = changes()
-            .any(|(_, value)| value.says_kafka() || value.list().iter().any(|one| one.has("behavior")));
+        let mut may_change_kafka = changes().any(|(key, value)| is_for_kafka(key.as_str(), value));
         let named = |key: &str, kind: &'static str| {
             keys.items(key)
                 .iter()
@@ -126,24 +190,18 @@ impl Overlay {
             .chain(named("secretGenerator", "Secret"))
             .collect();
         let mut patch_files = HashSet::default();
-        for patch in ["patches", "patchesStrategicMerge", "patchesJson6902"]
-            .into_iter()
-            .flat_map(|key| keys.items(key))
-        {
+        for patch in PATCHES.into_iter().flat_map(|key| keys.items(key)) {
             for body in bodies(reader, objects, folder.unwrap_or(""), patch) {
-                may_change_kafka |= body.says_kafka();
+                let target = Target::of_patch(patch, &body);
+                may_change_kafka |= !target.spares_nodes
+                    && !target.may_be_client()
+                    && (patch.says_kafka() || body.says_kafka());
                 patch_files.extend(body.place().map(|place| place.file));
-                let sets_replicas = body.has("spec.replicas")
-                    || body.list().iter().any(|step| step.str("path") == "/spec/replicas");
-                let target = match patch.at("target") {
-                    Value::Missing => Target::new(body.str("kind"), body.str("metadata.name"), sets_replicas),
-                    target => Target::new(target.str("kind"), target.str("name"), sets_replicas),
-                };
-                targets.push(target.limited_to(&body));
+                targets.push(target);
             }
         }
         targets.extend(
-            ["components", "replacements", "transformers"]
+            ["replacements", "transformers"]
                 .iter()
                 .filter(|key| keys.has(key))
                 .map(|_| Target::new("", "", false)),
@@ -160,7 +218,8 @@ impl Overlay {
             substitutes: keys.has("postBuild"),
             renames: ["namePrefix", "nameSuffix", "helmCharts"].iter().find_map(|key| keys.span(key)),
             patches: changes().next().map(|(key, _)| key.place()),
-            is_open: !are_all(&[&GENERATING, &AIMED]) || targets.iter().any(|target| target.name.is_empty()),
+            is_open: !are_all(&[&GENERATING, &AIMED, &PATCHES])
+                || targets.iter().any(|target| target.name.is_empty() && !target.spares_nodes),
             targets,
             layers: Vec::new(),
             patch_files,
@@ -176,7 +235,9 @@ impl Overlay {
 
     /// May one of its patches or generators be for this object?
     pub(super) fn may_edit(&self, object: &Object) -> bool {
-        self.targets.iter().any(|target| target.fits(object))
+        // A patch looks like a manifest, but is never all of one.
+        let is_resource = kinds::is_resource(object) && !self.patch_files.contains(&object.file());
+        self.targets.iter().any(|target| target.fits(object) && !(is_resource && target.leaves_settings))
     }
 
     /// May one of its patches set this key of the object, at any depth?
@@ -195,12 +256,59 @@ impl Overlay {
 
     /// May it change the pods with this name, which run Kafka, or a ConfigMap that is named after them?
     pub(crate) fn may_change_node(&self, name: &str) -> bool {
-        self.is_open || self.may_change_kafka || self.targets.iter().any(|target| target.name.contains(name))
+        self.is_open || self.may_change_kafka || self.targets.iter().any(|target| target.may_be_for(name))
     }
 }
 
+/// Does this key of a kustomization change Kafka or an existing ConfigMap? Patches are judged one by one.
+fn is_for_kafka(key: &str, value: &Value) -> bool {
+    if key == "images" {
+        return value
+            .list()
+            .iter()
+            .any(|one| one.says_kafka() && neighbour::of_image(one.str("name")).is_none());
+    }
+    let is_followed = key == "components" || PATCHES.contains(&key);
+    !is_followed && (value.says_kafka() || value.list().iter().any(|one| one.has("behavior")))
+}
+
+/// The components of a kustomization, and theirs.
+pub(crate) struct Components<'o> {
+    /// Each with its folder.
+    pub(crate) here: Vec<(String, &'o Value)>,
+    has_others: bool,
+}
+
+pub(crate) fn components<'o>(
+    reader: &Reader<'_>,
+    objects: &'o Objects,
+    keys: &Value,
+    folder: Option<&str>,
+) -> Components<'o> {
+    let listed = |folder: &str, keys: &Value| {
+        Vec::from_iter(keys.items("components").iter().map(|entry| path::join(folder, entry.as_str())))
+    };
+    let mut found = Components { here: Vec::new(), has_others: folder.is_none() && keys.has("components") };
+    let mut open = folder.map(|folder| listed(folder, keys)).unwrap_or_default();
+
+    let mut seen = HashSet::default();
+    while let Some(folder) = open.pop() {
+        let names = ["kustomization.yaml", "kustomization.yml"];
+        let file = names.iter().find_map(|name| reader.sources.find(&path::child(&folder, name)));
+        match file.and_then(|file| objects.of(file).first()) {
+            Some(object) if seen.insert(object.file()) => {
+                open.extend(listed(&folder, &object.root));
+                found.here.push((folder, &object.root));
+            }
+            Some(_) => {}
+            None => found.has_others = true,
+        }
+    }
+    found
+}
+
 /// The documents of a patch, which is written out or in a file. One that cannot be read is missing.
-fn bodies(reader: &Reader<'_>, objects: &Objects, folder: &str, patch: &Value) -> Vec<Value> {
+pub(crate) fn bodies(reader: &Reader<'_>, objects: &Objects, folder: &str, patch: &Value) -> Vec<Value> {
     let text = [patch, patch.at("path"), patch.at("patch")].into_iter().find_map(Value::scalar);
     let found = text.map(|text| match reader.sources.find(&path::join(folder, text.as_str())) {
         Some(file) => objects.values(reader, file).into_iter().map(|value| value.into_owned()).collect(),
@@ -329,6 +437,21 @@ impl Overlays {
             other.folder.as_ref().is_some_and(|folder| bases.contains(folder))
                 || other.layers.iter().any(|layer| folders.contains(layer))
         })
+    }
+
+    /// The patches that look like a cluster of an operator, but have nothing for a rule to check.
+    pub(super) fn patches_without_settings(&self, objects: &Objects) -> HashSet<FileId> {
+        let has_none =
+            |object: &Object| kinds::has_nodes(object) && patch_reach::leaves_settings(&object.root);
+        let patches = self.all.iter().flat_map(|overlay| &overlay.patch_files).copied();
+        patches
+            .filter(|file| !objects.of(*file).is_empty() && objects.of(*file).iter().all(has_none))
+            .collect()
+    }
+
+    /// Is it a patch that only looks like a manifest?
+    pub(super) fn is_patch(&self, object: &Object) -> bool {
+        self.of([object.file()]).iter().any(|overlay| overlay.patch_files.contains(&object.file()))
     }
 
     /// Those that include any of these files, in their order.

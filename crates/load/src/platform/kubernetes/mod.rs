@@ -13,12 +13,13 @@ mod fixed;
 mod groups;
 mod installs;
 pub(crate) mod kustomization_slips;
-mod kustomize;
+pub(crate) mod kustomize;
 mod namesakes;
 mod network_policies;
 pub(crate) mod objects;
 pub(crate) mod operators;
 mod ordinals;
+mod patch_reach;
 mod pods;
 mod processes;
 mod render;
@@ -35,6 +36,7 @@ mod workload;
 use std::cell::LazyCell;
 
 use crate::shared::prelude::*;
+use applied::releases::Releases;
 use builds::Builds;
 use charts::Charts;
 use commands::Commands;
@@ -62,27 +64,53 @@ pub(crate) fn read(
     model: &mut Model,
     candidates: &[(Candidate, FileId)],
 ) -> Manifests {
-    let (mut objects, charts) = (Objects::decode(reader, candidates), Charts::find(reader, candidates));
-    let ways = applied::ways::find(reader, candidates, &objects, Applied::of_mut(model));
+    let mut objects = Objects::decode(reader, candidates);
+    let mut ways = applied::ways::find(reader, candidates, &objects, Applied::of_mut(model));
+    let dropped = applied::dropped::find(reader, Applied::of_mut(model));
+    objects.leave_out(&dropped);
+    ways.leave_out(&reader.sources, &dropped);
+    let candidates = &Vec::from_iter(candidates.iter().filter(|(_, file)| !dropped.contains(file)).cloned());
+
+    let charts = Charts::find(reader, candidates);
     installs::slips::of_files(reader, &charts.values_files(&reader.sources));
     model.broken_beside_nodes = objects.errors.iter().map(|error| error.span.file).collect();
     model.broken_beside_nodes.retain(|file| !uses::may_be_for_nodes(reader.sources.file(*file).bytes()));
 
-    let mut rendered = render::all(reader, &mut objects, &charts, candidates);
-    model.chart_notes = std::mem::take(&mut rendered.notes);
+    let mut releases = Releases { ways: &ways, applied: Applied::of_mut(model) };
+    let mut rendered = render::all(reader, &mut objects, &charts, candidates, &mut releases);
+    rendered.inputs.extend(dropped);
+    releases.applied.not_rendered = rendered.failed_files(&reader.sources);
     let (written, candidates) = (candidates, &rendered.instead_of_inputs(&reader.sources, candidates));
     let (overlays, commands) =
         (Overlays::find(reader, &objects), Commands::find(reader, candidates, &objects));
-    model.replaced_values = overlays.replaced_values(&objects);
+    objects.leave_out(&overlays.patches_without_settings(&objects));
+    let replaced_values = overlays.replaced_values(&objects);
     let budget = Budget::default();
-    model.bitnami_releases =
-        bitnami::read(reader, written, &rendered.with_bitnami, &overlays, &mut objects, &budget);
+    model.bitnami_releases = bitnami::read(
+        reader,
+        written,
+        &rendered.with_bitnami,
+        &overlays,
+        &mut objects,
+        &budget,
+        &mut releases,
+    );
+    model.chart_notes = std::mem::take(&mut rendered.notes);
+    model.replaced_values = replaced_values;
     for made in &objects.made {
         let mut variant = made.variant.clone();
         variant.name.clone_from(&made.folder);
         model.variants.made.insert(made.folder.clone(), variant);
     }
     applied::targets::add(&reader.sources, &objects, &ways, Applied::of_mut(model));
+    if reader.options.is_compared {
+        applied::secrets::add(&reader.sources, &objects, Applied::of_mut(model));
+        if reader.options.renderer.is_none() && charts.for_kafka().next().is_some() {
+            let installs = installs::find(reader, candidates, &overlays, &objects);
+            applied::unread_charts::add(reader, &charts, installs, model);
+        }
+    }
+
     let strimzi = Installed::find(&STRIMZI, reader, candidates, &objects);
     let builds = Builds::find(reader, model, candidates, &objects);
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);

@@ -199,6 +199,11 @@ impl Objects {
         self.made.push(made);
     }
 
+    /// These files are not applied as they are.
+    pub(super) fn leave_out(&mut self, files: &HashSet<FileId>) {
+        self.inputs.extend(files);
+    }
+
     /// Was a set made of this file? Then the file is neither read on its own nor unread.
     pub(crate) fn is_input(&self, file: FileId) -> bool {
         self.inputs.contains(&file)

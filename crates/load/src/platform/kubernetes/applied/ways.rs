@@ -30,6 +30,13 @@ impl Ways {
     pub(crate) fn of(&self, file: &str) -> &[Way] {
         self.0.get(file).map_or(&[], Vec::as_slice)
     }
+
+    /// Takes out those that start in one of these files.
+    pub(crate) fn leave_out(&mut self, sources: &Sources, files: &HashSet<FileId>) {
+        for ways in self.0.values_mut() {
+            ways.retain(|way| sources.find(&way.by.file).is_none_or(|file| !files.contains(&file)));
+        }
+    }
 }
 
 /// Also leaves in `applied` what another revision is compared with.
@@ -98,6 +105,11 @@ impl<'s> Search<'s> {
 
     fn follow_deployer(&mut self, object: &Object) {
         let file = self.sources.name(object.file());
+        // With a wrong `apiVersion`, Flux applies nothing, and so prunes nothing either.
+        if object.is("Kustomization") && object.root.has("spec.path") && object.deployer().is_none() {
+            self.applied.open_deployers.insert(file.to_owned());
+        }
+
         for start in starts::of_object(&self.paths, file, object) {
             if !is_plain(&start.by.path) {
                 self.applied.open_deployers.insert(file.to_owned());

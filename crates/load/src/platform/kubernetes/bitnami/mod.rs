@@ -15,6 +15,7 @@ mod setup;
 mod umbrella;
 mod values;
 
+use super::applied::releases::{Releases, Written};
 use super::installs::{Install, slips};
 use super::kustomize::Overlays;
 use super::objects::{ChartInput, Made, Object, Objects};
@@ -23,6 +24,7 @@ use crate::platform::copies;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::bitnami_chart::{self, Version};
+use model::applied::ReleaseName;
 use model::{BitnamiRelease, ChartValue, Lack, Variant, VariantKind};
 use reading::budget::{Budget, Limit, beyond};
 use values::{MAX_PODS, TOO_MANY_PODS, Values, is_empty};
@@ -39,12 +41,18 @@ pub(super) fn read(
     overlays: &Overlays,
     objects: &mut Objects,
     budget: &Budget,
+    names: &mut Releases<'_>,
 ) -> Vec<BitnamiRelease> {
     let installs = find::installs(reader, candidates, overlays, objects);
     let with_comments: HashSet<FileId> = objects.made.iter().flat_map(|made| made.inputs.clone()).collect();
     let mut noted = HashSet::default();
     let mut releases = Vec::new();
     for mut install in installs {
+        let Some(ReleaseName { name, namespace }) = name_of(reader, &install, names) else {
+            objects.leave_out(&install.files.iter().copied().collect());
+            continue;
+        };
+        (install.name, install.namespace) = (name, namespace);
         install.is_rendered = rendered.contains(&install.place.file);
         install.has_passwords = reader.options.is_compared;
         slips::of_install(reader, &install);
@@ -83,6 +91,18 @@ pub(super) fn read(
         releases.push(release);
     }
     releases
+}
+
+fn name_of(reader: &Reader<'_>, install: &Install, names: &mut Releases<'_>) -> Option<ReleaseName> {
+    let (installer, inline) = (install.installer(), [install.place.file]);
+    let written = Written {
+        chart: install.parent_key.is_some().then_some(install.place.file),
+        values: if install.value_files.is_empty() { &inline } else { &install.value_files },
+        part: install.parent_key.clone(),
+        installer: installer.as_ref(),
+        own: ReleaseName { name: install.name.clone(), namespace: install.namespace.clone() },
+    };
+    names.name(reader, &written)
 }
 
 /// Does for the main process of a pod what the chart's scripts do, if the workload is from the chart.

@@ -14,6 +14,7 @@ use super::topics;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::strimzi::Release;
+use model::applied::Applied;
 use model::{Operator, Platform, Pool, StrimziCluster};
 use reading::text::HOLE;
 
@@ -38,6 +39,9 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
         cluster.node = members.add(Operator::Strimzi, found, pods, !pools.is_open);
         firsts.push(cluster.node);
         strimzi_details::read(found, &pools).add_to(members.model, cluster.node);
+        if cluster.is_patched && keeps_version(found) {
+            Applied::of_mut(members.model).settled_versions.insert(cluster.name.span());
+        }
         if let Some(Platform::Kubernetes(own)) =
             members.model.deployments.get_mut(found.at).map(|own| &mut own.platform)
         {
@@ -52,6 +56,13 @@ pub(super) fn add(resources: &[Found<'_>], members: &mut Members<'_>) {
         };
         topics::add(found, Operator::Strimzi, owner, members.model);
     }
+}
+
+/// Do all patches leave the release of Kafka and its mode as they are?
+fn keeps_version(Found { group, object, .. }: &Found<'_>) -> bool {
+    let may_change =
+        ["version", "image", "zookeeper", "$patch"].iter().any(|key| group.all.may_set(object, key));
+    !may_change && !group.all.overlays.is_patch(object) && !object.root.has("spec.zookeeper")
 }
 
 /// Makes the pods of one cluster.

@@ -23,9 +23,7 @@ pub(super) fn add(found: &Found<'_>, operator: Operator, owner: Option<NodeRef>,
         });
     }
 
-    let file = found.object.file();
-    let is_patch = found.group.all.overlays.of([file]).iter().any(|own| own.patch_files.contains(&file));
-    if !is_patch {
+    if !found.group.all.overlays.is_patch(found.object) {
         model.topic_resources.push(resource);
     }
 }

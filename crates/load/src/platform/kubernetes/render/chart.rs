@@ -1,5 +1,6 @@
 //! Gives each release of a chart to Helm, and names what could not be rendered.
 
+use super::super::applied::releases::Releases;
 use super::super::charts::{Chart, Charts, deploy_kafka};
 use super::super::dependencies::is_bitnami_kafka;
 use super::super::installs::{Install, slips};
@@ -25,6 +26,7 @@ pub(super) fn render(
     tools: &mut Tools<'_>,
     charts: &Charts,
     installs: Vec<Install>,
+    names: &mut Releases<'_>,
     rendered: &mut Rendered,
 ) -> Vec<Made> {
     let mut installed = releases::by_chart(charts, installs);
@@ -40,7 +42,12 @@ pub(super) fn render(
             continue;
         }
         match collected.and_then(|()| runs(reader, chart, &package, installs, rendered)) {
-            Ok(runs) => plans.push(Plan { sign, package, runs }),
+            Ok(mut runs) => {
+                for run in &mut runs {
+                    run.settle_name(reader, chart, names);
+                }
+                plans.push(Plan { sign, package, runs });
+            }
             Err(reason) => rendered.fail(sign, "Helm chart", reason, &package.all_files()),
         }
     }

@@ -23,6 +23,7 @@ mod trace_helper;
 mod trace_overlay;
 mod values;
 
+use super::applied::releases::Releases;
 use super::charts::Charts;
 use super::installs;
 use super::kustomize::Overlays;
@@ -54,6 +55,7 @@ pub(super) fn all(
     objects: &mut Objects,
     charts: &Charts,
     candidates: &[(Candidate, FileId)],
+    names: &mut Releases<'_>,
 ) -> Rendered {
     let mut rendered = Rendered::default();
     let Some(renderer) = reader.options.renderer else { return rendered };
@@ -64,7 +66,7 @@ pub(super) fn all(
 
     // An overlay may patch the resource that installs a chart.
     let installs = installs::find(reader, candidates, &Overlays::find(reader, objects), objects);
-    for made in chart::render(reader, &mut tools, charts, installs, &mut rendered) {
+    for made in chart::render(reader, &mut tools, charts, installs, names, &mut rendered) {
         rendered.add(reader, objects, made);
     }
 
@@ -102,6 +104,17 @@ impl Rendered {
             .cloned()
             .chain(self.outputs.iter().map(output))
             .collect()
+    }
+
+    /// The names of the files that a tool should have rendered.
+    pub(super) fn failed_files(&self, sources: &Sources) -> HashSet<String> {
+        let mut names = HashSet::default();
+        for failure in &self.failures {
+            if let Form::NotRendered { inputs, .. } = &failure.form {
+                names.extend(inputs.iter().map(|file| sources.name(*file).to_owned()));
+            }
+        }
+        names
     }
 
     /// `inputs` are the files that the `reason` may quote.

@@ -52,7 +52,7 @@ pub(super) fn render(
 fn tops<'o>(sources: &Sources, objects: &'o Objects) -> Vec<(String, &'o Value)> {
     let mut all = Vec::new();
     let mut folders = HashSet::default();
-    for object in &objects.all {
+    for object in objects.plain() {
         let name = sources.name(object.file());
         if is_kustomization(name) && folders.insert(path::parent(name)) {
             all.push((path::parent(name).to_owned(), &object.root));

@@ -1,6 +1,7 @@
 //! With which values a chart is installed: as the settings say, as other files do, and with each values file
 //! that is left.
 
+use super::super::applied::releases::{Releases, Written};
 use super::super::charts::{Chart, Charts};
 use super::super::installs::{Install, tree};
 use super::super::objects::Installer;
@@ -9,6 +10,7 @@ use super::values;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
 use knowledge::schema::Type;
+use model::applied::ReleaseName;
 
 /// The folders of a chart whose YAML files are not values.
 const NOT_VALUES: [&str; 4] = ["templates", "charts", "crds", "tests"];
@@ -58,6 +60,23 @@ impl Run {
             run.folder = path::child(&install.folder, stem(reader.sources.name(install.place.file)));
         }
         run
+    }
+
+    pub(super) fn settle_name(&mut self, reader: &Reader<'_>, chart: &Chart, releases: &mut Releases<'_>) {
+        let written = Written {
+            chart: Some(chart.file),
+            values: &self.values,
+            part: None,
+            installer: self.installed_by.first(),
+            own: ReleaseName {
+                name: self.is_named.then(|| self.name.clone()),
+                namespace: self.namespace.clone(),
+            },
+        };
+        let Some(ReleaseName { name, namespace }) = releases.name(reader, &written) else { return };
+
+        let named = Run::new(reader, chart, name, Vec::new());
+        (self.name, self.is_named, self.namespace) = (named.name, named.is_named, namespace);
     }
 
     /// The file with its last values; `None` if it only has those of the chart.

@@ -2,13 +2,16 @@
 
 mod claim_removed;
 mod differences;
+mod namespace_left;
 mod pools;
 mod scale_down;
+mod service_lost;
 mod storage_ignored;
 mod topic_removed;
 mod topic_retention;
 mod topics;
 mod update_refused;
+mod user_lost;
 mod volume_removed;
 
 use crate::finding::Finding;
@@ -22,6 +25,9 @@ pub(crate) const CHECKS: &[Check] = &[
     change(scale_down::check, &[KL969]),
     revisions(claim_removed::check, &[KL970]),
     revisions(topic_removed::check, &[KL971]),
+    revisions(namespace_left::check, &[KL970, KL971]),
+    change(service_lost::check, &[KL972]),
+    revisions(user_lost::check, &[KL972]),
     revisions(topic_retention::check, &[KL962]),
 ];
 

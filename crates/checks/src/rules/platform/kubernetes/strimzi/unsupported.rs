@@ -5,6 +5,7 @@ use crate::english::join_all;
 use crate::rules::prelude::*;
 use knowledge::strimzi::Release;
 use model::StrimziCluster;
+use model::applied::Applied;
 
 /// The Kafka that a cluster is to run.
 struct Wanted<'m> {
@@ -44,7 +45,10 @@ fn exactly(version: &str) -> VersionSet {
 }
 
 pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
-    for cluster in clusters(cx).filter(|cluster| !cluster.is_patched) {
+    let settled = &Applied::of(cx.model).settled_versions;
+    for cluster in
+        clusters(cx).filter(|cluster| !cluster.is_patched || settled.contains(&cluster.name.span()))
+    {
         let wanted = Wanted::of(cluster, cx.settings.kafka_version);
         let found = by_kafka(cluster, wanted.as_ref()).or_else(|| by_operator(cluster, wanted.as_ref()));
         out.extend(found.map(|finding| cx.about(cx.model.node(cluster.node), finding.stopping_cluster())));

@@ -1,0 +1,84 @@
+//! KL970 and KL971: a deployer, an overlay or a command applies the same manifest to another namespace.
+
+use super::topics::{self, TopicChange};
+use crate::rules::changes::advice::NEW_CLUSTER;
+use crate::rules::changes::view::Pair;
+use crate::rules::changes::whole::WholeChange;
+use crate::rules::platform::wording::old_disks;
+use crate::rules::prelude::*;
+use model::TopicResource;
+use model::applied::{Applied, Placed};
+use model::deployer::{self, Move};
+use model::storage::disks::Disk;
+
+pub(crate) fn check(cx: &WholeChange<'_>, out: &mut Sink) {
+    for change in cx.clusters {
+        let Some(cluster) = change.after else { continue };
+        let mut pairs =
+            change.nodes.iter().filter_map(|node| Some(Pair { old: node.before?, new: node.after? }));
+        out.extend(pairs.find_map(|pair| of_node(cx, pair)).map(|finding| finding.cluster(cluster)));
+    }
+    for topic in topics::of(cx) {
+        out.extend(of_topic(cx, &topic).map(|finding| topic.about_it(cx, finding)));
+    }
+}
+
+fn moved<'m>(cx: &WholeChange<'m>, Pair { old, new }: Pair<'_>) -> Option<Move<'m>> {
+    deployer::moved(deployer::placed(&cx.before.model, old)?, deployer::placed(cx.model, new)?)
+}
+
+fn of_node(cx: &WholeChange<'_>, pair: Pair<'_>) -> Option<Finding> {
+    let Move { by, from, to } = moved(cx, pair).filter(|_| seems_to_keep_claim(cx, pair))?;
+    let (before, name) = (&cx.before.model, &cx.process_of(pair.new)?.workload().name);
+    let fate = old_disks::deleted_with_workload(before, pair.old)
+        .unwrap_or_else(|| old_disks::left_behind(before, pair.old));
+
+    let message = format!("{by} no longer applies {name} to the namespace {from}, which has its data");
+    let advice = format!(
+        "Pods in another namespace start empty, so keep the namespace {from}. If the cluster must move, {NEW_CLUSTER}"
+    );
+    let finding = Finding::at(Code::KL970, to.slice(), message).label(format!("goes to {to}"));
+    Some(finding.help(fate).advise(advice).node(pair.new).key("namespace"))
+}
+
+/// If the manifests themselves show the move, KL952 and KL968 report it.
+fn seems_to_keep_claim(cx: &WholeChange<'_>, Pair { old, new }: Pair<'_>) -> bool {
+    if let (Some(was), Some(is)) = (&old.member, &new.member) {
+        return was.keeps_data && !was.object.is_apart_from(&is.object);
+    }
+
+    let (mut claims, later) = (cx.before.model.data_dirs(old), cx.model.data_dirs(new));
+    claims.retain(|dir| matches!(dir.disk, Disk::Claim(_)));
+    claims.iter().any(|claim| later.iter().any(|dir| claim.is_same(dir) != Some(false)))
+}
+
+fn of_topic(cx: &WholeChange<'_>, topic: &TopicChange<'_>) -> Option<Finding> {
+    let Move { by, from, to } =
+        deployer::moved(placed(&cx.before.model, topic.old)?, placed(cx.model, topic.new?)?)?;
+    // It goes with its cluster, or only now gets to it.
+    if topic.broker.is_some_and(|broker| moved(cx, broker).is_some() || is_only_in(cx.model, broker.new, to))
+    {
+        return None;
+    }
+
+    let TopicResource { title, name, .. } = topic.old;
+    let message = format!(
+        "{by} no longer applies the KafkaTopic {title} to the namespace {from}, which deletes the topic {name}"
+    );
+    let help = format!(
+        "The operator deletes the topic when the old resource is deleted or pruned. Keep the namespace {from}."
+    );
+    Some(Finding::at(Code::KL971, to.slice(), message).label(format!("goes to {to}")).help(help).key(title))
+}
+
+fn placed<'m>(model: &'m Model, topic: &TopicResource) -> Option<&'m Placed> {
+    Applied::of(model).objects.get(&(topic.folder.clone(), topic.object.name.span()))
+}
+
+fn is_only_in(model: &Model, node: &Node, namespace: &Text) -> bool {
+    let own = match deployer::placed(model, node).map(|placed| placed.targets.as_slice()) {
+        Some([only]) => only.namespace.as_ref(),
+        _ => node.member.as_ref().and_then(|member| member.object.namespace.as_ref()),
+    };
+    own.is_some_and(|own| own.as_str() == namespace.as_str())
+}
