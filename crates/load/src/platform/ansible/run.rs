@@ -139,10 +139,13 @@ impl Context {
 }
 
 pub(super) fn layer(variables: &Value) -> Layer {
-    if matches!(variables, Value::Map(_) | Value::Null) {
-        Layer::Known(variables.clone())
-    } else {
-        Layer::Unreadable
+    match variables {
+        Value::Map(_) | Value::Null => Layer::Known(variables.clone()),
+        // Before 2.18, Ansible also takes a list of dictionaries.
+        Value::List(_) if variables.listed().iter().all(|item| matches!(item, Value::Map(_))) => {
+            Layer::Known(Value::map(variables.listed().iter().flat_map(Value::entries).cloned()))
+        }
+        _ => Layer::Unreadable,
     }
 }
 
