@@ -57,7 +57,10 @@ fn fewer_brokers(pools: &Pools<'_>, old: &Pool, new: &Pool) -> Option<Finding> {
             Effect::Misbehaves,
         ),
     };
-    let which = if difference.key == "replicas" { " By default, the highest go." } else { "" };
+    let which = match difference.key {
+        "replicas" => " The highest go, unless strimzi.io/remove-node-ids names others.",
+        _ => "",
+    };
     let look_up = format!(
         "Look up the ids in `{} get pods`: the pods are called {}-{}-ID.{which}",
         kubectl(&cluster.object),
