@@ -147,7 +147,8 @@ fn command<'r>(side: Side<'_, 'r>) -> Vec<&'r Text> {
 
 fn health_check<'r>(side: Side<'_, 'r>) -> Vec<&'r Text> {
     let test = side.process().and_then(|process| process.health_test.as_ref());
-    test.into_iter().flat_map(|test| &test.words).collect()
+    // A single string is short for that.
+    test.into_iter().flat_map(|test| &test.words).skip_while(|word| word.as_str() == "CMD-SHELL").collect()
 }
 
 fn add_mounts(parts: &mut Parts, side: Side<'_, '_>, process: &Process) {

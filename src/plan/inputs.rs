@@ -2,12 +2,12 @@
 
 use std::cell::LazyCell;
 
-use super::difference::Difference;
+use super::difference::{Difference, Kind};
 use super::document::{Document, Edit, Line, first_difference};
 use super::pair::Pair;
 use super::parts::{Changed, Comparison, NO_PARTS};
 use super::side::Side;
-use engine::cluster::inputs::{Content, ENCRYPTED, Parts};
+use engine::cluster::inputs::{Content, DEFINITION, ENCRYPTED, Parts};
 use engine::cluster::{Origin, Setting};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
@@ -19,6 +19,7 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
     let (was, is) = (pair.old, pair.new);
     let (old, new) = (LazyCell::new(|| Understood::new(was)), LazyCell::new(|| Understood::new(is)));
 
+    let mut is_recreated = false;
     for changed in comparison.changes(parts_of(was), parts_of(is)) {
         if let (Some(Content::BeyondLimit(why)), _) | (_, Some(Content::BeyondLimit(why))) =
             (changed.old, changed.new)
@@ -34,13 +35,48 @@ pub(super) fn compare<'r>(pair: &mut Pair<'_, 'r>, comparison: &Comparison<'_, '
             pair.doubts.insert(format!("it is not known which of the {ENCRYPTED} have changed"));
         }
 
+        pair.doubts.extend(may_be_refused(&changed));
+
         pair.takes = pair.takes.max(changed.takes);
+        if changed.name == DEFINITION {
+            is_recreated = true;
+            continue;
+        }
+
         let is_listed = touches(changed.old, &pair.listed_old) || touches(changed.new, &pair.listed_new);
         let is_explained = is_listed || (old.has_value(changed.old) && new.has_value(changed.new));
         if !is_explained {
             pair.differences.extend(beyond_settings(&changed, &old, &new));
         }
     }
+
+    if is_recreated && !pair.differences.iter().any(|difference| difference.needs_restart) {
+        pair.differences.push(recreation(is));
+    }
+}
+
+fn recreation(side: Side<'_, '_>) -> Difference {
+    let (key, why) = match side.is_in_kubernetes() {
+        true => ("pod template", "Kafka gets the same settings, but Kubernetes replaces the pods."),
+        false => (
+            "service definition",
+            "Kafka gets the same settings, but the next `docker compose up -d` recreates the container.",
+        ),
+    };
+    Difference { why: vec![why], ..Difference::new(Kind::Runtime, key.to_owned(), None) }
+}
+
+/// Kubernetes fills in these fields of a claim or a Service, and then keeps them.
+fn may_be_refused(changed: &Changed<'_>) -> Option<String> {
+    const FILLED_IN: [&str; 3] = ["spec.clusterIP", "spec.storageClassName", "spec.volumeName"];
+    let (None, Some(Content::Values(values))) = (changed.old, changed.new) else { return None };
+    if !FILLED_IN.contains(&changed.name) || values.first()?.as_str() == "None" {
+        return None;
+    }
+    Some(format!(
+        "Kubernetes refuses {} unless it has chosen the same value; check with `kubectl apply --dry-run=server`",
+        changed.difference.key
+    ))
 }
 
 fn parts_of<'r>(side: Side<'_, 'r>) -> &'r Parts {

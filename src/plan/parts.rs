@@ -7,7 +7,7 @@ use super::difference::{Difference, Kind, Place, Shown, Values};
 use super::document::Document;
 use super::holes;
 use super::side::Snapshot;
-use engine::cluster::inputs::{Content, Part, Parts, Takes};
+use engine::cluster::inputs::{Content, DEFINITION, Part, Parts, Takes};
 use engine::diagnostic::mask;
 use reading::hash::HashMap;
 use reading::sort::distinct;
@@ -25,6 +25,13 @@ pub(super) struct Changed<'r> {
     pub(super) new: Option<&'r Content>,
     pub(super) takes: Takes,
     pub(super) difference: Difference,
+}
+
+impl Changed<'_> {
+    fn is_in_definition(&self) -> bool {
+        let is_value = |content: Option<&Content>| matches!(content, None | Some(Content::Values(_)));
+        self.takes == Takes::Restart && is_value(self.old) && is_value(self.new)
+    }
 }
 
 type Changes<'r> = Vec<Rc<Changed<'r>>>;
@@ -51,8 +58,12 @@ impl<'s, 'r> Comparison<'s, 'r> {
         }
 
         let names = distinct(old.keys().chain(new.keys()));
-        let changes =
+        let mut changes =
             Vec::from_iter(names.into_iter().flat_map(|name| self.part(name, old.get(name), new.get(name))));
+        if new.contains_key(DEFINITION) && !changes.iter().any(|changed| changed.name == DEFINITION) {
+            changes.retain(|changed| !changed.is_in_definition());
+        }
+
         self.groups.borrow_mut().insert(key, changes.clone());
         changes
     }

@@ -22,6 +22,10 @@ pub struct Inputs {
 /// The name of the part for all that is encrypted. If it differs, nobody can say what has changed.
 pub const ENCRYPTED: &str = "encrypted variables";
 
+/// The name of the part for what the platform itself compares to decide on a new container. It is never shown.
+/// While it stays the same, the values beside it that take a restart are at most written in another way.
+pub const DEFINITION: &str = "definition of the container";
+
 /// Parts by the names that a plan gives them.
 pub type Parts = BTreeMap<String, Part>;
 

@@ -2,6 +2,7 @@
 //!
 //! This package has data and lookups. It opens no file and judges nothing.
 
+pub mod admission;
 mod application;
 pub mod applied;
 mod built_from;

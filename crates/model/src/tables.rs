@@ -13,6 +13,7 @@ use crate::deployment::Deployment;
 use crate::file_note::FileNote;
 use crate::handling::Handling;
 use crate::inferred::Inferred;
+use crate::kubernetes::admission::Admission;
 use crate::kubernetes::bitnami::BitnamiRelease;
 use crate::kubernetes::resources::Index;
 use crate::kubernetes::topic::TopicResource;
@@ -69,6 +70,8 @@ pub struct Model {
     inferred: Inferred,
     /// By the first node of the cluster.
     strimzi_details: HashMap<NodeRef, StrimziDetails>,
+    /// What the API server makes of each deployment in Kubernetes.
+    pub(crate) admissions: HashMap<DeploymentRef, Admission>,
     /// The resources of Kubernetes by their names. Empty until someone asks.
     pub(crate) kubernetes: OnceLock<Index>,
     /// Everything that reaches the nodes. Empty unless it was loaded for a plan.

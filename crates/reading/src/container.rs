@@ -47,6 +47,9 @@ pub struct OtherOption {
     pub file: Option<String>,
 }
 
+/// The name of an [`OtherOption`] starts with this if it only says how something is written.
+pub const FORM_OF: &str = "form of ";
+
 impl OtherOption {
     /// One that names no file.
     pub fn new(name: impl Into<String>, value: Text) -> OtherOption {

@@ -87,7 +87,8 @@ impl<'r> Screen<'_, 'r> {
         let Difference { kind, key, values, why, .. } = difference;
         let remark = remark(difference);
         let Some(Values { old, new }) = values else {
-            return self.lines(2, &format!("{key}{on}: changed{remark}"));
+            self.lines(2, &format!("{key}{on}: changed{remark}"))?;
+            return why.iter().try_for_each(|why| self.lines(6, why));
         };
         let (old, new) = (value(key, old, *kind), value(key, new, *kind));
         let line = format!("{key}{on}: {old} -> {new}{remark}");

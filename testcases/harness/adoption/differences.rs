@@ -167,7 +167,9 @@ fn binary_file(c: &mut Complaints) {
     fs::rename(system.folder.join("after/tls"), system.folder.join("after/keys")).unwrap();
     system.replace("compose.yml", "./tls:/etc", "./keys:/etc");
     system.replace("compose.yml", "./tls:/out", "./keys:/out");
-    c.equal("moved", &"nothing", &outcome(&system.plan()));
+    // The content is the same, but Compose hashes the path.
+    let changes = system.plan()["clusters"][0]["changes"].clone();
+    c.equal("moved", &json!(["service definition", null]), &json!([changes[0]["key"], changes[1]]));
 
     run::write(&system.folder, "after/keys/trust.jks", b"\xfe\xed\n#2");
     c.has(&system.output("text"), &["mount /etc/tls/trust.jks: changed (after/keys/trust.jks)"]);

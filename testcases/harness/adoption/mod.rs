@@ -3,6 +3,7 @@
 mod add_ignore;
 mod baseline;
 mod changes;
+mod chart_updates;
 mod deletions;
 mod deployed;
 mod differences;
@@ -31,6 +32,7 @@ pub(super) fn trials(cases: &[Case]) -> Vec<Trial> {
         baseline::TESTS,
         since::TESTS,
         changes::TESTS,
+        chart_updates::TESTS,
         hosts::TESTS,
         operators::TESTS,
         understanding::TESTS,

@@ -42,6 +42,8 @@ const DEFAULTS: &[(&str, &str)] = &[
     ("listeners.interbroker.containerPort", "9094"),
     ("listeners.interbroker.name", "INTERNAL"),
     ("listeners.interbroker.protocol", "SASL_PLAINTEXT"),
+    ("logPersistence.enabled", "false"),
+    ("logPersistence.size", "8Gi"),
     ("minId", "0"),
     ("persistence.enabled", "true"),
     ("persistence.mountPath", "/bitnami/kafka"),

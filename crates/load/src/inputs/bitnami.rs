@@ -4,6 +4,8 @@ use super::fields::{self, Exceptions, is_among};
 use super::index::Applied;
 use super::references::{Context, References};
 use crate::platform::kubernetes::objects::ChartInput;
+use crate::shared::prelude::*;
+use crate::shared::value::Value;
 use knowledge::bitnami_chart;
 use model::inputs::{Content, Part, Parts, Takes};
 
@@ -20,6 +22,7 @@ const VALUES: Exceptions = Exceptions {
     ],
     no_restart: &[
         "*autoscaling",
+        "*logPersistence.size",
         "*pdb",
         "*persistence.size",
         "*persistentVolumeClaimRetentionPolicy",
@@ -28,6 +31,8 @@ const VALUES: Exceptions = Exceptions {
         "*updateStrategy",
         "externalAccess*.annotations",
         "externalAccess*.labels",
+        "externalAccess*.allocateLoadBalancerNodePorts",
+        "externalAccess*.loadBalancerAnnotations",
         "externalAccess*.loadBalancerSourceRanges",
         "extraDeploy",
         "metrics.jmx.service",
@@ -38,17 +43,30 @@ const VALUES: Exceptions = Exceptions {
         "provisioning",
         "rbac",
         "service",
+        "serviceAccount.annotations",
+        "serviceAccount.automountServiceAccountToken",
         "zookeeper",
     ],
 };
 
+/// The pods mount these, and have no checksum of them.
+const UNWATCHED: [&str; 3] = ["log4j", "log4j2", "secretConfig"];
+
+/// These go into `server.properties`, of which the pods have a checksum.
+const SETTINGS: [&str; 4] = ["config", "extraConfig", "extraConfigYaml", "overrideConfiguration"];
+
 /// `set` is the sketch of the StatefulSet of one role.
 pub(super) fn parts<'o>(cx: &Context<'_, 'o>, set: &Applied<'o>, chart: &'o ChartInput) -> Parts {
-    let other_role: &[&str] = match set.object.name().ends_with("-controller") {
-        true => &["broker", "externalAccess.broker"],
-        false => &["controller", "externalAccess.controller"],
+    let (role, other_role) = match set.object.name().ends_with("-controller") {
+        true => ("controller.", ["broker", "externalAccess.broker"]),
+        false => ("broker.", ["controller", "externalAccess.controller"]),
     };
-    let takes = |path: &str| if is_among(path, other_role) { None } else { VALUES.takes(path) };
+    let takes = |path: &str| {
+        if is_among(path.strip_prefix(role).unwrap_or(path), &UNWATCHED) {
+            return Some(Takes::ManualRestart);
+        }
+        if is_among(path, &other_role) { None } else { VALUES.takes(path) }
+    };
 
     let mut parts = fields::of(&chart.values, takes);
     parts.retain(|path, part| !is_default(chart, path, part));
@@ -56,6 +74,11 @@ pub(super) fn parts<'o>(cx: &Context<'_, 'o>, set: &Applied<'o>, chart: &'o Char
     if let Some(version) = &chart.version {
         parts.insert("chart version".to_owned(), Part::value(version.clone(), Takes::Restart));
     }
+
+    // It stands apart, because it says nothing about the other values.
+    let mut template = Parts::new();
+    fields::add_definition(in_template(&chart.values, role, set.object.kind.span()), &mut template);
+    parts.insert("pod template".to_owned(), Part::shared(template));
 
     let mut references = References::default();
     for (key, value) in chart.values.entries() {
@@ -65,6 +88,31 @@ pub(super) fn parts<'o>(cx: &Context<'_, 'o>, set: &Applied<'o>, chart: &'o Char
     }
     references.add(cx, set, Takes::ManualRestart, &mut parts);
     parts
+}
+
+/// What changes the template of the pods even if Kafka gets the same settings.
+fn in_template(values: &Value, role: &str, place: Span) -> Vec<Text> {
+    let both = |key: &str| [values.at(&format!("{role}{key}")), values.at(key)];
+
+    let mut lines = Vec::new();
+    for settings in SETTINGS.into_iter().flat_map(both).filter(|settings| settings.kind().is_some()) {
+        lines.extend(settings.as_str().lines().map(str::to_owned));
+        lines.extend(settings.entries().iter().map(|(key, value)| format!("{key}={}", value.as_str())));
+    }
+    lines.retain(|line| line.contains('=') && !line.starts_with('#'));
+    lines.order();
+    lines.dedup();
+
+    for variable in both("extraEnvVars").into_iter().flat_map(Value::list) {
+        lines.push(format!("{}={}", variable.str("name"), variable.str("value")));
+    }
+    // The first content brings a volume.
+    for key in UNWATCHED {
+        if both(key).iter().any(|value| value.kind().is_some() && !value.as_str().is_empty()) {
+            lines.push(key.to_owned());
+        }
+    }
+    lines.into_iter().map(|line| Text::decoded(line, place)).collect()
 }
 
 /// Helm merges mappings, so an empty one changes nothing either.

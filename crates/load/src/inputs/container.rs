@@ -1,17 +1,19 @@
 //! What a container of Docker gets: its options, the content of its mounts, and what its Dockerfile copies.
 
-use super::fields::Exceptions;
+use super::fields::{self, Exceptions, is_among};
 use super::files::Opener;
+use super::service_hash;
 use crate::shared::prelude::*;
 use knowledge::image::dockerfile;
+use model::Platform;
 use model::inputs::{Content, Part, Parts, Takes};
 use reading::compose::Build;
-use reading::container::OtherOption;
+use reading::container::{FORM_OF, OtherOption};
 
 /// Source: `ServiceHash` in Compose's `pkg/compose/hash.go`.
 const OPTIONS: Exceptions = Exceptions {
     left_out: &[
-        // These do nothing to a running container.
+        // These make no difference to Kafka.
         "--detach",
         "--quiet",
         "--replace",
@@ -30,11 +32,16 @@ const OPTIONS: Exceptions = Exceptions {
 /// Where a Dockerfile is does not matter if its content is known.
 const BUILD_PATHS: [&str; 3] = ["build", "build.context", "build.dockerfile"];
 
-pub(super) fn add(opener: &Opener<'_>, node: &Node, process: &Process, parts: &mut Parts) {
-    for option in &process.other_options {
-        if node.built.is_none() || !BUILD_PATHS.contains(&option.name.as_str()) {
-            add_option(opener, option, parts);
-        }
+pub(super) fn add(opener: &Opener<'_>, model: &Model, node: &Node, process: &Process, parts: &mut Parts) {
+    let mut options = Vec::from_iter(&process.other_options);
+    options.retain(|option| node.built.is_none() || !BUILD_PATHS.contains(&option.name.as_str()));
+    for option in options.iter().filter(|option| !option.name.starts_with(FORM_OF)) {
+        add_option(opener, option, parts);
+    }
+
+    if is_left_to_compose(opener, model, node, process) {
+        options.retain(|option| is_in_definition(&option.name));
+        fields::add_definition(service_hash::hashed(process, &options), parts);
     }
     add_mounts(opener, process, parts);
 
@@ -46,6 +53,25 @@ pub(super) fn add(opener: &Opener<'_>, node: &Node, process: &Process, parts: &m
     if let Some(build) = &process.build {
         add_build(opener, build, process.name.span(), parts);
     }
+}
+
+/// Swarm and Ansible have their own reasons to replace a container.
+fn is_left_to_compose(opener: &Opener<'_>, model: &Model, node: &Node, process: &Process) -> bool {
+    let has_playbook =
+        node.host.as_ref().is_some_and(|host| opener.reader.deliveries.contains_key(&host.folder));
+    matches!(model.platform(node.process), Platform::Compose)
+        && process.workload().swarm.is_none()
+        && !has_playbook
+}
+
+fn is_in_definition(name: &str) -> bool {
+    !is_content(name)
+        && !is_among(name, OPTIONS.no_restart)
+        && !is_among(name, &["deploy.replicas", "healthcheck.test"])
+}
+
+fn is_content(name: &str) -> bool {
+    name.starts_with("secret ") || name.starts_with("config ")
 }
 
 /// Adds the services that must end before the node starts, and that can leave files for it.
@@ -123,7 +149,7 @@ fn add_option(opener: &Opener<'_>, option: &OtherOption, parts: &mut Parts) {
 
     if let Some(file) = file.as_ref().and_then(|file| opener.part(file, value.span(), Takes::ManualRestart)) {
         parts.insert(name.clone(), file);
-    } else if name.starts_with("secret ") || name.starts_with("config ") {
+    } else if is_content(name) {
         parts.insert(
             name.clone(),
             Part { content: Content::Text(value.clone()), takes: Takes::ManualRestart },

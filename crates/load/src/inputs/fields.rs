@@ -2,7 +2,7 @@
 
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::inputs::{Content, Part, Parts, Takes};
+use model::inputs::{Content, DEFINITION, Part, Parts, Takes};
 
 /// The keys that tell the items of a list apart, so that a new item does not rename the others.
 const NAMING_KEYS: [&str; 4] = ["mountPath", "name", "metadata.name", "id"];
@@ -76,6 +76,11 @@ pub(super) fn of(root: &Value, takes: impl Fn(&str) -> Option<Takes>) -> Parts {
         }
     }
     parts
+}
+
+/// Adds what the platform compares to decide on a new container.
+pub(super) fn add_definition(words: Vec<Text>, parts: &mut Parts) {
+    parts.insert(DEFINITION.to_owned(), Part { content: Content::Values(words), takes: Takes::Restart });
 }
 
 fn flatten(value: &Value, path: &str, out: &mut Vec<(String, Vec<Text>)>) {

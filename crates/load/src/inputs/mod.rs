@@ -10,7 +10,9 @@ mod host;
 mod index;
 mod kubernetes;
 mod operators;
+mod pod_template;
 mod references;
+mod service_hash;
 mod unread;
 mod unrelated;
 mod workload;
@@ -40,7 +42,7 @@ pub(crate) fn collect(
             parts.insert("objects".to_owned(), objects);
         } else if let Some(process) = model.process_of(node) {
             container::add_preparations(&opener, model, node, parts);
-            container::add(&opener, node, process, parts);
+            container::add(&opener, model, node, process, parts);
         }
 
         if let Some(deliveries) = node.host.as_ref().and_then(|host| reader.deliveries.get(&host.folder)) {

@@ -2,6 +2,7 @@
 
 use super::fields::{self, is_among};
 use super::index::{Applied, SELECTING, selector};
+use super::pod_template;
 use super::references::{Context, References};
 use crate::shared::value::Value;
 use model::inputs::{Part, Parts, Takes};
@@ -12,6 +13,7 @@ pub(super) fn parts<'o>(cx: &Context<'_, 'o>, workload: &Applied<'o>) -> Parts {
     let mut parts = fields::of(spec, |_| Some(Takes::Restart));
     parts.append(&mut fields::of(workload.root, |path| takes(workload, path)));
     parts.insert("kind".to_owned(), Part::value(workload.object.kind.clone(), Takes::Restart));
+    fields::add_definition(pod_template::stored(workload.object, pod), &mut parts);
 
     references(spec).add(cx, workload, Takes::ManualRestart, &mut parts);
     add_selecting(cx, workload, pod.at("metadata.labels"), &mut parts);

@@ -1,5 +1,6 @@
 //! What only Kubernetes has.
 
+pub(crate) mod admission;
 pub(crate) mod bitnami;
 pub(crate) mod charts;
 pub(crate) mod fixed;

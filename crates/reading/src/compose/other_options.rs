@@ -7,7 +7,7 @@ use super::loading::Loading;
 use super::model::{Layer, Model, RawService, RawTop};
 use super::service::Read;
 use super::values::Values;
-use crate::container::OtherOption;
+use crate::container::{FORM_OF, OtherOption};
 use crate::interpolate::Value;
 use crate::source::path;
 use crate::text::Text;
@@ -65,6 +65,7 @@ impl Found<'_, '_, '_> {
             return;
         }
 
+        self.add_forms(&values, layer);
         match layer.field {
             Field::Environment | Field::EnvFile | Field::Extends | Field::Extension => {}
             Field::Command | Field::Entrypoint | Field::Hostname | Field::Image | Field::Scale => {}
@@ -73,6 +74,32 @@ impl Found<'_, '_, '_> {
                 values.tree().items(node).iter().for_each(|item| self.add_entry(&values, name, *item));
             }
             _ => self.add(&values, name, node, MAX_DEPTH),
+        }
+    }
+
+    /// Adds what makes no difference to the container, but to the hash of its service.
+    fn add_forms(&mut self, values: &Values, layer: &Layer) {
+        let (tree, node) = (values.tree(), layer.at.node);
+        let mut add = |name: &str, form: &str| {
+            let name = format!("{FORM_OF}{} {}", layer.field.name(), name.trim_end_matches('/'));
+            self.set(OtherOption::new(name, Text::decoded(form, values.span(node))));
+        };
+
+        match layer.field {
+            Field::Deploy if !values.is_null(node) => add("", "mapping"),
+            Field::Networks => {
+                for entry in tree.entries(node) {
+                    if !values.is_null(entry.value) {
+                        add(tree.str(entry.key).unwrap_or_default(), "mapping");
+                    }
+                }
+            }
+            Field::Volumes => {
+                for (target, form) in tree.items(node).iter().filter_map(|item| mount_form(values, *item)) {
+                    add(&target, form);
+                }
+            }
+            _ => {}
         }
     }
 
@@ -160,6 +187,19 @@ impl Found<'_, '_, '_> {
     fn push(&mut self, option: OtherOption) {
         self.options.entry(option.name.clone()).or_default().push(option);
     }
+}
+
+/// The target of a mount, and its form. The short one stands for the long one with `bind` or `volume`.
+fn mount_form(values: &Values, item: NodeId) -> Option<(String, &'static str)> {
+    if let Some(text) = values.text(item) {
+        let target = text.as_str().split(':').nth(1).unwrap_or(text.as_str());
+        return Some((target.to_owned(), "short"));
+    }
+
+    let tree = values.tree();
+    let target = values.text(tree.get(item, "target")?.value)?;
+    let has_options = tree.get(item, "bind").is_some() || tree.get(item, "volume").is_some();
+    Some((target.as_str().to_owned(), if has_options { "short" } else { "long" }))
 }
 
 fn with_file(values: &Values, name: &str, written: Text) -> OtherOption {

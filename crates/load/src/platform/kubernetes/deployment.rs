@@ -6,9 +6,10 @@ use super::groups::Group;
 use super::network_policies::Direction;
 use super::services::Services;
 use super::workload::{Workload, is_kafka};
-use super::{network_policies, operators, ordinals, pods, processes, validation};
+use super::{bad_values, network_policies, operators, ordinals, pods, processes, updates, validation};
 use crate::shared::prelude::*;
 use knowledge::neighbour;
+use model::admission::Admission;
 use model::{Aspect, Doubt, Phase, Platform, Resources, Unread};
 use reading::container::Gap;
 
@@ -16,7 +17,7 @@ pub(super) fn read<'m>(
     group: &'m Group<'m>,
     unread: &mut Vec<Unread>,
     left_out: &mut Vec<Gap>,
-) -> Deployment {
+) -> (Deployment, Admission) {
     let services = Services::new(group);
     let mut workloads: Vec<Workload<'_>> =
         group.own.iter().filter_map(|object| Workload::of(group, object)).collect();
@@ -70,7 +71,12 @@ pub(super) fn read<'m>(
     }
     deployment.doubts.extend(Some(doubts(group, &workloads)).filter(|all| !all.is_empty()).map(Arc::from));
     deployment.platform = Platform::Kubernetes(Box::new(resources));
-    deployment
+
+    let admission = Admission {
+        workloads: updates::read(group, &workloads, &services),
+        bad_values: bad_values::find(&workloads, &services),
+    };
+    (deployment, admission)
 }
 
 /// The namespace of all workloads, if it is certain and decides which names they know.

@@ -6,7 +6,7 @@ use super::substitution::is_plain;
 use super::workload::Workload;
 use crate::shared::prelude::*;
 use crate::shared::value::Value;
-use model::{ClaimTemplate, FixedSpec, ObjectName, PoolStorage, PoolVolume};
+use model::{ClaimTemplate, Field, FixedSpec, ObjectName, PoolStorage, PoolVolume};
 
 pub(super) fn name_of(group: &Group<'_>, object: &Object) -> ObjectName {
     let overlays = group.all.overlays.of([object.file()]);
@@ -81,20 +81,36 @@ pub(super) fn of_stateful_set(&Workload { group, object, .. }: &Workload<'_>) ->
 fn claim_template(template: &Value, gets_labels: bool) -> Option<ClaimTemplate> {
     let name = template.text("metadata.name").filter(|name| is_plain(name.as_str()))?;
     let at = |path: &str| uniform(template.at(path), &name);
-    // An empty class means none, and a missing one means the default.
-    let class = match template.text("spec.storageClassName") {
-        Some(class) if class.as_str().is_empty() => Text::decoded("\"\"", class.place()),
-        _ => at("spec.storageClassName"),
-    };
-    let fields = vec![
-        ("storageClassName", class),
-        ("accessModes", at("spec.accessModes")),
-        ("volumeMode", or_default(at("spec.volumeMode"), "Filesystem")),
-        ("selector", at("spec.selector")),
+
+    let mut fields = of_claim(template.at("spec"), &name);
+    fields.extend([
         ("labels", if gets_labels { Text::hole(name.span()) } else { at("metadata.labels") }),
         ("annotations", at("metadata.annotations")),
-    ];
+        ("namespace", at("metadata.namespace")),
+        ("finalizers", at("metadata.finalizers")),
+        ("volumeAttributesClassName", at("spec.volumeAttributesClassName")),
+    ]);
     Some(ClaimTemplate { size: at("spec.resources.requests.storage"), fields, name })
+}
+
+/// What cannot change in the `spec` of a claim.
+pub(super) fn of_claim(spec: &Value, name: &Text) -> Vec<Field> {
+    let at = |path: &str| uniform(spec.at(path), name);
+    // An empty class means none, and a missing one means the default.
+    let class = match spec.at("storageClassName") {
+        Value::Scalar(class, Some(_)) if class.as_str().is_empty() => Text::decoded("\"\"", class.place()),
+        _ => at("storageClassName"),
+    };
+    vec![
+        ("storageClassName", class),
+        ("accessModes", at("accessModes")),
+        ("volumeMode", or_default(at("volumeMode"), "Filesystem")),
+        ("selector", at("selector")),
+        ("volumeName", at("volumeName")),
+        ("dataSource", at("dataSource")),
+        ("dataSourceRef", at("dataSourceRef")),
+        ("limits", at("resources.limits")),
+    ]
 }
 
 /// `storage` of a node pool.
@@ -145,6 +161,6 @@ fn line(value: &Value) -> Option<String> {
     Some(if parts.is_empty() { String::new() } else { format!("{open}{}{close}", parts.join(", ")) })
 }
 
-fn or_default(value: Text, default: &str) -> Text {
+pub(super) fn or_default(value: Text, default: &str) -> Text {
     if value.as_str().is_empty() { Text::decoded(default, value.span()) } else { value }
 }

@@ -3,6 +3,7 @@
 //! deployment with typed resources (`deployment`), with one file for each kind of them.
 
 mod applied;
+mod bad_values;
 mod bitnami;
 mod builds;
 pub(crate) mod charts;
@@ -27,6 +28,7 @@ mod replaced;
 mod service_links;
 mod services;
 mod substitution;
+mod updates;
 mod uses;
 mod validation;
 mod variables;
@@ -116,10 +118,13 @@ pub(crate) fn read(
     let all = Everywhere::new(reader, &objects, &overlays, &commands, &builds, &strimzi, &budget);
     let groups = groups::of(&all, &objects);
     let (mut unread, mut left_out) = (Vec::new(), Vec::new());
-    let deployed =
-        Vec::from_iter(groups.iter().map(|group| {
-            (model.deployments.push(deployment::read(group, &mut unread, &mut left_out)), group)
-        }));
+    let mut deployed = Vec::new();
+    for group in &groups {
+        let (deployment, admission) = deployment::read(group, &mut unread, &mut left_out);
+        let at = model.deployments.push(deployment);
+        admission.add_to(model, at);
+        deployed.push((at, group));
+    }
     operators::add(&deployed, model, &mut left_out);
     reader.log.unread.append(&mut unread);
     reader.log.left_out.append(&mut left_out);

@@ -40,7 +40,7 @@ pub(super) fn too_many(workload: &Workload<'_>) -> Option<Unread> {
         .then(|| Unread { span: count.span(), form: Form::ManyPods(MAX_PODS) })
 }
 
-fn may_be_node(workload: &Workload<'_>) -> bool {
+pub(super) fn may_be_node(workload: &Workload<'_>) -> bool {
     is_kafka(workload.group, workload.main) || uses_entrypoint(&workload::script(workload.main))
 }
 

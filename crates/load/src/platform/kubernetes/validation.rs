@@ -40,9 +40,7 @@ fn validate<'m>(group: &Group<'m>, uses: &Uses<'m>, object: &Object) -> Option<I
     }
     found.extend(stray_selector(root));
     let overlays = group.all.overlays.of([object.file()]);
-    // A patch only has what it changes, and may correct anything else.
-    let file = path::file_name(group.all.reader.sources.name(object.file()));
-    let is_patched = group.all.is_patched(object) || file.split(['-', '_', '.']).any(|word| word == "patch");
+    let is_patched = is_patched(group, object);
     let gets_labels = overlays.iter().any(|overlay| overlay.adds_labels);
     found.retain(|field| match field.flaw {
         Flaw::Type { .. } => true,
@@ -67,6 +65,12 @@ fn validate<'m>(group: &Group<'m>, uses: &Uses<'m>, object: &Object) -> Option<I
         is_kustomized: !overlays.is_empty(),
         fields: found,
     })
+}
+
+/// A patch only has what it changes, and may correct anything else.
+pub(super) fn is_patched(group: &Group<'_>, object: &Object) -> bool {
+    let file = path::file_name(group.all.reader.sources.name(object.file()));
+    group.all.is_patched(object) || file.split(['-', '_', '.']).any(|word| word == "patch")
 }
 
 /// A field that is only unknown may be newer than our lists.

@@ -1,5 +1,6 @@
 //! Pods, and the Services, ConfigMaps and policies around them.
 
+mod bad_value;
 pub(crate) mod bitnami;
 pub(crate) mod blocked_by_network_policy;
 pub(crate) mod changes;
@@ -29,6 +30,7 @@ use crate::rules::engine::check::*;
 
 pub(crate) const CHECKS: &[Check] = &[
     run(charts::check, &[KL670, KL903]),
+    deployment(bad_value::check, &[KL675]),
     deployment(invalid_manifest::check, &[KL003, KL675]),
     deployment(missing_key::check, &[KL009]),
     run(shell_variable::check, &[KL019]),

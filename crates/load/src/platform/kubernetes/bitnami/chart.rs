@@ -78,12 +78,27 @@ impl Chart<'_> {
             Role::Broker => "broker",
         });
         let labels = [
-            ("app\\.kubernetes\\.io/instance", self.word(self.values.release())),
-            ("app\\.kubernetes\\.io/name", self.word(self.values.chart_name())),
+            (
+                "app\\.kubernetes\\.io/instance",
+                self.label(role, "app.kubernetes.io/instance", self.values.release()),
+            ),
+            (
+                "app\\.kubernetes\\.io/name",
+                self.label(role, "app.kubernetes.io/name", self.values.chart_name()),
+            ),
             ("app\\.kubernetes\\.io/part-of", self.word("kafka")),
             ("app\\.kubernetes\\.io/component", component.map_or(Value::Missing, |name| self.word(name))),
         ];
         map(self.place, labels)
+    }
+
+    /// A label that the user can replace in the selectors, too.
+    fn label(&self, role: Option<Role>, name: &str, usual: impl AsRef<str>) -> Value {
+        let of_role = role.and_then(|role| self.values.written(&role.key("podLabels")).get(name).scalar());
+        match of_role.or(self.values.written("commonLabels").get(name).scalar()) {
+            Some(own) => scalar(own.clone()),
+            None => self.word(usual),
+        }
     }
 
     fn variable(&self, name: &str, value: Text) -> Value {
@@ -120,7 +135,8 @@ impl Chart<'_> {
         }
         let count = values.text(&role.key("replicaCount"));
         let is_scaled = values.is_on(&role.key("autoscaling.hpa.enabled"));
-        let (claim, data) = self.data(role);
+        let (claim, data) = self.disk(role, "data", "persistence");
+        let (log_claim, _) = self.disk(role, "logs", "logPersistence");
         let config_map = values.either(role, "existingConfigmap").cloned();
         let has_secret = values.either(role, "secretConfig").is_some();
         let secret = values
@@ -148,6 +164,7 @@ impl Chart<'_> {
             ("spec.serviceName", self.word(format!("{name}-headless"))),
             ("spec.podManagementPolicy", own("podManagementPolicy")),
             ("spec.updateStrategy.type", own("updateStrategy.type")),
+            ("spec.updateStrategy.rollingUpdate.partition", own("updateStrategy.rollingUpdate.partition")),
             ("spec.selector.matchLabels", self.selector(Some(role))),
             ("spec.template.metadata.labels", labels),
             ("spec.template.spec.hostNetwork", own("hostNetwork")),
@@ -158,7 +175,7 @@ impl Chart<'_> {
                 "spec.template.spec.volumes",
                 self.list(volumes.into_iter().chain(data).chain(self.extra(role, "extraVolumes"))),
             ),
-            ("spec.volumeClaimTemplates", self.list(claim)),
+            ("spec.volumeClaimTemplates", self.list(claim.into_iter().chain(log_claim))),
             ("spec.persistentVolumeClaimRetentionPolicy", self.claim_policy(role)),
         ];
         self.object("StatefulSet", values.made(&name, role.own_key()), map(place, body))
@@ -169,12 +186,12 @@ impl Chart<'_> {
         if policy.is_true("enabled") { policy.clone() } else { Value::Missing }
     }
 
-    /// The template of the claim for the data, or else its volume.
-    fn data(&self, role: Role) -> (Option<Value>, Option<Value>) {
+    /// The template of the claim that a `section` of the values describes, or else its volume.
+    fn disk(&self, role: Role, name: &str, section: &str) -> (Option<Value>, Option<Value>) {
         let values = self.values;
-        let key = |key: &str| role.key(&format!("persistence.{key}"));
+        let key = |key: &str| role.key(&format!("{section}.{key}"));
         let place = values.place(&key("enabled"));
-        let name = scalar(made("data", place));
+        let name = scalar(made(name, place));
         if !values.is_on(&key("enabled")) {
             return (None, Some(map(place, [("name", name), ("emptyDir", Value::Map(Vec::new(), place))])));
         }
@@ -193,6 +210,7 @@ impl Chart<'_> {
             ("metadata.annotations", values.written(&key("annotations")).clone()),
             ("spec.accessModes", modes.unwrap_or_else(|| self.list([self.word("ReadWriteOnce")]))),
             ("spec.resources.requests.storage", self.get(&key("size"))),
+            ("spec.selector", values.written(&key("selector")).clone()),
             ("spec.storageClassName", class.map_or(Value::Missing, scalar)),
         ];
         (Some(map(place, claim)), None)

@@ -3,6 +3,7 @@
 mod claim_removed;
 mod differences;
 mod namespace_left;
+mod object_refused;
 mod pools;
 mod scale_down;
 mod service_lost;
@@ -20,6 +21,7 @@ use model::{Clusters, Model, Operator};
 
 pub(crate) const CHECKS: &[Check] = &[
     change(update_refused::check, &[KL966]),
+    change(object_refused::check, &[KL966]),
     change(storage_ignored::check, &[KL967]),
     change(volume_removed::check, &[KL968]),
     change(scale_down::check, &[KL969]),

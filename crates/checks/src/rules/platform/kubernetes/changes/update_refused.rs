@@ -9,7 +9,7 @@ use crate::rules::changes::advice::{NEW_CLUSTER, tools_before};
 use crate::rules::changes::view::Pair;
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
-use model::storage::disks::Disk;
+use model::storage::disks::{DataDir, Disk};
 use model::{ClaimTemplate, FixedSpec};
 
 const TEMPLATES: &str = "volumeClaimTemplates";
@@ -31,20 +31,20 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     let dirs = cx.before.model.data_dirs(old_node);
     let kept = cx.model.data_dirs(node);
     // The pod may go on with the same claim through `claimName`.
-    let is_left = |template: &ClaimTemplate| {
-        let claim = claim_of(template, old);
-        let is_it = |disk: &Disk| matches!(disk, Disk::Claim(name) if path::file_name(name) == claim);
-        dirs.iter().any(|dir| is_it(&dir.disk)) && !kept.iter().any(|dir| is_it(&dir.disk))
-    };
+    let is_left =
+        |template: &ClaimTemplate| has_claim(&dirs, template, old) && !has_claim(&kept, template, old);
     let mut all = in_fields("", &old.fields, &new.fields);
     let mut grown = Vec::new();
+    let mut changes_data_claim = false;
     if let (Some(before), Some(after)) = (&old.templates, &new.templates) {
         all.extend(in_names(before, after, &new.object.name, is_left));
         for (was, is) in before.iter().filter_map(|was| Some((was, named(after, was)?))) {
+            let known = all.len();
             let owner = format!(" of the claim template {}", is.name);
             let size = growth(&was.size, &is.size).filter(|growth| growth.is_ne());
             all.extend(size.and_then(|_| Difference::of("size", &owner, &was.size, &is.size)));
             all.extend(in_fields(&owner, &was.fields, &is.fields).into_iter().map(of_claims));
+            changes_data_claim |= all.len() > known && has_claim(&dirs, was, old);
             grown.extend((size == Some(Ordering::Greater)).then_some(is));
         }
     }
@@ -62,10 +62,21 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
     if sizes > grown.len() || all.iter().any(|one| one.key == "claim") {
         let help = "An existing claim can only grow, so creating the StatefulSet again would not change the \
                     disks of its pods.";
+        if !changes_data_claim && !dirs.is_empty() {
+            return Some(finding.help(help).advise("Keep the old value."));
+        }
         return Some(finding.help(help).advise(keep_or_move(cx, pair, "Keep the old value.")));
     }
 
-    let help = if cx.before.model.keeps_data(old_node) {
+    let keeps_data = cx.before.model.keeps_data(old_node);
+    if keeps_data && !cx.changed_dirs(pair).lost.is_empty() {
+        return Some(finding.help(
+            "Replacing the StatefulSet now would start its pods without their data. Make this change first, \
+             and move the data directory in a later one.",
+        ));
+    }
+
+    let help = if keeps_data {
         "Undo the change, or replace the StatefulSet and keep its pods and claims:"
     } else {
         "Undo the change, or replace the StatefulSet. Data that is not in a claim is lost with its pod, so \
@@ -94,7 +105,14 @@ fn keep_or_move(cx: &OneChange<'_>, pair: Pair<'_>, keep: &str) -> Advice {
 
 /// Marks the changes that an existing claim cannot follow.
 fn of_claims(one: Difference<'_>) -> Difference<'_> {
-    Difference { key: if ["labels", "annotations"].contains(&one.key) { one.key } else { "claim" }, ..one }
+    const OF_DISK: [&str; 5] = ["accessModes", "selector", "storageClassName", "volumeMode", "volumeName"];
+    Difference { key: if OF_DISK.contains(&one.key) { "claim" } else { one.key }, ..one }
+}
+
+/// Is one of the directories on a claim of this template, for any pod of the set?
+fn has_claim(dirs: &[DataDir<'_>], template: &ClaimTemplate, set: &FixedSpec) -> bool {
+    let start = format!("{}-{}-", template.name.as_str(), set.object.name.as_str());
+    dirs.iter().any(|dir| matches!(&dir.disk, Disk::Claim(name) if path::file_name(name).starts_with(&start)))
 }
 
 fn claim_of(template: &ClaimTemplate, set: &FixedSpec) -> String {

@@ -1,0 +1,63 @@
+//! KL675: a value for Kafka's ports, ids or disks that Kubernetes refuses.
+
+use crate::rules::prelude::*;
+use model::admission::{Admission, BadValue, Fault};
+
+pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
+    let Some(admission) = Admission::of(cx.model, cx.at) else { return };
+    for bad in &admission.bad_values {
+        let mut finding = finding(bad);
+        for node in cx.model.nodes_of(cx.at).filter(|node| bad.object.contains(node.anchor)) {
+            cx.blame(node, &mut finding);
+        }
+        out.push(finding);
+    }
+}
+
+fn finding(BadValue { title, value, fault, .. }: &BadValue) -> Finding {
+    let (what, label, advice) = match fault {
+        Fault::LongPortName(longest) => (
+            format!("the port name {value} has more than {longest} characters"),
+            "too long",
+            "Shorten it, also in the probes and Services that use it.",
+        ),
+        Fault::InvalidPortName => (
+            format!("{value} is not a valid port name"),
+            "not valid",
+            "Use up to 15 lower-case letters, with single hyphens between words. It need not be the listener's name.",
+        ),
+        Fault::RepeatedPortName => {
+            (format!("two ports are named {value}"), "second time", "Give each port its own name.")
+        }
+        Fault::UnnamedPort => (
+            format!("it has several ports, and {value} has no name"),
+            "needs a name",
+            "Give each port a name.",
+        ),
+        Fault::Headless => (
+            format!("the type {value} cannot have `clusterIP: None`"),
+            "needs a cluster IP",
+            "Remove the type, and add a second Service for clients outside.",
+        ),
+        Fault::MissingVolume => (
+            format!("it mounts {value}, but has no volume of that name"),
+            "no such volume",
+            "Use the name of one of its volumes or claim templates, or add the volume.",
+        ),
+        Fault::InvalidSize => (
+            format!("{value} is not a valid size"),
+            "unknown unit",
+            "Write Mi, Gi or Ti right after the number.",
+        ),
+        Fault::UnknownFieldPath => (
+            format!("a variable cannot come from the field {value}"),
+            "not supported",
+            "The pod's name is metadata.name, and its number is metadata.labels['apps.kubernetes.io/pod-index'].",
+        ),
+    };
+
+    Finding::at(Code::KL675, value.slice(), format!("Kubernetes refuses the {title}: {what}"))
+        .label(label)
+        .help(format!("{advice} Check the other fields with `kubectl apply --dry-run=server`."))
+        .key(format!("{title} {value}"))
+}

@@ -1,0 +1,11 @@
+image:
+  repository: bitnamilegacy/kafka
+global:
+  security: {allowInsecureImages: true}
+commonLabels:
+  team: depot
+controller:
+  resourcesPreset: large
+  logPersistence:
+    enabled: true
+    size: 4Gi

@@ -1,0 +1,9 @@
+apiVersion: platform.confluent.io/v1beta1
+kind: KRaftController
+metadata: {name: quorum}
+spec:
+  replicas: 3
+  dataVolumeCapacity: 20Gi
+  image:
+    application: confluentinc/cp-server:7.9.2
+    init: confluentinc/confluent-init-container:2.11.0
