@@ -4,6 +4,7 @@ mod adoption;
 mod advice;
 mod ansible;
 mod answers;
+mod applied_changes;
 mod case;
 mod cases;
 mod checkout;
@@ -85,6 +86,7 @@ pub(crate) fn trials() -> Vec<Trial> {
     trials.extend(rollouts::trials());
     trials.extend(procedures::trials());
     trials.extend(kafka_steps::trials());
+    trials.extend(sample::of(applied_changes::trials()));
     trials.extend(sample::of(followed_plans::trials()));
     trials.extend(seeded_faults::trials());
     trials.extend(answers::trials());

@@ -1,0 +1,1 @@
+"""Random changes, and what Kubernetes and Compose do with them."""
