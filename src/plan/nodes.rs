@@ -22,7 +22,7 @@ pub(crate) struct Nodes<'r> {
     pub(crate) kept: Vec<&'r Node>,
     /// The kept nodes that must restart.
     pub(crate) restarts: Vec<&'r Node>,
-    /// What applying the files does to each of them.
+    /// What applying the files does to each kept node.
     pub(super) applying: HashMap<NodeRef, Applying>,
     /// The kept nodes that get another number of copies.
     pub(super) scaled: Vec<&'r Node>,
@@ -73,9 +73,9 @@ impl<'r> Nodes<'r> {
         self.not_understood.extend(meaning::not_understood(&pair));
 
         let applying = pair.apply();
-        if applying != Applying::ChangesLive {
+        self.applying.insert(node.at, applying);
+        if applying.restarts() {
             self.restarts.push(node);
-            self.applying.insert(node.at, applying);
         }
         if pair.differences.iter().any(|difference| difference.kind == Kind::Count) {
             self.scaled.push(node);

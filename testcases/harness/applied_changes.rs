@@ -170,11 +170,6 @@ impl Plan {
             plan.instructions.extend(cluster.instructions);
             plan.restarts.extend(cluster.restarts);
         }
-
-        // The plan says that these keep running. The drawn partition is always 1.
-        if plan.instructions.iter().any(|line| line.contains("rollingUpdate.partition")) {
-            plan.restarts.retain(|node| !node.ends_with("-0"));
-        }
         plan
     }
 

@@ -56,6 +56,8 @@ class Follower:
                 self.before = self.before.replace("whenScaled: Delete", "whenScaled: Retain")
                 self.after = self.after.replace("whenScaled: Delete", "whenScaled: Retain")
                 self.space.apply(self.before)
+            case ["lift", "the", "partition"]:
+                self.after = self.after.replace("partition: 1", "partition: 0")
             case ["clear", "rollingUpdate"]:
                 self.after = self.after.replace("{type: OnDelete}", "{type: OnDelete, rollingUpdate: null}")
             case ["scale", "back", "up"]:
@@ -116,7 +118,7 @@ class Follower:
         except Refused as error:
             self.refusal = reason(error)
             return
-        # For the next help, "the old files" are those that are deployed.
+        # The next help may speak of the deployed files.
         if documents == [self.after]:
             self.before = self.after
 

@@ -33,9 +33,6 @@ class Plan:
         self.findings = [one for part in [self.json, *clusters] for one in part["diagnostics"]]
         self.instructions = [line for cluster in clusters for line in cluster["instructions"]]
         self.restarts = {node for cluster in clusters for node in cluster["restarts"]}
-        # The plan says that these keep running. The drawn partition is always 1.
-        if any("rollingUpdate.partition" in line for line in self.instructions):
-            self.restarts -= {"kafka-0", "broker-0"}
 
     def actions(self) -> list[Action]:
         """Those of the instructions, or else those of the helps."""

@@ -44,6 +44,8 @@ pub(super) fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
     let field = rest.split_once(' ').map_or("", |(_, field)| field);
 
     match kind {
+        // Kafka gets the same as before.
+        _ if matches!(key, "pod template" | "service definition") => Meaning::Harmless,
         "command" => by_commands(pair),
         "container_name" | "health" | "name" | "project" => Meaning::Judged,
         "mount" if difference.place.is_none() => of_mount(pair, difference),

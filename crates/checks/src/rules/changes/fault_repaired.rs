@@ -6,7 +6,7 @@ use super::quorum::{VOTERS, bootstrap_servers};
 use super::repairs::{Repairs, stores_voters};
 use super::view::Pair;
 use crate::diagnostic::Diagnostic;
-use crate::rules::platform::wording::old_disks::retain_claims;
+use crate::rules::platform::wording::old_disks::{lift_partition, retain_claims};
 use crate::rules::prelude::*;
 use model::storage::volumes;
 
@@ -197,6 +197,7 @@ fn joined_quorums(cx: &OneChange<'_>, repairs: &Repairs) -> Option<Finding> {
 fn start_afresh(cx: &OneChange<'_>) -> Advice {
     let mut steps: Vec<Advice> = vec![format!("From each quorum, {COPY_TOPICS}").into()];
     steps.extend(retain_claims(&cx.before.model, cx.earlier()).map(Advice::from));
+    steps.extend(lift_partition(cx.model, cx.later()).map(Advice::from));
     steps.push(
         "Stop all nodes, and move everything in their data directories to a backup somewhere else.".into(),
     );

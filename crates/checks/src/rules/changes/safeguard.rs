@@ -6,7 +6,7 @@
 use super::restart_erases_data::{erased, is_at_stake};
 use super::view::Pair;
 use crate::rules::platform::rolling::compose_name;
-use crate::rules::platform::wording::old_disks::retain_claims;
+use crate::rules::platform::wording::old_disks::{lift_partition, retain_claims};
 use crate::rules::prelude::*;
 
 /// What the user must do before a procedure is safe.
@@ -64,8 +64,8 @@ impl<'m> Safeguard<'_, 'm> {
             Advice::Steps(steps) => Ok(vec![Advice::Steps(self.each_tried(steps)?)]),
             Advice::All(parts) => Ok(vec![Advice::All(self.each_tried(parts)?)]),
             Advice::Apply(node, step) => {
-                let first = self.precondition(*node, *step)?;
-                Ok(first.map(Advice::from).into_iter().chain([advice.clone()]).collect())
+                let first = self.preconditions(*node, *step)?;
+                Ok(first.into_iter().map(Advice::from).chain([advice.clone()]).collect())
             }
             _ => Ok(vec![advice.clone()]),
         }
@@ -79,7 +79,7 @@ impl<'m> Safeguard<'_, 'm> {
         Ok(all)
     }
 
-    fn precondition(&self, node: NodeRef, step: Apply) -> Result<Option<String>, Blocker> {
+    fn preconditions(&self, node: NodeRef, step: Apply) -> Result<Vec<String>, Blocker> {
         if !self.broken.is_empty() {
             let names = join_names(&self.broken);
             return Err(Blocker(format!("First fix the errors in the new files, which break {names}.")));
@@ -89,7 +89,9 @@ impl<'m> Safeguard<'_, 'm> {
             Apply::Rolling if self.has_data_at_stake => (Vec::from_iter(self.cx.pairs()), false),
             Apply::AllAtOnce => (Vec::from_iter(self.cx.pairs()), true),
             Apply::StopNode => (self.stopped_with(node), true),
-            Apply::Rolling | Apply::WithoutRestart | Apply::StartNode | Apply::RemoveNode => return Ok(None),
+            Apply::Rolling | Apply::WithoutRestart | Apply::StartNode | Apply::RemoveNode => {
+                return Ok(Vec::new());
+            }
         };
 
         let lost =
@@ -106,14 +108,15 @@ impl<'m> Safeguard<'_, 'm> {
             compose_name(before, pair.old)
                 .is_some_and(|old| Some(old) != compose_name(self.cx.model, pair.new))
         };
-        Ok(match step {
+        let stop = match step {
             Apply::AllAtOnce if down.iter().any(is_renamed) => {
                 Some("The containers get other names, so use the old files to stop them.".to_owned())
             }
             Apply::AllAtOnce => retain_claims(before, self.cx.earlier()),
             Apply::StopNode => retain_claims(before, down.iter().map(|pair| pair.old)),
-            _ => None,
-        })
+            _ => return Ok(Vec::new()),
+        };
+        Ok(stop.into_iter().chain(lift_partition(self.cx.model, self.cx.later())).collect())
     }
 
     /// A pod only stays down if its whole workload does.

@@ -8,6 +8,7 @@ use crate::rules::lookups::minor_release::MinorRelease;
 use crate::rules::prelude::*;
 use knowledge::kafka::synonyms;
 use knowledge::strimzi;
+use model::admission::is_held_back;
 use model::handling::Handling;
 use model::inputs::Takes;
 
@@ -20,6 +21,13 @@ pub enum Applying {
     Ignores(Because),
     /// It restarts with the change.
     Recreates,
+}
+
+impl Applying {
+    /// Does the node restart while the change is rolled out, by itself or by hand?
+    pub fn restarts(self) -> bool {
+        !matches!(self, Applying::ChangesLive | Applying::Ignores(Because::Partition))
+    }
 }
 
 /// Why a node does not get a change.
@@ -81,6 +89,9 @@ impl Update<'_> {
     fn on_kubernetes(&self) -> Applying {
         if self.model.pod(self.new).is_some_and(|pod| pod.waits_for_deletion) {
             return Applying::Ignores(Because::OnDelete);
+        }
+        if is_held_back(self.model, self.new) {
+            return Applying::Ignores(Because::Partition);
         }
         self.by_inputs()
     }

@@ -4,7 +4,7 @@
 //!
 //! A command is only printed if a real program has followed it, or if its vendor's manual gives it:
 //!
-//! - Kubernetes: `oracle/kubernetes` follows these steps.
+//! - Kubernetes: `oracle/platforms` follows these steps.
 //! - Docker, Compose and Swarm: the pages of the commands below docs.docker.com/reference/cli/docker, and
 //!   docs.docker.com/compose/how-tos/production for `up -d --no-deps`.
 //! - Ansible: "Controlling playbook execution" and "Patterns: targeting hosts and groups" in its manual.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::form::Form;
 use crate::rules::prelude::*;
+use model::admission::is_held_back;
 
 /// Says so if they are deleted when the node's workload is.
 pub(crate) fn deleted_with_workload(model: &Model, node: &Node) -> Option<&'static str> {
@@ -54,8 +55,15 @@ pub(crate) fn retain_claims<'m>(model: &Model, nodes: impl IntoIterator<Item = &
     let places = Vec::from_iter(places).join(" and ");
     Some(format!(
         "{cause} whenScaled is Delete, stopping the pods deletes their claims and data. First set {places} to \
-         Retain in the old and the new files, and apply the old ones."
+         Retain in the deployed and the new files, and apply the deployed ones."
     ))
+}
+
+/// What must come before these later nodes start again, perhaps on a disk whose files have been moved.
+pub(crate) fn lift_partition<'m>(model: &Model, nodes: impl IntoIterator<Item = &'m Node>) -> Option<String> {
+    let sentence = "Set rollingUpdate.partition to 0 in the new files, or the pods below it start again with \
+                    their old settings.";
+    nodes.into_iter().any(|node| is_held_back(model, node)).then(|| sentence.to_owned())
 }
 
 /// Where the data is if the files do not say that it is deleted.

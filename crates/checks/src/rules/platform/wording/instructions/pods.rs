@@ -5,7 +5,7 @@ use crate::rules::changes::rollout::{Action, Step, Transition};
 use crate::rules::platform::applying::Because;
 use crate::rules::platform::rolling::{roll_together, workload};
 use crate::rules::platform::wording::applier::Applier;
-use crate::rules::platform::wording::old_disks::retain_claims;
+use crate::rules::platform::wording::old_disks::{lift_partition, retain_claims};
 use crate::rules::prelude::*;
 
 impl Instructions<'_> {
@@ -16,10 +16,11 @@ impl Instructions<'_> {
         let mut lines = match &first.member {
             _ if !kept.is_empty() => {
                 let retain = retain_claims(&self.before.model, cluster.earlier());
-                retain.into_iter().chain([general(self.after, first, Apply::AllAtOnce)]).collect()
+                let lift = lift_partition(&self.after.model, cluster.later());
+                retain.into_iter().chain(lift).chain([general(self.after, first, Apply::AllAtOnce)]).collect()
             }
             Some(_) => self.for_operator(cluster, first, steps),
-            None => self.roll(first, steps),
+            None => self.roll(first, steps).into_iter().chain(self.held_back(cluster)).collect(),
         };
 
         let owners: HashSet<_> = cluster.later().map(|new| owner(&self.after.model, new)).collect();
@@ -59,6 +60,19 @@ impl Instructions<'_> {
         lines
     }
 
+    fn held_back(&self, cluster: Transition<'_>) -> Option<String> {
+        let pods = cluster.later().filter(|node| self.ignores(node, Because::Partition));
+        let names = Vec::from_iter(pods.map(|node| node.name.as_str()));
+        if names.is_empty() {
+            return None;
+        }
+        Some(format!(
+            "The rollout counts as done, but rollingUpdate.partition keeps this change from {}. To go on, lower \
+             the partition in another change.",
+            join_names(&names)
+        ))
+    }
+
     /// What is left to do for a pod once its workload is applied.
     fn replace(&self, action: Action, node: &Node, workload: &str) -> Option<String> {
         let model = &self.after.model;
@@ -72,13 +86,6 @@ impl Instructions<'_> {
             let name = model.process_of(node)?.instance.numbered_name().unwrap_or_else(|| "POD".to_owned());
             let delete = format!("{kubectl} delete pod {}", argument(&name));
             return is_restart.then(|| format!("Run `{delete}`, and wait until it is ready again."));
-        }
-
-        if self.ignores(node, Because::Partition) {
-            return Some(format!(
-                "The pods of {workload} below its rollingUpdate.partition keep running as they were, although \
-                 the rollout counts as done. To update them, lower the partition in another change."
-            ));
         }
 
         let status = format!("`{kubectl} rollout status {workload}`");
