@@ -295,6 +295,6 @@ rules! {
     KL971 "topic-removed" "a KafkaTopic is deleted or renamed, or gets fewer partitions" Warning DataAtRisk (None) (None) "0.1.0" log ["Changing spec.topicName is not supported"] hidden_by [];
     KL972 "clients-locked-out" "clients with the earlier settings lose each broker that restarts" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
     KL973 "restart-stops-topics" "a topic has no replica to spare while a broker restarts" Warning Misbehaves (None) (None) "0.1.0" log [] hidden_by [];
-    KL974 "restart-erases-data" "a change replaces containers that have the only copy of some data" Warning DataAtRisk (None) (None) "0.1.0" log [] hidden_by [];
+    KL974 "restart-erases-data" "a change erases data, with a new container or a new command" Warning DataAtRisk (None) (None) "0.1.0" log [] hidden_by [];
     KL975 "repair-needs-format" "a change repairs the ids or voters of a node, but its disk may have the wrong ones" Warning CannotJoin (None) (None) "0.1.0" log [] hidden_by [];
 }

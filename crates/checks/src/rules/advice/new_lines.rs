@@ -61,7 +61,9 @@ impl<'s> Sample<'s> {
         } else if rest.trim_start_matches(QUOTES).starts_with(':') {
             let id = node.id_setting().map(|id| id.value.place());
             let is_quoted = |place: Span| cx.sources.text(place).starts_with(QUOTES);
-            Notation::Mapping { quotes_numbers: is_variable && id.is_some_and(is_quoted) }
+            Notation::Mapping {
+                quotes_numbers: is_variable && (cx.model.is_pod(node) || id.is_some_and(is_quoted)),
+            }
         } else {
             Notation::assignment(&line.before, quote)
         };
