@@ -1,6 +1,6 @@
 //! What happens to a node when its files are applied, apart from getting its settings.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use reading::source::Span;
 
@@ -17,6 +17,8 @@ pub struct Handling {
     pub scripts: BTreeSet<String>,
     /// A digest of each command at its start whose effect is unknown.
     pub unknown_commands: BTreeSet<u64>,
+    /// The same for each other service that has such commands and can write to its data.
+    pub other_services: BTreeMap<String, BTreeSet<u64>>,
 }
 
 /// The removal of a data directory.

@@ -8,6 +8,7 @@ mod settings;
 use super::difference::{Difference, Kind, Shown};
 use super::pair::Pair;
 use engine::cluster::storage::disks::Disk;
+use engine::handling::Handling;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Meaning {
@@ -31,7 +32,15 @@ impl Meaning {
 /// The keys of the differences of a node that nothing has judged.
 pub(super) fn not_understood(pair: &Pair<'_, '_>) -> Vec<String> {
     let open = pair.differences.iter().filter(|one| meaning(pair, one) == Meaning::NotUnderstood);
-    open.map(|difference| difference.key.clone()).collect()
+    let mut keys = Vec::from_iter(open.map(|difference| difference.key.clone()));
+
+    let [old, new] = [pair.old, pair.new].map(|side| Handling::of(side.model(), side.node.at));
+    for (service, commands) in &new.other_services {
+        if old.other_services.get(service) != Some(commands) {
+            keys.push(format!("the service {service}"));
+        }
+    }
+    keys
 }
 
 fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
@@ -44,12 +53,13 @@ fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
     }
 }
 
-/// The rules about directories need to know the disks behind them.
+/// The rules about directories need to know the disks behind them, and take it that Kafka may write there.
 fn knows_disks(pair: &Pair<'_, '_>) -> bool {
     [pair.old, pair.new].into_iter().all(|side| {
         let dirs = side.model().data_dirs(side.node);
         let is_known = !dirs.is_empty() && dirs.iter().all(|dir| dir.disk != Disk::Unknown);
-        is_known || side.model().strimzi_cluster(side.node).is_some()
+        let is_writable = dirs.iter().filter_map(|dir| dir.mount).all(|mount| !mount.read_only);
+        (is_known && is_writable) || side.model().strimzi_cluster(side.node).is_some()
     })
 }
 

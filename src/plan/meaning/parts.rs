@@ -59,7 +59,8 @@ pub(super) fn meaning(pair: &Pair<'_, '_>, difference: &Difference) -> Meaning {
             let is_beside = field.starts_with("metadata.") || field.starts_with("spec.quotas");
             Meaning::harmless_if(is_beside || (is_added(difference) && !field.starts_with("spec.selector")))
         }
-        "NetworkPolicy" => Meaning::harmless_if(field.starts_with("metadata.")),
+        // A job is only compared if it can write to the node's claim.
+        "CronJob" | "Job" | "NetworkPolicy" | "Pod" => Meaning::harmless_if(field.starts_with("metadata.")),
         _ if is_in_start_script(pair, difference) => by_commands(pair),
         "ConfigMap" | "Secret" if field.is_empty() => Meaning::harmless_if(is_added(difference)),
         "file" if only_known_variables(pair, key) == Some(true) => Meaning::Judged,

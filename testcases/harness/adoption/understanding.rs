@@ -8,6 +8,8 @@ pub(super) const TESTS: &[(&str, Test)] = &[
     ("understanding: settings", settings),
     ("understanding: commands and options", commands),
     ("understanding: objects of Kubernetes", objects),
+    ("understanding: who can write to the data", writers),
+    ("understanding: a job on the claim of a node", job),
     ("understanding: another project has another network", project),
 ];
 
@@ -56,6 +58,38 @@ spec: {selector: {app: kafka}, ports: [{port: 9092}]}
 
     c.has(&files.plan("team: a", "team: b"), &[NO_RESTART]);
     c.has(&files.plan("      containers:", "      nodeSelector: {disk: fast}\n      containers:"), &[ROLL]);
+}
+
+fn writers(c: &mut Complaints) {
+    let files = compose("writers");
+    let service = |mount: &str| {
+        format!("services:\n  tidy: {{image: busybox, command: mv /disk/a /disk/b, volumes: ['{mount}']}}")
+    };
+    c.has(&files.plan("services:", &service("data1:/disk")), &UNCERTAIN);
+    c.lacks(&files.plan("services:", &service("data1:/disk:ro")), &UNCERTAIN);
+
+    let (mount, read_only) = ("data1:/var/lib/kafka/data", "data1:/var/lib/kafka/data:ro");
+    c.has(&files.plan(mount, read_only), &["warning[KL306]"]);
+    let in_subfolder = files.with("DIRS: /var/lib/kafka/data", "DIRS: /var/lib/kafka/data/topics");
+    c.has(&in_subfolder.plan(mount, read_only), &UNCERTAIN);
+}
+
+fn job(c: &mut Complaints) {
+    let job = "apiVersion: batch/v1
+kind: Job
+metadata: {name: tidy}
+spec:
+  template:
+    spec:
+      containers: [{name: tidy, image: tidy:1, volumeMounts: [{name: disk, mountPath: /disk}]}]
+      volumes: [{name: disk, persistentVolumeClaim: {claimName: uploads}}]
+";
+    let files =
+        Files::of_case("job", "KL966-statefulset-update-refused/added", "kafka.yaml").and("job.yaml", job);
+    c.has(&files.plan("uploads", "data-kafka-0"), &UNCERTAIN);
+
+    c.lacks(&files.plan("uploads", "data-kafka-0, readOnly: true"), &UNCERTAIN);
+    c.lacks(&files.plan("uploads", "data-kafka-ui-0"), &UNCERTAIN);
 }
 
 fn project(c: &mut Complaints) {

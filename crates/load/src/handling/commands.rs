@@ -49,8 +49,18 @@ impl Commands<'_> {
             }
             let dirs = seen(&all, |dir| in_other_service(other, dir));
             if !dirs.is_empty() && !std::ptr::eq(other, own) {
-                self.in_container(other, &dirs);
+                self.beside_node(other, &dirs);
             }
+        }
+    }
+
+    fn beside_node(&mut self, service: &Process, dirs: &[Seen<'_>]) {
+        let own = std::mem::take(&mut self.found.unknown_commands);
+        self.in_container(service, dirs);
+
+        let unknown = std::mem::replace(&mut self.found.unknown_commands, own);
+        if !unknown.is_empty() {
+            self.found.other_services.insert(service.name.to_string(), unknown);
         }
     }
 

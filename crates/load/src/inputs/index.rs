@@ -52,11 +52,17 @@ struct Key<'o> {
     name: &'o str,
 }
 
+/// Kubernetes refuses a longer name.
+const LONGEST_NAME: usize = 253;
+
 /// The kind under which an object is found by the value of a label that it selects.
 pub(super) const SELECTING: &str = "selector";
 
 /// The kind under which a workload is found by the name of a ConfigMap that it mounts.
 pub(super) const MOUNTING: &str = "volume";
+
+/// The kind under which a job is found by a claim that it may write to, or by the set of pods that owns it.
+pub(super) const CLAIMING: &str = "claim";
 
 impl<'o> Index<'o> {
     pub(super) fn new(sources: &'o Sources, model: &Model, objects: &'o Objects) -> Index<'o> {
@@ -80,6 +86,9 @@ impl<'o> Index<'o> {
 
         for volume in object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
             self.insert(MOUNTING, volume.str("configMap.name"), one);
+            if matches!(object.kind.as_str(), "CronJob" | "Job" | "Pod") {
+                self.add_claim(volume.at("persistentVolumeClaim"), one);
+            }
         }
         match object.kind.as_str() {
             "Kustomization" => {
@@ -104,6 +113,22 @@ impl<'o> Index<'o> {
         }
     }
 
+    /// The claims of a set of pods are called `TEMPLATE-SET-NUMBER`, and both names may have dashes.
+    fn add_claim(&mut self, claim: &'o Value, job: Applied<'o>) {
+        let name = claim.str("claimName");
+        if name.is_empty() || name.len() > LONGEST_NAME || claim.is_true("readOnly") {
+            return;
+        }
+        self.insert(CLAIMING, name, job);
+
+        let numbered = name.rsplit_once('-').filter(|(_, number)| number.parse::<u32>().is_ok());
+        let Some((mut rest, _)) = numbered else { return };
+        while let Some((_, set)) = rest.split_once('-') {
+            self.insert(CLAIMING, set, job);
+            rest = set;
+        }
+    }
+
     fn insert(&mut self, kind: &'o str, name: &'o str, one: Applied<'o>) {
         for folder in around(one.folder) {
             self.below.entry(Key { folder, kind, name }).or_default().push(one);
@@ -116,7 +141,7 @@ impl<'o> Index<'o> {
     }
 
     /// Those that `from` may mean, in the nearest folder that has any.
-    pub(super) fn nearest(&self, from: &Applied<'o>, kind: &'o str, name: &'o str) -> Vec<Applied<'o>> {
+    pub(super) fn nearest(&self, from: &Applied<'o>, kind: &str, name: &str) -> Vec<Applied<'o>> {
         let is_of_other_cluster = |one: &Applied<'_>| {
             let is_beside = one.folder != from.folder && !path::is_below(from.folder, one.folder);
             is_beside

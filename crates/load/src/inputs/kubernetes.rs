@@ -1,7 +1,7 @@
 //! Finds the object that a node comes from. All pods of a workload or a pool share its parts.
 
 use super::files::Opener;
-use super::index::{Applied, Index, MOUNTING};
+use super::index::{Applied, CLAIMING, Index, MOUNTING};
 use super::references::Context;
 use super::{bitnami, operators, workload};
 use crate::platform::kubernetes::objects::Objects;
@@ -58,12 +58,28 @@ impl<'c> Kubernetes<'c> {
             return Some(known.clone());
         }
 
-        let parts = match (&node.member, self.objects.chart_inputs.get(origin.folder)) {
+        let mut parts = match (&node.member, self.objects.chart_inputs.get(origin.folder)) {
             (Some(member), _) => self.of_operator(&origin, node, member),
             (None, Some(chart)) if origin.is_made => bitnami::parts(&self.cx, &origin, chart),
             (None, _) => workload::parts(&self.cx, &origin),
         };
+        self.add_jobs(&origin, name, &mut parts);
         Some(self.known.entry(pods).or_insert(Part::shared(parts)).clone())
+    }
+
+    /// Adds the jobs that can write to the claims of these pods.
+    fn add_jobs(&self, origin: &Applied<'c>, pool: &str, parts: &mut Parts) {
+        let of_strimzi = format!("{}-{pool}", origin.object.name());
+        let mut names = vec![origin.object.name(), &of_strimzi];
+        for volume in origin.object.pod().iter().flat_map(|pod| pod.items("spec.volumes")) {
+            names.push(volume.str("persistentVolumeClaim.claimName"));
+        }
+
+        for job in names.into_iter().flat_map(|name| self.cx.index.nearest(origin, CLAIMING, name)) {
+            if !std::ptr::eq(job.object, origin.object) {
+                job.add_without_restart(parts);
+            }
+        }
     }
 
     /// Its workload, or the resource of its operator.

@@ -17,10 +17,11 @@ pub(crate) fn forget_owners(found: &mut Sink, before: &Revision, model: &Model) 
     used.retain(|disk| matches!(disk, Disk::Volume(_)));
 
     let is_kept = |finding: &Finding, at: &NodeRef| {
-        let is_labelled =
-            |mount: &Mount| finding.labels().any(|(label, _)| label.span == mount.target.span());
+        let is_about_owner = |mount: &Mount| {
+            !mount.read_only && finding.labels().any(|(label, _)| label.span == mount.target.span())
+        };
         let dirs = model.node(*at).map(|node| model.data_dirs(node)).unwrap_or_default();
-        dirs.iter().any(|dir| used.contains(&dir.disk) && dir.mount.is_some_and(is_labelled))
+        dirs.iter().any(|dir| used.contains(&dir.disk) && dir.mount.is_some_and(is_about_owner))
     };
     found.retain(|finding| {
         finding.code != Code::KL306

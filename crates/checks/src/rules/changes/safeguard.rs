@@ -37,6 +37,24 @@ pub(crate) fn try_steps(cx: &OneChange<'_>, found: &mut Sink) {
     }
 }
 
+/// What must be done before a step that deletes all pods at once, if that would lose data.
+pub(crate) fn before_deleting_pods(cx: &OneChange<'_>) -> Option<String> {
+    if !is_at_stake(cx.before, cx.old_cluster) {
+        return None;
+    }
+    save_data(cx, cx.pairs().collect(), true)
+}
+
+/// `None` if the data survives when these nodes go down.
+fn save_data<'m>(cx: &OneChange<'m>, down: Vec<Pair<'m>>, is_at_once: bool) -> Option<String> {
+    let lost = erased(cx, down, is_at_once);
+    if lost.is_empty() {
+        return None;
+    }
+    let names = join_names(&Vec::from_iter(lost.iter().map(|pair| pair.old.name.as_str())));
+    Some(format!("First put the data of {names} on a lasting disk, in a change of its own, or it is lost."))
+}
+
 impl<'m> Safeguard<'_, 'm> {
     /// The help ends at the first procedure that is not safe.
     fn help(&self, parts: &[Advice]) -> Vec<Advice> {
@@ -94,13 +112,10 @@ impl<'m> Safeguard<'_, 'm> {
             }
         };
 
-        let lost =
-            if self.has_data_at_stake { erased(self.cx, down.clone(), is_at_once) } else { Vec::new() };
-        if !lost.is_empty() {
-            let names = join_names(&Vec::from_iter(lost.iter().map(|pair| pair.old.name.as_str())));
-            return Err(Blocker(format!(
-                "First put the data of {names} on a lasting disk, in a change of its own, or it is lost."
-            )));
+        if self.has_data_at_stake
+            && let Some(first) = save_data(self.cx, down.clone(), is_at_once)
+        {
+            return Err(Blocker(first));
         }
 
         let before = &self.cx.before.model;

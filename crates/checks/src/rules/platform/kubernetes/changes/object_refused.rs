@@ -7,6 +7,7 @@
 use std::cmp::Ordering;
 
 use super::differences::{Difference, growth, in_fields, kubectl, report};
+use crate::rules::changes::safeguard::before_deleting_pods;
 use crate::rules::changes::view::Pair;
 use crate::rules::prelude::*;
 use model::admission::{FixedObject, Updates};
@@ -109,7 +110,7 @@ impl<'m> Update<'m> {
 
     fn of_selector(&self, cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
         let finding = self.refused(&[self.difference("selector")?])?;
-        if !cx.before.model.keeps_data(pair.old) || leaves_data(cx) {
+        if !cx.before.model.keeps_data(pair.old) || leaves_data(cx) || before_deleting_pods(cx).is_some() {
             return Some(
                 finding.help("Keep the old selector. The pods can have more labels than it asks for."),
             );

@@ -6,6 +6,7 @@ use std::cmp::Ordering;
 
 use super::differences::{Difference, growth, in_fields, kubectl, report};
 use crate::rules::changes::advice::{NEW_CLUSTER, tools_before};
+use crate::rules::changes::safeguard::before_deleting_pods;
 use crate::rules::changes::view::Pair;
 use crate::rules::platform::wording::generated::{Part, input_of};
 use crate::rules::prelude::*;
@@ -74,6 +75,14 @@ fn judge(cx: &OneChange<'_>, pair: Pair<'_>) -> Option<Finding> {
             "Replacing the StatefulSet now would start its pods without their data. Make this change first, \
              and move the data directory in a later one.",
         ));
+    }
+
+    if all.iter().any(|one| one.key == "serviceName")
+        && let Some(first) = before_deleting_pods(cx)
+    {
+        return Some(
+            finding.help("The pods only get new DNS names if all of them are deleted.").advise(first),
+        );
     }
 
     let help = if keeps_data {
