@@ -6,8 +6,8 @@ pub mod log;
 
 /// What `kraftlint changes` makes its plan of.
 pub mod rollout {
+    pub use super::changes::erases_data::restart::has_data_at_stake;
     pub use super::changes::fault_repaired::is_harmless_repair;
-    pub use super::changes::restart_erases_data::has_data_at_stake;
     pub use super::changes::rollout::{Action, Outage, Step, Transition};
     pub use super::platform::applying::{Applying, Update};
     pub use super::platform::wording::instructions::Instructions;

@@ -5,6 +5,7 @@
 
 use crate::rules::containers::broken_healthcheck::command::{Asked, asked};
 use crate::rules::lookups::quorum_addresses;
+use crate::rules::platform::containers::is_named_by_id;
 use crate::rules::prelude::*;
 
 /// A controller whose listener has no host, at a published port.
@@ -61,9 +62,11 @@ fn judge<'m>(cx: &Context<'m>, cluster: &'m Cluster, servers: &[Asked<'_>]) -> O
 
 fn nameless<'m>(cx: &Context<'m>, node: &'m Node) -> Option<Nameless<'m>> {
     let instance = &cx.process_of(node)?.instance;
-    let is_named_by_id =
-        node.stack == Stack::Container && !cx.model.is_pod(node) && instance.hostname().is_none();
-    if !is_named_by_id || !node.is_controller() || !node.is_complete() {
+    if node.stack != Stack::Container
+        || !is_named_by_id(cx.model, node)
+        || !node.is_controller()
+        || !node.is_complete()
+    {
         return None;
     }
     if !is_dynamic(node) && !node.versions.within(VersionSet::between((3, 7, 0), (4, 2, 1))) {

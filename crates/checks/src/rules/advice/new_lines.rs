@@ -1,6 +1,7 @@
 //! The lines that fixes add or remove: a setting of a node, a variable or a port of its container.
 
 use crate::rules::advice::notation::Notation;
+use crate::rules::platform::containers::only_takes_strings;
 use crate::rules::prelude::*;
 use knowledge::image::style;
 use reading::source::File;
@@ -62,7 +63,8 @@ impl<'s> Sample<'s> {
             let id = node.id_setting().map(|id| id.value.place());
             let is_quoted = |place: Span| cx.sources.text(place).starts_with(QUOTES);
             Notation::Mapping {
-                quotes_numbers: is_variable && (cx.model.is_pod(node) || id.is_some_and(is_quoted)),
+                quotes_numbers: is_variable
+                    && (only_takes_strings(cx.model, node) || id.is_some_and(is_quoted)),
             }
         } else {
             Notation::assignment(&line.before, quote)

@@ -13,9 +13,9 @@ mod broker_removed;
 mod clients_locked_out;
 pub(super) mod cluster_id_changed;
 mod cluster_ids;
-mod command_erases_data;
 mod data_directory_changed;
 mod data_left_behind;
+pub(super) mod erases_data;
 pub(super) mod fault_repaired;
 mod image_family_changed;
 pub(super) mod kept_volumes;
@@ -28,7 +28,6 @@ pub(super) mod quorum;
 mod quorum_kind_changed;
 mod release_lowered;
 mod repairs;
-pub(super) mod restart_erases_data;
 mod restart_stops_topics;
 pub(super) mod retention_lowered;
 pub(super) mod rollout;
@@ -66,7 +65,7 @@ pub(super) const CHECKS: &[Check] = &[
     change(clients_locked_out::check, &[KL972]),
     change(clients_locked_out::passwords_shifted::check, &[KL972]),
     change(restart_stops_topics::check, &[KL973]),
-    change(restart_erases_data::check, &[KL974]),
-    change(command_erases_data::check, &[KL974]),
+    change(erases_data::restart::check, &[KL974]),
+    change(erases_data::command::check, &[KL974]),
     change(fault_repaired::check, &[KL975]),
 ];

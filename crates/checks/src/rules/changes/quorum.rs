@@ -2,6 +2,7 @@
 
 use super::advice::{tools_after, tools_before};
 use crate::finding::task::Shell;
+use crate::rules::platform::operators::operator_sets_quorum;
 use crate::rules::prelude::*;
 use crate::rules::quorum::separate_quorums::image_needs_voters;
 
@@ -29,7 +30,7 @@ pub(super) fn static_voters(node: &Node) -> Option<&Setting> {
 pub(crate) fn bootstrap_servers(node: &Node) -> Option<&Setting> {
     let voters = node.lookup(VOTERS);
     // An operator writes only one of the two keys.
-    let is_unset = voters.is_unset() || (node.member.is_some() && node.settings.get(VOTERS).is_none());
+    let is_unset = voters.is_unset() || (operator_sets_quorum(node) && node.settings.get(VOTERS).is_none());
     if !is_unset && voters.known() != Some("") {
         return None;
     }

@@ -6,6 +6,7 @@ use super::quorum::{
 use super::repairs::Repairs;
 use super::together::once;
 use super::view::Pair;
+use crate::rules::platform::operators::operator_sets_quorum;
 use crate::rules::platform::wording::generated::choose_quorum;
 use crate::rules::prelude::*;
 use knowledge::script::Format;
@@ -35,7 +36,7 @@ fn to_dynamic(cx: &OneChange<'_>, Pair { old, new }: Pair<'_>) -> Option<Finding
     // Since 4.1, and earlier in Confluent Server, a command that no file shows can have made the quorum dynamic.
     let is_certain = old.versions.within(VersionSet::before((4, 1, 0)))
         && old.settings.get(SERVERS).is_none()
-        && old.member.is_none();
+        && !operator_sets_quorum(old);
     let advice = match choose_quorum(cx, new, 0) {
         Some(stay_static) => Advice::from(stay_static),
         None if !can_be_dynamic(cx) => Advice::from("Keep the list.").then(NEEDS_OWN_COMMAND),

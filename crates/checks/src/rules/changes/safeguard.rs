@@ -3,8 +3,9 @@
 //! A step that stops nodes gets what must come first. If one loses data all the same, or applies files with
 //! which a node does not start, none of its procedure is printed: an earlier step may be final.
 
-use super::restart_erases_data::{erased, is_at_stake};
+use super::erases_data::restart::{erased, is_at_stake};
 use super::view::Pair;
+use crate::rules::platform::containers::stops_alone;
 use crate::rules::platform::rolling::compose_name;
 use crate::rules::platform::wording::old_disks::{lift_partition, retain_claims};
 use crate::rules::prelude::*;
@@ -134,10 +135,9 @@ impl<'m> Safeguard<'_, 'm> {
         Ok(stop.into_iter().chain(lift_partition(self.cx.model, self.cx.later())).collect())
     }
 
-    /// A pod only stays down if its whole workload does.
     fn stopped_with(&self, at: NodeRef) -> Vec<Pair<'m>> {
         let Some(pair) = self.pairs.get(&at) else { return Vec::new() };
-        if !self.has_data_at_stake || !self.cx.model.is_pod(pair.new) {
+        if !self.has_data_at_stake || stops_alone(self.cx.model, pair.new) {
             return vec![*pair];
         }
         let pods = self.cx.model.siblings(pair.new);

@@ -6,6 +6,7 @@ use super::rollout::Transition;
 use crate::rules::engine::context::Context;
 use crate::rules::engine::health::Health;
 use crate::rules::engine::revision::Revision;
+use crate::rules::platform::operators::operator_keeps_claims;
 use model::change::{ClusterChange, NodeChange};
 use model::storage::disks::DataDir;
 use model::{Cluster, Clusters, Model, Node};
@@ -100,9 +101,7 @@ impl<'m> OneChange<'m> {
     /// A directory that the node has in both revisions, as it is in the later one.
     pub(crate) fn kept_dir(&self, Pair { old, new }: Pair<'m>) -> Option<DataDir<'m>> {
         let old_dirs = self.before.model.data_dirs(old);
-        // An operator gives a pod the claims that it had.
-        let keeps_claims =
-            [old, new].iter().all(|node| node.member.as_ref().is_some_and(|own| own.keeps_data));
+        let keeps_claims = operator_keeps_claims(old) && operator_keeps_claims(new);
         let is_same = |was: &DataDir<'_>, is: &DataDir<'_>| {
             was.is_same(is) == Some(true) || (keeps_claims && was.path == is.path)
         };

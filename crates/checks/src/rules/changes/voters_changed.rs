@@ -5,6 +5,7 @@ use super::quorum::{
     NEEDS_OWN_COMMAND, SERVERS, can_be_dynamic, check_voters, make_dynamic, tools_for_dynamic,
 };
 use super::repairs::{Repairs, stores_voters};
+use crate::rules::platform::operators::operator_sets_quorum;
 use crate::rules::platform::wording::generated::{Part, fixed_quorum, input_of};
 use crate::rules::prelude::*;
 
@@ -152,7 +153,8 @@ fn keep_input(cx: &OneChange<'_>, new: &Node) -> Option<String> {
 /// The ids stay the same, but another machine gets one of them.
 fn replaced_voter(cx: &OneChange<'_>) -> Option<Finding> {
     let added = cx.nodes.iter().filter(|node| node.before.is_none());
-    let new = added.filter_map(|node| node.after).find(|new| new.is_controller() && new.member.is_none())?;
+    let new =
+        added.filter_map(|node| node.after).find(|new| new.is_controller() && !operator_sets_quorum(new))?;
     let (why, (setting, _)) = (fixed_quorum(cx, new, true)?, new.voters()?);
 
     let finding = Finding::at(Code::KL956, setting.place(), format!("{} is a new voter", new.title()))

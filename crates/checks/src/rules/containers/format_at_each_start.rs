@@ -2,6 +2,7 @@
 //!
 //! Source: `StorageTool` and `Formatter` in Kafka. A stopped container keeps its files, so the directory is formatted when it starts again.
 
+use crate::rules::platform::containers::restarts_same_container;
 use crate::rules::prelude::*;
 use knowledge::script::{ClusterId, Format};
 use model::storage::dirs::dirs;
@@ -80,9 +81,8 @@ fn severity(cx: &OneNode<'_>, node: &Node) -> Option<Severity> {
         Some(dirs) => dirs.iter().any(|dir| has_named_mount(process, dir.path)),
         None => process.mounts.iter().any(|mount| matches!(mount.source, MountSource::Volume(_))),
     };
-    // Docker starts the same container again. Kubernetes and Swarm make a new one.
     let policy = process.restart.as_ref().and_then(Text::known).unwrap_or("no");
     let restarts = matches!(policy, "always" | "unless-stopped") || policy.starts_with("on-failure");
-    let is_reused = restarts && !cx.model.is_pod(node) && process.workload().swarm.is_none();
+    let is_reused = restarts && restarts_same_container(cx.model, node);
     Some(if is_kept || is_reused { Severity::Warning } else { Severity::Info })
 }

@@ -29,5 +29,6 @@ pub(super) const CHECKS: &[Check] = &[
     run(partly_seen::check, &[KL903]),
     run(partly_seen::set_aside::check, &[KL903]),
     state(partly_seen::saved_output::check, &[KL903]),
+    state(partly_seen::not_compared::check, &[KL903]),
     run(unread::check, &[KL002, KL903]),
 ];

@@ -2,8 +2,9 @@
 //!
 //! Sources: `kafka_kraft_storage_initialize` in the image's `libkafka.sh`; the chart's `templates/secrets.yaml`.
 
-use super::kubernetes::bitnami::words::release_of;
+use super::kubernetes::bitnami::words::{key, release_of};
 use crate::rules::prelude::*;
+use knowledge::bitnami_chart::Version;
 
 /// Two lists that the scripts pair by position.
 pub(crate) struct Logins {
@@ -112,4 +113,18 @@ fn in_variable<'m>(node: &'m Node, key: &'static str, default: &'static str) -> 
         place: value.span(),
         words: words.map(|word| (!word.contains(HOLE)).then_some(word)).collect(),
     }
+}
+
+/// If the node is formatted with `--add-scram` for its enabled mechanisms: what the user edits to choose them.
+///
+/// Sources: `KAFKA_KRAFT_BOOTSTRAP_SCRAM_USERS` in the chart's templates and in `libkafka.sh`.
+pub(crate) fn source_of_mechanisms(cx: &Context<'_>, node: &Node) -> Option<String> {
+    if let Some(release) = release_of(cx.model, node) {
+        let has_sasl = node.settings.get("listener.security.protocol.map")?.value.as_str().contains(":SASL_");
+        let creates_users = has_sasl && *release.versions.first()? >= Version::WITH_ROLES;
+        return creates_users.then(|| key(release, "sasl.enabledMechanisms"));
+    }
+
+    let (_, switch) = node.variable("KAFKA_KRAFT_BOOTSTRAP_SCRAM_USERS")?;
+    matches!(switch.as_str(), "true" | "yes").then(|| "sasl.enabled.mechanisms".to_owned())
 }

@@ -4,13 +4,10 @@
 //! it, such as the limit of a topic, stay in their own themes.
 
 pub(super) mod catching_up;
-pub(super) mod dynamic_values;
+pub(super) mod drift;
 pub(super) mod features;
 mod fragile_topics;
 mod node_ids;
-mod not_compared;
-mod release_differs;
-mod settings_differ;
 pub(super) mod values;
 pub(super) mod view;
 mod voters;
@@ -20,9 +17,8 @@ use crate::rules::engine::check::*;
 pub(super) const CHECKS: &[Check] = &[
     state(node_ids::check, &[KL101, KL940]),
     state(voters::check, &[KL114, KL116]),
-    state(settings_differ::check, &[KL940]),
-    state(dynamic_values::check, &[KL940]),
-    state(release_differs::check, &[KL940]),
-    state(not_compared::check, &[KL903]),
+    state(drift::settings_differ::check, &[KL940]),
+    state(drift::dynamic_values::check, &[KL940]),
+    state(drift::release_differs::check, &[KL940]),
     cluster(fragile_topics::check, &[KL312, KL313, KL318]),
 ];

@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use crate::rules::engine::context::Context;
-use crate::rules::platform::kubernetes::strimzi::running::id_in_pool;
+use crate::rules::platform::operators::id_in_pool;
 use model::change::ClusterChange;
 use model::state::{address_in_files, address_of};
 use model::{Cluster, Node, NodeRef};

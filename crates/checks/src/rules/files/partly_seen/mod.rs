@@ -1,5 +1,6 @@
 //! KL903: input that kraftlint could not see, so that checks were skipped.
 
+pub(super) mod not_compared;
 pub(super) mod saved_output;
 pub(super) mod set_aside;
 

@@ -5,7 +5,6 @@ mod ignored_value;
 mod lost_value;
 mod overruled_value;
 mod refused_values;
-pub(crate) mod scram_users;
 mod unread;
 pub(crate) mod words;
 

@@ -7,7 +7,6 @@ mod connector_without_worker;
 mod invalid_listener;
 mod pool_storage;
 mod resources;
-pub(crate) mod running;
 mod shared_group;
 mod stray_resource;
 mod unknown_alias;

@@ -1,14 +1,14 @@
 //! KL940: a dynamic setting gives brokers another value than their files do.
 
 use super::settings_differ;
-use super::values::{canonical, in_files, quotable, setting};
-use super::view::{Member, OneState};
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::advice::existing_data::CHECK_RETENTION;
 use crate::rules::lookups::cost;
-use crate::rules::platform::kubernetes::strimzi::running::operator_updates;
+use crate::rules::platform::operators::operator_updates;
 use crate::rules::platform::wording::generated::is_only_modelled;
 use crate::rules::prelude::*;
+use crate::rules::state::values::{canonical, in_files, quotable, setting};
+use crate::rules::state::view::{Member, OneState};
 use knowledge::kafka::data_keys::{Stake, stake};
 use reading::state::{State, Value};
 
@@ -22,7 +22,7 @@ struct Override<'m> {
     written: Option<&'m Setting>,
 }
 
-pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let mut alike = Groups::default();
     for member in cx.members.iter().filter(|member| member.new.serves_clients()) {
         let own = cx.broker(*member).into_iter().flat_map(|broker| broker.dynamic.keys());

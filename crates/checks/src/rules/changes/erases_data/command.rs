@@ -1,7 +1,7 @@
 //! KL974: a new command or task deletes a data directory.
 
-use super::together::once;
-use super::view::Pair;
+use crate::rules::changes::together::once;
+use crate::rules::changes::view::Pair;
 use crate::rules::prelude::*;
 use model::handling::Handling;
 

@@ -1,8 +1,8 @@
 //! KL903: the state has the settings of some nodes, but not of all.
 
-use super::view::{Member, OneState};
 use crate::english::join_all;
 use crate::rules::prelude::*;
+use crate::rules::state::view::{Member, OneState};
 
 #[derive(Clone, Copy, PartialEq)]
 enum Reason {
@@ -12,7 +12,7 @@ enum Reason {
     NotRecognised,
 }
 
-pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     // Each output is optional.
     let Some(output) = cx.state.brokers.values().find(|broker| broker.lists_all) else { return };
 

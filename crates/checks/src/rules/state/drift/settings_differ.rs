@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use super::values::{dynamic_setting, family, in_files, in_state, quotable, real_setting, setting};
-use super::view::{Member, OneState};
 use crate::rules::advice::assignments::Assignments;
 use crate::rules::platform::wording::generated::is_only_modelled;
 use crate::rules::prelude::*;
+use crate::rules::state::values::{
+    dynamic_setting, family, in_files, in_state, quotable, real_setting, setting,
+};
+use crate::rules::state::view::{Member, OneState};
 use knowledge::image::samples::is_general_line;
 use knowledge::kafka::data_keys::{Stake, stake};
 use reading::state::{Broker, Value};
@@ -23,7 +25,7 @@ struct Difference<'m> {
     evidence: Span,
 }
 
-pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let mut alike = Groups::default();
     for member in &cx.members {
         let Some(broker) = cx.broker(*member) else { continue };

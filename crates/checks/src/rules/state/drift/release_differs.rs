@@ -1,10 +1,10 @@
 //! KL940: the cluster was upgraded, but its files were not. KL960 reports the nodes that a change starts.
 
-use super::features::{place_of_release, restarts, too_old};
-use super::view::OneState;
 use crate::rules::prelude::*;
+use crate::rules::state::features::{place_of_release, restarts, too_old};
+use crate::rules::state::view::OneState;
 
-pub(super) fn check(cx: &OneState<'_>, out: &mut Sink) {
+pub(crate) fn check(cx: &OneState<'_>, out: &mut Sink) {
     let mut by_release = Groups::default();
     for member in &cx.members {
         if member.old.is_some_and(|old| !restarts(cx, old, member.new)) {

@@ -1,15 +1,25 @@
-//! What Strimzi decides in a running cluster: the ids of its nodes, and their dynamic settings.
+//! What an operator decides in a running cluster: its quorum, and the ids, claims and dynamic settings of its nodes.
 //!
 //! Source: strimzi-kafka-operator `KafkaRoller.java` and `KafkaConfigurationDiff.java`.
 
-use crate::rules::prelude::*;
-use model::{Member, Operator};
+use knowledge::kafka::version::VersionSet;
+use model::{Member, Node, Operator};
 use reading::state::State;
+
+/// Does an operator write the node's voters or bootstrap servers?
+pub(crate) fn operator_sets_quorum(node: &Node) -> bool {
+    node.member.is_some()
+}
+
+/// Does an operator give a new pod the claims that the old one had?
+pub(crate) fn operator_keeps_claims(node: &Node) -> bool {
+    node.member.as_ref().is_some_and(|member| member.keeps_data)
+}
 
 /// The id of a broker from the same pool, which advertises the name of its pod. The nodes of a pool have the
 /// same settings, so their order does not matter.
 pub(crate) fn id_in_pool(state: &State, node: &Node) -> Option<i32> {
-    let member = member(node)?;
+    let member = of_strimzi(node)?;
     let start = format!("://{}-{}-", member.object.name.known()?, member.pool);
 
     let mut of_pool = state.brokers.iter().filter(|(id, broker)| {
@@ -23,10 +33,10 @@ pub(crate) fn id_in_pool(state: &State, node: &Node) -> Option<i32> {
 /// Before 0.48, Strimzi leaves a default for all brokers alone, and only outranks it for a key that its
 /// resource has. Kafka 4.1 needs 0.48.
 pub(crate) fn operator_updates(node: &Node, key: &str) -> bool {
-    member(node).is_some()
+    of_strimzi(node).is_some()
         && (node.settings.get(key).is_some() || node.versions.within(VersionSet::since((4, 1, 0))))
 }
 
-fn member(node: &Node) -> Option<&Member> {
+fn of_strimzi(node: &Node) -> Option<&Member> {
     node.member.as_deref().filter(|member| member.operator == Operator::Strimzi)
 }

@@ -1,7 +1,7 @@
 //! KL974: the change replaces containers that have the only copy of some data.
 
-use super::values::Number;
-use super::view::{Pair, has_partitions};
+use crate::rules::changes::values::Number;
+use crate::rules::changes::view::{Pair, has_partitions};
 use crate::rules::engine::revision::Revision;
 use crate::rules::platform::rolling::{is_erased_by_restart, restart_erases};
 use crate::rules::platform::wording::keep_disk::terms_in_revision;
@@ -25,7 +25,7 @@ pub fn has_data_at_stake(revision: &Revision) -> bool {
 }
 
 /// A cluster without any volume for its data is made to be thrown away.
-pub(super) fn is_at_stake(Revision { model, health, .. }: &Revision, cluster: &Cluster) -> bool {
+pub(crate) fn is_at_stake(Revision { model, health, .. }: &Revision, cluster: &Cluster) -> bool {
     let nodes = || cluster.nodes.iter().filter_map(|at| model.node(*at));
     let has_volume = |node: &Node| model.keeps_data(node) || health.has_any(node.at, &[Code::KL304]);
     nodes().any(|node| is_erased_by_restart(model, node)) && nodes().any(has_volume)
@@ -42,7 +42,7 @@ pub(crate) fn check(cx: &OneChange<'_>, out: &mut Sink) {
 }
 
 /// Those of these nodes whose data is gone for good if they restart, all at once or one at a time.
-pub(super) fn erased<'m>(cx: &OneChange<'m>, mut pairs: Vec<Pair<'m>>, is_full_stop: bool) -> Vec<Pair<'m>> {
+pub(crate) fn erased<'m>(cx: &OneChange<'m>, mut pairs: Vec<Pair<'m>>, is_full_stop: bool) -> Vec<Pair<'m>> {
     pairs.retain(|pair| !cx.before.health.fails(&pair.old.name));
     Restarts { pairs, is_full_stop }.loss(cx).map(|loss| loss.pairs).unwrap_or_default()
 }

@@ -1,0 +1,23 @@
+//! Where Docker, Swarm and Kubernetes treat the container of a node differently.
+
+use model::{Model, Node};
+
+/// Without a `hostname`, Docker uses the id of the container. A pod has its own name.
+pub(crate) fn is_named_by_id(model: &Model, node: &Node) -> bool {
+    !model.is_pod(node) && model.process_of(node).is_some_and(|process| process.instance.hostname().is_none())
+}
+
+/// After a crash, Docker starts the same container again. Kubernetes and Swarm make a new one.
+pub(crate) fn restarts_same_container(model: &Model, node: &Node) -> bool {
+    !model.is_pod(node) && model.process_of(node).is_some_and(|process| process.workload().swarm.is_none())
+}
+
+/// A pod only stays down if its whole workload does.
+pub(crate) fn stops_alone(model: &Model, node: &Node) -> bool {
+    !model.is_pod(node)
+}
+
+/// Kubernetes refuses a number as the value of a variable.
+pub(crate) fn only_takes_strings(model: &Model, node: &Node) -> bool {
+    model.is_pod(node)
+}
