@@ -432,7 +432,7 @@ changes:
   near-client-follows-its-service:
     files: [*pod]
     edit: [[base/door.yaml, door, gate], [base/shop.yaml, door, gate]]
-    gives: no-restart
+    gives: no-restart? # other clients may use it
   user-deleted:
     files: [*strimzi, *user]
     delete: [base/user.yaml]
@@ -444,4 +444,4 @@ changes:
   near-user-goes-with-its-client:
     files: [*strimzi, *user]
     delete: [base/user.yaml, base/shop.yaml]
-    gives: no-restart
+    gives: no-restart? # other clients may use it
