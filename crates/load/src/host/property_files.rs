@@ -16,6 +16,7 @@ use crate::shared::rendered::ClientFile;
 use crate::shared::search::Search;
 use crate::shared::setups::{Reach, Setups};
 use crate::shared::{signs, standalone};
+use knowledge::kafka::mention;
 use knowledge::kafka::placeholder;
 use knowledge::neighbour::{Parser, SPRING, connect};
 use model::folders::is_for_tests;
@@ -128,6 +129,9 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
     };
     add_applications(reader, model, &applications);
 
+    // A file in `kafka_2.13-3.9.1/config` is for the programs of that release.
+    let release = mention::releases(path::parent(&rendered.path)).pop();
+
     // They are on their host, and not beside their template.
     let template = reader.names.of_file(reader.sources.name(file));
     for client in model.clients.iter_mut().skip(first_client) {
@@ -135,6 +139,9 @@ pub(super) fn read_rendered(reader: &mut Reader<'_>, model: &mut Model, rendered
         client.files = vec![reader.sources.template_of(file)];
         client.folder.clone_from(&rendered.folder);
         client.incomplete.clone_from(&incomplete);
+        if let Some(release) = release.as_ref().filter(|_| client.versions == VersionSet::all()) {
+            client.versions = release.named.versions;
+        }
     }
     for neighbour in model.neighbours.iter_mut().skip(first_neighbour) {
         neighbour.name = neighbour.name.replacen(&template, &rendered.name, 1);

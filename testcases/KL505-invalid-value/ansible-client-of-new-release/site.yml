@@ -1,0 +1,6 @@
+- hosts: mirrors
+  tasks:
+    - template: {src: producer.properties.j2, dest: /opt/kafka_2.13-4.1.0/config/producer.properties}
+- hosts: kafka
+  tasks:
+    - template: {src: server.properties.j2, dest: /etc/kafka/server.properties}
