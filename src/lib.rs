@@ -29,6 +29,7 @@ mod key_names;
 mod library;
 mod lsp;
 mod members;
+mod names;
 pub mod output;
 pub mod pages;
 mod plan;

@@ -1,8 +1,10 @@
 //! The cluster to which a finding belongs, also if its rule does not name one.
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 
-use engine::cluster::ClusterRef;
+use crate::names::Names;
+use engine::cluster::{ClusterRef, Table};
 use engine::diagnostic::Diagnostic;
 use engine::report::Report;
 use reading::hash::HashMap;
@@ -13,11 +15,18 @@ pub(crate) struct Members<'r> {
     pub(crate) names: HashMap<&'r str, ClusterRef>,
     /// Files; `None` for one that several clusters share.
     files: HashMap<&'r str, Option<ClusterRef>>,
+    short_names: Table<ClusterRef, OnceCell<Names<'r>>>,
+    long_names: Names<'r>,
 }
 
 impl<'r> Members<'r> {
     pub(crate) fn new(report: &'r Report) -> Members<'r> {
-        let mut members = Members { names: HashMap::default(), files: HashMap::default() };
+        let mut members = Members {
+            names: HashMap::default(),
+            files: HashMap::default(),
+            short_names: report.clusters.iter().map(|_| OnceCell::new()).collect(),
+            long_names: Names::default(),
+        };
         for (at, cluster) in report.clusters.entries() {
             let nodes = cluster.nodes.iter().map(|n| (&n.name, &n.files));
             for (name, files) in nodes.chain(cluster.clients.iter().map(|c| (&c.name, &c.files))) {
@@ -29,6 +38,16 @@ impl<'r> Members<'r> {
             }
         }
         members
+    }
+
+    /// What a text about `d` calls the nodes. If it is about several clusters, they keep their long names.
+    pub(crate) fn short_names(&self, d: &Diagnostic, report: &'r Report) -> &Names<'r> {
+        let clusters = self.clusters(d, report);
+        let only = clusters.first().filter(|_| clusters.len() == 1);
+        match only.and_then(|at| self.short_names.get(*at).zip(report.clusters.get(*at))) {
+            Some((names, cluster)) => names.get_or_init(|| Names::of(cluster)),
+            None => &self.long_names,
+        }
     }
 
     /// Its own cluster, and those of all of its nodes.

@@ -95,7 +95,8 @@ pub(super) fn run(args: &Check) -> Result<Outcome, Failure> {
         if args.format == FormatName::Full && !args.statistics && !args.diff {
             let terminal = io::stderr().is_terminal();
             let width = if terminal { screen_width(terminal_size_of(io::stderr())) } else { WIDTH };
-            let options = Options { hints: with_hints(args, &input), width, ..Options::default() };
+            let color = if terminal { args.color.wanted() } else { args.color == Color::Always };
+            let options = Options { hints: with_hints(args, &input), width, color, ..Options::default() };
             note(&output::closing(&report, &options, args.fix.then_some(fixed)));
         } else {
             if args.fix {

@@ -6,6 +6,7 @@ use super::args::{RuleArgs, Show, ShowFormat};
 use super::check::{nothing_found, options};
 use super::{Failure, Outcome, note, print, read, saved_state};
 use crate::input::Input;
+use crate::names::Names;
 use crate::output;
 use engine::cluster::Model;
 use engine::report::{Node, Report};
@@ -45,15 +46,22 @@ pub(super) fn run(args: &Show) -> Result<Outcome, Failure> {
     Ok(Outcome::Clean)
 }
 
-/// Leaves only the nodes that `name` means: the one of that name, or else the pods of that workload and all that match it as a pattern.
+/// Leaves only the nodes that `name` means: the one of that name, or else those with that short name, the pods of that workload and all
+/// that match it as a pattern.
 fn keep(name: &str, report: &mut Report, model: &Model) -> Result<(), Failure> {
     let glob = Glob::new(name).map_err(|why| Failure(format!("--node: `{name}`: {why}")))?;
     let nodes = || report.nodes();
     let is_name = nodes().any(|n| n.name == name);
     let pods = model.nodes.iter().filter(|node| model.workload_name(node) == name);
-    let pods: HashSet<&str> = pods.map(|node| node.name.as_str()).collect();
+    let mut others: HashSet<String> = pods.map(|node| node.name.clone()).collect();
+    for cluster in report.clusters.iter() {
+        let short = Names::of(cluster);
+        others.extend(
+            cluster.nodes.iter().map(|node| node.name.clone()).filter(|long| short.get(long) == name),
+        );
+    }
     let is_meant = |n: &Node| {
-        if is_name { n.name == name } else { glob.matches(&n.name) || pods.contains(n.name.as_str()) }
+        if is_name { n.name == name } else { glob.matches(&n.name) || others.contains(&n.name) }
     };
     if report.node_count() > 0 && !nodes().any(is_meant) {
         return Err(Failure(format!("--node: there is no node `{name}`, only {}", names(report))));

@@ -5,8 +5,20 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use super::plain;
+use super::{DIM, GOOD, paint, plain};
+use crate::names::ClusterNames;
+use engine::diagnostic::Severity;
 use engine::report::{Answer, FoundingCheck, Report, Status};
+
+/// The escape sequence that begins the colour of `status`.
+pub(super) fn style(status: Status) -> &'static str {
+    match status {
+        Status::Holds => GOOD,
+        Status::Broken => paint(Severity::Error),
+        Status::Unknown => paint(Severity::Info),
+        _ => DIM,
+    }
+}
 
 /// The reason, with the rules to look at.
 pub(super) fn reason(answer: &Answer) -> String {
@@ -40,10 +52,10 @@ pub(super) fn not_known(report: &Report) -> Option<String> {
         return None;
     }
 
-    let all = report.cluster_count();
+    let (all, short) = (report.cluster_count(), ClusterNames::new(report));
     let names = open.iter().map(|(check, clusters)| match clusters.as_slice() {
         _ if clusters.len() == all => check.title(),
-        [only] => format!("{} ({})", check.title(), plain(only)),
+        [only] => format!("{} ({})", check.title(), plain(short.get(only))),
         several => format!("{} ({} clusters)", check.title(), several.len()),
     });
     Some(Vec::from_iter(names).join(", "))

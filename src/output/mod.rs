@@ -54,7 +54,6 @@ use engine::diagnostic::{Diagnostic, Fix, Label, Secrets, Severity};
 use engine::path_base::PathBase;
 use engine::report::Report;
 use line_hash::LineHashes;
-use reading::hash::HashSet;
 use reading::source::{File, FileId, Sources, Span};
 use text::is_control;
 
@@ -146,6 +145,8 @@ fn paint(severity: Severity) -> &'static str {
 }
 
 const BOLD: &str = "\x1b[1m";
+/// The colour of good news.
+const GOOD: &str = "\x1b[1;32m";
 const DIM: &str = "\x1b[2m";
 const RESET: &str = "\x1b[0m";
 
@@ -172,15 +173,6 @@ pub(crate) fn lines(diagnostic: &Diagnostic, others: impl IntoIterator<Item = St
         lines.push(plain(&diagnostic.help).into_owned());
     }
     lines.join("\n")
-}
-
-/// The labels of a finding that are drawn. Of many nodes that are only there for comparison, two are enough.
-fn drawn_labels(diagnostic: &Diagnostic) -> impl Iterator<Item = (&Label, bool)> {
-    let shown = if diagnostic.compared.len() > 4 { 2 } else { diagnostic.compared.len() };
-    let places = || diagnostic.compared.iter().map(|(_, place)| *place);
-    let mut left_out: HashSet<Span> = places().skip(shown).collect();
-    places().take(shown).for_each(|place| _ = left_out.remove(&place));
-    diagnostic.labels().filter(move |(label, _)| !left_out.contains(&label.span))
 }
 
 /// The files of a report, with what the outputs ask of them again and again.

@@ -5,14 +5,10 @@ use std::io;
 use super::marks::Marks;
 use super::text::{Audience, tamed};
 use super::verdict::{self, Verdict};
-use super::{BOLD, DIM, Options, RESET, Views, paint, plain};
-use engine::diagnostic::Severity;
-use engine::report::{Answer, Connection, Evidence, Node, Obstacle, Report, Setting, Status};
-use engine::rules::join_names;
+use super::{BOLD, DIM, GOOD, Options, RESET, Views, paint, plain};
+use crate::names::{ClusterNames, Names};
+use engine::report::{Answer, Connection, Evidence, Node, Report, Setting};
 use reading::source::Span;
-
-/// The colour of good news.
-const GOOD: &str = "\x1b[1;32m";
 
 /// A longer value does not push the origins of the others to the right.
 const WIDEST: usize = 60;
@@ -29,9 +25,10 @@ fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wri
     let views = Views::new(&report.sources);
     let (bold, dim, off) = if options.color { (BOLD, DIM, RESET) } else { ("", "", "") };
     let (marks, verdicts) = (Marks::new(report), verdict::all(report));
-    let connections = |all: &[Connection], out: &mut dyn io::Write| {
+    let cluster_names = ClusterNames::new(report);
+    let connections = |all: &[Connection], names: &Names<'_>, out: &mut dyn io::Write| {
         all.iter().try_for_each(|connection| {
-            let (route, at) = (route(connection), place(&views, connection.span));
+            let (route, at) = (route(connection, names), place(&views, connection.span));
             let mark = marks.at([connection.span]);
             let see = mark.map(|mark| format!("; {bold}see {mark}{off}")).unwrap_or_default();
             writeln!(out, "    {}{see}   {dim}{at}{off}", plain(&route))
@@ -41,8 +38,9 @@ fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wri
         if i > 0 {
             writeln!(out)?;
         }
-        writeln!(out, "{bold}{}{off}", plain(&verdict::title(cluster)))?;
-        verdict.iter().try_for_each(|verdict| write_verdict(verdict, options.color, out))?;
+        let names = Names::of(cluster);
+        writeln!(out, "{bold}{}{off}", plain(&verdict::title(cluster, &cluster_names)))?;
+        verdict.iter().try_for_each(|verdict| write_verdict(verdict, &names, options.color, out))?;
         for line in &cluster.evidence {
             writeln!(out, "  {dim}why these nodes: {}{off}", plain(line))?;
         }
@@ -52,46 +50,50 @@ fn clusters(report: &Report, all: bool, options: &Options, out: &mut dyn io::Wri
             let what = format!("may differ from the files: {}{subject}{workload}", doubt.about.name());
             writeln!(out, "  {dim}{}   {}{off}", plain(&what), place(&views, doubt.span))?;
         }
-        write_answers(&cluster.answers, &views, options.color, out)?;
+        write_answers(&cluster.answers, &names, &views, options.color, out)?;
         for node in &cluster.nodes {
-            writeln!(out, "\n  {bold}{}{off}{}", plain(&node.name), plain(&about(node)))?;
+            writeln!(out, "\n  {bold}{}{off}{}", plain(&names.both(&node.name)), plain(&about(node)))?;
             for evidence in &node.releases_from {
                 let at = evidence.span.map(|span| format!("   {}", place(&views, span))).unwrap_or_default();
                 writeln!(out, "    {dim}{}{at}{off}", plain(&release(evidence)))?;
             }
             settings(node, all, &views, (dim, off), out)?;
-            connections(&node.connections, out)?;
+            connections(&node.connections, &names, out)?;
         }
         for client in &cluster.clients {
             let versions = client.versions.describe();
             let versions = if versions.is_empty() { String::new() } else { format!("  Kafka {versions}") };
-            writeln!(out, "\n  {bold}{}{off}  {}{versions}", plain(&client.name), client.kind)?;
+            writeln!(out, "\n  {bold}{}{off}  {}{versions}", plain(&names.both(&client.name)), client.kind)?;
             for file in &client.files {
                 writeln!(out, "    {dim}{}{off}", plain(file))?;
             }
-            connections(&client.connections, out)?;
+            connections(&client.connections, &names, out)?;
         }
         for tool in &cluster.tools {
             writeln!(out, "\n  {bold}{}{off}  command", plain(&tool.name))?;
-            connections(&tool.connections, out)?;
+            connections(&tool.connections, &names, out)?;
         }
     }
     Ok(())
 }
 
 /// Whether the cluster forms, what keeps it from that, and what may fail.
-fn write_verdict(verdict: &Verdict<'_>, color: bool, out: &mut dyn io::Write) -> io::Result<()> {
+fn write_verdict(
+    verdict: &Verdict<'_>,
+    names: &Names<'_>,
+    color: bool,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     let (on, off) = if color { (verdict.severity.map_or(GOOD, paint), RESET) } else { ("", "") };
-    writeln!(out, "  {on}{}{off}", plain(verdict.summary))?;
-    for Obstacle { code, severity, nodes } in verdict.obstacles {
-        let nodes = if nodes.is_empty() { String::new() } else { format!(": {}", join_names(nodes)) };
+    writeln!(out, "  {on}{}{off}", plain(&verdict.summary))?;
+    for obstacle in verdict.obstacles {
+        let (severity, code) = (super::summary::noun(obstacle.severity), obstacle.code);
         writeln!(
             out,
-            "    {}[{}] {}{}",
-            super::summary::noun(*severity),
+            "    {severity}[{}] {}{}",
             code.id(),
             code.name(),
-            plain(&nodes)
+            plain(&verdict::at_fault(obstacle, names))
         )?;
     }
     verdict.lines.iter().try_for_each(|line| writeln!(out, "  {}", plain(line)))
@@ -99,6 +101,7 @@ fn write_verdict(verdict: &Verdict<'_>, color: bool, out: &mut dyn io::Write) ->
 
 fn write_answers(
     answers: &[Answer],
+    names: &Names<'_>,
     views: &Views<'_>,
     color: bool,
     out: &mut dyn io::Write,
@@ -107,19 +110,14 @@ fn write_answers(
     writeln!(out)?;
 
     for answer in answers {
-        let style = match answer.status {
-            Status::Holds => GOOD,
-            Status::Broken => paint(Severity::Error),
-            Status::Unknown => paint(Severity::Info),
-            _ => DIM,
-        };
+        let style = super::answers::style(answer.status);
         let (on, dim, off) = if color { (style, DIM, RESET) } else { ("", "", "") };
         let at = answer.span.map(|span| format!("   {dim}{}{off}", place(views, span))).unwrap_or_default();
         let (check, status) = (answer.check.title(), answer.status.title());
         writeln!(
             out,
             "  {check:19}  {on}{status:width$}{off}  {}{at}",
-            plain(&super::answers::reason(answer))
+            plain(&names.in_answer(&super::answers::reason(answer)))
         )?;
         if let Some(help) = answer.help {
             writeln!(out, "  {:19}  {:width$}  {help}", "", "")?;
@@ -129,7 +127,7 @@ fn write_answers(
 }
 
 /// `connects to kafka:9094 with SASL_SSL and PLAIN as ann, listener EXTERNAL of kafka (PLAINTEXT), then to localhost:19094`.
-pub(super) fn route(connection: &Connection) -> String {
+pub(super) fn route(connection: &Connection, names: &Names<'_>) -> String {
     let part = |before: &str, text: Option<&str>, after: &str| {
         text.map_or_else(String::new, |text| format!("{before}{text}{after}"))
     };
@@ -137,7 +135,8 @@ pub(super) fn route(connection: &Connection) -> String {
     let speaks = connection.speaks.as_deref().filter(|own| {
         connection.mechanism.is_some() || connection.protocol.as_deref().is_some_and(|theirs| theirs != *own)
     });
-    let answer = connection.answer.as_ref().map(|(node, listener)| format!("{listener} of {node}"));
+    let answer =
+        connection.answer.as_ref().map(|(node, listener)| format!("{listener} of {}", names.get(node)));
     let sent_to = Some(connection.sent_to.join(", ")).filter(|all| !all.is_empty());
     [
         part("", connection.purpose, ": "),
@@ -287,7 +286,7 @@ mod tests {
         assert_eq!(
             String::from_utf8(out).unwrap(),
             "cluster hosts (not all of its nodes are here)\n\n  \
-             host1/kafka  id 1  roles not known  image bitnami  Kafka 3.4.0\n    \
+             kafka (host1/kafka)  id 1  roles not known  image bitnami  Kafka 3.4.0\n    \
              Kafka 3.4.0 (image tag bitnami/kafka:3.4.0)   host2/server.properties:2\n    \
              node.id = 1                   env file host1/compose.yml:4, instead of host2/server.properties:2\n    \
              ssl.key.password = ********   env file\n"

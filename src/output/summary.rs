@@ -1,9 +1,9 @@
 //! One line that says what was read and found, so that a reader notices when a node is missing.
 
 use super::{answers, count, plain};
+use crate::names::{ClusterNames, Names};
 use engine::diagnostic::Severity;
 use engine::report::{Cluster, Report};
-use reading::source::path;
 
 /// Names of clusters, nodes and files beyond these are counted.
 const CLUSTERS: usize = 4;
@@ -25,7 +25,8 @@ pub fn summary(report: &Report) -> String {
         .into_iter()
         .map(|s| (report.count(s), s))
         .filter(|(n, _)| *n > 0)
-        .map(|(n, s)| count(n, noun(s)))
+        // The lines of `concise` and JSON have the severity's name.
+        .map(|(n, s)| count(n, noun(s)) + if s == Severity::Info { " (info)" } else { "" })
         .collect();
     let found = if found.is_empty() { "no findings".to_owned() } else { found.join(", ") };
     format!("{found}{} -- {}{}", left_out(report), checked(report), not_checked(report))
@@ -55,39 +56,42 @@ pub(super) fn noun(severity: Severity) -> &'static str {
     if severity == Severity::Info { "hint" } else { severity.name() }
 }
 
+/// `3 files, 1 cluster, 3 nodes`
+pub(super) fn counts(report: &Report) -> String {
+    let others = [
+        (report.cluster_count(), "cluster"),
+        (report.node_count(), "node"),
+        (report.client_count(), "client"),
+    ];
+    let mut counts = vec![count(files(report), "file")];
+    counts.extend(
+        others.into_iter().filter(|(number, _)| *number > 0).map(|(number, what)| count(number, what)),
+    );
+    counts.join(", ")
+}
+
 /// What was read: the counts, then the clusters, or the nodes of the only one.
 pub(super) fn checked(report: &Report) -> String {
     let clusters: Vec<_> = report.clusters.iter().filter(|c| !c.nodes.is_empty()).collect();
-    let mut counts = vec![count(files(report), "file")];
-    if !clusters.is_empty() {
-        counts.push(count(clusters.len(), "cluster"));
-    }
-    if report.node_count() + report.client_count() > 0 {
-        counts.extend([count(report.node_count(), "node"), count(report.client_count(), "client")]);
-    }
-
+    let short = ClusterNames::new(report);
     let open = |cluster: &Cluster| if cluster.lacks_nodes() { " (not all of its nodes)" } else { "" };
     let names = match clusters.as_slice() {
-        [] => return counts.join(", "),
+        [] => return counts(report),
         [only] => nodes(only) + open(only),
-        all => list(all.iter().map(|cluster| format!("{}{}", cluster.name, open(cluster))), CLUSTERS),
+        all => {
+            list(all.iter().map(|cluster| format!("{}{}", short.get(&cluster.name), open(cluster))), CLUSTERS)
+        }
     };
-    format!("{}: {}", counts.join(", "), plain(&names))
+    format!("{}: {}", counts(report), plain(&names))
 }
 
 fn nodes(cluster: &Cluster) -> String {
-    let folder = shared_folder(cluster);
+    let names = Names::of(cluster);
     let titles = cluster.nodes.iter().map(|node| {
-        let name = node.name.strip_prefix(&folder).unwrap_or(&node.name);
+        let name = names.get(&node.name);
         node.id.map_or_else(|| name.to_owned(), |id| format!("{name} id {id}"))
     });
     list(titles, NODES)
-}
-
-/// The folder with which the names of all its nodes begin, and a slash.
-pub(super) fn shared_folder(cluster: &Cluster) -> String {
-    let folders = cluster.nodes.iter().map(|node| path::parent(&node.name));
-    format!("{}/", folders.reduce(path::common).unwrap_or_default())
 }
 
 /// How many findings are not listed, and why: ` (2 ignored by comments)`; nothing if all are.

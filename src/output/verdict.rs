@@ -2,6 +2,7 @@
 
 use super::count;
 use crate::members::Members;
+use crate::names::{ClusterNames, Names, UNNAMED};
 use engine::cluster::{ClusterRef, Table};
 use engine::diagnostic::{Code, Severity};
 use engine::report::{Cluster, Forms, Obstacle, Report, Tolerance};
@@ -12,7 +13,7 @@ use std::collections::BTreeSet;
 /// The verdict on one cluster.
 pub(super) struct Verdict<'r> {
     /// Whether it forms, in one sentence.
-    pub(super) summary: &'r str,
+    pub(super) summary: String,
     /// How bad that is; `None` if it forms and has no errors.
     pub(super) severity: Option<Severity>,
     pub(super) obstacles: &'r [Obstacle],
@@ -36,7 +37,7 @@ pub(super) fn all(report: &Report) -> Table<ClusterRef, Option<Verdict<'_>>> {
 
 fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> {
     let formation = cluster.formation.as_ref()?;
-    let obstacles = formation.obstacles.as_slice();
+    let (obstacles, names) = (formation.obstacles.as_slice(), Names::of(cluster));
     let others = errors.iter().filter(|code| obstacles.iter().all(|obstacle| obstacle.code != **code));
     let others: Vec<String> = others.map(|code| format!("{} {}", code.id(), code.name())).collect();
     let mut lines = Vec::new();
@@ -54,15 +55,22 @@ fn of<'r>(cluster: &'r Cluster, errors: &BTreeSet<Code>) -> Option<Verdict<'r>> 
         Forms::Unknown => Some(Severity::Info),
         Forms::Yes => None,
     };
-    Some(Verdict { summary: &formation.summary, severity, obstacles, lines })
+    let lines = Vec::from_iter(lines.iter().map(|line| names.in_answer(line).into_owned()));
+    Some(Verdict { summary: names.in_answer(&formation.summary).into_owned(), severity, obstacles, lines })
+}
+
+/// `: vm1 and vm2`, the nodes that are at fault.
+pub(super) fn at_fault(obstacle: &Obstacle, names: &Names<'_>) -> String {
+    let nodes = Vec::from_iter(obstacle.nodes.iter().map(|node| names.get(node)));
+    if nodes.is_empty() { String::new() } else { format!(": {}", join_names(&nodes)) }
 }
 
 /// What a cluster is called above its verdict.
-pub(super) fn title(cluster: &Cluster) -> String {
+pub(super) fn title(cluster: &Cluster, names: &ClusterNames<'_>) -> String {
     let open = if cluster.lacks_nodes() { " (not all of its nodes are here)" } else { "" };
-    match cluster.name.as_str() {
+    match names.get(&cluster.name) {
         _ if cluster.nodes.is_empty() => "clients of clusters that are not here".to_owned(),
-        "cluster" => format!("cluster of {}{open}", count(cluster.nodes.len(), "node")),
+        UNNAMED => format!("cluster of {}{open}", count(cluster.nodes.len(), "node")),
         name => format!("cluster {name}{open}"),
     }
 }

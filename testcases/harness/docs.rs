@@ -247,17 +247,16 @@ pub(super) fn is_update() -> bool {
     std::env::var_os("UPDATE_DOCS").is_some()
 }
 
-/// The first place and the help of one finding; `...` stands for the other places.
+/// One finding, and the answer at the end; `...` stands for the rest.
 fn readme_example(c: &mut Complaints) {
     let ran = run::run(&case::root(), &["examples/three-hosts"]);
     c.equal("exit code", &1, &ran.code);
     let finding = ran.out.split("\n\n").find(|f| f.contains("[KL101]")).unwrap_or_default();
-    let place = finding.split_inclusive("`----\n").next().unwrap_or_default();
-    let help = finding.find("  help:").map_or("", |at| &finding[at..]);
-    c.check(place.ends_with("`----\n") && !help.is_empty(), || {
-        format!("KL101 has no source lines or no help:\n{}", ran.out)
+    let answer = ran.err.find("Cluster three-hosts").map_or("", |at| &ran.err[at..]);
+    c.check(finding.contains("  help:") && !answer.is_empty(), || {
+        format!("KL101 or the answer is missing:\n{}{}", ran.out, ran.err)
     });
-    let excerpt = format!("```text\n{place}    ...\n{}\n```\n", help.trim_end());
+    let excerpt = format!("```text\n{}\n...\n{answer}```\n", finding.trim_end());
     generated("README.md", "example", &excerpt, c);
 }
 

@@ -101,7 +101,7 @@ pub struct Cluster {
     pub tools: Vec<Tool>,
     /// What the six founding checks say; empty if it has no nodes.
     pub answers: Vec<Answer>,
-    /// Whether it forms; `None` if it has no nodes. Only for `show`.
+    /// Whether it forms; `None` if it has no nodes.
     pub formation: Option<Formation>,
     /// How many nodes may fail once it has formed; `None` if not all of them are known. Only for `show`.
     pub tolerance: Option<Tolerance>,

@@ -2,9 +2,9 @@
 
 use super::super::steps::help_parts;
 use crate::members::Members;
+use crate::names::own_name;
 use engine::diagnostic::{Diagnostic, HelpPart};
 use engine::report::Report;
-use reading::source::path;
 
 /// Bytes of a value that is compared with others.
 const LONGEST_VALUE: usize = 200;
@@ -62,7 +62,7 @@ impl Members<'_> {
         for text in [d.message.as_str(), why, &d.primary.message] {
             self.push_without_names(text, &mut words);
         }
-        words = words.replace(&format!("{}:", path::file_name(node)), "\0:");
+        words = words.replace(&format!("{}:", own_name(node)), "\0:");
         words.retain(|c| !c.is_ascii_digit());
         Members::with_rule_and_value(&words, d, report)
     }
@@ -76,11 +76,17 @@ impl Members<'_> {
         if span.range().len() > LONGEST_VALUE {
             out.push_str(&format!("{span:?}"));
         } else {
-            let name = d.nodes.first().map_or("\0", |name| path::file_name(name));
+            let name = d.nodes.first().map_or("\0", |name| own_name(name));
             let value = report.sources.text(span).replace(name, "\0");
             out.extend(value.chars().filter(|c| !c.is_ascii_digit()));
         }
         out
+    }
+
+    pub(super) fn without_names(&self, text: &str) -> String {
+        let mut words = String::new();
+        self.push_without_names(text, &mut words);
+        words
     }
 
     /// Appends `text` without the names of nodes and the ids behind them: `host1/kafka (id 1)`.

@@ -8,6 +8,7 @@ use super::super::plain;
 use super::super::steps::help_parts;
 use super::likeness::own_help;
 use crate::members::Members;
+use crate::names::Names;
 use engine::cluster::ClusterRef;
 use engine::diagnostic::{Diagnostic, HelpPart, Safety, Severity};
 use engine::report::Report;
@@ -34,11 +35,11 @@ pub(in crate::output) struct Fault<'r> {
 
 impl Fault<'_> {
     /// The help of the first node, then what differs for each of the others.
-    pub(in crate::output) fn help(&self) -> Vec<HelpPart> {
+    pub(in crate::output) fn help(&self, names: &Names<'_>) -> Vec<HelpPart> {
         let mut parts = help_parts(self.first);
         let mut differing = self.others.iter().filter(|other| other.help != self.first.help);
         for other in differing.by_ref().take(MOST_HELPS) {
-            let Some(node) = other.nodes.first().map(|name| plain(name)) else { continue };
+            let Some(node) = other.nodes.first().map(|name| plain(names.get(name))) else { continue };
             let mut own = own_help(self.first, other);
             match own.first_mut() {
                 Some(HelpPart::Text(text)) => *text = format!("For {node}: {text}"),
@@ -49,6 +50,11 @@ impl Fault<'_> {
         }
         if differing.next().is_some() {
             parts.push(HelpPart::Text("`--format json` has the advice for the other nodes.".to_owned()));
+        }
+
+        let prose = parts.iter_mut().filter(|part| !matches!(part, HelpPart::Lines(_)));
+        for text in prose.flat_map(HelpPart::texts_mut) {
+            *text = plain(&names.in_advice(text)).into_owned();
         }
         parts
     }
@@ -86,10 +92,14 @@ impl<'r> Faults<'r> {
 
 /// All findings of `report`, hints only if they are wanted. Clusters with errors come first.
 pub(in crate::output) fn sections(report: &Report, hints: bool) -> Vec<Section<'_>> {
-    let members = Members::new(report);
-    let mut clusters: BTreeMap<BTreeSet<ClusterRef>, Faults<'_>> = BTreeMap::new();
     let mut findings: Vec<&Diagnostic> =
         report.diagnostics.iter().filter(|d| hints || d.severity > Severity::Info).collect();
+    if findings.is_empty() {
+        return Vec::new();
+    }
+
+    let members = Members::new(report);
+    let mut clusters: BTreeMap<BTreeSet<ClusterRef>, Faults<'_>> = BTreeMap::new();
     findings.order_by_key(|d| Reverse(d.severity));
     for d in findings {
         clusters.entry(members.clusters(d, report)).or_default().push(d, &members.kind_in_cluster(d, report));

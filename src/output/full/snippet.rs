@@ -1,10 +1,7 @@
-//! The source lines of a finding, drawn by miette. The only module that names it.
+//! The frames of a finding, drawn by miette. The only module that names it.
 //!
-//! miette is given a small text made for the finding: only the lines that are shown, already masked, without tabs and control
-//! characters, long lines cut to a window around the labels. So nothing it does depends on the size of a file, and it never sees a
-//! secret.
+//! miette gets one line at a time, as [`line`] shows it. So nothing it does depends on the size of a file, and it never sees a secret.
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::Range;
 
@@ -13,392 +10,237 @@ use miette::{
     SourceSpan, SpanContents,
 };
 
-use super::super::wrap::{TAB, columns, wrap};
-use super::super::{Options, View, Views, drawn_labels, is_control, plain};
-use engine::diagnostic::{Diagnostic, Severity};
+use super::super::wrap::{columns, width, wrap};
+use super::super::{Options, View, Views, plain};
+use super::line;
+use engine::diagnostic::Diagnostic;
 use reading::sort::Order as _;
-use reading::source::FileId;
+use reading::source::Span;
 
 /// Columns of a value that is shown without its line.
 const LONGEST_VALUE: usize = 40;
 
-/// Further places of a finding are only counted: nobody reads them, and miette compares each with each.
-pub(super) const MOST_LABELS: usize = 500;
-
 /// Labels are never narrower: one word per line is hard to read.
 const NARROWEST_LABEL: usize = 12;
 
-/// Draws snippets one after the other.
+/// A place to underline, and what to write there.
+pub(super) struct Mark {
+    pub(super) span: Span,
+    pub(super) text: String,
+    /// It is the value to change, and not the evidence.
+    pub(super) is_wrong: bool,
+}
+
+/// Draws frames one after the other.
 pub(super) struct Pen<'v, 'r> {
-    handler: GraphicalReportHandler,
+    wrong: Ink,
+    evidence: Ink,
     views: &'v Views<'r>,
     width: usize,
     gap: &'static str,
 }
 
-impl<'v, 'r> Pen<'v, 'r> {
-    pub(super) fn new(views: &'v Views<'r>, options: &Options, width: usize) -> Pen<'v, 'r> {
-        let theme = match (options.unicode, options.color) {
+/// How one kind of mark looks.
+struct Ink {
+    handler: GraphicalReportHandler,
+    underline: char,
+}
+
+impl Ink {
+    /// As in rustc, the underlines differ without colours, too.
+    fn new(options: &Options, is_wrong: bool) -> Ink {
+        let mut theme = match (options.unicode, options.color) {
             (true, true) => GraphicalTheme::unicode(),
             (true, false) => GraphicalTheme::unicode_nocolor(),
-            (false, true) => plain_lines(GraphicalTheme::ascii()),
-            (false, false) => plain_lines(GraphicalTheme::none()),
+            (false, true) => GraphicalTheme::ascii(),
+            (false, false) => GraphicalTheme::none(),
         };
-        let handler = GraphicalReportHandler::new_themed(theme).with_links(false).with_width(width);
-        Pen { handler, views, width, gap: if options.unicode { "…" } else { "..." } }
+        let underline = match (options.unicode, is_wrong) {
+            (true, true) => '━',
+            (true, false) => '─',
+            (false, true) => '^',
+            (false, false) => '-',
+        };
+        let signs = &mut theme.characters;
+        (signs.underline, signs.underbar) = (underline, underline);
+        signs.ltop = match (options.unicode, is_wrong) {
+            (false, _) => '-',
+            (true, true) => signs.ltop,
+            (true, false) => signs.lcross,
+        };
+        if options.color {
+            let styles = &mut theme.styles;
+            styles.highlights = vec![if is_wrong { styles.error } else { styles.error.blue() }.bold()];
+            styles.link = styles.error.default_color();
+        }
+        Ink { handler: GraphicalReportHandler::new_themed(theme).with_links(false), underline }
+    }
+}
+
+impl<'v, 'r> Pen<'v, 'r> {
+    pub(super) fn new(views: &'v Views<'r>, options: &Options, width: usize) -> Pen<'v, 'r> {
+        let (wrong, evidence) = (Ink::new(options, true), Ink::new(options, false));
+        Pen { wrong, evidence, views, width, gap: if options.unicode { "…" } else { "..." } }
     }
 
-    /// The lines of `d` with its labels.
-    pub(super) fn draw(&self, d: &Diagnostic) -> String {
-        let mut drawn = String::new();
-        let snippet = Snippet::new(d, self.views, self.width, self.gap);
-        if snippet.labels.is_empty() {
-            return drawn;
+    /// The lines of `marks` in their order, in one frame. They are places of `d`.
+    pub(super) fn draw(&self, d: &Diagnostic, marks: &[Mark]) -> String {
+        let line_of = |mark: &Mark| (mark.span.file, self.views.position(mark.span).0);
+        let digits = |number: usize| number.to_string().len();
+        let gutter = marks.iter().map(|mark| digits(line_of(mark).1)).max().unwrap_or(1);
+        let room = self.width.saturating_sub(gutter + 4);
+
+        let (mut drawn, mut bottom, mut previous) = (String::new(), String::new(), None);
+        for on_line in marks.chunk_by(|a, b| line_of(a) == line_of(b)) {
+            for (mark, snippet) in self.snippets(d, on_line, room) {
+                let (file, number) = line_of(mark);
+                let frame = self.frame(mark, snippet, room);
+                let pad = " ".repeat(gutter - digits(number));
+                let mut rows = frame.lines();
+                bottom = format!("{pad}{}\n", rows.next_back().unwrap_or_default());
+
+                // Before the frame comes a row for a message. Then come the place and the line, unless the reader has them.
+                let known = match previous.replace((file, number)) {
+                    Some(above) if above == (file, number) => 3,
+                    Some(above) if above == (file, number - 1) => 2,
+                    _ => 1,
+                };
+                rows.skip(known).for_each(|row| drawn.extend([&pad, row, "\n"]));
+            }
         }
-        match self.handler.render_report(&mut drawn, &snippet) {
-            // The first line is for a message, which is written elsewhere.
-            Ok(()) => drawn.split_once('\n').map_or("", |(_, rest)| rest).to_owned(),
-            Err(_) => String::new(),
+        drawn + &bottom
+    }
+
+    /// One for each of `marks`, which are on one line. All show the same part of it.
+    fn snippets<'m>(&self, d: &Diagnostic, marks: &'m [Mark], room: usize) -> Vec<(&'m Mark, Snippet)> {
+        let Some(first) = marks.first() else { return Vec::new() };
+        let Some(view) = self.views.get(first.span.file) else { return Vec::new() };
+        let number = view.file.line_of(first.span.start);
+
+        let mut ranges = Vec::from_iter(marks.iter().map(|mark| first_line(view, mark.span)));
+        ranges.order_by_key(|range| (range.start, range.end));
+        let mut text = String::new();
+        let places = line::draw(view, d, view.shown_line(number, d), &ranges, room, self.gap, &mut text);
+
+        let mut snippets = Vec::new();
+        for mark in marks {
+            let own = ranges.iter().position(|range| *range == first_line(view, mark.span));
+            let Some(place) = own.and_then(|own| places.get(own)) else { continue };
+            let (name, column) = (plain(view.file.name()).into_owned(), view.position(mark.span.start).1 - 1);
+            let snippet =
+                Snippet { name, number, column, text: text.clone(), place: place.clone(), label: None };
+            snippets.push((mark, snippet.with_visible_place()));
         }
+        snippets
+    }
+
+    /// The text of a mark goes behind its underline or else before it. If neither has room, miette puts it below.
+    fn frame(&self, mark: &Mark, mut snippet: Snippet, room: usize) -> String {
+        let ink = if mark.is_wrong { &self.wrong } else { &self.evidence };
+        let (before, under) =
+            (snippet.columns(0..snippet.place.start), snippet.columns(snippet.place.clone()));
+        let needed = width(&mark.text) + 1;
+        let underline = ink.underline.to_string().repeat(under.max(1));
+
+        let (bare, labelled) = if mark.text.is_empty() {
+            (String::new(), String::new())
+        } else if before + under + needed <= room {
+            (underline.clone(), format!("{underline} {}", mark.text))
+        } else if needed <= before {
+            (format!("{:needed$}{underline}", ""), format!("{} {underline}", mark.text))
+        } else {
+            let left = room.saturating_sub(before + under / 2 + 4).max(NARROWEST_LABEL);
+            snippet.label = Some(Vec::from_iter(wrap(&mark.text, left)).join("\n"));
+            (String::new(), String::new())
+        };
+
+        let mut frame = String::new();
+        if ink.handler.render_report(&mut frame, &snippet).is_err() {
+            return String::new();
+        }
+        // The underline is in the fourth row.
+        let start: usize = frame.split_inclusive('\n').take(3).map(str::len).sum();
+        let rest = frame.split_off(start);
+        frame + &rest.replacen(&bare, &labelled, 1)
     }
 
     /// The value under the primary label of `d`: its first line, cut if it is long. `None` if it contains a secret.
     pub(super) fn value(&self, d: &Diagnostic) -> Option<String> {
-        let (view, span) = (self.views.get(d.primary.span.file)?, d.primary.span.range());
-        let line = view.line_range(view.file.line_of(d.primary.span.start));
-        let start = span.start.clamp(line.start, line.end);
-        let range = start..span.end.clamp(start, line.end);
+        let view = self.views.get(d.primary.span.file)?;
+        let range = first_line(view, d.primary.span);
         let mut out = String::new();
-        draw(view, d, range.clone(), &[], LONGEST_VALUE, self.gap, &mut out);
+        line::draw(view, d, range.clone(), &[], LONGEST_VALUE, self.gap, &mut out);
         Some(out).filter(|_| !range.is_empty() && view.hidden(range, d).is_empty())
     }
 }
 
-fn plain_lines(mut theme: GraphicalTheme) -> GraphicalTheme {
-    theme.characters.underbar = '^';
-    theme.characters.ltop = '-';
-    theme.characters.hbar = '-';
-    theme
+/// The part of `span` that is on the line where it starts.
+fn first_line(view: &View<'_>, span: Span) -> Range<usize> {
+    let line = view.line_range(view.file.line_of(span.start));
+    let start = span.range().start.clamp(line.start, line.end);
+    start..span.range().end.clamp(start, line.end)
 }
 
-/// A finding as miette wants it.
+/// One line with one mark, as miette wants it.
+#[derive(Debug)]
 struct Snippet {
-    severity: Severity,
-    labels: Vec<LabeledSpan>,
-    parts: Vec<Part>,
-}
-
-/// The lines of one file that are shown.
-struct Part {
-    /// Offset of its first byte in the one address space; between two parts there is a gap.
-    base: usize,
     name: String,
-    text: String,
-    lines: Vec<Line>,
-    /// Start of each label in `text`, with its column in the file.
-    columns: Vec<(usize, usize)>,
-}
-
-struct Line {
-    /// In `text`.
-    start: usize,
-    /// From 0.
+    /// The line and the column of the mark in the file, both from 0.
     number: usize,
-}
-
-/// A label with what is needed to place it.
-struct Mark {
-    range: Range<usize>,
     column: usize,
-    message: String,
-    primary: bool,
+    text: String,
+    /// The mark in `text`.
+    place: Range<usize>,
+    label: Option<String>,
 }
 
 impl Snippet {
-    fn new(d: &Diagnostic, views: &Views<'_>, width: usize, gap: &str) -> Snippet {
-        // The primary label's file first, then the others as the labels name them.
-        let mut files: Vec<(FileId, BTreeMap<usize, Vec<Mark>>)> = Vec::new();
-        for (label, primary) in
-            drawn_labels(d).take(MOST_LABELS).filter(|(label, _)| !views.sources.is_whole_file(label.span))
-        {
-            let Some(view) = views.get(label.span.file) else { continue };
-            let (line, column) = view.position(label.span.start);
-            let shown = view.line_range(line - 1);
-            let start = label.span.range().start.clamp(shown.start, shown.end);
-            // Of a label over several lines, the first is shown.
-            let range = start..label.span.range().end.clamp(start, shown.end);
-            let mark = Mark { range, column, message: plain(&label.message).into_owned(), primary };
-            let at = files.iter().position(|(id, _)| *id == label.span.file).unwrap_or(files.len());
-            if at == files.len() {
-                files.push((label.span.file, BTreeMap::new()));
+    /// An empty mark needs a character to point at.
+    fn with_visible_place(mut self) -> Snippet {
+        if self.place.is_empty() {
+            if self.place.start >= self.text.len() {
+                self.text.push(' ');
             }
-            if let Some((_, lines)) = files.get_mut(at) {
-                lines.entry(line - 1).or_default().push(mark);
-            }
+            let next = self.text.get(self.place.start..).and_then(|rest| rest.chars().next());
+            self.place.end = self.place.start + next.map_or(0, char::len_utf8);
         }
-        let mut snippet = Snippet { severity: d.severity, labels: Vec::new(), parts: Vec::new() };
-        let mut base = 0;
-        for (id, marks) in files {
-            if let Some(view) = views.get(id) {
-                let part = snippet.part(base, view, d, marks, width, gap);
-                base += part.text.len() + 1;
-                snippet.parts.push(part);
-            }
-        }
-        snippet
+        self
     }
 
-    fn part(
-        &mut self,
-        base: usize,
-        view: &View<'_>,
-        d: &Diagnostic,
-        mut marks: BTreeMap<usize, Vec<Mark>>,
-        width: usize,
-        gap: &str,
-    ) -> Part {
-        let mut part = Part {
-            base,
-            name: plain(view.file.name()).into(),
-            text: String::new(),
-            lines: vec![],
-            columns: vec![],
-        };
-        let count = view.file.lines().len();
-        let digits = marks.keys().next_back().map_or(1, |n| (n + 2).to_string().len());
-        let room = width.saturating_sub(digits + 5);
-        let labelled: Vec<usize> = marks.keys().copied().collect();
-        for line in labelled {
-            for context in [line.checked_sub(1), Some(line + 1)].into_iter().flatten() {
-                // Text after the last line end only counts as a line if it has a label.
-                if context < count && !view.line_range(context).is_empty() && view.is_context(context) {
-                    marks.entry(context).or_default();
-                }
-            }
-        }
-        for (number, mut marks) in marks {
-            marks.order_by_key(|m| (m.range.start, m.range.end));
-            let start = part.text.len();
-            part.lines.push(Line { start, number });
-            let places = draw(view, d, view.shown_line(number, d), &marks, room, gap, &mut part.text);
-            let mut end = part.text.len();
-            for (mark, place) in marks.iter().zip(places) {
-                let mut place = place;
-                if place.is_empty() {
-                    // An empty label needs a character to point at.
-                    let next = part.text.get(place.start..).and_then(|t| t.chars().next());
-                    place.end = place.start + next.map_or(1, char::len_utf8);
-                    if next.is_none() {
-                        part.text.push(' ');
-                        end = part.text.len();
-                    }
-                }
-                place.end = place.end.min(end);
-                let before: usize =
-                    part.text.get(start..place.start).map_or(0, |t| t.chars().map(columns).sum());
-                let under: usize = part.text.get(place.clone()).map_or(0, |t| t.chars().map(columns).sum());
-                let left = room.saturating_sub(before + under / 2 + 4).max(NARROWEST_LABEL);
-                let message = wrap(&mark.message, left).collect::<Vec<_>>().join("\n");
-                let message = (!message.is_empty()).then_some(message);
-                let offset = base + place.start;
-                part.columns.push((place.start, mark.column));
-                self.labels.push(if mark.primary {
-                    LabeledSpan::new_primary_with_span(message, (offset, place.len()))
-                } else {
-                    LabeledSpan::new(message, offset, place.len())
-                });
-            }
-            part.text.push('\n');
-        }
-        part
+    fn columns(&self, part: Range<usize>) -> usize {
+        self.text.get(part).map_or(0, |text| text.chars().map(columns).sum())
     }
-}
-
-/// Appends a line as it is shown, and returns where each of `marks` (sorted) is in `out`.
-fn draw(
-    view: &View<'_>,
-    d: &Diagnostic,
-    line: Range<usize>,
-    marks: &[Mark],
-    room: usize,
-    gap: &str,
-    out: &mut String,
-) -> Vec<Range<usize>> {
-    let pieces = pieces(view, line.clone(), marks, room);
-    // Where each byte that begins a shown character stands in `out`.
-    let mut map: Vec<(usize, usize)> = Vec::new();
-    let mut column = 0;
-    let mut next = line.start;
-    for piece in pieces {
-        let mut secret = view.hidden(piece.clone(), d).into_iter().peekable();
-        if piece.start > next {
-            out.push_str(gap);
-            column += gap.chars().count();
-        }
-        next = piece.end;
-        let mut at = piece.start;
-        while at < piece.end {
-            let (c, length) = character(view, at);
-            while secret.next_if(|s| s.end <= at).is_some() {}
-            map.push((at, out.len()));
-            if secret.peek().is_some_and(|s| s.start <= at) {
-                out.push('*');
-                column += 1;
-            } else if c == '\t' {
-                let spaces = TAB - column % TAB;
-                out.extend(std::iter::repeat_n(' ', spaces));
-                column += spaces;
-            } else if at == 0 && c == '\u{feff}' {
-            } else {
-                out.push(if is_control(c) { char::REPLACEMENT_CHARACTER } else { c });
-                column += columns(c);
-            }
-            at += length;
-        }
-        map.push((piece.end, out.len()));
-    }
-    if next < line.end {
-        out.push_str(gap);
-    }
-    let place = |offset: usize| {
-        let i = map.partition_point(|(byte, _)| *byte < offset);
-        map.get(i).or(map.last()).map_or(out.len(), |(_, at)| *at)
-    };
-    marks.iter().map(|m| place(m.range.start)..place(m.range.end).max(place(m.range.start))).collect()
-}
-
-/// The character at byte `at` and its length.
-fn character(view: &View<'_>, at: usize) -> (char, usize) {
-    let bytes = view.file.bytes();
-    let first = bytes.get(at).copied().unwrap_or(b' ');
-    if first.is_ascii() || !view.file.is_utf8() {
-        return (char::from(first), 1);
-    }
-    let end = (at + 4).min(bytes.len());
-    let chunk = bytes.get(at..end).and_then(|b| b.utf8_chunks().next()).map_or("", |c| c.valid());
-    chunk.chars().next().map_or((char::REPLACEMENT_CHARACTER, 1), |c| (c, c.len_utf8()))
-}
-
-/// The parts of a line that are shown: all of it if there is room, else windows around the marks.
-fn pieces(view: &View<'_>, line: Range<usize>, marks: &[Mark], room: usize) -> Vec<Range<usize>> {
-    if forward(view, line.start, line.end, room) == line.end {
-        return vec![line];
-    }
-    if marks.is_empty() {
-        let end = forward(view, line.start, line.end, room.saturating_sub(3));
-        return Vec::from([Range { start: line.start, end }]);
-    }
-    // Three columns at each end show that text was left out; several marks share the rest.
-    let share = (room.saturating_sub(6) / marks.len()).max(20);
-    let mut pieces: Vec<Range<usize>> = Vec::new();
-    for mark in marks {
-        let mut start = backward(view, mark.range.start, line.start, share / 4);
-        if start - line.start <= 3 {
-            start = line.start;
-        }
-        let mut end = forward(view, mark.range.start, line.end, share - share / 4);
-        if line.end - end <= 3 {
-            end = line.end;
-        }
-        match pieces.last_mut() {
-            Some(last) if start <= last.end + 3 => last.end = last.end.max(end),
-            _ => pieces.push(start..end),
-        }
-    }
-    pieces
-}
-
-/// The byte that is at most `room` columns after `at`, not after `end`.
-fn forward(view: &View<'_>, mut at: usize, end: usize, room: usize) -> usize {
-    let mut used = 0;
-    while at < end {
-        let (c, length) = character(view, at);
-        used += columns(c);
-        if used > room {
-            break;
-        }
-        at += length;
-    }
-    at.min(end)
-}
-
-/// The byte that is at most `room` columns before `at`, not before `start`.
-fn backward(view: &View<'_>, mut at: usize, start: usize, room: usize) -> usize {
-    let mut used = 0;
-    while at > start {
-        let mut before = at - 1;
-        while before > start
-            && view.file.is_utf8()
-            && view.file.bytes().get(before).is_some_and(|b| b & 0xc0 == 0x80)
-        {
-            before -= 1;
-        }
-        used += columns(character(view, before).0);
-        if used > room {
-            break;
-        }
-        at = before;
-    }
-    at
 }
 
 impl SourceCode for Snippet {
     fn read_span<'a>(
         &'a self,
-        span: &SourceSpan,
-        before: usize,
-        after: usize,
+        _: &SourceSpan,
+        _: usize,
+        _: usize,
     ) -> Result<Box<dyn SpanContents<'a> + 'a>, MietteError> {
-        let part = self.parts.partition_point(|p| p.base <= span.offset()).checked_sub(1);
-        let part = part.and_then(|i| self.parts.get(i)).ok_or(MietteError::OutOfBounds)?;
-        let start = span.offset() - part.base;
-        let end = start + span.len();
-        if end > part.text.len() {
-            return Err(MietteError::OutOfBounds);
-        }
-        let line_of = |at: usize| part.lines.partition_point(|l| l.start <= at).saturating_sub(1);
-        let number = |i: usize| part.lines.get(i).map(|l| l.number);
-        let (mut first, mut last) = (line_of(start), line_of(end.saturating_sub(1).max(start)));
-        // A snippet shows lines that follow each other.
-        for _ in 0..before {
-            if first > 0 && number(first - 1).map(|n| n + 1) == number(first) {
-                first -= 1;
-            }
-        }
-        for _ in 0..after {
-            if number(last).map(|n| n + 1) == number(last + 1) {
-                last += 1;
-            }
-        }
-        let from = part.lines.get(first).map_or(0, |l| l.start);
-        let to = part.lines.get(last + 1).map_or(part.text.len(), |l| l.start);
-        let column = part.columns.iter().find(|(at, _)| *at == start).map_or(1, |(_, column)| *column);
+        let (text, whole) = (self.text.as_bytes(), SourceSpan::from(0..self.text.len()));
         Ok(Box::new(MietteSpanContents::new_named(
-            part.name.clone(),
-            part.text.as_bytes().get(from..to).unwrap_or_default(),
-            SourceSpan::from((part.base + from, to - from)),
-            number(first).unwrap_or(0),
-            column - 1,
-            last + 1 - first,
+            self.name.clone(),
+            text,
+            whole,
+            self.number,
+            self.column,
+            1,
         )))
     }
 }
 
 impl miette::Diagnostic for Snippet {
-    fn severity(&self) -> Option<miette::Severity> {
-        Some(match self.severity {
-            Severity::Error => miette::Severity::Error,
-            Severity::Warning => miette::Severity::Warning,
-            Severity::Info => miette::Severity::Advice,
-        })
-    }
-
     fn source_code(&self) -> Option<&dyn SourceCode> {
         Some(self)
     }
 
     fn labels(&self) -> Option<Box<dyn Iterator<Item = LabeledSpan> + '_>> {
-        Some(Box::new(self.labels.iter().cloned()))
+        Some(Box::new(std::iter::once(LabeledSpan::new_primary_with_span(
+            self.label.clone(),
+            self.place.clone(),
+        ))))
     }
 }
 
@@ -410,12 +252,6 @@ impl fmt::Display for Snippet {
     }
 }
 
-impl fmt::Debug for Snippet {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Snippet")
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::super::super::tests::{find, render};
@@ -423,7 +259,6 @@ mod tests {
     use super::*;
     use engine::diagnostic::Code;
     use engine::report::Report;
-    use reading::source::Span;
 
     fn one(bytes: &[u8], what: &str, label: &str) -> String {
         let mut report = Report::default();
@@ -436,9 +271,9 @@ mod tests {
     #[test]
     fn wide_characters_tabs_and_controls() {
         let out = one("# x\n漢字=\t\u{1b}a\u{202e}=1\n".as_bytes(), "=1", "here");
-        assert!(out.contains(" 2 | 漢字=   \u{fffd}a\u{fffd}=1\n   :            ^^\n"), "{out}");
+        assert!(out.contains(" 2 | 漢字=   \u{fffd}a\u{fffd}=1\n   :            ^^ here\n"), "{out}");
         let out = one(b"gr\xf6\xdfe=1\r\n", "=1", "here");
-        assert!(out.contains(" 1 | größe=1\n   :      ^^\n"), "{out}");
+        assert!(out.contains(" 1 | größe=1\n   :      ^^ here\n"), "{out}");
     }
 
     #[test]
@@ -451,7 +286,7 @@ mod tests {
             let end = text.len();
             report.diagnostics.push(Diagnostic::new(Code::KL101, Span::new(id, end..end), "m").label("here"));
             let out = render(&report, Format::Full);
-            assert!(out.contains(line) && out.contains("`-- here"), "{out}");
+            assert!(out.contains(line) && out.contains("^ here\n"), "{out}");
         }
     }
 
@@ -469,17 +304,41 @@ mod tests {
     }
 
     #[test]
-    fn every_label_is_kept() {
+    fn a_label_goes_where_it_has_room() {
+        let line = format!("voters={}=x{}", "a".repeat(30), "b".repeat(30));
+        let behind = one(line.as_bytes(), "voters", "a label of several words");
+        assert!(behind.contains("   : ^^^^^^ a label of several words\n"), "{behind}");
+        let before = one(line.as_bytes(), &"b".repeat(30), "a label of several words");
+        assert!(
+            before.contains(&format!("   : {:>38} {}\n", "a label of several words", "^".repeat(30))),
+            "{before}"
+        );
+        let below = one(line.as_bytes(), &line, "a label of several words");
+        assert!(below.contains("`-- a label of several words\n"), "{below}");
+    }
+
+    #[test]
+    fn the_wrong_value_and_the_evidence_keep_their_colours() {
         let mut report = Report::default();
-        let text: String = (0..300).map(|i| format!("k{i:03}=1 k{i:03}=2\n")).collect();
-        let id = report.sources.add("a", text.as_bytes());
-        let mut d = Diagnostic::new(Code::KL101, find(&report, id, "k007=1", 0), "m").label("it");
-        for i in 0..300 {
-            d = d.related(find(&report, id, &format!("k{i:03}=2"), 0), format!("other {i}"));
+        let id = report.sources.add("a.properties", "a=1 b=2\n".as_bytes());
+        let (left, right) = (find(&report, id, "1", 0), find(&report, id, "2", 0));
+        for (wrong, evidence) in [(left, right), (right, left)] {
+            report.diagnostics =
+                vec![Diagnostic::new(Code::KL101, wrong, "m").label("wrong").related(evidence, "right")];
+            let mut out = Vec::new();
+            write(&report, Format::Full, &Options { color: true, ..Options::default() }, &mut out).unwrap();
+            let out = String::from_utf8(out).unwrap();
+
+            let rows = Vec::from_iter(out.lines().skip(3).take(2));
+            assert!(
+                matches!(rows[..], [first, _] if first.contains("\x1b[31;1m") && first.contains("^ wrong")),
+                "{out}"
+            );
+            assert!(
+                matches!(rows[..], [_, second] if second.contains("\x1b[34;1m") && second.contains("- right")),
+                "{out}"
+            );
         }
-        report.diagnostics.push(d);
-        let out = render(&report, Format::Full);
-        assert!((0..300).all(|i| out.contains(&format!("`-- other {i}\n"))));
     }
 
     proptest::proptest! {

@@ -14,11 +14,12 @@ use super::summary::{checked, left_out, not_checked, noun};
 use super::verdict::{self, Verdict};
 use super::xml::text;
 use super::{Views, capital, show};
+use crate::members::Members;
+use crate::names::Names;
 use crate::output::text::{Audience, tamed};
 use engine::cluster::Ref as _;
 use engine::diagnostic::Severity;
-use engine::report::{Client, Cluster, Node, Obstacle, Report};
-use engine::rules::join_names;
+use engine::report::{Client, Cluster, Node, Report};
 use reading::hash::{HashMap, HashSet};
 use reading::sort::Order as _;
 
@@ -33,18 +34,21 @@ const OTHER_FILES: &str = "Files of no cluster, or of several";
 const MOST_PLACES: usize = 20;
 
 pub(super) fn write(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
-    tamed(Audience::Xml, out, |out| Page { report, views: Views::new(&report.sources) }.write(out))
+    let page = Page { report, views: Views::new(&report.sources), members: Members::new(report) };
+    tamed(Audience::Xml, out, |out| page.write(out))
 }
 
 struct Page<'r> {
     report: &'r Report,
     views: Views<'r>,
+    members: Members<'r>,
 }
 
 /// What the page has about one cluster.
 struct Part<'p> {
     id: usize,
     cluster: &'p Cluster,
+    names: Names<'p>,
     verdict: Option<&'p Verdict<'p>>,
     picture: &'p Picture,
     faults: &'p [Fault<'p>],
@@ -67,7 +71,14 @@ impl Page<'_> {
         let parts = report.clusters.entries().zip(verdicts.iter()).zip(&pictures);
         let parts = parts.map(|(((at, cluster), verdict), picture)| {
             let faults = faults.get(&Some(at)).copied().unwrap_or_default();
-            Part { id: at.position(), cluster, verdict: verdict.as_ref(), picture, faults }
+            Part {
+                id: at.position(),
+                cluster,
+                names: Names::of(cluster),
+                verdict: verdict.as_ref(),
+                picture,
+                faults,
+            }
         });
         let mut parts: Vec<Part<'_>> = parts.collect();
         parts.order_by_key(|part| {
@@ -101,12 +112,12 @@ impl Page<'_> {
     }
 
     fn cluster(&self, part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
-        let Part { id, cluster, picture, faults, .. } = part;
+        let Part { id, cluster, names, picture, faults, .. } = part;
         writeln!(out, "<section id=\"c{id}\">\n<h2>{}</h2>", text(&capital(&picture.title)))?;
         write_verdict(part, out)?;
-        self.answers(cluster, out)?;
-        let names = cluster.nodes.iter().map(|n| &n.name).chain(cluster.clients.iter().map(|c| &c.name));
-        let places: HashMap<&str, usize> = names.map(String::as_str).zip(0..).collect();
+        self.answers(cluster, names, out)?;
+        let all = cluster.nodes.iter().map(|n| &n.name).chain(cluster.clients.iter().map(|c| &c.name));
+        let places: HashMap<&str, usize> = all.map(String::as_str).zip(0..).collect();
         let anchor = |name: &str| places.get(name).map(|i| format!("c{id}-{i}"));
         let link = |name: &str| anchor(name).map(|anchor| format!("#{anchor}"));
         picture::inline(picture, Size::Wide, &link, out)?;
@@ -117,15 +128,15 @@ impl Page<'_> {
             writeln!(out, "<h3>Settings of each node</h3>")?;
         }
         let id = |name: &str| anchor(name).unwrap_or_default();
-        cluster.nodes.iter().try_for_each(|node| self.node(&id(&node.name), node, out))?;
+        cluster.nodes.iter().try_for_each(|node| self.node(&id(&node.name), node, names, out))?;
         if !cluster.clients.is_empty() {
             writeln!(out, "<h3>Clients</h3>")?;
         }
-        cluster.clients.iter().try_for_each(|client| self.client(&id(&client.name), client, out))?;
+        cluster.clients.iter().try_for_each(|client| self.client(&id(&client.name), client, names, out))?;
         writeln!(out, "</section>")
     }
 
-    fn answers(&self, cluster: &Cluster, out: &mut dyn io::Write) -> io::Result<()> {
+    fn answers(&self, cluster: &Cluster, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         if cluster.answers.is_empty() {
             return Ok(());
         }
@@ -133,7 +144,7 @@ impl Page<'_> {
         writeln!(out, "<table>\n<tr><th>Check</th><th>Answer</th><th>Place</th></tr>")?;
         for answer in &cluster.answers {
             let (check, status) = (capital(&answer.check.title()), capital(answer.status.title()));
-            let why = text(&super::answers::explanation(answer));
+            let why = text(&names.in_answer(&super::answers::explanation(answer)));
             let place = text(&answer.span.map(|span| show::place(&self.views, span)).unwrap_or_default());
             writeln!(out, "<tr><td>{check}</td><td><b>{status}</b>: {why}</td><td>{place}</td></tr>")?;
         }
@@ -166,13 +177,13 @@ impl Page<'_> {
 
     fn fault(&self, fault: &Fault<'_>, id: &str, out: &mut dyn io::Write) -> io::Result<()> {
         let d = fault.first;
-        let severity = noun(d.severity);
+        let (severity, names) = (noun(d.severity), self.members.short_names(d, self.report));
         writeln!(
             out,
             "<article class=\"{severity}\"{id}>\n<h4><b>{severity}</b> {}</h4>",
-            prose(&d.message)
+            prose(&names.in_statement(&d.message, &d.nodes))
         )?;
-        source::write(d, &self.views, out)?;
+        source::write(d, &self.views, names, out)?;
         if !fault.others.is_empty() {
             let places =
                 fault.others.iter().take(MOST_PLACES).map(|d| text(&self.views.place(d.primary.span)));
@@ -185,17 +196,17 @@ impl Page<'_> {
             )?;
         }
         if !d.help.is_empty() {
-            writeln!(out, "<div class=\"help\">{}</div>", as_html(&fault.help(), "\n", text, prose))?;
+            writeln!(out, "<div class=\"help\">{}</div>", as_html(&fault.help(names), "\n", text, prose))?;
         }
         let (code, name) = (d.code.id(), text(d.rule_name()));
         writeln!(out, "<p class=\"dim\">{code} {name}: <code>kraftlint explain {code}</code></p>\n</article>")
     }
 
-    fn node(&self, id: &str, node: &Node, out: &mut dyn io::Write) -> io::Result<()> {
+    fn node(&self, id: &str, node: &Node, names: &Names<'_>, out: &mut dyn io::Write) -> io::Result<()> {
         writeln!(
             out,
             "<details>\n<summary>{} <span>{}</span></summary>",
-            text(&node.name),
+            text(&names.both(&node.name)),
             text(&show::about(node))
         )?;
         // A link to what is inside opens the details.
@@ -216,16 +227,22 @@ impl Page<'_> {
         writeln!(out, "</table>\n</details>")
     }
 
-    fn client(&self, id: &str, client: &Client, out: &mut dyn io::Write) -> io::Result<()> {
+    fn client(
+        &self,
+        id: &str,
+        client: &Client,
+        names: &Names<'_>,
+        out: &mut dyn io::Write,
+    ) -> io::Result<()> {
         writeln!(
             out,
             "<details>\n<summary>{} <span>{}</span></summary>\n<ul id=\"{id}\">",
-            text(&client.name),
+            text(&names.both(&client.name)),
             client.kind
         )?;
         for connection in &client.connections {
             let place = show::place(&self.views, connection.span);
-            let route = show::route(connection);
+            let route = show::route(connection, names);
             writeln!(out, "<li>{} <span class=\"dim\">{}</span></li>", text(&route), text(&place))?;
         }
         writeln!(out, "</ul>\n</details>")
@@ -253,7 +270,7 @@ fn contents(parts: &[Part<'_>], others: Option<&[Fault<'_>]>, out: &mut dyn io::
     writeln!(out, "<ul class=\"contents\">")?;
     for part in parts {
         let (id, tone, title) = (part.id, part.tone(), text(&capital(&part.picture.title)));
-        let verdict = part.verdict.map(|verdict| text(verdict.summary)).unwrap_or_default();
+        let verdict = part.verdict.map(|verdict| text(&verdict.summary)).unwrap_or_default();
         write!(out, "<li class=\"{tone}\"><a href=\"#c{id}\">{title}</a> <b>{verdict}</b> ")?;
         writeln!(out, "<span class=\"dim\">{}</span></li>", counts(part.faults))?;
     }
@@ -265,14 +282,14 @@ fn contents(parts: &[Part<'_>], others: Option<&[Fault<'_>]>, out: &mut dyn io::
 
 fn write_verdict(part: &Part<'_>, out: &mut dyn io::Write) -> io::Result<()> {
     let Some(verdict) = part.verdict else { return Ok(()) };
-    writeln!(out, "<div class=\"verdict {}\">\n<p><b>{}</b></p>\n<ul>", part.tone(), text(verdict.summary))?;
-    for Obstacle { code, nodes, .. } in verdict.obstacles {
+    writeln!(out, "<div class=\"verdict {}\">\n<p><b>{}</b></p>\n<ul>", part.tone(), text(&verdict.summary))?;
+    for obstacle in verdict.obstacles {
+        let code = obstacle.code;
         let mut rule = format!("{} {}", code.id(), code.name());
-        if part.faults.iter().any(|fault| fault.first.code == *code) {
+        if part.faults.iter().any(|fault| fault.first.code == code) {
             rule = format!("<a href=\"#c{}-{}\">{rule}</a>", part.id, code.id());
         }
-        let nodes = if nodes.is_empty() { String::new() } else { format!(": {}", text(&join_names(nodes))) };
-        writeln!(out, "<li>{rule}{nodes}</li>")?;
+        writeln!(out, "<li>{rule}{}</li>", text(&verdict::at_fault(obstacle, &part.names)))?;
     }
     verdict.lines.iter().try_for_each(|line| writeln!(out, "<li>{}</li>", text(line)))?;
     writeln!(out, "</ul>\n</div>")

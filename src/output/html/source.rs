@@ -4,8 +4,11 @@ use std::io;
 use std::ops::Range;
 
 use super::{prose, text};
-use crate::output::{View, Views, drawn_labels};
+use crate::names::Names;
+use crate::output::{View, Views};
 use engine::diagnostic::{Diagnostic, Label, mask};
+use reading::hash::HashSet;
+use reading::source::Span;
 
 /// Labels beyond these are counted.
 const MOST_LABELS: usize = 8;
@@ -13,12 +16,17 @@ const MOST_LABELS: usize = 8;
 /// Bytes of a line before and after its marked part.
 const LONGEST: usize = 160;
 
-pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) -> io::Result<()> {
+pub(super) fn write(
+    d: &Diagnostic,
+    views: &Views<'_>,
+    names: &Names<'_>,
+    out: &mut dyn io::Write,
+) -> io::Result<()> {
     for (label, is_first) in drawn_labels(d).take(MOST_LABELS) {
         let Some(view) = views.get(label.span.file) else { continue };
         let place = text(&views.place(label.span));
-        let what =
-            if label.message.is_empty() { String::new() } else { format!(": {}", prose(&label.message)) };
+        let what = prose(&names.in_statement(&label.message, &d.nodes));
+        let what = if what.is_empty() { what } else { format!(": {what}") };
         writeln!(
             out,
             "<figure>\n<figcaption><code>{place}</code>{what}</figcaption>\n<pre>{}</pre>\n</figure>",
@@ -29,6 +37,15 @@ pub(super) fn write(d: &Diagnostic, views: &Views<'_>, out: &mut dyn io::Write) 
         0 => Ok(()),
         more => writeln!(out, "<p class=\"dim\">and {}</p>", crate::output::count(more, "more place")),
     }
+}
+
+/// The labels of a finding that are drawn. Of many nodes that are only there for comparison, two are enough.
+fn drawn_labels(diagnostic: &Diagnostic) -> impl Iterator<Item = (&Label, bool)> {
+    let shown = if diagnostic.compared.len() > 4 { 2 } else { diagnostic.compared.len() };
+    let places = || diagnostic.compared.iter().map(|(_, place)| *place);
+    let mut left_out: HashSet<Span> = places().skip(shown).collect();
+    places().take(shown).for_each(|place| _ = left_out.remove(&place));
+    diagnostic.labels().filter(move |(label, _)| !left_out.contains(&label.span))
 }
 
 fn lines(view: &View<'_>, d: &Diagnostic, label: &Label, with_context: bool) -> String {

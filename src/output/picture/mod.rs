@@ -10,8 +10,8 @@ use std::io;
 
 use super::Views;
 use super::marks::{Mark, Marks};
-use super::summary::shared_folder;
 use super::verdict::{self, Verdict};
+use crate::names::{ClusterNames, Names};
 use crate::output::text::{Audience, tamed};
 use engine::diagnostic::{Severity, mask};
 use engine::report::{Client, Cluster, Connection, Node, Report};
@@ -45,7 +45,7 @@ struct Card {
     kind: Kind,
     /// The name of a node or client in the report.
     name: String,
-    /// The same without its host or folder.
+    /// Its short name.
     title: String,
     /// What a small card says in place of its `lines`.
     brief: String,
@@ -104,7 +104,12 @@ pub fn svg(report: &Report, out: &mut dyn io::Write) -> io::Result<()> {
 pub(super) fn all(report: &Report) -> Vec<Picture> {
     let (views, marks, verdicts) = (Views::new(&report.sources), Marks::new(report), verdict::all(report));
     let clusters = report.clusters.iter().zip(verdicts.iter());
-    clusters.map(|(cluster, verdict)| Picture::of(cluster, verdict.as_ref(), &marks, &views)).collect()
+    let names = ClusterNames::new(report);
+    let picture = |(cluster, verdict): (&Cluster, &Option<Verdict<'_>>)| Picture {
+        title: verdict::title(cluster, &names),
+        ..Picture::of(cluster, verdict.as_ref(), &marks, &views)
+    };
+    clusters.map(picture).collect()
 }
 
 impl Picture {
@@ -119,12 +124,11 @@ impl Picture {
         let errors = verdict.iter().flat_map(|v| v.obstacles).filter(|o| o.severity == Severity::Error);
         let out: HashSet<&String> = errors.flat_map(|obstacle| &obstacle.nodes).collect();
         let mut cards: Vec<Card> = cluster.clients.iter().map(|client| of_client(client, marks)).collect();
-        let (folder, domain) = (shared_folder(cluster), shared_domain(cluster).unwrap_or_default());
+        let (names, domain) = (Names::of(cluster), shared_domain(cluster).unwrap_or_default());
         cards.extend(nodes.iter().map(|node| Card {
-            title: title(node, &folder, domain).to_owned(),
             mark: marks.of_node(&node.name),
             is_out: out.contains(&node.name),
-            ..of_node(node, has_hosts, views)
+            ..of_node(node, names.get(&node.name).trim_end_matches(domain), has_hosts, views)
         }));
         let shared =
             [Kind::Broker, Kind::Controller].map(|kind| Some((kind, take_shared(&mut cards, kind)?)));
@@ -133,8 +137,8 @@ impl Picture {
             nodes.iter().map(|node| node.name.as_str()).zip(cluster.clients.len()..).collect();
         let clients = cluster.clients.iter().enumerate();
         Picture {
-            title: verdict::title(cluster),
-            verdict: verdict.map(|verdict| (verdict.summary.to_owned(), verdict.severity)),
+            title: String::new(),
+            verdict: verdict.map(|verdict| (verdict.summary.clone(), verdict.severity)),
             quorum: match cluster.formation.as_ref().and_then(|formation| formation.voters) {
                 Some(1) => "Quorum: 1 voter".to_owned(),
                 Some(voters) => format!("Quorum: {} of {voters} voters must be up", voters / 2 + 1),
@@ -181,17 +185,6 @@ fn kind(node: &Node) -> Kind {
     if node.roles.iter().flatten().any(|role| role == "controller") { Kind::Controller } else { Kind::Broker }
 }
 
-/// The name of a node without its host, or else without the `folder` and the `domain` that all have.
-fn title<'n>(node: &'n Node, folder: &str, domain: &str) -> &'n str {
-    if let Some(host) = &node.host
-        && let Some(name) = node.name.strip_prefix(&format!("{host}/"))
-    {
-        return name;
-    }
-    let name = node.name.strip_prefix(folder).unwrap_or(&node.name);
-    name.strip_suffix(domain).unwrap_or(name)
-}
-
 /// `.example.net`, if all nodes are named after hosts in that domain.
 fn shared_domain(cluster: &Cluster) -> Option<&str> {
     let first = path::file_name(cluster.nodes.first()?.host.as_ref()?);
@@ -202,7 +195,7 @@ fn shared_domain(cluster: &Cluster) -> Option<&str> {
 }
 
 /// `has_hosts` says whether the nodes of its cluster are on several.
-fn of_node(node: &Node, has_hosts: bool, views: &Views<'_>) -> Card {
+fn of_node(node: &Node, title: &str, has_hosts: bool, views: &Views<'_>) -> Card {
     let value = |key: &str| {
         let setting = node.settings.iter().find(|setting| setting.key == key)?;
         Some(mask::mask_lines(&views.value(key, &setting.value, setting.span)).into_owned())
@@ -215,7 +208,7 @@ fn of_node(node: &Node, has_hosts: bool, views: &Views<'_>) -> Card {
     };
     let is_voter = node.voters.iter().flatten().any(|voter| voter_id(voter) == node.id && node.id.is_some());
     let mut lines = vec![format!("{id}, {roles}{}", if is_voter { ", voter" } else { "" })];
-    let host = node.host.as_ref().filter(|_| has_hosts);
+    let host = node.host.as_ref().filter(|host| has_hosts && path::file_name(host) != title);
     let place =
         [host.map(|host| format!("on {host}")), value("broker.rack").map(|rack| format!("rack {rack}"))];
     lines.extend(place.into_iter().flatten().reduce(|host, rack| format!("{host}, {rack}")));
@@ -233,8 +226,11 @@ fn of_node(node: &Node, has_hosts: bool, views: &Views<'_>) -> Card {
     Card {
         kind: kind(node),
         name: node.name.clone(),
+        title: title.to_owned(),
         brief: match host {
-            Some(host) if *host != node.name => format!("{id}, {}", path::file_name(host)),
+            Some(host) if *host != node.name => {
+                format!("{id}, {}", path::file_name(host))
+            }
             _ => id,
         },
         lines,

@@ -33,7 +33,7 @@ pub(crate) fn write(plan: &Plan<'_>, out: &mut dyn io::Write) -> io::Result<()> 
 }
 
 fn cluster(cluster: &Cluster<'_>, views: &Views<'_>, out: &mut String) {
-    let (heading, rollout) = (safe(&heading(cluster)), &cluster.rollout);
+    let (heading, rollout) = (safe(&heading(cluster, cluster.name)), &cluster.rollout);
     out.push_str(&format!(
         "\n#### {heading}\n\n**Verdict: {}**\n",
         verdict(rollout.verdict, cluster.unknown.is_empty())

@@ -7,6 +7,7 @@ mod text;
 
 use super::count;
 use super::key::shown;
+use crate::names::UNNAMED;
 use crate::plan::{Cluster, Difference, Kind, Plan, Shown, Verdict};
 use engine::cluster::Node;
 use engine::diagnostic::Diagnostic;
@@ -38,7 +39,7 @@ fn verdict(verdict: Verdict, is_certain: bool) -> String {
 }
 
 /// `Cluster shop: 1 node, 3 after the change`
-fn heading(cluster: &Cluster<'_>) -> String {
+fn heading(cluster: &Cluster<'_>, name: &str) -> String {
     let (before, after) = (
         cluster.nodes.kept.len() + cluster.nodes.removed.len(),
         cluster.nodes.kept.len() + cluster.nodes.added.len(),
@@ -49,8 +50,8 @@ fn heading(cluster: &Cluster<'_>) -> String {
         _ if before == after => count(after, "node"),
         _ => format!("from {before} to {}", count(after, "node")),
     };
-    match cluster.name {
-        "cluster" => format!("Cluster: {size}"),
+    match name {
+        UNNAMED => format!("Cluster: {size}"),
         name => format!("Cluster {name}: {size}"),
     }
 }

@@ -4,6 +4,7 @@ use std::io;
 
 use super::{SECTIONS, heading, node_lists, on, quiet, remark, shortened, value, verdict};
 use crate::members::Members;
+use crate::names::{ClusterNames, Names};
 use crate::output::full::sections::{Fault, alike_among};
 use crate::output::full::{NARROWEST, Page};
 use crate::output::steps::how_to_accept;
@@ -13,11 +14,13 @@ use crate::output::{BOLD, Options, RESET, Views, paint, plain};
 use crate::plan::{Cluster, Difference, Plan, Values, Verdict};
 use engine::diagnostic::{Diagnostic, Severity};
 use engine::report::Report;
+use reading::hash::HashMap;
 
 pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write) -> io::Result<()> {
     let views = Views::new(&plan.report.sources);
     tamed(Audience::People, out, |out| {
-        let (page, members) = (Page::new(&views, options), Members::new(plan.report));
+        let members = &Members::new(plan.report);
+        let page = Page::new(plan.report, &views, members, options);
         let (width, color) = (options.width.max(NARROWEST), options.color);
         let (report, is_brief) = (plan.report, plan.is_brief);
         Screen { out, page, members, report, width, color, is_brief, is_empty: true }.plan(plan)
@@ -27,7 +30,7 @@ pub(crate) fn write(plan: &Plan<'_>, options: &Options, out: &mut dyn io::Write)
 struct Screen<'s, 'r> {
     out: &'s mut dyn io::Write,
     page: Page<'s, 'r>,
-    members: Members<'r>,
+    members: &'s Members<'r>,
     report: &'r Report,
     width: usize,
     color: bool,
@@ -38,7 +41,14 @@ struct Screen<'s, 'r> {
 impl<'r> Screen<'_, 'r> {
     fn plan(&mut self, plan: &Plan<'r>) -> io::Result<()> {
         let shown: Vec<&Cluster<'_>> = plan.clusters.iter().filter(|cluster| !cluster.is_quiet()).collect();
-        shown.iter().try_for_each(|cluster| self.cluster(cluster))?;
+        let in_report = HashMap::from_iter(plan.report.clusters.iter().map(|one| (one.name.as_str(), one)));
+        let cluster_names = ClusterNames::new(plan.report);
+        for cluster in &shown {
+            // The report does not have the nodes that are removed, so all keep their long names then.
+            let now = in_report.get(cluster.name).filter(|_| cluster.nodes.removed.is_empty());
+            self.title(BOLD, &heading(cluster, cluster_names.get(cluster.name)))?;
+            self.cluster(cluster, &now.map(|now| Names::of(now)).unwrap_or_default())?;
+        }
         if !plan.findings.is_empty() {
             self.title(BOLD, "Other files")?;
             self.findings(&plan.findings)?;
@@ -59,9 +69,10 @@ impl<'r> Screen<'_, 'r> {
         how_to_accept(plan.all_findings()).map_or(Ok(()), |how| self.gap().and_then(|()| self.lines(0, &how)))
     }
 
-    fn cluster(&mut self, cluster: &Cluster<'r>) -> io::Result<()> {
-        self.title(BOLD, &heading(cluster))?;
-        node_lists(cluster).try_for_each(|(title, nodes)| self.lines(2, &format!("{title}: {nodes}")))?;
+    fn cluster(&mut self, cluster: &Cluster<'r>, names: &Names<'_>) -> io::Result<()> {
+        for (title, nodes) in node_lists(cluster) {
+            self.lines(2, &format!("{title}: {}", names.in_answer(&nodes)))?;
+        }
         for (title, kinds) in SECTIONS {
             let all =
                 cluster.nodes.differences.iter().filter(|(difference, _)| kinds.contains(&difference.kind));
@@ -69,19 +80,20 @@ impl<'r> Screen<'_, 'r> {
                 if i == 0 {
                     self.title("", title)?;
                 }
-                self.difference(difference, &on(nodes, cluster))?;
+                self.difference(difference, &names.in_answer(&on(nodes, cluster)))?;
             }
         }
         self.findings(&cluster.findings.reported)?;
         let accepted = cluster.findings.accepted.iter().map(|d| format!("{}: {}", d.code.id(), d.message));
         self.list("Accepted by a comment", &Vec::from_iter(accepted))?;
-        self.list("Unknown", &cluster.unknown)?;
+        let unknown = cluster.unknown.iter().map(|why| names.in_statement(why, &[]).into_owned());
+        self.list("Unknown", &Vec::from_iter(unknown))?;
         self.verdict("Verdict", cluster.rollout.verdict, cluster.unknown.is_empty())?;
         for (one, number) in cluster.rollout.instructions.iter().zip(1..) {
-            numbered(number, &plain(one), self.width - 2)
+            numbered(number, &plain(&names.in_advice(one)), self.width - 2)
                 .try_for_each(|line| writeln!(self.out, "  {line}"))?;
         }
-        wrap(&plain(&cluster.rollout.notes.join(" ")), self.width - 2)
+        wrap(&plain(&names.in_advice(&cluster.rollout.notes.join(" "))), self.width - 2)
             .try_for_each(|line| writeln!(self.out, "  {line}"))
     }
 
@@ -105,7 +117,7 @@ impl<'r> Screen<'_, 'r> {
 
     fn findings(&mut self, findings: &[&'r Diagnostic]) -> io::Result<()> {
         let (printed, named) = shortened(findings.iter().copied(), self.is_brief);
-        let faults: Vec<Fault<'_>> = alike_among(&self.members, self.report, printed.iter().copied());
+        let faults: Vec<Fault<'_>> = alike_among(self.members, self.report, printed.iter().copied());
         faults.iter().try_for_each(|fault| self.gap().and_then(|()| self.page.fault(fault, self.out)))?;
         named.map_or(Ok(()), |named| self.gap().and_then(|()| self.lines(0, &named)))
     }

@@ -38,7 +38,7 @@ fn shared_files(c: &mut Complaints) {
 
 fn summary(c: &mut Complaints) {
     let ran = run::run(&copy("summary-of-two", "examples/ansible"), &["--format", "concise"]);
-    let expected = "1 error -- 8 files, 2 clusters, 6 nodes, 0 clients: inventories/production, \
+    let expected = "1 error -- 8 files, 2 clusters, 6 nodes: inventories/production, \
                     inventories/staging\n";
     c.equal("summary", &expected, &ran.err.as_str());
 }

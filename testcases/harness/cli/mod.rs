@@ -1,5 +1,6 @@
 //! The behaviour of the command line: exit codes, streams, options, and what is written where.
 
+mod closing;
 mod commands;
 mod completions;
 mod exit_codes;
@@ -36,6 +37,7 @@ pub(super) fn trials() -> Vec<Trial> {
         show::TESTS,
         explain::TESTS,
         first_steps::TESTS,
+        closing::TESTS,
         upgrade::TESTS,
         unknown_patch::TESTS,
         packages::TESTS,

@@ -216,12 +216,12 @@ fn graph(c: &mut Complaints) {
         &[
             "```mermaid\n",
             "subgraph h0 [\"host1\"]",
-            "<b>brokerbox</b><br>id 1, broker, controller, voter",
+            "<b>host1</b><br>id 1, broker, controller, voter",
             ":::error",
         ],
     );
     let svg = run::run(&folder, &["graph", "--format", "svg"]).out;
-    c.check(svg.starts_with("<svg ") && svg.contains(">brokerbox</text>"), || svg.clone());
+    c.check(svg.starts_with("<svg ") && svg.contains(">host1</text>"), || svg.clone());
     run::run(&folder, &["graph", "-o", "kafka.svg"]);
     c.equal("the file of -o", &svg, &fs::read_to_string(folder.join("kafka.svg")).unwrap_or_default());
     c.equal("exit code without Kafka", &3, &run::run(&empty("graph-empty"), &["graph"]).code);

@@ -86,7 +86,7 @@ fn several_clusters(complaints: &mut Complaints) {
     let two = || {
         faulty().replace("before", ID, OTHER_ID).replace("before", "@k", "@s").replace("before", "//k", "//s")
     };
-    says(&two().run("several", "--state state"), "after/k2/server runs with", complaints);
+    says(&two().run("several", "--state state"), "k2 runs with", complaints);
     refused(&two().run("several", "before --state state"), "fit no cluster", complaints);
     refused(&two().run("several", "--state state/topics.txt"), "fits several clusters", complaints);
     says(&two().run("several", "--state before=state/topics.txt"), "--bootstrap-server s1:9092", complaints);
@@ -123,7 +123,7 @@ fn steps(complaints: &mut Complaints) {
     let command = "changes --before before after --state state";
     says(
         &cluster.run("steps", command),
-        "While k2/server (id 2) is down, writes to invoices fail",
+        "While k2 (id 2) is down, writes to invoices fail",
         complaints,
     );
     says(

@@ -28,6 +28,7 @@ pub use deletion::Deletion;
 pub use grades::{Effect, RefusedBy, Safety, Severity};
 pub use help::{HelpLayout, HelpPart};
 pub use secrets::Secrets;
+pub use trace::leads_to_value;
 
 pub use code::{Code, Meta};
 pub use reading::text::Edit;
@@ -226,7 +227,7 @@ impl Diagnostic {
 
     fn add_uses(&mut self, value: Slice<'_>) {
         for usage in value.uses() {
-            self.push_related(usage.span, format!("used here through {}", usage.name));
+            self.push_related(usage.span, trace::used_through(&usage.name));
         }
     }
 

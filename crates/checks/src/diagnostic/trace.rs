@@ -10,6 +10,10 @@ const LONGEST: usize = 100;
 /// The label of the values file or the overlay.
 const VARIANT: &str = "rendered with this file";
 
+/// The labels that lead from a variable to the value that it makes.
+const USED: &str = "used here";
+const PART: &str = "goes into that value";
+
 /// Of more variables in a value, as of those in a list, no single one is to blame.
 const MOST_VARIABLES: usize = 3;
 
@@ -56,7 +60,7 @@ pub(crate) fn add_variables(finding: &mut Diagnostic, sources: &Sources) {
         }
     }
     if parts.len() <= MOST_VARIABLES && !sources.text(whole).contains(',') {
-        parts.into_iter().for_each(|part| finding.push_related(part, "goes into that value"));
+        parts.into_iter().for_each(|part| finding.push_related(part, PART));
     }
 }
 
@@ -82,7 +86,7 @@ pub(crate) fn to_origins(d: &mut Diagnostic, sources: &Sources, secrets: &Secret
             d.push_related(span, message);
         }
     }
-    through.into_iter().for_each(|span| d.push_related(span, "used here"));
+    through.into_iter().for_each(|span| d.push_related(span, USED));
     if let Some(file) = variant.filter(|file| d.labels().all(|(label, _)| label.span.file != *file)) {
         d.push_related(Span::new(file, 0..0), VARIANT);
     }
@@ -103,6 +107,16 @@ fn traced(label: &Label, sources: &Sources, secrets: &Secrets<'_>) -> Label {
         span,
         message: if label.message.is_empty() { value } else { format!("{}; {value}", label.message) }.into(),
     }
+}
+
+/// The text of a label where a value gets the `variable`.
+pub(crate) fn used_through(variable: &str) -> String {
+    format!("{USED} through {variable}")
+}
+
+/// Does it only show how a value comes about, and nothing to compare the value with?
+pub fn leads_to_value(label: &Label) -> bool {
+    label.message.starts_with(USED) || label.message.starts_with(PART) || names_variant(label)
 }
 
 /// Is it the label of the values file or the overlay?

@@ -7,7 +7,7 @@ pub(crate) mod task;
 
 use std::borrow::Cow;
 
-use crate::diagnostic::{Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Severity};
+use crate::diagnostic::{Code, Deletion, Effect, Fix, Label, MOST_COMPARED, RefusedBy, Severity, trace};
 use knowledge::kafka::placeholder;
 use knowledge::kafka::setting::Setting;
 use knowledge::kafka::version::VersionSet;
@@ -167,7 +167,7 @@ impl Finding {
 
     fn add_uses(&mut self, value: Slice<'_>) {
         for usage in value.uses() {
-            self.push_related(usage.span, format!("used here through {}", usage.name));
+            self.push_related(usage.span, trace::used_through(&usage.name));
         }
     }
 

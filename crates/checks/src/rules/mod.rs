@@ -51,3 +51,4 @@ pub use engine::examine::{check, examine, examine_since};
 pub use engine::health::Health;
 pub use engine::passed_secrets::{hide_passed_secrets, hide_secret_variables, hide_secrets_of};
 pub use engine::revision::Revision;
+pub use files::partly_seen::SKIPPED;

@@ -104,13 +104,18 @@ impl DataDir<'_> {
     }
 }
 
+/// What follows the path of a bound folder in a message. It tells the folder from a node of the same name.
+pub const ON_THE_HOST: &str = "on the host";
+
 /// `the folder logs of the volume shop_data`
 impl fmt::Display for DataDir<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (kind, name) = match &self.disk {
             Disk::Volume(name) => ("volume", name),
             Disk::Claim(name) => ("claim", name),
-            _ if self.may_last() && self.mount.is_some() => return write!(f, "{} on the host", self.inside),
+            _ if self.may_last() && self.mount.is_some() => {
+                return write!(f, "{} {ON_THE_HOST}", self.inside);
+            }
             Disk::Machine | Disk::Temporary | Disk::Unknown => return f.write_str(self.path),
         };
         match self.inside.as_str() {

@@ -72,11 +72,10 @@ pub fn examine_since(before: Option<&Revision>, mut loaded: Loaded, settings: &S
 
     odd_ones::find(&mut found, &loaded.model, &loaded.sources);
     platform::kubernetes::numbered_ids::advise(&mut found, &loaded.model);
-    if settings.detail >= Detail::Settings {
-        let formations = formation::of(&loaded.model, &loaded.clusters, &found);
-        for (cluster, formation) in clusters.iter_mut().zip(formations) {
-            cluster.formation = formation;
-        }
+    for (cluster, formation) in
+        clusters.iter_mut().zip(formation::of(&loaded.model, &loaded.clusters, &found))
+    {
+        cluster.formation = formation;
     }
 
     // A fault that costs nothing here is still a fault, so the verdicts and answers have seen it in full.

@@ -12,6 +12,8 @@ use model::inferred::Inferred;
 use model::quorum::is_meant_as_controller;
 use model::state::{address_in_files, address_of};
 
+const WHY: &str = "If two nodes have the same id, one of them is kicked out.";
+
 pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     for (id, nodes) in nodes_by_id(cx) {
         if nodes.len() < 2 {
@@ -85,10 +87,7 @@ fn finding(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> F
         Some(setting) => Finding::at(Code::KL101, setting.place(), message).key(setting.key()),
         None => Finding::new(Code::KL101, node.anchor, message).key("node.id"),
     };
-    finding = finding.label(format!("{node} has id {id}")).node(node).help(
-        "Brokers and controllers share one set of ids. If two nodes have the same id, one of them is kicked \
-         out, and two controllers with the same id can keep the whole cluster from forming.",
-    );
+    finding = finding.label(format!("{node} has id {id}")).node(node).help(WHY);
 
     for other in duplicates.iter().filter(|other| **other != node) {
         finding = finding.node(other);
@@ -106,9 +105,9 @@ fn finding(cx: &OneCluster<'_>, id: i32, node: &Node, duplicates: &[&Node]) -> F
 
     match id_in_voter_list(cx, node) {
         Some(new_id) => finding.advise(advice(cx, node, new_id)).fix_if(fix(node, new_id, duplicates)),
-        None if is_meant_as_controller(node) && node.voters().is_some() => finding.advise(
-            "Give each node its own id. A controller needs the one that the voter list has for its address.",
-        ),
+        None if is_meant_as_controller(node) && node.voters().is_some() => {
+            finding.advise("Give each controller the id that the voter list has for its address.")
+        }
         None => finding.advise("Give each node its own id."),
     }
 }
@@ -185,10 +184,9 @@ pub(crate) fn check_template(cx: &OneNode<'_>, out: &mut Sink) {
             .key(setting.key())
             .label("the same on each host")
             .related(quorum, "made for a group of hosts")
-            .help("If two nodes have the same id, one of them is kicked out.")
+            .help(WHY)
             .advise(
-                "Take the id from a variable that differs for each host. A controller needs the one that the \
-                 voter list has for its address.",
+                "Take the id from a variable that differs for each host, and that matches the voter list.",
             ),
     );
 }

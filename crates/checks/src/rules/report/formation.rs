@@ -110,6 +110,11 @@ impl<'m> Members<'m> {
 
     /// The fewest nodes that an error keeps out of the cluster.
     fn kept_out(&self, finding: &Finding) -> Vec<&'m str> {
+        // Each part of a split cluster runs by itself.
+        if finding.code == Code::KL140 {
+            return Vec::new();
+        }
+
         let mut nodes = self.at_fault(finding);
         if CLASHES.contains(&finding.code) && finding.nodes.len() > 1 {
             nodes = finding.nodes.iter().filter_map(|at| self.member(*at)).collect();

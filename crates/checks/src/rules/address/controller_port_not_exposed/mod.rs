@@ -125,12 +125,9 @@ fn finding(cx: &Context<'_>, controller: &Controller<'_>) -> Finding {
     let port = PortToOpen { node: node.at, host_port, container_port, replaces_mapping: mapping.is_some() };
 
     finding
+        .related_if(voter.map(|voter| voter.entry), "its peers connect here")
         .related_if(listener.map(|listener| listener.entry), "the controller listener")
-        .related_if(voter.map(|voter| voter.entry), "the address that its peers connect to")
-        .help(
-            "Nodes on other hosts cannot connect to this controller, and without a majority of controllers \
-             the cluster does not form.",
-        )
+        .help("Nodes on other hosts cannot reach this controller, so it cannot join the quorum.")
         .advise(Advice::OpenPort(port))
         .node(node)
         .keys(["ports", "controller.quorum.voters"])

@@ -13,7 +13,8 @@ use model::is_finished;
 use reading::compose::Problem;
 use reading::source::ReadError;
 
-const SKIPPED: &str = "Some checks were skipped.";
+/// How the help of a gap begins.
+pub const SKIPPED: &str = "Some checks were skipped.";
 const OWN_FILE: &str = "To run them, check the finished file, too.";
 
 /// A node, its cluster, and the place to report.

@@ -54,7 +54,8 @@ impl Occurrence<'_> {
 
     fn label(&self) -> String {
         match self.node {
-            Some(node) => format!("the id of {node} ({})", source(self.id)),
+            Some(node) if self.id.source == IdSource::Variable => format!("the id of {node}"),
+            Some(node) => format!("the id of {node}, from {}", source(self.id)),
             None => format!("the id of {}", source(self.id)),
         }
     }
@@ -111,10 +112,7 @@ fn finding(by_id: &ById<'_>, expected: &[Occurrence<'_>], deviating: &[Occurrenc
     let mut finding = Finding::at(Code::KL130, first.value, message)
         .label(first.label())
         .key("cluster.id")
-        .help(
-            "The other nodes permanently reject a node with a different cluster id \
-             (INCONSISTENT_CLUSTER_ID).",
-        )
+        .help("The other nodes reject a node with a different id (INCONSISTENT_CLUSTER_ID).")
         .precaution(
             "If the cluster has data, use the cluster.id in the meta.properties of its controllers; only \
              empty a directory that holds no data.",

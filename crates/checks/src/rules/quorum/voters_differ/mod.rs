@@ -17,6 +17,8 @@ use mismatch::{Mismatch, Outcome};
 
 const VOTERS: &str = "controller.quorum.voters";
 
+const SAME_LIST: &str = "Use the same voter list on every node, brokers included.";
+
 /// How many other lists a finding shows.
 const MOST_SHOWN: usize = 16;
 
@@ -88,15 +90,13 @@ fn with_help(
     match mismatch.outcome(cx) {
         Outcome::LeadsAlone => {
             let finding = finding.effect(Effect::DataAtRisk, None).help(
-                "This node lists only itself, so it can lead alone while the others elect a second leader. \
-                 Nothing looks broken until data is lost.",
+                "This node lists only itself, so it can lead beside the others' leader, and data is lost unnoticed.",
             );
             advise_same_list(cx, finding, mismatch, controllers_agree)
         }
         Outcome::MissesLeader => {
             let finding = finding.help(
-                "If the elected leader is missing from a node's own list, or has another address there, \
-                 that node shuts down or never registers.",
+                "A node that does not find the leader in its own list shuts down or never registers.",
             );
             advise_same_list(cx, finding, mismatch, controllers_agree)
         }
@@ -124,13 +124,11 @@ fn advise_same_list(
     mismatch: &Mismatch<'_>,
     controllers_agree: bool,
 ) -> Finding {
-    let finding = finding.advise("Use the same voter list on every node, brokers included.");
-
     // Only the user knows which controllers have the data, so nothing adds or removes a voter for them.
     if mismatch.changes_voters() && !controllers_agree {
-        return finding.precaution(KEEP_VOTERS);
+        return finding.advise(SAME_LIST).precaution(KEEP_VOTERS);
     }
-    let Some(voters) = mismatch.list_to_copy(cx) else { return finding };
+    let Some(voters) = mismatch.list_to_copy(cx) else { return finding.advise(SAME_LIST) };
 
     finding.advise(advice(cx, mismatch.list.node, voters)).fix_if(fix(mismatch, voters))
 }
@@ -141,7 +139,7 @@ fn advice(cx: &Context<'_>, node: &Node, voters: &str) -> Advice {
 
     // A pasted line would replace the variables or the loop that make the list.
     if assignments.edits(cx).is_none() {
-        return format!("It should be {voters}.").into();
+        return format!("Change the list to {voters}.").into();
     }
     assignments.advice()
 }

@@ -1,0 +1,64 @@
+//! Which places of a finding get a frame, and how the others are listed.
+
+use std::collections::hash_map::Entry;
+
+use engine::diagnostic::{Diagnostic, Label, leads_to_value};
+use reading::hash::{HashMap, HashSet};
+use reading::source::{Sources, Span};
+
+/// Bytes of a value that is compared with others.
+const LONGEST_VALUE: usize = 2000;
+
+/// The related labels of a finding.
+pub(super) struct Places<'d> {
+    /// The one that is drawn below the line to fix.
+    pub(super) evidence: Option<&'d Label>,
+    /// The places that say the same as the evidence.
+    pub(super) agreeing: Vec<Span>,
+    /// The others: each first label, with the places that say the same.
+    pub(super) notes: Vec<(&'d Label, Vec<Span>)>,
+}
+
+impl<'d> Places<'d> {
+    /// `gist` gives the text of a label without the names of nodes.
+    pub(super) fn of(
+        finding: &'d Diagnostic,
+        sources: &Sources,
+        gist: impl Fn(&str) -> String,
+    ) -> Places<'d> {
+        let evidence = evidence(finding, sources);
+        let others =
+            finding.related.iter().filter(|label| evidence.is_none_or(|one| !std::ptr::eq(one, *label)));
+
+        let mut groups: Vec<(&Label, Vec<Span>)> = Vec::new();
+        let mut known: HashMap<String, usize> = HashMap::default();
+        for label in evidence.into_iter().chain(others) {
+            match known.entry(format!("{}\n{}", gist(&label.message), gist(&value(label, sources)))) {
+                Entry::Occupied(group) => {
+                    groups.get_mut(*group.get()).into_iter().for_each(|(_, same)| same.push(label.span));
+                }
+                Entry::Vacant(group) => {
+                    group.insert(groups.len());
+                    groups.push((label, Vec::new()));
+                }
+            }
+        }
+
+        let agreeing = if evidence.is_some() { groups.remove(0).1 } else { Vec::new() };
+        Places { evidence, agreeing, notes: groups }
+    }
+}
+
+/// The best line to compare with: that of a node that is right, or else the first that does not only lead to a value.
+fn evidence<'d>(finding: &'d Diagnostic, sources: &Sources) -> Option<&'d Label> {
+    let right: HashSet<Span> = finding.compared.iter().map(|(_, place)| *place).collect();
+    let with_line = finding.related.iter().filter(|label| !sources.is_whole_file(label.span));
+    with_line.min_by_key(|label| (leads_to_value(label), !right.contains(&label.span)))
+}
+
+fn value(label: &Label, sources: &Sources) -> String {
+    if label.span.range().len() > LONGEST_VALUE {
+        return format!("{:?}", label.span);
+    }
+    sources.text(label.span).into_owned()
+}

@@ -1,0 +1,113 @@
+//! The answer that a run ends with, and what it calls nodes and clusters.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use super::{Test, empty, json};
+use crate::harness::docs::copy;
+use crate::harness::view::text;
+use crate::harness::{Complaints, run};
+
+pub(super) const TESTS: &[(&str, Test)] = &[
+    ("the example fits on a tall screen", example),
+    ("many clusters are counted", many),
+    ("nodes and clusters are called after their files", files),
+    ("each part of a split cluster runs", split),
+    ("a gap is said once", gap),
+];
+
+/// A service that is its own only controller, or one of `voters`.
+fn compose(id: u32, voters: &str) -> String {
+    format!(
+        "services:
+  kafka:
+    image: apache/kafka:3.9.1
+    network_mode: host
+    environment:
+      CLUSTER_ID: qYt2K7hPRk6sXw9uVb3LNg
+      KAFKA_NODE_ID: {id}
+      KAFKA_PROCESS_ROLES: broker,controller
+      KAFKA_CONTROLLER_QUORUM_VOTERS: {voters}
+      KAFKA_CONTROLLER_LISTENER_NAMES: CONTROLLER
+      KAFKA_LISTENERS: PLAINTEXT://:9092,CONTROLLER://:9093
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://10.0.0.{id}:9092
+"
+    )
+}
+
+fn write_in(root: &Path, folder: &str, text: &str) {
+    fs::create_dir_all(root.join(folder)).unwrap();
+    run::write(&root.join(folder), "compose.yml", text);
+}
+
+fn example(c: &mut Complaints) {
+    let ran = run::run(&copy("closing-example", "examples/three-hosts"), &["."]);
+    let lines = ran.out.lines().count() + ran.err.lines().count();
+    c.equal(&format!("{lines} lines are at most 55"), &true, &(lines <= 55));
+
+    let end = "The cluster of host1, host2, host3 does not form: the quorum needs 2 of 3 voters";
+    c.has(
+        &ran.err,
+        &[end, "\n  Broken: node ids, cluster id, controller port. Holds: voters, controller listener."],
+    );
+    c.lacks(&(ran.out + &ran.err), &["host2/kafka", "0 clients"]);
+}
+
+fn many(c: &mut Complaints) {
+    let root = empty("closing-many");
+    for name in ["a", "b", "c", "d"] {
+        write_in(&root, name, &compose(1, "1@localhost:9093"));
+    }
+    write_in(&root, "e", &compose(2, "1@localhost:9093"));
+
+    let ran = run::run(&root, &["."]);
+    c.has(&ran.err, &["Do the 5 clusters form, as far as the files show? No: 1. Yes: 4.\n"]);
+    c.lacks(&ran.err, &["Cluster a"]);
+}
+
+fn one_file_for_each_host(name: &str) -> PathBuf {
+    let root = empty(name);
+    for id in 1..=3 {
+        let text = compose(id, "1@10.0.0.1:9093,2@10.0.0.2:9093,3@10.0.0.3:9093");
+        run::write(&root, &format!("compose.vm{id}.yml"), &text);
+    }
+    root
+}
+
+fn files(c: &mut Complaints) {
+    let root = one_file_for_each_host("closing-files");
+    c.has(&run::run(&root, &["."]).err, &["The cluster of vm1, vm2, vm3 forms"]);
+
+    // Options take both names, and JSON keeps the long one.
+    for name in ["vm2", "compose.vm2.yml:kafka"] {
+        let shown = json(&run::run(&root, &["show", "--node", name, "--format", "json"]));
+        let nodes = shown.0["clusters"][0]["nodes"].as_array().unwrap();
+        let names = Vec::from_iter(nodes.iter().map(|node| text(&node["name"])));
+        c.equal(name, &"compose.vm2.yml:kafka", &names.join(", ").as_str());
+    }
+}
+
+fn split(c: &mut Complaints) {
+    let root = empty("closing-split");
+    let service = |id: u32| {
+        let alone = compose(id, &format!("{id}@mq{id}:9093")).replace("    network_mode: host\n", "");
+        alone
+            .replace("services:\n  kafka:", &format!("  mq{id}:"))
+            .replace(&format!("10.0.0.{id}"), &format!("mq{id}"))
+    };
+    run::write(&root, "compose.yml", &format!("services:\n{}{}{}", service(1), service(2), service(3)));
+
+    let ran = run::run(&root, &["."]);
+    c.has(&ran.out, &["error[KL140]"]);
+    c.lacks(&ran.err, &["its only node fails"]);
+}
+
+fn gap(c: &mut Complaints) {
+    let root = empty("closing-gap");
+    write_in(&root, "vm1", &compose(1, "1@localhost:9093").replace("apache/kafka:3.9.1", "acme/stream:1"));
+
+    for arguments in [&[][..], &["--hints"], &["--strict"]] {
+        let ran = run::run(&root, arguments);
+        c.equal(&format!("with {arguments:?}"), &1, &(ran.out + &ran.err).matches(" is unknown;").count());
+    }
+}
