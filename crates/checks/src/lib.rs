@@ -2,6 +2,7 @@
 
 pub mod diagnostic;
 pub mod former;
+pub mod nested;
 pub mod path_base;
 pub mod policy;
 pub mod report;

@@ -7,13 +7,13 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use crate::diagnostic::code::META;
-use crate::diagnostic::{Code, Diagnostic, Severity};
+use crate::diagnostic::{Baseline, Code, Diagnostic, Severity};
 use crate::path_base::PathBase;
 use crate::policy::Policy;
 use knowledge::image::Family;
 use knowledge::kafka::version::VersionSet;
 use reading::compose;
-use reading::source::Glob;
+use reading::source::{Glob, Nearest};
 
 pub use model::ClusterGroup;
 pub use reading::source::render::{Call, Job, Release, Renderer};
@@ -89,6 +89,9 @@ impl Settings {
         for policy in &mut self.policies {
             let is_about = |p: &Pattern| p.names(&policy.name) || p.codes.contains(&Code::KL904);
             policy.is_enabled = choice.decides(is_about).unwrap_or(policy.is_enabled);
+        }
+        for folder in Arc::make_mut(&mut self.selection.nested).values_mut() {
+            folder.settings.choose(choice);
         }
     }
 
@@ -174,6 +177,21 @@ impl Choice {
 #[derive(Debug, Clone, Default)]
 pub struct Selection {
     left_out: BTreeSet<Code>,
+    /// The folders that make their own choice. They are kept here because [`Settings`] is released, and cannot gain a private field.
+    pub(crate) nested: Arc<Nearest<Folder>>,
+}
+
+/// A folder further down with a settings file of its own.
+#[derive(Debug, Clone)]
+pub struct Folder {
+    /// Those that it has when it is checked by itself. What no settings file can set is only read from those of the top.
+    pub settings: Settings,
+    /// What the names of its nodes begin with in this run.
+    pub name_start: String,
+    /// The baseline that its settings name.
+    pub baseline_file: Option<String>,
+    /// Its contents, if the run leaves out known findings.
+    pub baseline: Option<Baseline>,
 }
 
 impl Selection {

@@ -1,5 +1,7 @@
 //! The model, and the function that loads it.
 
+use crate::declared::Declared;
+use checks::nested;
 use checks::settings::Settings;
 use reading::compose;
 use reading::source::Files;
@@ -30,19 +32,29 @@ pub(crate) fn load_since(
     roots: &[String],
     settings: &Settings,
 ) -> Loaded {
-    let compose = compose::Options { keeps_other_options: settings.is_for_plan, ..settings.compose.clone() };
+    let Declared { clusters, projects, releases } = Declared::by(settings);
+    let compose =
+        compose::Options { keeps_other_options: settings.is_for_plan, projects, ..settings.compose.clone() };
     let options = ::load::Options {
-        kafka_version: settings.kafka_version,
-        images: &settings.images,
+        top: local(settings),
+        nested: &nested::folders(settings).map(|folder| local(&folder.settings)),
         compose: &compose,
         is_for_plan: settings.is_for_plan,
-        clusters: &settings.clusters,
+        clusters: &clusters,
         one_cluster: settings.one_cluster,
         renderer: settings.renderer.as_deref(),
-        releases: &settings.releases,
+        releases: &releases,
         earlier,
         states: &settings.states,
         is_compared: settings.is_compared,
     };
     ::load::load(files, roots, &options)
+}
+
+fn local(settings: &Settings) -> ::load::Local<'_> {
+    ::load::Local {
+        kafka_version: settings.kafka_version,
+        images: &settings.images,
+        has_projects: !settings.compose.projects.is_empty(),
+    }
 }

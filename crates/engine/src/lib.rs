@@ -3,11 +3,13 @@
 //! This package also has the paths under which the other ones were released. Other programs start with the package `kraftlint`.
 
 pub mod cluster;
+mod declared;
 pub mod fixes;
 
-pub use checks::{diagnostic, path_base, policy, report, rules, settings};
+pub use checks::{diagnostic, nested, path_base, policy, report, rules, settings};
 pub use knowledge::{certificate, image, kafka, neighbour, script};
-pub use model::{change, connections, effective, file_note, handling};
+pub use load::{is_in_data_folder, is_vendored};
+pub use model::{change, connections, effective, file_note, handling, homes};
 
 use cluster::Model;
 use reading::source::Files;

@@ -5,16 +5,16 @@ use knowledge::kafka::version::VersionSet;
 use model::ClusterGroup;
 use model::change::Side;
 use reading::compose;
-use reading::source::StateFolder;
 use reading::source::render::{Release, Renderer};
+use reading::source::{Nearest, StateFolder};
 
 /// The settings that change the model.
 #[derive(Debug, Clone, Copy)]
 pub struct Options<'s> {
-    /// Overrides the tags of images.
-    pub kafka_version: Option<VersionSet>,
-    /// Repositories with images of a known family, whatever their names.
-    pub images: &'s [(String, Family)],
+    /// What counts wherever no folder has its own.
+    pub top: Local<'s>,
+    /// The folders with a settings file of their own.
+    pub nested: &'s Nearest<Local<'s>>,
     /// Which Compose projects to read.
     pub compose: &'s compose::Options,
     /// The clusters that the user has declared.
@@ -35,7 +35,25 @@ pub struct Options<'s> {
     pub is_for_plan: bool,
 }
 
-impl Options<'_> {
+/// The options that may differ from folder to folder.
+#[derive(Debug, Clone, Copy)]
+pub struct Local<'s> {
+    /// Overrides the tags of images.
+    pub kafka_version: Option<VersionSet>,
+    /// Repositories with images of a known family, whatever their names.
+    pub images: &'s [(String, Family)],
+    /// The user has said how Compose is started here.
+    pub has_projects: bool,
+}
+
+impl<'s> Options<'s> {
+    /// The options for something with these [homes](model::homes).
+    pub(crate) fn at<'p>(&self, places: impl IntoIterator<Item = &'p str>) -> Local<'s> {
+        *self.nested.among(places).unwrap_or(&self.top)
+    }
+}
+
+impl Local<'_> {
     /// The releases of a node about which the files say nothing.
     pub(crate) fn versions(&self) -> VersionSet {
         self.kafka_version.unwrap_or_else(VersionSet::all)

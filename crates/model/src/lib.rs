@@ -26,6 +26,7 @@ pub mod former;
 pub mod guess;
 pub mod handling;
 pub mod health;
+pub mod homes;
 mod host;
 mod in_doubt;
 pub mod inferred;

@@ -405,17 +405,29 @@ pub fn finish(diagnostics: &mut Vec<Diagnostic>, sources: &Sources, path_base: &
         same
     });
     let secrets = Secrets::new(sources);
-    let mut seen = reading::hash::HashMap::default();
-    let mut number = |base: u64| {
-        let ordinal: &mut u64 = seen.entry(base).or_insert(0);
+    let mut fingerprints = Fingerprints::default();
+    for d in diagnostics {
+        let path = Fingerprints::path(d, sources, path_base);
+        let former = secrets::clean(d, &secrets);
+        d.former_fingerprint = former.map(|key| fingerprints.next(d, &path, &[key]));
+        d.fingerprint = fingerprints.next(d, &path, &d.keys);
+    }
+}
+
+/// Counts the findings that have the same rule, path, node and key.
+#[derive(Default)]
+pub(crate) struct Fingerprints(reading::hash::HashMap<u64, u64>);
+
+impl Fingerprints {
+    pub(crate) fn path<'s>(d: &Diagnostic, sources: &'s Sources, path_base: &PathBase) -> Cow<'s, str> {
+        path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)))
+    }
+
+    pub(crate) fn next(&mut self, d: &Diagnostic, path: &str, keys: &[String]) -> u64 {
+        let base = fingerprint(d.rule(), path, d.owner(), keys);
+        let ordinal = self.0.entry(base).or_insert(0);
         *ordinal += 1;
         mix(base, &(*ordinal - 1).to_le_bytes())
-    };
-    for d in diagnostics {
-        let path = path_base.path(sources.name(d.fingerprint_file.unwrap_or(d.primary.span.file)));
-        let former = secrets::clean(d, &secrets);
-        d.former_fingerprint = former.map(|key| number(fingerprint(d.rule(), &path, d.owner(), &[key])));
-        d.fingerprint = number(fingerprint(d.rule(), &path, d.owner(), &d.keys));
     }
 }
 

@@ -156,5 +156,5 @@ fn with_sample(reader: &Reader<'_>, node: &Node, container: &Container<'_>) -> O
         return Some(node.versions);
     }
     let unpacked = edited::unpacked(container.built.as_ref()?.releases.iter().map(Text::as_str))?;
-    Some(reader.options.kafka_version.unwrap_or(unpacked))
+    Some(reader.options_of_process(container.process).kafka_version.unwrap_or(unpacked))
 }

@@ -25,8 +25,9 @@ pub(super) fn read(
     name: &str,
 ) -> Option<Node> {
     let process = container.process;
-    let Recognised { mut image, mut facts } = container.image(reader.options.images);
-    image.versions = reader.options.kafka_version.unwrap_or(image.versions);
+    let options = reader.options_of_process(process);
+    let Recognised { mut image, mut facts } = container.image(options.images);
+    image.versions = options.kafka_version.unwrap_or(image.versions);
     let image_known = !facts.is_unknown();
     if !image_known {
         let mounts = container.mounts().map(|m| m.target.as_str());
@@ -107,7 +108,7 @@ fn only_shares_env_file(reader: &Reader<'_>, deployment: &Deployment, process: &
     let is_its_server = |other: &Process| {
         let Some(image) = &other.image else { return false };
         other.environment.iter().any(|v| v.name.file() == file)
-            && image::identify(image, reader.options.images).is_kafka()
+            && image::identify(image, reader.options_of_process(process).images).is_kafka()
     };
 
     signs.all(|v| v.name.file() == file) && deployment.processes.iter().any(is_its_server)

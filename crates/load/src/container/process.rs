@@ -84,7 +84,10 @@ impl Stage<'_, '_> {
         {
             return reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
         }
-        if node.is_none() && is_called_kafka() && container.image(reader.options.images).facts.is_unknown() {
+        if node.is_none()
+            && is_called_kafka()
+            && container.image(reader.options_of_process(container.process).images).facts.is_unknown()
+        {
             reader.log.unread.push(Unread { span: process.name.span(), form: Form::Pod });
         }
         if node.as_ref().is_some_and(|node| node::is_template(reader, process, node)) {
@@ -129,7 +132,10 @@ impl Stage<'_, '_> {
                 (neighbour.is_complete, neighbour.is_started_by_image, neighbour.has_other_files) =
                     (false, false, true);
             }
-            let is_known = || neighbour.is_some() || container.image(reader.options.images).facts.is_kafka();
+            let is_known = || {
+                neighbour.is_some()
+                    || container.image(reader.options_of_process(container.process).images).facts.is_kafka()
+            };
             of_image.extend(container.of_image(&process.environment));
             if container.built.is_some() && is_known() {
                 built = container.built.map(Box::new);

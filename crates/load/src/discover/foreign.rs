@@ -25,7 +25,7 @@ fn owner(file: &str) -> Option<&'static str> {
 }
 
 /// `vendor/github.com/…`
-fn is_vendored(file: &str) -> bool {
+pub fn is_vendored(file: &str) -> bool {
     let folders = || path::parent(file).split('/');
     file.contains("vendor/")
         && folders().zip(folders().skip(1)).any(|(one, next)| one == "vendor" && next.contains('.'))

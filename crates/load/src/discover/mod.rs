@@ -10,6 +10,8 @@ use crate::shared::reader::has_any;
 use reading::compose::Problem;
 use reading::source::{Content, ReadError, is_cloud_config, is_user_data, role_of_named};
 
+pub use foreign::is_vendored;
+
 /// The files below the roots.
 pub(crate) struct Found {
     /// All but Dockerfiles, sorted by path.

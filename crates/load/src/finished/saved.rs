@@ -77,7 +77,7 @@ fn without_files(top: &str, folder: &str) -> Saved {
 fn server(reader: &Reader<'_>, file: FileId, folder: &str, parsed: &Properties) -> Node {
     let name = reader.names.of_file(reader.sources.name(file));
     let name = Some(path::parent(&name)).filter(|folder| !folder.is_empty()).unwrap_or(&name);
-    let node = standalone::node(file, name, folder, parsed, reader.options.versions(), true);
+    let node = standalone::node(file, name, folder, parsed, reader.options_in(file).versions(), true);
 
     let settings = parsed.properties.iter().map(|line| {
         let is_secret = is_secret_key(line.key.as_str());

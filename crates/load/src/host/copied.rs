@@ -25,14 +25,14 @@ pub(super) fn find(reader: &mut Reader<'_>, nodes: &mut [Node]) {
             }
             let build = Build { folder: Some(folder.to_owned()), ..Build::default() };
             let (built, file) = dockerfiles::read(reader, &build)?;
-            let is_ours = image::identify(&built.base, reader.options.images).is_kafka()
+            let is_ours = image::identify(&built.base, reader.options_of(node).images).is_kafka()
                 || built.base.as_str().contains("kafka")
                 || file.is_some_and(|file| installs_kafka(reader.code(file).as_str()));
             Some(built).filter(|built| is_ours && copies(built))
         });
         let Some(built) = found else { continue };
-        let image = image::recognise(&built.base, reader.options.images);
-        if reader.options.kafka_version.is_none() && image.tagged {
+        let image = image::recognise(&built.base, reader.options_of(node).images);
+        if reader.options_of(node).kafka_version.is_none() && image.tagged {
             node.versions = image.versions;
             node.image = Image { family: Family::Unknown, ..image };
         }

@@ -91,7 +91,7 @@ pub(crate) fn find(
             let shown = reader.names.of_file(name);
             let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
             let shown = if found == 1 { shown.to_owned() } else { format!("{shown}-{found}") };
-            let versions = reader.options.versions();
+            let versions = reader.options_in(*file).versions();
             let mut node = standalone::node(*file, &shown, path::parent(name), &parsed, versions, false);
             let before =
                 is_appended.then(|| gap(node.anchor, "these lines are added to a file that may have others"));

@@ -23,8 +23,10 @@ pub(super) fn release(
         return None;
     }
 
-    let named =
-        reader.options.kafka_version.or_else(|| edited::only_release(reader.code(file).as_str().lines()));
+    let named = reader
+        .options_in(file)
+        .kafka_version
+        .or_else(|| edited::only_release(reader.code(file).as_str().lines()));
     // Only Kafka 3 has this folder.
     named.or_else(|| script.mentions("config/kraft").then(|| VersionSet::between((3, 3, 0), (4, 0, 0))))
 }

@@ -35,7 +35,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     let (folder, shown) = (path::parent(&name), reader.names.of_file(&name));
     let code = reader.code(file);
     let versions = edited::unpacked(code.as_str().lines())
-        .map(|unpacked| reader.options.kafka_version.unwrap_or(unpacked));
+        .map(|unpacked| reader.options_in(file).kafka_version.unwrap_or(unpacked));
     let installed =
         versions.is_none().then(|| installed_sample::release(reader, model, &script, file)).flatten();
     let mut original = |path: &str| {
@@ -76,7 +76,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, text: &Text) -> b
     for (i, (config, parsed)) in configs.into_iter().zip(parsed).enumerate() {
         let shown = shown.strip_suffix(".sh").unwrap_or(&shown);
         let shown = if i == 0 { shown.to_owned() } else { format!("{shown}-{}", i + 1) };
-        let all = reader.options.versions();
+        let all = reader.options_in(file).versions();
         let mut node = standalone::node(file, &shown, folder, &parsed, all, false);
         edited::apply(&mut node, &parsed, sample, placeholder::unknown);
         if installed.is_some() {

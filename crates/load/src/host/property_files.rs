@@ -70,7 +70,7 @@ pub(super) fn read(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
         let (what, kind) = match owner {
             Owner::Server => {
                 if !is_mounted {
-                    let versions = reader.options.versions();
+                    let versions = reader.options_in(file).versions();
                     // A build or a test fills in the placeholders of its resources.
                     let place = reader.names.below_root(&name);
                     let is_alone =
@@ -307,7 +307,7 @@ fn find_login(files: &dyn Files, client: &mut Client, is_on_host: bool) {
 
 /// Adds a client to the model, and returns its index.
 fn add_client(reader: &Reader<'_>, model: &mut Model, client: Client) -> usize {
-    let versions = reader.options.kafka_version.unwrap_or(client.versions);
+    let versions = reader.options_in(client.anchor.file).kafka_version.unwrap_or(client.versions);
     model.clients.push(Client { versions, ..client });
     model.clients.len() - 1
 }

@@ -44,7 +44,7 @@ pub(crate) fn find(reader: &mut Reader<'_>, model: &mut Model, candidates: &[(Ca
             continue;
         }
         let name = reader.names.below_root(&candidate.path);
-        let versions = reader.options.versions();
+        let versions = reader.options_in(*file).versions();
         let mut node = standalone::node(*file, name, path::parent(&candidate.path), &parsed, versions, false);
         // Ansible looks in a role first, so one with the same name elsewhere may never be used.
         let is_shadowed = !is_in_role(&candidate.path) && in_roles.contains(path::file_name(&candidate.path));

@@ -243,7 +243,7 @@ pub(crate) fn project(
         r.env.iter().any(|v| v.as_str().split('=').next().is_some_and(names_servers))
             || r.command.iter().any(|word| is_servers_option(word.as_str()))
             || r.image.as_ref().is_some_and(|image| {
-                image::identify(image, reader.options.images).is_kafka()
+                image::identify(image, reader.options_in(file).images).is_kafka()
                     || neighbour::of_image(image.as_str()).is_some()
             })
     };

@@ -156,7 +156,7 @@ impl Workflow<'_, '_> {
     }
 
     fn is_kafka(&self, service: &Service) -> bool {
-        let identify = |image| image::identify(image, self.reader.options.images);
+        let identify = |image| image::identify(image, self.reader.options_in(self.file).images);
         service.image.as_ref().is_some_and(|image| identify(image).is_kafka())
     }
 

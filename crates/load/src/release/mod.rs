@@ -51,7 +51,7 @@ pub(crate) fn weigh(reader: &Reader<'_>, model: &mut Model) {
 
 /// The first piece of evidence that names a node's Kafka release directly.
 fn outright(reader: &Reader<'_>, node: &Node, process: Option<&Process>) -> Option<Evidence> {
-    if let Some(versions) = reader.options.kafka_version {
+    if let Some(versions) = reader.options_of(node).kafka_version {
         let (words, named) = ("--kafka-version".to_owned(), Named::of(versions));
         return Some(Evidence { witness: Witness::Option, words, span: None, named });
     }

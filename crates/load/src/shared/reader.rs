@@ -10,12 +10,13 @@ use super::log::Log;
 use super::names::Names;
 use super::rendered::Rendered;
 use super::yaml_parts;
-use crate::options::Options;
+use crate::options::{Local, Options};
 use knowledge::image::dockerfile;
 use knowledge::kafka::mention;
 use knowledge::kafka::version::Named;
 use knowledge::script::{self, DropIns, Script};
 use memchr::memmem;
+use model::{Node, Process, homes};
 use reading::comments;
 use reading::hash::{HashMap, HashSet};
 use reading::properties::{self, Properties};
@@ -78,6 +79,19 @@ impl<'a> Reader<'a> {
             deliveries: HashMap::default(),
             searched: HashMap::default(),
         }
+    }
+
+    /// The options that count in a file.
+    pub(crate) fn options_in(&self, file: FileId) -> Local<'a> {
+        self.options.at(homes::of_file(&self.sources, file))
+    }
+
+    pub(crate) fn options_of(&self, node: &Node) -> Local<'a> {
+        self.options.at(homes::of_node(&self.sources, node))
+    }
+
+    pub(crate) fn options_of_process(&self, process: &Process) -> Local<'a> {
+        self.options.at(homes::of_process(&self.sources, process))
     }
 
     /// Does the text of a file contain any of these words? Comments count, so this only tells whether a file is worth parsing.

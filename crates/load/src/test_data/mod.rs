@@ -31,6 +31,11 @@ pub(crate) fn find(
     data.into_keys().collect()
 }
 
+/// Is a folder for such data between `file` and the nearest of the `roots`, which are normalised?
+pub fn is_in_data_folder(file: &str, roots: &[String]) -> bool {
+    DataFile::new(file, &roots.iter().map(String::as_str).collect()).is_some()
+}
+
 /// Removes all that a real deployment is made of or mounts. One is real if a script starts it, or if it has other files, too.
 fn remove_deployed(data: &mut HashMap<FileId, DataFile<'_>>, model: &Model, sources: &Sources) {
     let written = |file: &FileId| sources.template_of(*file);

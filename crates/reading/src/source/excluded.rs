@@ -1,6 +1,6 @@
 //! Files and folders that the user excludes from discovery.
 
-use super::{Glob, path};
+use super::{Glob, Nearest, path};
 
 /// Patterns, each with the folder that it is relative to. A file that is named, or that another file refers to, is read all the same.
 #[derive(Debug, Clone, Default)]
@@ -10,12 +10,20 @@ pub struct Excluded {
     patterns: Vec<(String, Glob)>,
     /// Single folders, absolute.
     folders: Vec<String>,
+    /// The patterns of the folders that have their own.
+    nested: Nearest<Vec<(String, Glob)>>,
+}
+
+/// Inside of `folders`, only the patterns of `own` count. Whether such a folder itself is skipped is still decided above it.
+pub fn exclude_within(all: &mut Excluded, folders: &[String], own: Excluded) {
+    all.nested.add(folders, own.patterns);
 }
 
 impl Excluded {
     /// Nothing yet. `working_directory` is absolute.
     pub fn new(working_directory: &str) -> Excluded {
-        Excluded { working_directory: working_directory.to_owned(), ..Excluded::default() }
+        let nested = Nearest::new(working_directory);
+        Excluded { working_directory: working_directory.to_owned(), nested, ..Excluded::default() }
     }
 
     /// Adds patterns that are relative to `folder`, which is absolute.
@@ -33,7 +41,8 @@ impl Excluded {
         if is_dir && self.folders.iter().any(|folder| *folder == path::join(&self.working_directory, name)) {
             return true;
         }
-        self.patterns.iter().any(|(folder, glob)| {
+        let patterns = self.nested.at(path::parent(name)).unwrap_or(&self.patterns);
+        patterns.iter().any(|(folder, glob)| {
             let seen = path::relative(&path::join(&self.working_directory, name), folder);
             if seen.starts_with("..") || seen.starts_with('/') {
                 glob.fits(below(root, name), is_dir)
@@ -47,7 +56,7 @@ impl Excluded {
     pub(super) fn covers(&self, root: &str, name: &str) -> bool {
         let start = name.len() - below(root, name).len();
         let slashes = name.match_indices('/').map(|(at, _)| at).filter(|at| *at >= start);
-        !self.patterns.is_empty()
+        !(self.patterns.is_empty() && self.nested.values().is_empty())
             && (self.matches(root, name, false)
                 || slashes.filter_map(|at| name.get(..at)).any(|folder| self.matches(root, folder, true)))
     }

@@ -15,6 +15,7 @@ mod glob;
 mod ignore;
 mod memory;
 mod names;
+mod nearest;
 mod overlay;
 pub mod path;
 pub mod render;
@@ -35,11 +36,12 @@ pub use discovery::{
     Candidate, Role, is_cloud_config, is_makefile, is_user_data, role_of, role_of_named, role_of_text,
 };
 pub use elsewhere::Elsewhere;
-pub use excluded::Excluded;
+pub use excluded::{Excluded, exclude_within};
 pub use filtered::Filtered;
 pub use git::{GitFiles, untracked_around};
 pub use glob::Glob;
 pub use memory::MemoryFiles;
+pub use nearest::Nearest;
 pub use overlay::Overlay;
 pub use roots::{DiskFiles, without_untracked};
 pub use state_folder::StateFolder;

@@ -34,7 +34,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
                  separated by commas.",
                 answer.listener.name
             ));
-        let severity = if cx.settings.production { Severity::Warning } else { Severity::Info };
+        let severity = if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info };
         out.push(finding.severity(severity).key(only.key));
     }
 }

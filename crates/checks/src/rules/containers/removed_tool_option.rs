@@ -53,7 +53,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
         else {
             continue;
         };
-        let image::Recognised { image, facts } = image::Recognised::of(image, &cx.settings.images);
+        let image::Recognised { image, facts } =
+            image::Recognised::of(image, &cx.settings_of_process(process).images);
         if !facts.is_kafka() || image.early || image.versions.is_empty() {
             continue;
         }

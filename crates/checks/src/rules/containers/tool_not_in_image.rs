@@ -70,7 +70,7 @@ fn install(node: &Node) -> Option<Finding> {
 
 fn judge(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let image = process.image.as_ref().filter(|_| process.has_command())?;
-    let facts = image::identify(image, &cx.settings.images);
+    let facts = image::identify(image, &cx.settings_of_process(process).images);
     if !facts.is_kafka() || process.variable("PATH").is_some() {
         return None;
     }
@@ -102,7 +102,7 @@ fn waits_without_nc(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let mut programs = script.commands.iter().filter(waits).filter_map(|command| command.own_words().next());
     let word = programs.find(|word| word.as_str() == "nc")?;
     let image = process.image.as_ref()?;
-    let known = image::Recognised::of(image, &cx.settings.images);
+    let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
     let installs =
         script.mentions_any(&["install", "PATH"]) || script.may_run(&["apk"]) || is_looked_up(script, "nc");
     known

@@ -6,6 +6,7 @@ use std::cell::OnceCell;
 use std::ops::Deref;
 
 use crate::finding::Finding;
+use crate::nested;
 use crate::rules::lookups::calls::{self, Call, Side};
 use crate::rules::lookups::links;
 use crate::rules::lookups::voter_lists::{self, Listed};
@@ -15,7 +16,7 @@ use knowledge::kafka::version::VersionSet;
 use model::connections::{self, Connection};
 use model::{
     Aspect, Client, Cluster, ClusterRef, Clusters, Deployment, DeploymentRef, Document, Loaded, Model,
-    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of,
+    Neighbour, Node, NodeRef, Process, ProcessRef, Table, Topic, cluster_of, homes,
 };
 use reading::hash::HashMap;
 use reading::source::{FileId, Sources};
@@ -26,6 +27,7 @@ use reading::text::Text;
 pub(crate) struct Context<'m> {
     pub(crate) sources: &'m Sources,
     pub(crate) model: &'m Model,
+    /// Those of the whole run. For what a settings file can set, ask [`Context::settings_of`] and the like.
     pub(crate) settings: &'m Settings,
     all_clusters: &'m Clusters,
     cluster_of: Table<NodeRef, Option<ClusterRef>>,
@@ -46,6 +48,36 @@ impl<'m> Context<'m> {
         };
         cx.mirrors = links::mirrors(model, |node| cx.cluster_of(node));
         cx
+    }
+
+    /// The settings that count for a node.
+    pub(crate) fn settings_of(&self, node: &Node) -> &'m Settings {
+        nested::at(self.settings, homes::of_node(self.sources, node))
+    }
+
+    /// The same for a container.
+    pub(crate) fn settings_of_process(&self, process: &Process) -> &'m Settings {
+        nested::at(self.settings, homes::of_process(self.sources, process))
+    }
+
+    /// The same for a file.
+    pub(crate) fn settings_in(&self, file: FileId) -> &'m Settings {
+        nested::at(self.settings, homes::of_file(self.sources, file))
+    }
+
+    /// The same for a finding.
+    pub(crate) fn settings_for(&self, finding: &Finding) -> &'m Settings {
+        let nodes = finding.nodes.iter().filter_map(|at| self.model.node(*at));
+        let folder = nested::of_finding(self.settings, self.sources, finding.primary.span.file, nodes);
+        folder.map_or(self.settings, |folder| &folder.settings)
+    }
+
+    /// A cluster has one purpose, so it is enough that the settings of one node say so.
+    pub(crate) fn is_production(&self, cluster: &'m Cluster) -> bool {
+        if nested::folders(self.settings).values().is_empty() {
+            return self.settings.production;
+        }
+        self.nodes(cluster).any(|node| self.settings_of(node).production)
     }
 
     /// The cluster of a node.

@@ -6,7 +6,7 @@
 //!
 //! For a finding about a change, only a comment counts that has a reason and comes with that change. So it never hides the next one.
 
-use reading::hash::HashMap;
+use reading::hash::{HashMap, HashSet};
 
 use crate::diagnostic::Diagnostic;
 use crate::settings::Pattern;
@@ -22,8 +22,8 @@ pub(crate) struct Suppressions {
     all: Vec<Suppression>,
     /// Those that apply to a 0-based line.
     by_line: HashMap<(FileId, usize), Vec<usize>>,
-    /// Suppressions without a reason have no effect.
-    require_reason: bool,
+    /// The files in which suppressions without a reason have no effect.
+    need_reasons: HashSet<FileId>,
 }
 
 /// A comment that ignores rules.
@@ -51,13 +51,18 @@ pub(crate) struct Named {
 
 impl Suppressions {
     /// Reads those of `comments` (from the `#` to the end of the line) that are for kraftlint.
-    pub(crate) fn read(comments: &[Span], sources: &Sources, require_reason: bool) -> Suppressions {
-        let mut found = Suppressions { require_reason, ..Suppressions::default() };
+    pub(crate) fn read(
+        comments: &[Span],
+        sources: &Sources,
+        needs_reason: impl Fn(FileId) -> bool,
+    ) -> Suppressions {
+        let mut found = Suppressions::default();
         let mut comments: Vec<Span> = comments.to_vec();
         comments.order();
         comments.dedup();
         for comment in comments {
             if let Some(suppression) = suppression(&sources.text(comment), comment) {
+                found.need_reasons.extend(needs_reason(comment.file).then_some(comment.file));
                 let line = spoken_of(sources.file(comment.file), comment.start);
                 found.by_line.entry((comment.file, line)).or_default().push(found.all.len());
                 found.all.push(suppression);
@@ -70,7 +75,7 @@ impl Suppressions {
     pub(crate) fn mark_new(&mut self, sources: &Sources, earlier: &[Span], old_sources: &Sources) {
         // How many more there are now of each text: in one file, and without a file in all of them.
         let mut added: HashMap<(Option<&str>, String), isize> = HashMap::default();
-        let old = Suppressions::read(earlier, old_sources, false);
+        let old = Suppressions::read(earlier, old_sources, |_| false);
         for (all, sources, step) in [(&old.all, old_sources, -1), (&self.all, sources, 1)] {
             for key in all.iter().flat_map(|one| one.keys(sources)) {
                 *added.entry(key).or_default() += step;
@@ -98,7 +103,7 @@ impl Suppressions {
             for i in self.by_line.get(&(label.span.file, line)).into_iter().flatten() {
                 let suppression = self.all.get_mut(*i).filter(|s| match finding.code.is_about_change() {
                     true => s.has_reason && s.is_new,
-                    false => s.has_reason || !self.require_reason,
+                    false => s.has_reason || !self.need_reasons.contains(&s.comment.file),
                 });
                 let rules = suppression.map_or(&mut [][..], |s| &mut s.rules);
                 for named in rules.iter_mut().filter(|named| named.rules.covers(finding)) {

@@ -13,6 +13,7 @@ use super::{check, consequences, filled_in, refusal, stakes, suppression, unfill
 use crate::diagnostic::deletion::real_name;
 use crate::diagnostic::{self, Code, Diagnostic, Severity};
 use crate::finding::Sink;
+use crate::nested::{self, Folder, Owners};
 use crate::report::{Report, Suppressed};
 use crate::rules::changes::cluster_id_changed::advise_earlier_id;
 use crate::rules::changes::kept_volumes;
@@ -22,7 +23,6 @@ use crate::rules::report::print::repeats::{self, Printed};
 use crate::rules::report::{clusters, formation, merge, odd_ones, print};
 use crate::settings::{Detail, Settings};
 use model::{Loaded, Model};
-use reading::source::Sources;
 
 /// Runs every rule on what was loaded. Gives the report, and the model behind it. No fix is safe here: only `lint` has the files
 /// to try them on.
@@ -136,39 +136,42 @@ struct Chosen {
 
 fn choose(mut found: Sink, before: Option<&Revision>, loaded: &mut Loaded, settings: &Settings) -> Chosen {
     let mut about_ignoring = Sink::new();
-    if let Some(file) = settings.file.as_ref().filter(|file| !file.unknown_rules.is_empty()) {
+    let files = nested::all(settings).filter_map(|one| one.file.as_ref());
+    for file in files.filter(|file| !file.unknown_rules.is_empty()) {
         let id = loaded.sources.add(&file.name, file.text.as_str());
         suppression::unknown_in_settings(id, file, &mut about_ignoring);
     }
     let cx = Context::new(loaded, settings);
+    let owners = Owners::new(settings, cx.model, cx.sources);
 
-    let mut suppressions = Suppressions::read(&loaded.comments, cx.sources, settings.require_reason);
+    let needs_reason = |file| cx.settings_in(file).require_reason;
+    let mut suppressions = Suppressions::read(&loaded.comments, cx.sources, needs_reason);
     if let Some(before) = before {
         suppressions.mark_new(cx.sources, &before.comments, &before.report.sources);
     }
     let new_lines = before.map(|before| NewLines::since(before, cx.model)).unwrap_or_default();
 
-    for gap in found.iter_mut().filter(|finding| settings.strict && finding.fails_strict()) {
+    for gap in found.iter_mut().filter(|finding| finding.fails_strict() && cx.settings_for(finding).strict) {
         gap.severity = Severity::Error;
     }
 
     // A rule of the user's own was switched off before.
-    found.retain(|finding| finding.policy.is_some() || settings.wants(finding.code));
-    let (suppressed, mut shown): (Vec<_>, Vec<_>) = not_ignored(&cx, found)
+    found.retain(|finding| finding.policy.is_some() || cx.settings_for(finding).wants(finding.code));
+    let (suppressed, mut shown): (Vec<_>, Vec<_>) = not_ignored(&cx, &owners, found)
         .into_iter()
         .partition(|one| suppressions.cover(&one.diagnostic, cx.sources) || new_lines.cover(&one.diagnostic));
 
-    suppression::check(&suppressions, cx.sources, settings, &mut about_ignoring);
-    shown.extend(not_ignored(&cx, about_ignoring));
+    suppression::check(&suppressions, &cx, &mut about_ignoring);
+    shown.extend(not_ignored(&cx, &owners, about_ignoring));
     for one in &mut shown {
-        one.diagnostic.severity = severity(&one.diagnostic, settings);
+        one.diagnostic.severity = severity(&one.diagnostic, owners.settings(&one.diagnostic));
     }
     Chosen { shown: finished(&cx, shown), suppressed: finished(&cx, suppressed) }
 }
 
-fn not_ignored<'m>(cx: &Context<'m>, found: Sink) -> Vec<Printed<'m>> {
+fn not_ignored<'m>(cx: &Context<'m>, owners: &Owners<'_>, found: Sink) -> Vec<Printed<'m>> {
     let mut printed = print::all(cx, merge::faults(cx, found));
-    printed.retain(|one| !ignored_here(&one.diagnostic, cx.sources, cx.settings));
+    printed.retain(|one| !ignored_here(&one.diagnostic, cx, owners.folder(&one.diagnostic)));
     printed
 }
 
@@ -180,9 +183,12 @@ fn finished(cx: &Context<'_>, printed: Vec<Printed<'_>>) -> Vec<Diagnostic> {
 }
 
 /// Do the settings ignore this finding for one of its files or nodes?
-fn ignored_here(d: &Diagnostic, sources: &Sources, settings: &Settings) -> bool {
-    let path = |file| settings.path_base.path(real_name(sources.file(file)));
-    settings.node_ignores.iter().any(|i| d.nodes.iter().chain(&d.workloads).any(|node| i.covers(d, node)))
+fn ignored_here(d: &Diagnostic, cx: &Context<'_>, folder: Option<&Folder>) -> bool {
+    let settings = folder.map_or(cx.settings, |folder| &folder.settings);
+    let path = |file| settings.path_base.path(real_name(cx.sources.file(file)));
+    let nodes =
+        || d.nodes.iter().chain(&d.workloads).map(|name| folder.map_or(name.as_str(), |f| f.own_name(name)));
+    settings.node_ignores.iter().any(|i| nodes().any(|node| i.covers(d, node)))
         || settings.path_ignores.iter().any(|i| d.labels().any(|(l, _)| i.covers(d, &path(l.span.file))))
 }
 

@@ -54,11 +54,9 @@ fn durable_cluster(finding: &Finding) -> Option<ClusterRef> {
 
 /// Only looks at the clusters that have a warning about durability.
 fn throwaway_clusters(found: &[Finding], cx: &Context<'_>, clusters: &Clusters) -> HashSet<ClusterRef> {
-    if cx.settings.production {
-        return HashSet::default();
-    }
     let mut asked: HashSet<ClusterRef> = found.iter().filter_map(durable_cluster).collect();
-    asked.retain(|at| clusters.get(*at).is_some_and(|cluster| is_throwaway(cx.model, cluster)));
+    let is_for_a_trial = |cluster| !cx.is_production(cluster) && is_throwaway(cx.model, cluster);
+    asked.retain(|at| clusters.get(*at).is_some_and(is_for_a_trial));
     asked
 }
 

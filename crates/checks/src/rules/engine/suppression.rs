@@ -4,9 +4,10 @@
 
 use super::directives::{Suppression, Suppressions};
 use crate::diagnostic::code::Code;
+use crate::nested;
 use crate::rules::prelude::*;
-use crate::settings::{Settings, SettingsFile};
-use reading::source::{File, Sources};
+use crate::settings::SettingsFile;
+use reading::source::File;
 
 /// Longer names are shortened in messages.
 const LONGEST_SHOWN: usize = 60;
@@ -23,14 +24,16 @@ pub(crate) fn unknown_in_settings(file: FileId, settings: &SettingsFile, out: &m
     }
 }
 
-pub(crate) fn check(suppressions: &Suppressions, sources: &Sources, settings: &Settings, out: &mut Sink) {
-    let mut add = |finding: Finding| {
-        if settings.wants(finding.code) {
-            out.push(finding);
-        }
-    };
+pub(crate) fn check(suppressions: &Suppressions, cx: &Context<'_>, out: &mut Sink) {
+    let sources = cx.sources;
     let mut searches = MOST_SEARCHES;
     for suppression in suppressions.iter() {
+        let settings = cx.settings_in(suppression.comment.file);
+        let mut add = |finding: Finding| {
+            if settings.wants(finding.code) {
+                out.push(finding);
+            }
+        };
         if settings.require_reason && !suppression.has_reason {
             add(unreasoned(suppression));
             continue;
@@ -54,7 +57,8 @@ pub(crate) fn check(suppressions: &Suppressions, sources: &Sources, settings: &S
         let whole = (0..suppression.rules.len()).all(is_idle);
         for (i, named) in suppression.rules.iter().enumerate() {
             let name = sources.text(named.span).into_owned();
-            if named.rules.codes().is_empty() && !settings.has_policy(&name) {
+            // A file at the top may be shared by folders that have rules of their own.
+            if named.rules.codes().is_empty() && !nested::all(settings).any(|one| one.has_policy(&name)) {
                 let near = if searches > 0 { Code::nearest(&name) } else { None };
                 searches = searches.saturating_sub(1);
                 add(unknown(&name, named.span, near));

@@ -45,5 +45,6 @@ fn united(cx: &Context<'_>, place: Span, all: Vec<Finding>) -> Option<Finding> {
         other.nodes.iter().for_each(|node| finding.add_node(*node));
     }
 
-    Some(if cx.settings.production { finding } else { finding.severity(Severity::Info).advise(WHY_HINT) })
+    let is_production = cx.settings_for(&finding).production;
+    Some(if is_production { finding } else { finding.severity(Severity::Info).advise(WHY_HINT) })
 }

@@ -134,7 +134,7 @@ impl Judge<'_> {
             let proof = proof.and_then(|proven| guard::pass(&subject, &row.relies_on).map(|()| proven));
             if let Err(missing) = &proof
                 && missing.lack == Lack::ToSupply
-                && self.cx.settings.strict
+                && self.cx.settings_for(&gap(missing).node(first)).strict
                 && !self.reported.has(self.cx, missing.place)
                 && own_gaps.add(self.cx, missing.place)
             {

@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for node in cx.model.nodes_of(cx.at) {
         if let Some(built) = &node.built {
             let base = Reference::parse(built.base.as_str());
-            let family = image::recognise(&built.base, &cx.settings.images).family;
+            let family = image::recognise(&built.base, &cx.settings_of(node).images).family;
             if let Some(finding) = unavailable(cx, node, family, &built.base, &base) {
                 out.push(cx.about(node, finding));
                 continue;

@@ -13,7 +13,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     let Some(ids) = list.voters.iter().map(|v| v.id).collect::<Option<HashSet<i32>>>() else { return };
     let finding = match ids.len() {
         1 => single(cx, list),
-        n if n % 2 == 0 => Some(even(list, n, spans_machines(cx) || cx.settings.production)),
+        n if n % 2 == 0 => Some(even(list, n, spans_machines(cx) || cx.is_production(cx.cluster))),
         _ => None,
     };
     out.extend(finding.map(|f| f.node(list.node).key(list.setting.key())));
@@ -59,7 +59,7 @@ fn single(cx: &OneCluster<'_>, list: &Listed<'_>) -> Option<Finding> {
     if brokers < 2 || !(cx.cluster.complete || cx.cluster.declared) {
         return None;
     }
-    let production = cx.settings.production;
+    let production = cx.is_production(cx.cluster);
     let message = format!("{brokers} brokers depend on a single controller");
     let finding = Finding::at(Code::KL141, list.setting.place(), message)
         .label("the only voter")

@@ -30,7 +30,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         .filter(|n| cx.process_of(n).is_none_or(|s| s.workload().profiles.is_empty()))
         .map(copies)
         .sum();
-    let least = if cx.settings.production { 2 } else { 3 };
+    let least = if cx.is_production(cx.cluster) { 2 } else { 3 };
     if all < least || (1..least).contains(&always) {
         return;
     }
@@ -69,7 +69,7 @@ pub(crate) fn check<'m>(cx: &OneCluster<'m>, out: &mut Sink) {
         )
         .fix_if(Assignments::fix_all(cx, &Vec::from_iter(brokers.iter().copied().map(raised))));
     let is_for_transactions = keys.iter().all(|key| key.starts_with("transaction."));
-    if is_for_transactions && !cx.settings.production && transactions::user(cx).is_none() {
+    if is_for_transactions && !cx.is_production(cx.cluster) && transactions::user(cx).is_none() {
         finding = finding.severity(Severity::Info);
     }
     for key in &keys {

@@ -18,7 +18,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
         return;
     }
     by_commands(cx, out);
-    if cx.settings.production {
+    if cx.is_production(cx.cluster) {
         out.extend(by_default(cx));
     }
 }
@@ -84,7 +84,7 @@ fn by_commands(cx: &OneCluster<'_>, out: &mut Sink) {
     );
     let finding = Finding::at(Code::KL318, first.slice(), message)
         .label("only one copy")
-        .severity(if cx.settings.production { Severity::Warning } else { Severity::Info })
+        .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
         .help(format!("{LOST} Write --replication-factor 3."))
         .fix_if(Fix::replace_all(single.iter().map(|(_, factor)| (factor.slice().trim(), 3))))
         .key("replication.factor");

@@ -8,7 +8,7 @@ use model::is_local;
 
 pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    let production = cx.settings.production;
+    let production = cx.settings_of(node).production;
     let severity = if production { Severity::Warning } else { Severity::Info };
     let for_clients = node.broker_listeners().unwrap_or_default();
     let mut found = Vec::from_iter(for_clients.iter().filter_map(|listener| plain_passwords(cx, listener)));

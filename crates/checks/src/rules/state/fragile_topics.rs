@@ -48,7 +48,7 @@ pub(super) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 
     out.extend(need_all_replicas(&all_needed, &brokers));
-    if brokers.count >= if cx.settings.production { 2 } else { 3 } {
+    if brokers.count >= if cx.is_production(cx.cluster) { 2 } else { 3 } {
         out.extend(single.iter().filter_map(|topic| internal(topic, &brokers)));
         single.retain(|topic| INTERNAL.iter().all(|(name, ..)| *name != topic.name));
         out.extend(unreplicated(cx, &single, &brokers));
@@ -95,11 +95,11 @@ fn internal(topic: &Fragile<'_>, brokers: &Brokers<'_>) -> Option<Finding> {
     Some(finding.key(*key))
 }
 
-fn unreplicated(cx: &Context<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Finding> {
+fn unreplicated(cx: &OneCluster<'_>, topics: &[Fragile<'_>], brokers: &Brokers<'_>) -> Option<Finding> {
     let message =
         format!("{} a single replica, although the cluster has {} brokers", have(topics), brokers.count);
     let finding = Finding::new(Code::KL318, topics.first()?.place, message)
-        .severity(if cx.settings.production { Severity::Warning } else { Severity::Info })
+        .severity(if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info })
         .label("only one copy")
         .help("A partition is offline while its broker is down, and lost with that broker's disk.")
         .advise(brokers.tools.run(Task::SetReplicas(brokers.count.min(3))));

@@ -25,7 +25,7 @@ pub(crate) fn check(cx: &OneCluster<'_>, out: &mut Sink) {
 
     // If no node has a volume, the cluster is probably a trial.
     let kept = cx.members().find(|node| keeps_all(cx, node));
-    if kept.is_none() && !is_single && !cx.settings.production {
+    if kept.is_none() && !is_single && !cx.is_production(cx.cluster) {
         return;
     }
 

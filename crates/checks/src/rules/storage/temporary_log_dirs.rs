@@ -36,5 +36,5 @@ pub(crate) fn check(cx: &OneNode<'_>, out: &mut Sink) {
 }
 
 pub(crate) fn severity(cx: &OneNode<'_>) -> Severity {
-    if cx.settings.production { Severity::Warning } else { Severity::Info }
+    if cx.settings_of(cx.node).production { Severity::Warning } else { Severity::Info }
 }

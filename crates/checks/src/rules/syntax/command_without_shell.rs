@@ -19,7 +19,7 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
 
 fn judge(cx: &OneDeployment<'_>, process: &Process) -> Option<Finding> {
     let image = process.image.as_ref().filter(|_| process.build.is_none() && process.has_command())?;
-    if !image::identify(image, &cx.settings.images).is_kafka() {
+    if !image::identify(image, &cx.settings_of_process(process).images).is_kafka() {
         return None;
     }
     let own = [&process.entrypoint, &process.command].into_iter().flatten();

@@ -138,7 +138,7 @@ pub(super) fn read(run: &mut Run<'_, '_, '_>, hosts: &[Arc<Host>]) -> Machines {
             }
             installed
                 .or(required.clone())
-                .filter(|_| reader.options.kafka_version.is_none())
+                .filter(|_| reader.options_of(&node).kafka_version.is_none())
                 .into_iter()
                 .for_each(|evidence| node.conclude(evidence));
             if !run.budget.keep(copies::bytes_of_node(&node.settings)) {

@@ -129,8 +129,11 @@ pub(super) fn read(reader: &mut Reader<'_>, host: &Arc<Host>, setup: &Setup) -> 
         let start = scripts.iter().map(|(script, ..)| script).find(|script| starts_it(script));
         node.jaas = jaas_file(reader, start, &logins).map(Box::new);
         add_format(&mut node, &scripts, |config| servers.len() == 1 || names(config, server));
-        if let Some(evidence) =
-            setup.releases.iter().find_map(release).filter(|_| reader.options.kafka_version.is_none())
+        if let Some(evidence) = setup
+            .releases
+            .iter()
+            .find_map(release)
+            .filter(|_| reader.options_of(&node).kafka_version.is_none())
         {
             node.conclude(evidence);
         }
@@ -161,7 +164,8 @@ pub(super) fn node(
     let unknown =
         parsed.properties.iter().find(|line| line.key.known().is_none()).map(|line| line.key.span());
     parsed.properties.retain(|line| line.key.known().is_some());
-    let mut node = standalone::node(text.file(), "", "", &parsed, reader.options.versions(), false);
+    let mut node =
+        standalone::node(text.file(), "", "", &parsed, reader.options_in(text.file()).versions(), false);
     node.incomplete = unknown.map(|place| gap(place, UNKNOWN_LINES)).or(node.incomplete);
     (standalone::on_host(reader, node, host, own), Arc::new(parsed))
 }

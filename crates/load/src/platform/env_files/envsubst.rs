@@ -40,7 +40,7 @@ pub(super) fn node(
     let open =
         parsed.properties.iter().find(|line| line.key.as_str().contains('$')).map(|line| line.key.span());
     parsed.properties.retain(|line| !line.key.as_str().contains('$'));
-    let node = standalone::node(template, "", "", &parsed, reader.options.versions(), false);
+    let node = standalone::node(template, "", "", &parsed, reader.options_in(template).versions(), false);
     let mut node = standalone::on_host(reader, node, &Arc::new(target.host), None);
     node.files.append(&mut files);
     node.incomplete =

@@ -33,7 +33,9 @@ pub(super) fn read(
 ) -> Machines {
     let (options, mut found) = (reader.options.compose, Machines::default());
     // The user has said how Compose is started.
-    if !options.env_files.is_empty() || !options.projects.is_empty() {
+    let nested = reader.options.nested.values();
+    let is_said_everywhere = reader.options.top.has_projects && nested.iter().all(|local| local.has_projects);
+    if !options.env_files.is_empty() || is_said_everywhere {
         return found;
     }
     let fillers = sourced::fillers(reader, candidates);
@@ -65,6 +67,10 @@ pub(super) fn read(
     let (budget, mut replaced) = (Budget::shared_by(shares.len()), HashSet::default());
     for (number, files) in shares {
         let Some(Some(template)) = templates.get(number) else { continue };
+        let is_named = options.projects.iter().any(|project| project.files.contains(&template.name));
+        if is_named || reader.options_in(template.file).has_projects {
+            continue;
+        }
         let name = path::file_name(&template.name);
         let scripts = candidates
             .iter()

@@ -36,7 +36,9 @@ fn refused(workload: &Workload<'_>, process: &Process) -> Option<Vec<(String, bo
     let image = process.image.as_ref()?;
     let program = neighbour::of_image(image.as_str());
     let is_set = |name: &str| process.variable(name).is_some();
-    let of_kafka = image::identify(image, workload.group.all.reader.options.images).refused_variables.iter();
+    let of_kafka = image::identify(image, workload.group.all.reader.options_of_process(process).images)
+        .refused_variables
+        .iter();
     let of_others = program.into_iter().flat_map(|program| {
         let always = program.refusals.iter().filter(|refusal| refusal.values.is_empty());
         always.map(|refusal| program.variable(refusal.key))

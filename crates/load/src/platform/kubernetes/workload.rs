@@ -54,7 +54,10 @@ pub(super) fn has_own_entrypoint(group: &Group<'_>, container: &Value) -> bool {
 }
 
 fn image_of(group: &Group<'_>, container: &Value) -> Option<&'static Facts> {
-    Some(image::identify(container.get("image").scalar()?, group.all.reader.options.images))
+    Some(image::identify(
+        container.get("image").scalar()?,
+        group.all.reader.options.at([group.folder]).images,
+    ))
 }
 
 /// How its image is built, if that has Kafka and its Dockerfile is here.

@@ -114,7 +114,7 @@ fn in_file(
         let node = Node {
             settings: part.settings,
             incomplete: Some(gap(anchor, "only its literal settings are known")),
-            ..Node::new(shown, anchor, path::parent(name), reader.options.versions())
+            ..Node::new(shown, anchor, path::parent(name), reader.options_in(file).versions())
         };
         found.push(Excerpt {
             part_of,

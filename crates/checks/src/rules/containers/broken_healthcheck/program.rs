@@ -12,7 +12,8 @@ pub(crate) fn check(cx: &OneDeployment<'_>, out: &mut Sink) {
     for (at, process) in cx.processes().filter(|(_, s)| !cx.deployment.fragment && !s.workload().is_template)
     {
         let (Some(test), Some(image)) = (process.health_words(), &process.image) else { continue };
-        let is_tool = || image::recognise(image, &cx.settings.images).family == Family::Tool;
+        let is_tool =
+            || image::recognise(image, &cx.settings_of_process(process).images).family == Family::Tool;
         let is_program = cx.model.neighbour_of(at).is_some() || cx.model.node_of(at).is_none() && is_tool();
         let found = match is_program {
             true => health_checks(cx.model, at)

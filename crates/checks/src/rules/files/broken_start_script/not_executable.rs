@@ -17,7 +17,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
             p.processes.iter().enumerate().filter(|(_, s)| !s.workload().is_template && s.build.is_none())
         {
             let at = ProcessRef { deployment, process };
-            let is_kafka = |image| image::identify(image, &cx.settings.images).is_kafka();
+            let is_kafka = |image| image::identify(image, &cx.settings_of_process(s).images).is_kafka();
             if s.image.as_ref().is_some_and(is_kafka) || cx.model.neighbour_of(at).is_some() {
                 out.extend(judge(cx, at, s));
             }

@@ -27,9 +27,9 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
         || cx.model.deployments.entries().filter(|(at, _)| open.contains(at)).map(|(_, one)| one);
 
     // KL009 already reports missing files, if only as a hint. With `--strict` they count here too.
-    let problems =
-        deployments().filter(|one| !one.fragment && !cx.settings.strict).flat_map(|one| &one.problems);
+    let problems = deployments().filter(|one| !one.fragment).flat_map(|one| &one.problems);
     let mut reported: HashSet<Span> = problems.filter_map(missing_file).collect();
+    reported.retain(|place| !cx.settings_in(place.file).strict);
 
     check_nodes(cx, &mut reported, out);
     out.extend(deployments().flat_map(|one| &one.problems).filter_map(|one| in_deployment(one, &reported)));
@@ -42,13 +42,14 @@ fn missing_file(problem: &Problem) -> Option<Span> {
 
 /// Adds the places of the gaps that it reports to `reported`.
 fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) {
-    // One finding for each image, however many nodes and clusters run it.
+    // One finding for each image, however many nodes and clusters with the same settings file run it.
     let (mut images, mut implied) = (Groups::default(), Groups::default());
     for (at, cluster) in cx.clusters() {
         for node in cx.nodes(cluster) {
             out.extend(values::unknown(cx, node).into_iter().map(|finding| finding.node(node).cluster(at)));
+            let settings = std::ptr::from_ref(cx.settings_of(node));
             if let Some(image) = node.unknown_image {
-                images.add(cx.sources.text(image), (at, node, image));
+                images.add((cx.sources.text(image), settings), (at, node, image));
             }
 
             let Some(gap) = node.owners_gap() else { continue };
@@ -57,7 +58,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
             }
             let image = cx.process_of(node).and_then(|process| process.image.as_ref());
             if let Some(image) = image.filter(|_| gap.span == node.anchor) {
-                implied.add((&gap.why, image.as_str()), (at, node, gap.span));
+                implied.add((&gap.why, image.as_str(), settings), (at, node, gap.span));
                 continue;
             }
             let message = may_be_missing(cx.model.workload_name(node), &gap.why);
@@ -66,7 +67,7 @@ fn check_nodes(cx: &WholeRun<'_>, reported: &mut HashSet<Span>, out: &mut Sink) 
     }
 
     out.extend(images.into_values().filter_map(|nodes| unknown_image(cx, &nodes)));
-    for ((why, _), nodes) in implied {
+    for ((why, ..), nodes) in implied {
         out.extend(of_nodes(cx, &nodes, |names| may_be_missing(&names, why)));
     }
 }

@@ -11,16 +11,16 @@ use model::finished::FOUNDING_KEYS;
 pub(super) fn unknown(cx: &Context<'_>, node: &Node) -> Vec<Finding> {
     let mut settings = compared(node);
     let script = left_to_script(cx, node);
+    let is_strict = cx.settings_of(node).strict;
 
     // A gap in the file of the node explains the holes in that file.
     if script.is_some() || node.owners_gap().is_some() {
-        settings
-            .retain(|setting| cx.settings.strict && !matches!(setting.origin, Origin::File | Origin::Image));
+        settings.retain(|setting| is_strict && !matches!(setting.origin, Origin::File | Origin::Image));
         return script.into_iter().chain(settings.iter().map(|one| further(cx, node, one))).collect();
     }
 
     let Some((first, rest)) = settings.split_first() else { return Vec::new() };
-    if !cx.settings.strict {
+    if !is_strict {
         return vec![not_known(cx, node, first, rest)];
     }
     [not_known(cx, node, first, &[])]

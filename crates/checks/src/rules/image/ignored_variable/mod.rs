@@ -224,7 +224,7 @@ fn wrong_id(cx: &OneNode<'_>, entry: &Entry) -> Option<Finding> {
     let is_whole = node.voters().is_some_and(|(_, all)| {
         all.iter().all(|voter| voter.id == node.id() || voter.host().is_some_and(is_here))
     });
-    let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings.production;
+    let is_harmless = node.cluster_ids.iter().any(is_same) || is_whole && !cx.settings_of(node).production;
     let severity = if is_harmless { Severity::Info } else { Severity::Warning };
     let message = format!("{name} has no effect: {image} reads the cluster id from {right}");
     let finding = Finding::at(Code::KL602, name.slice(), message)

@@ -4,6 +4,7 @@ mod value;
 
 use crate::policy::{Comparison, Demand, Policy};
 use crate::rules::prelude::*;
+use crate::settings::Settings;
 use knowledge::kafka::listener::PROTOCOLS;
 use knowledge::kafka::role::Roles;
 use knowledge::kubernetes::is_dropped;
@@ -11,7 +12,7 @@ use value::Value;
 
 pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
     let node = cx.node;
-    for policy in policies(cx) {
+    for policy in policies(cx.settings_of(node)) {
         let Some(key) = key_of_nodes(&policy.key) else { continue };
         let of_strimzi = cx.model.strimzi_cluster(node).filter(|_| node.roles().is_none());
         // Without its pools, one node stands for a cluster of Strimzi, which leaves most defaults alone.
@@ -35,23 +36,15 @@ pub(crate) fn of_node(cx: &OneNode<'_>, out: &mut Sink) {
 
 /// Keys that no server has are for clients, such as `acks`, or for topics, such as `retention.ms`.
 pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
-    for policy in policies(cx).filter(|policy| !has(Scope::Server, &policy.key)) {
-        let key = policy.key.as_str();
-        for client in cx.clients() {
-            for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
-                let Some(scope) = kind.scope().filter(|scope| has(*scope, key)) else { continue };
-                // A program may set more in its code.
-                let is_whole = client.kind == kind && client.incomplete.is_none();
-                let default = || is_whole.then(|| Lookup::default_of(scope, key, client.releases()));
-                let found =
-                    client.settings_as(kind).filter_map(|own| own.get(key).map(Lookup::Set).or_else(default));
-                let values =
-                    found.filter(|_| !client.is_to_fill(key)).filter_map(|found| Value::of(key, found));
-                out.extend(values.filter_map(|value| judge(policy, &client.name, client.anchor, value)));
-            }
+    let in_file = |file| policies(cx.settings_in(file)).filter(|policy| !has(Scope::Server, &policy.key));
+    for client in cx.clients() {
+        for policy in in_file(client.anchor.file) {
+            of_client(policy, client, out);
         }
-        for topic in cx.topics() {
-            let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == key);
+    }
+    for topic in cx.topics() {
+        for policy in in_file(topic.span.file) {
+            let set = topic.configs.iter().rfind(|(own, _)| own.as_str() == policy.key);
             let title =
                 topic.name.known().map_or_else(|| "a topic".to_owned(), |name| format!("topic {name}"));
             out.extend(
@@ -61,12 +54,22 @@ pub(crate) fn of_clients_and_topics(cx: &OneCluster<'_>, out: &mut Sink) {
     }
 }
 
-fn policies<'m>(cx: &Context<'m>) -> impl Iterator<Item = &'m Policy> + use<'m> {
-    let production = cx.settings.production;
-    cx.settings
-        .policies
-        .iter()
-        .filter(move |p| p.is_enabled && p.production.is_none_or(|only| only == production))
+fn of_client(policy: &Policy, client: &Client, out: &mut Sink) {
+    let key = policy.key.as_str();
+    for kind in [ClientKind::Producer, ClientKind::Consumer, ClientKind::Admin] {
+        let Some(scope) = kind.scope().filter(|scope| has(*scope, key)) else { continue };
+        // A program may set more in its code.
+        let is_whole = client.kind == kind && client.incomplete.is_none();
+        let default = || is_whole.then(|| Lookup::default_of(scope, key, client.releases()));
+        let found = client.settings_as(kind).filter_map(|own| own.get(key).map(Lookup::Set).or_else(default));
+        let values = found.filter(|_| !client.is_to_fill(key)).filter_map(|found| Value::of(key, found));
+        out.extend(values.filter_map(|value| judge(policy, &client.name, client.anchor, value)));
+    }
+}
+
+fn policies(settings: &Settings) -> impl Iterator<Item = &Policy> {
+    let is_meant = |policy: &Policy| policy.production.is_none_or(|only| only == settings.production);
+    settings.policies.iter().filter(move |policy| policy.is_enabled && is_meant(policy))
 }
 
 fn has(scope: Scope, key: &str) -> bool {

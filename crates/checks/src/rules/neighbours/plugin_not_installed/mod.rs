@@ -66,7 +66,7 @@ fn in_image_of_broker(cx: &WholeRun<'_>, worker: &Neighbour) -> Option<Finding> 
     let process = cx.model.process(at)?;
     let name = process.image.as_ref()?;
     let reference = Reference::parse(name.as_str());
-    let facts = image::identify(name, &cx.settings.images);
+    let facts = image::identify(name, &cx.settings_of_process(process).images);
     let is_stock = reference.is_official() && facts.has_only_kafkas_connectors
         || (reference.space, reference.name) == ("strimzi", "kafka");
     let is_copied_in = |doubt: &Doubt| doubt.subject.as_ref().is_none_or(|path| path.contains('/'));

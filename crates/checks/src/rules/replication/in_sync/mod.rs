@@ -90,7 +90,7 @@ fn without_transactions(cx: &OneCluster<'_>, brokers: &[Broker<'_>]) -> Severity
     // The files of a server say nothing about its clients, and somebody has thought of transactions.
     let is_server =
         cx.cluster.clients.is_empty() && brokers.iter().all(|broker| broker.node.process.is_none());
-    match (cx.settings.production, is_written) {
+    match (cx.is_production(cx.cluster), is_written) {
         (true, true) => Severity::Error,
         (true, false) => Severity::Warning,
         (false, true) if is_server => Severity::Warning,
@@ -212,7 +212,7 @@ fn finding(
         ),
         Relation::One if is_default_factor => (
             Code::KL316,
-            if cx.settings.production { Severity::Warning } else { Severity::Info },
+            if cx.is_production(cx.cluster) { Severity::Warning } else { Severity::Info },
             format!("min.insync.replicas is 1{}, although topics have {has} replicas", by_default(in_sync)),
             "A message can be acknowledged with acks=all while only one broker has it.".to_owned(),
         ),

@@ -33,7 +33,7 @@ pub(crate) fn read_only(cx: &OneNode<'_>, out: &mut Sink) {
 /// A script that writes to a host folder that Docker has to create.
 fn folder_of_root(cx: &Context<'_>, process: &Process) -> Option<Finding> {
     let image = process.image.as_ref().filter(|_| process.has_command() && !process.mounts.is_empty())?;
-    let known = image::Recognised::of(image, &cx.settings.images);
+    let known = image::Recognised::of(image, &cx.settings_of_process(process).images);
     let contents = known.facts.contents(image.as_str(), known.image.versions)?;
     let own = process.actions();
     let called: Vec<Text> = own.commands.iter().filter_map(|c| Some(c.words.first()?.text.clone())).collect();

@@ -138,7 +138,9 @@ impl<'r, 'm> Set<'r, 'm> {
     fn pod(&self, ordinal: u32, quorum: Option<&(&str, String)>) -> Pod {
         let Found { group, spec, name, .. } = self.found;
         let reference = spec.text("image.application");
-        let image = reference.as_ref().map(|text| image::recognise(text, group.all.reader.options.images));
+        let image = reference
+            .as_ref()
+            .map(|text| image::recognise(text, group.all.reader.options.at([group.folder]).images));
         let release = match image.filter(|image| image.tagged && !image.early) {
             Some(image) => (image.versions, reference),
             None => (VersionSet::all(), None),

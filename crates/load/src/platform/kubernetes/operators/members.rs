@@ -142,7 +142,7 @@ impl<'m> Members<'m> {
             deployment.files.extend(deployment.files.is_empty().then(|| cluster.object.file()));
             let Pod { anchor, pool, ordinal, keeps_data, release: (versions, version), .. } = pod;
             let name = self.free_name(cluster, &pod.name.replace(HOLE, &format!("#{}", ordinal + 1)));
-            let option = group.all.reader.options.kafka_version;
+            let option = group.all.reader.options.at([group.folder]).kafka_version;
             let member = Member {
                 operator,
                 first,

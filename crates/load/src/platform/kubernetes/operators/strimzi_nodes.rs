@@ -150,7 +150,15 @@ impl<'c> Maker<'c> {
 
     fn with_config(&self, mut settings: Settings) -> Pod {
         let cluster = self.cluster;
-        let versions = self.found.group.all.reader.options.kafka_version.unwrap_or(self.release.0);
+        let versions = self
+            .found
+            .group
+            .all
+            .reader
+            .options
+            .at([self.found.group.folder])
+            .kafka_version
+            .unwrap_or(self.release.0);
         settings
             .add(cluster.config.iter().filter(|(key, _)| !cluster.drops(key.as_str(), versions)).cloned());
         let why = match () {

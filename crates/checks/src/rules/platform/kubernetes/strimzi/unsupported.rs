@@ -49,7 +49,7 @@ pub(crate) fn check(cx: &WholeRun<'_>, out: &mut Sink) {
     for cluster in
         clusters(cx).filter(|cluster| !cluster.is_patched || settled.contains(&cluster.name.span()))
     {
-        let wanted = Wanted::of(cluster, cx.settings.kafka_version);
+        let wanted = Wanted::of(cluster, cx.settings_in(cluster.name.file()).kafka_version);
         let found = by_kafka(cluster, wanted.as_ref()).or_else(|| by_operator(cluster, wanted.as_ref()));
         out.extend(found.map(|finding| cx.about(cx.model.node(cluster.node), finding.stopping_cluster())));
     }

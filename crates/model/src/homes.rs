@@ -1,0 +1,23 @@
+//! The paths that decide which settings file counts for a part of the model. A shared base may be above the folder that uses it, so
+//! there are several.
+
+use crate::{Node, Process};
+use reading::source::{FileId, Sources};
+
+/// For a rendered file, its variant comes before its template.
+pub fn of_file(sources: &Sources, file: FileId) -> impl Iterator<Item = &str> {
+    let variant = sources.file(file).rendering().and_then(|rendering| rendering.variant);
+    variant.into_iter().chain([file]).map(|file| sources.name(file))
+}
+
+/// The file that defines it, and those that add variables.
+pub fn of_process<'s>(sources: &'s Sources, process: &'s Process) -> impl Iterator<Item = &'s str> {
+    let variables = process.environment.iter().map(|variable| variable.name.file());
+    [process.file].into_iter().chain(variables).flat_map(|file| of_file(sources, file))
+}
+
+/// Its folder, and the files that configure it.
+pub fn of_node<'s>(sources: &'s Sources, node: &'s Node) -> impl Iterator<Item = &'s str> {
+    let files = node.files.iter().flat_map(|file| of_file(sources, *file));
+    [node.folder.as_str()].into_iter().chain(files)
+}
